@@ -2,6 +2,7 @@
 // A real broker's recovery case in a window, and what is done to it there: planned, executed, taken back.
 
 #include <QAction>
+#include <QCheckBox>
 #include <QMessageBox>
 #include <QPushButton>
 
@@ -16,8 +17,8 @@
 #include "ui/health/health_model.h"
 #include "ui/health/health_view.h"
 #include "ui/plan/plan_checks.h"
+#include "ui/plan/plan_ladder.h"
 #include "ui/plan/plan_view.h"
-#include "ui/plan/plan_ways.h"
 
 namespace test {
 
@@ -103,22 +104,22 @@ public:
         QTRY_VERIFY(action(id)->isEnabled());
         action(id)->trigger();
     }
-    /// Execute…, and yes.
+    /// Presses the button, and accepts a loss.
     void execute() const
     {
         QTRY_VERIFY(isIn(ui::PlanView::State::Ready));
         QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(plan()->checks().objection()));
+        const bool asks = plan()->executeButton()->text().endsWith(u'…');
         plan()->executeButton()->click();
-        QTRY_VERIFY(question() != nullptr);
-        accept(*question());
+        if (asks) {
+            QTRY_VERIFY(question() != nullptr);
+            accept(*question());
+        }
     }
-    /// The card of the repair with this verb among those for experts.
     void chooseExpertRepair(ui::RepairRequest::Verb verb) const
     {
-        QTRY_VERIFY(isIn(ui::PlanView::State::Ready));
-        for (std::size_t way = 0; way < plan()->ways().count() && plan()->way().verb != verb; ++way) {
-            plan()->ways().card(way)->click();
-        }
+        QTRY_VERIFY(isReady());
+        shown->workspace().pages().planRepair({.verb = verb});
         QTRY_VERIFY(isIn(ui::PlanView::State::Ready) && plan()->way().verb == verb);
     }
     void undo() const

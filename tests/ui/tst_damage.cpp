@@ -12,6 +12,7 @@
 #include "ui/details/bookmarks.h"
 #include "ui/look/banner.h"
 #include "ui/look/fonts.h"
+#include "ui/plan/account_bar.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/replicas/replicas_view.h"
 #include "ui/sheets/sheet_pages.h"
@@ -67,6 +68,10 @@ public:
     {
         QTRY_VERIFY(shown->window->findChild<QMessageBox*>(u"plan.question"_s) != nullptr);
         QTest::keyClick(shown->window->findChild<QMessageBox*>(u"plan.question"_s), Qt::Key_Return);
+        await(plan, next);
+    }
+    void await(const ui::PlanView& plan, State next) const
+    {
         QTRY_VERIFY_WITH_TIMEOUT(plan.state() == next && shown->isReady(), 30'000);
         QApplication::setActiveWindow(shown->window.get());
     }
@@ -104,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(plan.transfers().topLevelItem(0)->text(5).contains(u"same batch at offset 8,499"));
         QCOMPARE(test::filesIn(drill.path), drill.before);
         clickButton(plan, u"plan.execute"_s);
-        drill.confirm(plan, State::Done);
+        drill.await(plan, State::Done);
         QCOMPARE(drill.logsOf(1), drill.logsOf(3));
         QCOMPARE(drill.logsOf(2), drill.logsOf(3));
         QVERIFY(rows.size() == 3 && rows[0].log.ranges.empty() && rows[2].log.ranges.empty());
@@ -146,10 +151,11 @@ private Q_SLOTS:
         const ui::PlanView& plan = *drill.shown->view<ui::PlanView>("plan");
         QTRY_VERIFY_WITH_TIMEOUT(plan.state() == State::Ready && drill.shown->isReady(), 30'000);
         QCOMPARE(plan.plan()->command, "seglens repair " + drill.path + " --lossless");
-        QCOMPARE(plan.strips().rows().size(), 4U); // each broker, and the restored one afterwards
-        QCOMPARE(plan.withPlan().look, ui::Look::Ok);
+        QVERIFY(plan.ladder().stages().copy.standing == core::PlanStage::Standing::Included);
+        QCOMPARE(plan.afterBar().content().account.count(core::OffsetState::Corrupt), 0);
+        QCOMPARE(plan.outlook().look, ui::Look::Ok);
         clickButton(plan, u"plan.execute"_s);
-        drill.confirm(plan, State::Done);
+        drill.await(plan, State::Done);
         QVERIFY(drill.logsOf(1) == drill.logsOf(2) && drill.logsOf(2) == drill.logsOf(3));
         clickButton(plan, u"plan.undo"_s);
         drill.confirm(plan, State::Undone);

@@ -76,8 +76,6 @@ private Q_SLOTS:
         QVERIFY(plan != nullptr);
         QTRY_VERIFY(plan->state() == ui::PlanView::State::Ready && plan->executeButton()->isEnabled());
         QTest::mouseClick(plan->executeButton(), Qt::LeftButton);
-        QTRY_VERIFY(shown.window->findChild<QMessageBox*>() != nullptr);
-        QTest::mouseClick(shown.window->findChild<QMessageBox*>()->defaultButton(), Qt::LeftButton);
         QTRY_VERIFY(plan->state() == ui::PlanView::State::Done && shown.isReady());
         QCOMPARE(copy.read(kIndex), original);
 

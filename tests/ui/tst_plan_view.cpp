@@ -123,13 +123,10 @@ void TestPlanView::fromFindingToUndo()
     QCOMPARE(plan.plan()->steps.front().file, test::kTimeIndex);
     QVERIFY(plan.checks().allOk());
     QVERIFY(plan.executeButton()->isEnabled());
-    QTRY_VERIFY(plan.executeButton()->hasFocus());
+    QCOMPARE(plan.executeButton()->text(), u"Change 1 file(s)"_s);
+    QVERIFY(!plan.checks().isVisible()); // they all hold
 
-    ShownWindow::key(Qt::Key_Return); // Execute…
-    QTRY_VERIFY(damaged.question() != nullptr);
-    QCOMPARE(damaged.question()->text(), u"Change 1 file(s) of codec-lz4-0?"_s);
-    QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.damaged);
-    QTest::keyClick(damaged.question(), Qt::Key_Return);
+    ShownWindow::key(Qt::Key_Return, Qt::ControlModifier);
     QTRY_VERIFY(damaged.isIn(PlanView::State::Done));
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.whole); // as the broker wrote it
     QTRY_VERIFY(!damaged.hasFinding());
@@ -155,11 +152,9 @@ void TestPlanView::nothingIsWrittenWithoutConsent()
     QAction* execute = damaged.shown->window->actions().action(u"repair.execute"_s);
     QTRY_VERIFY(execute->isEnabled());
     QCOMPARE(execute->shortcut(), QKeySequence(Qt::CTRL | Qt::Key_Return));
-    execute->trigger();
-    QTRY_VERIFY(damaged.question() != nullptr);
-    QTest::keyClick(damaged.question(), Qt::Key_Escape);
-    QTRY_VERIFY(damaged.question() == nullptr);
-    QTRY_VERIFY(damaged.plan()->executeButton()->isEnabled());
+    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Space}) { // one too many after the key that opened the page
+        ShownWindow::key(key);
+    }
     QCOMPARE(damaged.plan()->state(), PlanView::State::Ready);
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.damaged);
     QVERIFY(!QFile::exists(QString::fromStdString(damaged.copy.backups())));
@@ -171,8 +166,6 @@ void TestPlanView::closingThePageStopsNothing()
     damaged.openPlan();
     QTRY_VERIFY(damaged.plan()->executeButton()->isEnabled());
     damaged.plan()->executeButton()->click();
-    QTRY_VERIFY(damaged.question() != nullptr);
-    QTest::keyClick(damaged.question(), Qt::Key_Return);
     damaged.shown->workspace().closePage(u"plan"_s);
     QTRY_VERIFY(damaged.isReady() && !damaged.hasFinding());
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.whole);
@@ -182,6 +175,7 @@ void TestPlanView::showsBothSides()
 {
     Damaged damaged;
     damaged.openPlan();
+    damaged.plan()->findChild<QAbstractButton*>(u"plan.showBytes"_s)->click();
     ui::PlanBytes& bytes = damaged.plan()->bytes();
     QTRY_COMPARE(bytes.summary(), u"removes the last 480 B; the rest is unchanged"_s);
     QCOMPARE(bytes.view(0).layout().bytes(), damaged.damaged.size());
@@ -201,17 +195,16 @@ void TestPlanView::greyWhileABrokerRuns()
         QTRY_VERIFY(!plan.executeButton()->isEnabled());
         QVERIFY(plan.checks().objection().startsWith(u"A broker has locked "_s));
         QTRY_VERIFY(!damaged.shown->window->actions().action(u"repair.execute"_s)->isEnabled());
+        QVERIFY(plan.checks().isVisible());
         plan.executeButton()->click();
-        QVERIFY(damaged.question() == nullptr);
+        QCOMPARE(plan.state(), PlanView::State::Ready);
     }
     QTRY_VERIFY(plan.executeButton()->isEnabled());
 
-    // A broker that starts while the question is open: refused, and nothing is written.
-    plan.executeButton()->click();
-    QTRY_VERIFY(damaged.question() != nullptr);
+    // A broker that starts just before the click: refused, and nothing is written.
     const LockHolder broker(damaged.copy.logDir() + "/.lock");
     QVERIFY(broker.isHeld());
-    QTest::keyClick(damaged.question(), Qt::Key_Return);
+    plan.executeButton()->click();
     QTRY_VERIFY(plan.note().startsWith(u"Nothing was changed: A broker has locked "_s));
     QCOMPARE(plan.state(), PlanView::State::Ready);
     QCOMPARE(damaged.copy.read(test::kTimeIndex), damaged.damaged);
@@ -256,8 +249,6 @@ void TestPlanView::lastChangeCanBeUndoneLater()
     QAction* execute = damaged.shown->window->actions().action(u"repair.execute"_s);
     QTRY_VERIFY(execute->isEnabled());
     execute->trigger();
-    QTRY_VERIFY(damaged.question() != nullptr);
-    QTest::keyClick(damaged.question(), Qt::Key_Return);
     QTRY_VERIFY(damaged.isIn(PlanView::State::Done));
 
     // Another day: a new window.
@@ -345,11 +336,8 @@ void TestPlanView::stepsCanBeLeftOut()
     copyCommand->trigger();
     QVERIFY(QApplication::clipboard()->text().endsWith(u" --segment 819 --only index"_s));
     QTRY_VERIFY(plan.executeButton()->isEnabled());
+    QCOMPARE(plan.executeButton()->text(), u"Change 1 file(s)"_s);
     plan.executeButton()->click();
-    auto* question = shown.window->findChild<QMessageBox*>(u"plan.question"_s);
-    QVERIFY(question != nullptr);
-    QCOMPARE(question->text(), u"Change 1 file(s) of codec-lz4-0?"_s);
-    QTest::keyClick(question, Qt::Key_Return);
     QTRY_VERIFY(isIn(PlanView::State::Done));
     QCOMPARE(copy.read(test::kOffsetIndex), offsets);
     QCOMPARE(copy.read(test::kTimeIndex), times); // left out

@@ -12,12 +12,11 @@
 #include "tests/ui/repair_case.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/widgets.h"
+#include "ui/plan/account_bar.h"
 #include "ui/plan/history_dialog.h"
 #include "ui/plan/plan_checks.h"
 #include "ui/plan/plan_decoded.h"
 #include "ui/plan/plan_view.h"
-#include "ui/plan/plan_ways.h"
-#include "ui/timeline/range_rows.h"
 
 using namespace Qt::StringLiterals;
 using test::Case;
@@ -44,7 +43,6 @@ private Q_SLOTS:
     void sameAsTheBroker();
     void truncation();
     void leftovers();
-    void waysByKeyboard();
     void restoresAFlippedBit();
     void verdictBarPlans();
     void failureHalfWay();
@@ -84,15 +82,8 @@ void TestPlanViewRepair::salvageAndPutInPlace()
     QTRY_VERIFY(broken.isIn(State::Ready));
     PlanView& plan = *broken.plan();
     broken.chooseExpertRepair(Verb::Salvage);
-    // What the plan removes is drawn as corrupt before it, so the repair does not seem to cause the loss.
-    const auto& rows = plan.strips().rows();
-    QCOMPARE(rows.size(), 3U);
-    QCOMPARE(rows[0].log.ranges.size(), 1U);
-    QCOMPARE(rows[1].log.ranges.size(), 1U);
-    const core::HarmedRange now = rows[0].log.ranges.front();
-    const core::HarmedRange after = rows[1].log.ranges.front();
-    QVERIFY(now.harm == core::Harm::Corrupt && after.harm == core::Harm::Missing);
-    QVERIFY(now.from == 49 && after.from == now.from && after.to == now.to);
+    const core::AccountRange* const skipped = plan.afterBar().content().account.at(core::Offset{49});
+    QVERIFY(skipped != nullptr && skipped->state == core::OffsetState::GivenUp && skipped->offsets.from.value == 49);
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QCOMPARE(broken.now(), broken.before); // the original is only read
@@ -130,7 +121,7 @@ void TestPlanViewRepair::sameAsTheBroker()
     PlanView& plan = *broken.plan();
     broken.chooseExpertRepair(Verb::Recover);
     QVERIFY(!plan.plan()->lost.empty());
-    QCOMPARE(plan.ways().card(4)->loss(), u"Loses offsets 49 to 180"_s); // the log ends at 181
+    QVERIFY2(plan.losses().contains(u" offsets 49 to 180 "), qPrintable(plan.losses())); // the log ends at 181
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
     QCOMPARE(logsIn(broken.dir), logsIn(broken.brokerMade())); // as the broker itself left them
@@ -236,27 +227,6 @@ void TestPlanViewRepair::leftovers()
     QVERIFY(!fs::exists(name));
     left.undo();
     QCOMPARE(left.now(), left.before);
-}
-
-void TestPlanViewRepair::waysByKeyboard()
-{
-    const Case broken(kBadBatch);
-    broken.planFinding("batch-crc-mismatch");
-    QTRY_VERIFY(broken.isIn(State::Ready));
-    PlanView& plan = *broken.plan();
-    QVERIFY(plan.way().restoreBits && plan.ways().card(0)->isVisible() && !plan.ways().card(1)->isVisible());
-    QTest::mouseClick(plan.ways().findChild<QToolButton*>(u"plan.fold"_s), Qt::LeftButton);
-    plan.ways().card(0)->setFocus();
-    ShownWindow::key(Qt::Key_Down);
-    QTRY_VERIFY(broken.isIn(State::Ready) && plan.way().acceptLoss);
-    QVERIFY(plan.ways().card(1)->isChecked());
-    QVERIFY(plan.ways().card(1)->hasFocus());
-    for (int i = 0; i < 3; ++i) {
-        ShownWindow::key(Qt::Key_Down);
-    }
-    QTRY_COMPARE(plan.way().verb, Verb::Recover);
-    QCOMPARE(broken.now(), broken.before);
-    QVERIFY(!fs::exists(broken.backups()));
 }
 
 void TestPlanViewRepair::restoresAFlippedBit()
@@ -420,7 +390,7 @@ void TestPlanViewRepair::largeText()
     };
     QTRY_VERIFY(whole(*plan.executeButton()));
     QVERIFY(whole(*plan.findChild<QPushButton*>(u"plan.copy"_s)));
-    QVERIFY(whole(plan.strips()));
+    QVERIFY(whole(plan.afterBar()));
     QCOMPARE(broken.shown->window->width(), 1440);
     broken.shown->preferences.setTextPercent(100);
 }
@@ -437,7 +407,9 @@ void TestPlanViewRepair::aLossIsNamedAndNeedsItsOwnButton()
     broken.planFinding("batch-crc-mismatch");
     QTRY_VERIFY(broken.isIn(State::Ready));
     const PlanView& plan = *broken.plan();
-    QVERIFY(plan.way().acceptLoss);
+    QVERIFY(!plan.way().acceptLoss && plan.losses().isEmpty());
+    plan.ladder().giveUpBox().click();
+    QTRY_VERIFY(broken.isIn(State::Ready) && plan.way().acceptLoss);
     QVERIFY2(plan.losses().startsWith(u"What is lost: the records at offsets 49 to ") &&
                  plan.losses().endsWith(u" of crc-s1-first-unclean-0."),
              qPrintable(plan.losses()));

@@ -176,25 +176,22 @@ void TestRepairActions::outcomeComesTrue_data()
     }
 }
 
-/// What the cell "With this plan" says is what is there once the plan was carried out.
+/// What the page expects is what is there once the plan was carried out.
 void TestRepairActions::outcomeComesTrue()
 {
     QFETCH(QString, name);
     const Case broken(name.toStdString());
     broken.trigger(u"repair.other.recover"_s);
     QTRY_VERIFY(broken.isIn(State::Ready) && broken.plan()->isLoaded());
-    const ui::StartWords said = broken.plan()->withPlan();
-    QVERIFY(!said.headline.isEmpty());
-    const auto* bar = broken.shown->window->verdictBar();
-    QVERIFY2(bar->accessibleName().contains(u"With this plan: "_s + said.headline), qPrintable(bar->accessibleName()));
+    QVERIFY(broken.plan()->outcome() != nullptr && !broken.plan()->outlook().headline.isEmpty());
+    const core::Verdict said = broken.plan()->outcome()->verdict;
     broken.execute();
     QTRY_VERIFY(broken.isIn(State::Done));
-    QVERIFY(broken.plan()->withPlan().headline.isEmpty()); // now it is no longer a plan
-    QVERIFY(!bar->accessibleName().contains(u"With this plan"_s));
-    const ui::PlanOutcome now{broken.shown->document().verdict()};
-    const core::RepairPlan& done = *broken.plan()->plan();
-    QCOMPARE(said.headline, ui::wordOutcome(now, done).headline);
-    QCOMPARE(said.look, ui::wordOutcome(now, done).look);
+    QVERIFY(broken.plan()->outlook().headline.isEmpty()); // now it is no longer a plan
+    const core::Verdict& now = broken.shown->document().verdict();
+    QCOMPARE(core::english(core::headlineOf(said.problem)), core::english(core::headlineOf(now.problem)));
+    QCOMPARE(core::english(said.startup.headline), core::english(now.startup.headline));
+    QVERIFY(said.problem.rating == now.problem.rating && said.startup.rating == now.startup.rating);
 }
 
 /// Stop leaves what was there before, or all that was planned: nothing in between.
@@ -271,7 +268,7 @@ void TestRepairActions::failedAndResumed()
     QVERIFY(resumed > 0);
 }
 
-/// F12, Ctrl+Enter, Enter; then Undo has the focus: Space, Enter. No pointer anywhere.
+/// F12, Ctrl+Enter; then Undo has the focus: Space, Enter. No pointer anywhere.
 void TestRepairActions::keyboardAllTheWay()
 {
     const Case broken("lepoch-text-unclean");
@@ -282,8 +279,6 @@ void TestRepairActions::keyboardAllTheWay()
     QTRY_VERIFY(broken.plan() != nullptr && broken.isIn(State::Ready));
     QTRY_VERIFY(broken.plan()->executeButton()->isEnabled());
     ShownWindow::key(Qt::Key_Return, Qt::ControlModifier);
-    QTRY_VERIFY(broken.question() != nullptr);
-    QTest::keyClick(broken.question(), Qt::Key_Return);
     QTRY_VERIFY(broken.isIn(State::Done));
     QVERIFY(broken.now() != broken.before);
     QApplication::setActiveWindow(broken.shown->window.get()); // as a window manager does when a dialog closes

@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QTableView>
 #include <QTest>
+#include <QToolButton>
 
 #include "core/repair/plan_changes.h"
 #include "core/repair/repair_findings.h"
@@ -107,8 +108,6 @@ public:
         QTRY_VERIFY(isIn(State::Ready));
         QTRY_VERIFY2(plan()->executeButton()->isEnabled(), qPrintable(plan()->checks().objection()));
         plan()->executeButton()->click();
-        QTRY_VERIFY(question() != nullptr);
-        QTest::keyClick(question(), Qt::Key_Return);
     }
     QMessageBox* question() const { return shown.window->findChild<QMessageBox*>(u"plan.question"_s); }
 
@@ -144,13 +143,13 @@ void TestRepairSeveral::allThatNeedSomeone()
     QTRY_VERIFY(window.isIn(State::Ready));
     ui::PlanView& plan = *window.plan();
     QVERIFY2(plan.answer().startsWith(u"Repair 3 partition"_s), qPrintable(plan.answer()));
+    plan.filesButton()->click();
     QVERIFY(plan.partitions().isVisible());
     for (const std::string& dir : kDamaged) {
         QVERIFY2(stepsOf(plan, dir) > 0, dir.c_str());
     }
     QTRY_VERIFY(plan.isLoaded());
-    QVERIFY2(plan.withPlan().headline.endsWith(u"Starts · No problems found"_s),
-             qPrintable(plan.withPlan().headline));
+    QCOMPARE(plan.outlook().headline, u"After this plan, the check finds no problem."_s);
     // A partition leads to its steps.
     plan.partitions().setCurrentItem(plan.partitions().topLevelItem(2));
     const auto* table = plan.findChild<QTableView*>(u"plan.steps"_s);
@@ -189,8 +188,6 @@ void TestRepairSeveral::restoresFromOtherReplicas()
     QTRY_VERIFY(window.plan() != nullptr && window.plan()->state() == State::Ready);
     QTRY_VERIFY2(window.plan()->executeButton()->isEnabled(), qPrintable(window.plan()->checks().objection()));
     window.plan()->executeButton()->click();
-    QTRY_VERIFY(window.question() != nullptr);
-    QTest::keyClick(window.question(), Qt::Key_Return);
     QTRY_VERIFY(window.plan()->state() == State::Done);
     QCOMPARE(test::readFile(cluster + "/kafka-1" + log), intact);
 }

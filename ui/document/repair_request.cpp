@@ -96,20 +96,18 @@ bool onlyRebuilds(const core::Assessment& assessment)
     return !repairSteps(assessment, core::isProblem).empty() && repairSteps(assessment, needsMore).empty();
 }
 
-std::vector<RepairRequest> expertRepairs(std::span<const core::Finding> findings)
+RepairRequest withChoices(RepairRequest request, std::vector<std::string> replicas, bool givesUp)
 {
-    std::vector<RepairRequest> requests;
-    const auto corrupt = std::ranges::find_if(findings, [](const core::Finding& each) {
-        return canPlan(each) && each.repair.verb == core::RepairVerb::Salvage;
-    });
-    if (corrupt != findings.end()) {
-        requests = {{.verb = Verb::Findings, .acceptLoss = true}, {.verb = Verb::Salvage}};
-        if (!corrupt->places.empty() && corrupt->places.front().offset) {
-            requests.push_back({.verb = Verb::Truncate, .to = *corrupt->places.front().offset});
-        }
+    if (givesUp || !replicas.empty()) { // on the command line, these exclude --finding too
+        request.ids.clear();
     }
-    requests.push_back({.verb = Verb::Recover});
-    return requests;
+    if (givesUp || request.acceptLoss || !replicas.empty()) {
+        request.lossless = !givesUp;
+        request.restoreBits = request.restoreBits && !givesUp; // --accept-loss includes that
+    }
+    request.acceptLoss = givesUp;
+    request.replicas = std::move(replicas);
+    return request;
 }
 
 } // namespace ui

@@ -1,5 +1,5 @@
 #pragma once
-// Which repairs the window offers: the rehearsed steps of the assessment, and after them the verbs for experts.
+// Which repairs the window offers: the rehearsed steps of the assessment.
 
 #include <set>
 #include <span>
@@ -33,7 +33,7 @@ std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
                                            const std::function<bool(const core::Finding&)>& concerns);
 /// There are repair steps, and they do nothing but rebuild indexes.
 bool onlyRebuilds(const core::Assessment& assessment);
-/// What else can be done to a partition with these findings. None of it was rehearsed.
-std::vector<RepairRequest> expertRepairs(std::span<const core::Finding> findings);
+/// A request of `repair` as the plan page varies it: with copies of other replicas, and with or without its last stage.
+RepairRequest withChoices(RepairRequest request, std::vector<std::string> replicas, bool givesUp);
 
 } // namespace ui

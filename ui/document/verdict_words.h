@@ -25,7 +25,6 @@ struct VerdictWords {
     bool namesSettings = false; // the verdict depends on topic settings
     Button button = Button::None;
     int partitionsToPlan = 0; // where it is a log dir that is looked at
-    StartWords withPlan = {}; // how things stand after the plan that is shown; no headline: none is
 };
 
 VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& coverage = {},

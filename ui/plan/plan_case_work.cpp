@@ -2,55 +2,14 @@
 
 #include <algorithm>
 
+#include "core/health/replicas/replica_survey.h"
 #include "core/repair/case_repair.h"
-#include "core/repair/restore_pieces.h"
-#include "core/report/ticket/report_damage.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 
 namespace ui {
 
 namespace {
-
-void addTransfers(std::vector<Transfer>& transfers, const core::SurveyedPartition& surveyed, std::size_t target,
-                  const core::RunContext& context)
-{
-    core::RestoredLog log;
-    try {
-        log = core::restoredLogOf(surveyed, target, context);
-    } catch (const core::Error&) {
-        return; // it succeeded for the plan a moment ago, so the job was stopped or the preflight will object
-    }
-    std::vector<core::TimelineRow> rows = core::comparedRows(surveyed.partition, surveyed.comparison);
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-        rows[i].name =
-            rows[i].name.empty() ? core::sentence("%1", {core::arg::path(surveyed.files[i].shown)}) : rows[i].name;
-    }
-    const auto after = std::make_shared<core::TimelineRow>(core::TimelineRow{rows[target].name});
-    const auto replicas = std::make_shared<const std::vector<core::TimelineRow>>(std::move(rows));
-    std::size_t previous = target;
-    for (const auto& [donor, run] : log.pieces) {
-        if (after->segments.empty()) {
-            after->from = log.replaced ? run.offsets.from.value : (*replicas)[target].from;
-            after->segments = log.replaced ? std::vector{run.segment} : (*replicas)[target].segments;
-        }
-        if (run.segment > after->segments.back()) {
-            after->segments.push_back(run.segment);
-        }
-        after->to = run.offsets.to.value;
-        if (donor != target && donor == previous) {
-            transfers.back().offsets.to = run.offsets.to;
-            transfers.back().bytes += run.bytes;
-        } else if (donor != target) {
-            transfers.push_back(
-                {surveyed.partition.name, run.offsets, run.bytes, donor, target, log.proofs[donor], replicas, after});
-        }
-        previous = donor;
-    }
-    for (const core::OffsetSpan& lost : surveyed.comparison.needs[target].lost) {
-        after->ranges.push_back({core::Harm::Missing, lost.from.value, lost.to.value});
-    }
-}
 
 /// Where the batches of a donor lie is only known for the files as they were checked.
 bool isStillTrue(const core::Assessment& found)
@@ -76,7 +35,7 @@ core::Case replicasToRepair(const PlanSource& source)
     return replicas.empty() ? whole : whole.narrowedTo(replicas);
 }
 
-core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request,
+core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
                                          const core::RunContext& context)
 {
     const core::Assessment* const found = source.found && isStillTrue(*source.found) ? source.found.get() : nullptr;
@@ -91,15 +50,14 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
     }
     PlannedRepair planned;
     core::RepairEvents events;
-    events.restored = [&](const core::SurveyedPartition& surveyed, std::size_t replica) {
-        addTransfers(planned.transfers, surveyed, replica, context);
-    };
+    notes.listenTo(events, request, context);
+    if (found != nullptr) {
+        notes.take(*found, request.partitions);
+    }
     core::Result<std::vector<core::RepairPlan>> made = core::planCaseRepair(subject, request, context, events, found);
     if (!made) {
         return made.error();
     }
-    std::ranges::stable_sort(planned.transfers, {},
-                             [](const Transfer& each) { return std::tie(each.partition, each.to); });
     std::vector<core::RepairPlan>& plans = made.value();
     core::RepairPlan all;
     all.verb = "repair";
@@ -128,7 +86,6 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
     std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.steps.empty(); });
     planned.plan = std::make_shared<const core::RepairPlan>(std::move(all));
     planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
-    planned.checks = checkPlan(planned, source.backupRoot);
     std::vector<std::string> logDirs;
     for (const core::CaseLogDir& logDir : subject.logDirs()) {
         logDirs.push_back(logDir.directory->diskPath().value_or(""));

@@ -7,7 +7,7 @@ namespace ui {
 
 /// All brokers of the input, with the partitions of the source in view.
 core::Case replicasToRepair(const PlanSource& source);
-core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request,
+core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
                                          const core::RunContext& context);
 
 } // namespace ui

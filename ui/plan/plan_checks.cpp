@@ -53,9 +53,29 @@ QString PlanChecks::objection() const
     return found == lines_.end() ? QString() : localized(found->text);
 }
 
+void PlanChecks::setShowsAll(bool all)
+{
+    if (std::exchange(showsAll_, all) != all) {
+        refresh();
+    }
+}
+
+bool PlanChecks::showsAny() const
+{
+    return !shownLines().empty();
+}
+
+std::vector<core::PreflightLine> PlanChecks::shownLines() const
+{
+    std::vector<core::PreflightLine> shown = lines_;
+    std::erase_if(shown, [this](const core::PreflightLine& line) { return !showsAll_ && line.ok && !line.unverified; });
+    return shown;
+}
+
 void PlanChecks::refresh()
 {
-    while (cells_.size() < lines_.size()) {
+    const std::vector<core::PreflightLine> lines = shownLines();
+    while (cells_.size() < lines.size()) {
         const auto place = static_cast<int>(cells_.size());
         const Cell cell{new QLabel(this), new ElidedLabel(this)};
         cell.text->setWrapping(); // a sentence without its middle can say the opposite
@@ -64,11 +84,11 @@ void PlanChecks::refresh()
         grid_->addWidget(cell.text, place / kPairs, place % kPairs * 2 + 1);
         cells_.push_back(cell);
     }
-    grid_->setColumnStretch(3, lines_.size() > 1 ? 1 : 0);
+    grid_->setColumnStretch(3, lines.size() > 1 ? 1 : 0);
     const Tints tints = Tints::current();
     for (std::size_t i = 0; i < cells_.size(); ++i) {
         const Cell& cell = cells_[i];
-        const bool used = i < lines_.size();
+        const bool used = i < lines.size();
         if (i % kPairs == 0) { // room for characters that are taller than the font's own
             grid_->setRowMinimumHeight(static_cast<int>(i) / kPairs, used ? scaled(19) : 0);
         }
@@ -77,19 +97,19 @@ void PlanChecks::refresh()
         if (!used) {
             continue;
         }
-        const bool ok = lines_[i].ok;
-        cell.glyph->setPixmap(glyph(lines_[i].unverified ? Look::Info
-                                    : ok                 ? Look::Ok
-                                                         : Look::Block,
+        const bool ok = lines[i].ok;
+        cell.glyph->setPixmap(glyph(lines[i].unverified ? Look::Info
+                                    : ok                ? Look::Ok
+                                                        : Look::Block,
                                     scaled(15), devicePixelRatioF()));
         cell.text->setFont(ok ? secondaryFont() : bold(secondaryFont()));
         setInk(cell.text, ok ? tints.color(Tint::Text) : tints.foreground(Look::Block));
-        const QString sentence = localized(lines_[i].text);
+        const QString sentence = localized(lines[i].text);
         cell.text->setText(sentence);
         //: a condition of a repair, as a screen reader speaks it
-        cell.text->setAccessibleName(lines_[i].unverified ? sentence
-                                     : ok                 ? tr("Passed: %1").arg(sentence)
-                                                          : tr("Failed: %1").arg(sentence));
+        cell.text->setAccessibleName(lines[i].unverified ? sentence
+                                     : ok                ? tr("Passed: %1").arg(sentence)
+                                                         : tr("Failed: %1").arg(sentence));
     }
 }
 

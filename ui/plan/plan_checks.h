@@ -20,11 +20,15 @@ public:
     explicit PlanChecks(QWidget* parent);
 
     void setLines(const std::vector<core::PreflightLine>& lines);
+    /// Otherwise only those that fail or could not be checked.
+    void setShowsAll(bool all);
+    bool showsAny() const;
     bool allOk() const;
     /// The first line that speaks against it; empty: none.
     QString objection() const;
 
 private:
+    std::vector<core::PreflightLine> shownLines() const;
     void refresh();
 
     struct Cell {
@@ -32,6 +36,7 @@ private:
         ElidedLabel* text = nullptr;
     };
     std::vector<core::PreflightLine> lines_;
+    bool showsAll_ = true;
     std::vector<Cell> cells_;
     QGridLayout* grid_;
 };

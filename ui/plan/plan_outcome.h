@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/advice/plan_stages.h"
 #include "core/change/plan.h"
 #include "core/health/check_log_dir.h"
 #include "core/repair/plan_outcome.h"
@@ -14,16 +15,13 @@ namespace ui {
 
 using core::PlanOutcome;
 
-/// What a plan removes and what it leaves broken. Nothing is green until the outcome is known to be healthy.
-struct PlanCost {
-    QString loss = {};
+/// The line above the button. Nothing is green until the outcome is known to be healthy.
+struct PlanOutlook {
+    QString headline = {};
+    QString more = {};
     std::optional<Look> look = {};
-    QString remaining = {};
-    std::optional<Look> remainingLook = {};
 };
-PlanCost wordCost(const core::RepairPlan& plan, const std::optional<core::Result<PlanOutcome>>& outcome);
-
-/// "Starts · Loses records · No problems found"; details: the findings that stay.
-StartWords wordOutcome(const PlanOutcome& outcome, const core::RepairPlan& plan);
+PlanOutlook wordOutlook(const core::PlanStages& stages, bool loses,
+                        const std::optional<core::Result<PlanOutcome>>& outcome);
 
 } // namespace ui

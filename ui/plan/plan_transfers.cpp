@@ -24,15 +24,9 @@ PlanTransfers::PlanTransfers(QWidget* parent)
 
 void PlanTransfers::setPlan(const PlannedRepair& planned)
 {
-    transfers_ = planned.transfers;
+    transfers_ = planned.summary != nullptr ? planned.summary->copies : std::vector<core::CopiedBatches>();
     omissions_ = transfers_.empty() ? std::vector<core::PlanOmission>() : planned.plan->omissions;
     refresh();
-}
-
-const Transfer* PlanTransfers::current() const
-{
-    const int row = currentIndex().row();
-    return row >= 0 && row < std::ssize(transfers_) ? &transfers_[static_cast<std::size_t>(row)] : nullptr;
 }
 
 void PlanTransfers::refresh()
@@ -49,10 +43,10 @@ void PlanTransfers::refresh()
         item->setToolTip(kProof, literalToolTip(cells.back()));
         item->setSizeHint(kProof, {0, scaled(26)});
     };
-    for (const Transfer& each : transfers_) {
+    for (const core::CopiedBatches& each : transfers_) {
         add({escapedName(each.partition), rangeText(each.offsets.from.value, each.offsets.to.value),
-             localized((*each.replicas)[each.from].name), localized((*each.replicas)[each.to].name),
-             formatBytes(each.bytes), tr("Every CRC is valid. %1").arg(localized(each.proof))},
+             localized(each.source), localized(each.target), formatBytes(each.bytes),
+             tr("Every CRC is valid. %1").arg(localized(each.proof))},
             true);
     }
     for (const core::PlanOmission& each : omissions_) {

@@ -14,13 +14,11 @@ public:
 
     /// Also lists what the plan leaves out.
     void setPlan(const PlannedRepair& planned);
-    /// Null if no range is current.
-    const Transfer* current() const;
 
 private:
     void refresh();
 
-    std::vector<Transfer> transfers_;
+    std::vector<core::CopiedBatches> transfers_;
     std::vector<core::PlanOmission> omissions_;
 };
 

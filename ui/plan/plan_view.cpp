@@ -5,6 +5,7 @@
 #include <QProgressBar>
 #include <QTableView>
 
+#include "core/health/replicas/replica_survey.h"
 #include "core/repair/case_repair.h"
 #include "ui/document/actions.h"
 #include "ui/document/document.h"
@@ -46,7 +47,7 @@ PlanView::PlanView(const ViewContext& context, QWidget* parent, bool belowReplic
         connect(&document, progressed, this, &PlanView::takeStage, Qt::QueuedConnection);
     }
     connect(&document.starts(), &Starts::contextChanged, this, &PlanView::takeSettings, Qt::QueuedConnection);
-    connect(&document, &Document::verdictChanged, this, &PlanView::refreshStrips);
+    connect(&document, &Document::verdictChanged, this, &PlanView::refreshButtons);
     connect(&document, &Document::filesChanged, this, &PlanView::checkNow);
     connect(&document, &Document::filesChanged, this, &PlanView::lookAhead);
     connect(&document, &Document::jobFinished, this, &View::loadedChanged, Qt::QueuedConnection);
@@ -94,8 +95,8 @@ bool PlanView::isOfCase(const RepairRequest& way) const
 {
     const Document& document = context_.document;
     const auto replicasDiffer = [checked = document.assessment()] { return checked && !checked->replicas.empty(); };
-    return document.hasGlance() && document.glance().opened.logDirs != nullptr &&
-           way.verb == RepairRequest::Verb::Findings && !way.downgrade &&
+    return document.hasGlance() && document.glance().opened.logDirs != nullptr && isStaged(way) &&
+           way.replicas.empty() &&
            (belowReplicas_ || document.isLogDir() ||
             (way.ids.empty() ? replicasDiffer() : core::restoresFromReplicas(way)));
 }
@@ -182,6 +183,10 @@ void PlanView::planAgain()
 {
     if (!isBusy()) {
         replan_ = true;
+        if (change_) { // its choices were for the files as they were before
+            asked_ = asked_ && !(isStaged(request_) && state_ == State::Done);
+            way_ = request_.acceptLoss && asked_ ? 1 : 0;
+        }
         setChange(std::nullopt);
         copied_.clear();
         context_.document.reload(); // takeGlance() goes on
@@ -262,7 +267,6 @@ void PlanView::setState(State state)
         recheck_.stop();
     }
     refresh();
-    emit outcomeChanged(); // it is shown as long as the plan is ahead
     emit loadedChanged();
 }
 
@@ -292,9 +296,12 @@ void PlanView::showEvent(QShowEvent* event)
 
 void PlanView::focusNext()
 {
-    QWidget* next = topicId_->isVisibleTo(this) && wantsTopicId() ? static_cast<QWidget*>(topicId_->field()) : table_;
-    for (QPushButton* button : {execute_, undo_, place_, again_}) {
-        if (button->isVisibleTo(this) && button->isEnabled()) {
+    QWidget* next = stack_->currentWidget() == content_ ? table_ : stack_->currentWidget();
+    next = topicId_->isVisibleTo(this) && wantsTopicId() ? topicId_->field() : next;
+    // Not a button that writes without a question: the Enter that opened the page may be pressed once too often.
+    const bool offersPlan = execute_->isVisibleTo(this) && execute_->isEnabled();
+    for (QPushButton* button : {undo_, place_, again_}) {
+        if (!offersPlan && button->isVisibleTo(this) && button->isEnabled()) {
             next = button;
             break;
         }

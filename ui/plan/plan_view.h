@@ -1,10 +1,12 @@
 #pragma once
-// The repair plan page: what would change, why, and the bytes before and after. It writes nothing before Execute was
-// pressed and confirmed; then the page becomes the record of what was done, with Undo.
+// The repair plan page: the account before and after, the three stages, and on request the files and their bytes. It
+// writes nothing before its button is pressed, and asks first if records are lost. Then the page becomes the record of
+// what was done, with Undo.
 
 #include <QPointer>
 #include <QTimer>
 
+#include <array>
 #include <functional>
 
 #include "ui/document/change_work.h"
@@ -18,21 +20,21 @@ class QProgressBar;
 class QPushButton;
 class QStackedWidget;
 class QTableView;
+class QToolButton;
 
 namespace ui {
 
+class AccountBar;
 class ChoiceButtons;
 class ElidedLabel;
-class HarmLegend;
 class JobHandle;
 class PlanBytes;
 class PlanChecks;
+class PlanLadder;
 class PlanPartitions;
 class PlanStepsModel;
 class PlanTopicId;
 class PlanTransfers;
-class PlanWays;
-class RangeRows;
 class StatePage;
 
 class PlanView : public View {
@@ -60,22 +62,21 @@ public:
     PlanBytes& bytes() const { return *bytes_; }
     PlanChecks& checks() const { return *checks_; }
     PlanPartitions& partitions() const { return *partitions_; }
-    RangeRows& strips() const { return *strips_; }
+    AccountBar& afterBar() const { return *after_; }
     PlanTransfers& transfers() const { return *transfers_; }
-    PlanWays& ways() const { return *wayCards_; }
+    PlanLadder& ladder() const { return *ladder_; }
+    QToolButton* filesButton() const { return files_; }
     PlanTopicId& topicId() const { return *topicId_; }
     const RepairRequest& way() const { return ways_[way_].request; }
     QPushButton* executeButton() const { return execute_; }
     QPushButton* undoButton() const { return undo_; }
     QPushButton* resumeButton() const { return resume_; }
-    /// How things stand after the plan that is shown; no headline where none is.
-    StartWords withPlan() const;
+    /// How things stand after the plan that is shown; null until that is known.
+    const PlanOutcome* outcome() const { return outcome_ && *outcome_ ? &outcome_->value() : nullptr; }
+    PlanOutlook outlook() const;
     QString answer() const;
     QString losses() const;
     QString note() const; // what speaks against it, or went wrong
-
-signals:
-    void outcomeChanged();
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -88,8 +89,12 @@ private:
     void startAnew();
     void takeGlance();
     void takeSettings();
-    void setWays(std::vector<Way> ways);
-    std::vector<Way> offeredWays() const;
+    void setRequest(RepairRequest request);
+    std::vector<const core::Step*> advisedSteps() const;
+    RepairRequest advisedRequest() const;
+    void setReplicas(const std::vector<std::string>& paths);
+    void setGivingUp(bool givesUp);
+    void resetWays();
     void makePlan();
     void chooseWay(std::size_t way);
     void lookAfter();
@@ -121,10 +126,14 @@ private:
     void focusNext(); // what is to be pressed next
     void refresh();
     void refreshAnswer();
-    void refreshWays();
+    void refreshStages();
+    void refreshOutlook();
+    bool showsStages() const;
+    bool asksFirst() const;
+    void showBytes();
     bool wantsTopicId() const;
     void refreshTopicId();
-    void refreshStrips();
+    void refreshBars();
     QString sentence() const;
     void refreshButtons();
     void retranslate();
@@ -146,9 +155,7 @@ private:
 
     State state_ = State::Idle;
     struct Way {
-        RepairRequest request;
-        core::Text step = {}; // what the assessment says of it
-        bool forExperts = false;
+        RepairRequest request = {};
         std::optional<PlannedRepair> planned = {};
         QString failure = {};                                  // why there is no plan
         std::optional<core::Result<PlanOutcome>> outcome = {}; // of `planned`
@@ -159,12 +166,16 @@ private:
     bool wholeCase_ = false;                  // rather than the open partition
     bool waiting_ = false;                    // for the document to end its check
     std::string aim_;                         // the id of the finding to fix; empty: all
-    std::vector<Way> ways_ = {Way{}};         // never empty
+    RepairRequest request_;                   // as it was asked for or advised
+    std::vector<std::string> replicas_;       // that the user has added
+    std::array<Way, 2> ways_;                 // without and with the last stage
     std::size_t way_ = 0;                     // the chosen one
     std::optional<std::string> typedTopicId_; // by a person, for these ways
     bool asked_ = false;                      // for this request, rather than the steps
     std::string path_;                        // of the partition that the plan is for
     PlannedRepair planned_;
+    std::shared_ptr<const core::PlanSummary> summary_; // of planned_, or else what is expected while it is planned
+    core::Text advisedLoss_;                           // of the last stage, by the assessment
     std::optional<core::ChangeRecord> change_;         // made by this page
     std::optional<core::ChangeOutlook> outlook_;       // of lastChange(), once it is known
     std::vector<std::string> journals_;                // of the plans that it carried out
@@ -178,16 +189,19 @@ private:
     std::vector<std::shared_ptr<const StepBytes>> loaded_; // by step
 
     PlanStepsModel* model_;
+    QWidget* head_ = nullptr;
     QLabel* glyph_ = nullptr;
     ElidedLabel* answer_ = nullptr;
     ElidedLabel* detail_ = nullptr;
     ElidedLabel* losses_ = nullptr;
-    HarmLegend* legend_ = nullptr;
     ChoiceButtons* scope_ = nullptr;
     ChoiceButtons* level_ = nullptr; // batches or files
     PlanTransfers* transfers_ = nullptr;
-    RangeRows* strips_ = nullptr;
-    PlanWays* wayCards_ = nullptr;
+    QWidget* bars_ = nullptr;
+    AccountBar* now_ = nullptr;
+    AccountBar* after_ = nullptr;
+    PlanLadder* ladder_ = nullptr;
+    QWidget* stages_ = nullptr; // scrolls the ladder
     PlanTopicId* topicId_ = nullptr;
     PlanPartitions* partitions_ = nullptr;
     QStackedWidget* stack_ = nullptr;
@@ -196,6 +210,10 @@ private:
     QTableView* table_ = nullptr;
     PlanBytes* bytes_ = nullptr;
     QWidget* footer_ = nullptr;
+    QLabel* outlookGlyph_ = nullptr;
+    QLabel* outlookText_ = nullptr;
+    QToolButton* files_ = nullptr;
+    ElidedLabel* backup_ = nullptr;
     PlanChecks* checks_ = nullptr;
     ElidedLabel* note_ = nullptr;
     QProgressBar* progress_ = nullptr;

@@ -30,23 +30,25 @@ void PlanView::ask(const QString& question, const QString& detail, const QString
     refreshButtons();
 }
 
+bool PlanView::asksFirst() const
+{
+    return plan() != nullptr && planned_.output.empty() && losesRecords(*plan());
+}
+
 void PlanView::askToExecute()
 {
-    if (canExecute() && !planned_.output.empty()) {
-        ask(tr("Write a copy of %1?").arg(partitionName()),
-            tr("The copy is written to %1. %2 is not modified.").arg(escapedName(planned_.output), partitionName()),
-            tr("Write copy"), [this] { execute(); });
-    } else if (canExecute()) {
-        const QString folder = escapedName(backupRoot());
-        const QString backup = tr("The originals are backed up to %1 first. Undo restores them.").arg(folder);
-        const bool loses = losesRecords(*plan());
-        ask(tr("Change %Ln file(s) of %1?", nullptr, stepCount()).arg(partitionName()),
-            (losses() + u'\n' + backup).trimmed(), loses ? tr("Accept the loss and execute") : tr("Execute"),
-            [this] { execute(); });
-        if (loses) { // a second Enter must not give records up
-            question_->setDefaultButton(QMessageBox::Cancel);
-        }
+    if (!canExecute()) {
+        return;
     }
+    if (!asksFirst()) {
+        execute();
+        return;
+    }
+    const QString backup =
+        tr("The originals are backed up to %1 first. Undo restores them.").arg(escapedName(backupRoot()));
+    ask(tr("Change %Ln file(s) of %1?", nullptr, stepCount()).arg(partitionName()), losses() + u'\n' + backup,
+        tr("Accept the loss and execute"), [this] { execute(); });
+    question_->setDefaultButton(QMessageBox::Cancel); // a second Enter must not give records up
 }
 
 void PlanView::execute()

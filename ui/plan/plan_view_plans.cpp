@@ -1,35 +1,44 @@
-// The plan page: its ways, and how their plans are made.
+// The plan page: what it is asked for, and how its plans are made.
 
 #include <QApplication>
 #include <QFileDialog>
 #include <QTableView>
+#include <QToolButton>
 
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/look/words.h"
 #include "ui/plan/plan_checks.h"
+#include "ui/plan/plan_ladder.h"
 #include "ui/plan/plan_partitions.h"
 #include "ui/plan/plan_steps_model.h"
 #include "ui/plan/plan_topic_id.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
-#include "ui/plan/plan_ways.h"
 
 namespace ui {
 
-void PlanView::setWays(std::vector<Way> ways)
+void PlanView::setRequest(RepairRequest request)
 {
-    ways_ = std::move(ways);
-    way_ = 0;
+    request_ = std::move(request);
+    replicas_ = request_.replicas;
+    way_ = request_.acceptLoss ? 1 : 0;
     typedTopicId_.reset();
     setChange(std::nullopt);
     copied_.clear();
+    files_->setChecked(false);
+    resetWays();
 }
 
-/// The repair steps for what is in view, and for one replica the repairs for experts.
-std::vector<PlanView::Way> PlanView::offeredWays() const
+void PlanView::resetWays()
 {
-    using Verb = RepairRequest::Verb;
+    ++round_;
+    ways_ = {Way{withChoices(request_, replicas_, false)}, Way{withChoices(request_, replicas_, true)}};
+}
+
+/// The repairs of the assessment for what is in view.
+std::vector<const core::Step*> PlanView::advisedSteps() const
+{
     const Document& document = context_.document;
     const SharedAssessment checked =
         wholeCase_ && document.caseAssessment() ? document.caseAssessment() : document.assessment();
@@ -37,22 +46,39 @@ std::vector<PlanView::Way> PlanView::offeredWays() const
     const auto concerns = [&](const core::Finding& each) {
         return (aim_.empty() || each.id == aim_) && (names.empty() || names.contains(core::lastName(each.partition())));
     };
-    std::vector<Way> ways;
-    for (const core::Step* const step : checked ? repairSteps(*checked, concerns) : std::vector<const core::Step*>()) {
-        ways.push_back({*step->repair, step->text});
+    return checked ? repairSteps(*checked, concerns) : std::vector<const core::Step*>();
+}
+
+/// The last stage is never chosen for the user.
+RepairRequest PlanView::advisedRequest() const
+{
+    if (const std::vector<const core::Step*> steps = advisedSteps(); !steps.empty()) {
+        return withChoices(*steps.front()->repair, {}, false);
     }
-    const bool ofOne = !document.isLogDir() && !belowReplicas_;
-    if (ways.empty()) { // a note, what startup would repair, or what needs a topic ID
-        RepairRequest request{.verb = Verb::Findings, .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
-        request.lossless = !ofOne || isOfCase(request) || (aim_.empty() && lacksRecords(document.findings()));
-        ways.push_back({request});
+    // A note, what startup would repair, or what needs a topic ID.
+    const Document& document = context_.document;
+    RepairRequest request{.verb = RepairRequest::Verb::Findings,
+                          .ids = aim_.empty() ? std::set<std::string>() : std::set{aim_}};
+    request.lossless = document.isLogDir() || isOfCase(request) || (aim_.empty() && lacksRecords(document.findings()));
+    return request;
+}
+
+void PlanView::setReplicas(const std::vector<std::string>& paths)
+{
+    if (paths != replicas_ && !isBusy()) {
+        replicas_ = paths;
+        resetWays();
+        chooseWay(0); // with other replicas, the last stage gives up other records
     }
-    for (const RepairRequest& request : ofOne ? expertRepairs(document.findings()) : std::vector<RepairRequest>()) {
-        if (!request.acceptLoss || std::ranges::none_of(ways, [](const Way& way) { return way.request.acceptLoss; })) {
-            ways.push_back({request, {}, true});
-        }
+}
+
+void PlanView::setGivingUp(bool givesUp)
+{
+    // Until the plan is rehearsed, the page shows what is expected of it.
+    if (givesUp && summary_ != nullptr) {
+        summary_ = std::make_shared<const core::PlanSummary>(summary_->givingUpTheRest());
     }
-    return ways;
+    chooseWay(givesUp ? 1 : 0);
 }
 
 void PlanView::startAnew()
@@ -63,7 +89,7 @@ void PlanView::startAnew()
     const std::optional<RepairRequest> wanted = belowReplicas_ ? std::nullopt : context_.pages.repairRequest();
     asked_ = wanted.has_value();
     aim_ = belowReplicas_ ? std::string() : context_.pages.repairAim();
-    setWays({{wanted.value_or(RepairRequest{.verb = RepairRequest::Verb::Findings})}});
+    setRequest(wanted.value_or(RepairRequest{.verb = RepairRequest::Verb::Findings}));
     makePlan();
 }
 
@@ -79,7 +105,7 @@ void PlanView::takeGlance()
     if (!same) {
         asked_ = false;
         aim_.clear();
-        setWays({{{.verb = RepairRequest::Verb::Findings}}});
+        setRequest({.verb = RepairRequest::Verb::Findings});
     }
     makePlan();
 }
@@ -123,11 +149,8 @@ void PlanView::makePlan()
 {
     Document& document = context_.document;
     replan_ = false;
-    ++round_;
-    for (Way& way : ways_) {
-        way.planned.reset();
-        way.failure.clear();
-    }
+    resetWays();
+    summary_.reset();
     forgetPlans();
     path_ = pathOnDisk(document);
     if (belowReplicas_ ? !isVisible() || document.partition() == nullptr
@@ -157,7 +180,12 @@ void PlanView::makePlan()
         return;
     }
     if (!asked_) {
-        setWays(offeredWays());
+        request_ = advisedRequest();
+        resetWays();
+    }
+    advisedLoss_ = {};
+    for (const core::Step* const step : advisedSteps()) {
+        advisedLoss_ = step->repair->acceptLoss ? step->loses : advisedLoss_;
     }
     chooseWay(way_);
 }
@@ -169,7 +197,7 @@ void PlanView::takeStage()
 
 void PlanView::chooseWay(std::size_t way)
 {
-    if (way >= ways_.size() || isBusy() || waiting_ || !context_.document.hasSettings()) {
+    if (isBusy() || waiting_ || !context_.document.hasSettings()) {
         return;
     }
     way_ = way;
@@ -190,7 +218,7 @@ void PlanView::chooseWay(std::size_t way)
                                              }
                                              if (result) {
                                                  ways_[way].planned = result.value();
-                                                 ways_[way].outcome.reset();
+                                                 ways_[way].outcome = result.value().outcome;
                                              } else if (context_.document.stage() == Document::Stage::Opening) {
                                                  return; // a reload stopped it, and takeGlance() goes on
                                              } else {
@@ -210,7 +238,6 @@ void PlanView::takeOutcome(const core::Result<PlanOutcome>& outcome)
         partitions_->setRemaining(outcome.value().problems);
     }
     refresh();
-    emit outcomeChanged();
 }
 
 void PlanView::showPlan()
@@ -218,11 +245,13 @@ void PlanView::showPlan()
     const Way& way = ways_[way_];
     if (!way.failure.isEmpty()) {
         failure_ = way.failure;
+        summary_.reset();
         setState(State::Failed);
         return;
     }
     if (way.planned) {
         planned_ = *way.planned;
+        summary_ = planned_.summary;
         loaded_.assign(planned_.plan->steps.size(), nullptr);
         model_->setPlan(planned_.plan);
         model_->setChoosable(isChoosable(*planned_.plan) && way.request.verb == RepairRequest::Verb::Rebuild);
@@ -243,7 +272,7 @@ void PlanView::showPlan()
         table_->setCurrentIndex(model_->index(static_cast<int>(row), PlanStepsModel::kStep));
     }
     if (const QWidget* const focus = QApplication::focusWidget();
-        !topicId_->isAncestorOf(focus) && !wayCards_->isAncestorOf(focus)) {
+        !topicId_->isAncestorOf(focus) && !ladder_->isAncestorOf(focus)) {
         focusNext();
     }
 }
@@ -252,8 +281,7 @@ void PlanView::showPlan()
 void PlanView::lookAfter()
 {
     outcome_.reset();
-    emit outcomeChanged();
-    if (state_ != State::Ready || plan() == nullptr || !context_.document.hasSettings() ||
+    if (state_ != State::Ready || plan() == nullptr || !context_.document.hasSettings() || planned_.refusal ||
         (plan()->steps.empty() && isOfCase(way()))) {
         return;
     }
@@ -273,27 +301,20 @@ void PlanView::lookAfter()
         });
 }
 
-StartWords PlanView::withPlan() const
+PlanOutlook PlanView::outlook() const
 {
-    const bool ahead = (state_ == State::Ready || state_ == State::Executing) && plan() != nullptr && stepCount() > 0;
-    if (!ahead) {
-        return {};
+    const bool ahead = state_ == State::Planning ? summary_ != nullptr : state_ == State::Ready && stepCount() > 0;
+    core::PlanStages stages = ladder_->stages();
+    if (!isStaged(way())) { // the page has no steps 2 and 3 then
+        stages.remedy = {};
     }
-    if (outcome_ && *outcome_) {
-        return wordOutcome(outcome_->value(), *plan());
-    }
-    StartWords words;
-    words.headline = outcome_ ? tr("not known") : tr("calculating");
-    if (outcome_) {
-        words.details.push_back(localized(outcome_->error().message()));
-    }
-    return words;
+    return ahead ? wordOutlook(stages, asksFirst(), outcome_) : PlanOutlook();
 }
 
 void PlanView::planPlace()
 {
-    setWays({{{.verb = RepairRequest::Verb::Place, .output = copied_}}});
-    asked_ = true; // or else the findings would choose the ways again
+    setRequest({.verb = RepairRequest::Verb::Place, .output = copied_});
+    asked_ = true; // or else the findings would choose the request again
     makePlan();
 }
 
@@ -339,10 +360,8 @@ void PlanView::chooseOutput()
     if (parent.isEmpty() || isBusy() || !way().isCopy()) {
         return;
     }
-    Way& way = ways_[way_];
-    way.request.output = core::joinPath(encodedName(parent), context_.document.partition()->dir);
-    way.planned.reset();
-    way.failure.clear();
+    request_.output = core::joinPath(encodedName(parent), context_.document.partition()->dir);
+    resetWays();
     chooseWay(way_);
 }
 

@@ -1,5 +1,6 @@
 // The plan page: its widgets, and what they show in each state.
 
+#include <QCheckBox>
 #include <QHeaderView>
 #include <QLabel>
 #include <QProgressBar>
@@ -17,16 +18,17 @@
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
+#include "ui/plan/account_bar.h"
 #include "ui/plan/plan_checks.h"
+#include "ui/plan/plan_ladder.h"
 #include "ui/plan/plan_partitions.h"
 #include "ui/plan/plan_steps_model.h"
 #include "ui/plan/plan_topic_id.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
-#include "ui/plan/plan_ways.h"
 #include "ui/plan/plan_words.h"
-#include "ui/timeline/painted_log.h"
-#include "ui/timeline/range_rows.h"
+#include "ui/plan/replica_drop.h"
+#include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
 
@@ -38,15 +40,13 @@ constexpr int kMargin = 12;
 
 void PlanView::build()
 {
-
-    auto* head = new QWidget(this);
+    QWidget* const head = head_ = new QWidget(this);
     setGround(head, Tint::Base, Qt::BottomEdge);
     glyph_ = new QLabel(head);
     answer_ = new ElidedLabel(head);
     answer_->setWrapping();
     detail_ = new ElidedLabel(head);
     detail_->setWrapping();
-    legend_ = new HarmLegend(head);
     level_ = new ChoiceButtons(2, head);
     level_->setObjectName(QStringLiteral("plan.level"));
     connect(level_, &ChoiceButtons::chose, this, &PlanView::refresh);
@@ -56,12 +56,20 @@ void PlanView::build()
         wholeCase_ = number == 1;
         makePlan();
     });
-    layRow(head, {glyph_, answer_, boxGap(6), {detail_, 1}, legend_, level_, scope_}, {kMargin, 8, kMargin, 9}, 8);
+    layRow(head, {glyph_, answer_, boxGap(6), {detail_, 1}, level_, scope_}, {kMargin, 8, kMargin, 9}, 8);
 
-    strips_ = new RangeRows(this);
-    strips_->setObjectName(QStringLiteral("plan.strips"));
+    bars_ = new QWidget(this);
+    setGround(bars_, Tint::Base, Qt::BottomEdge);
+    now_ = new AccountBar(bars_);
+    after_ = new AccountBar(bars_);
+    layColumn(bars_, {now_, after_}, {0, 0, 0, 3});
     transfers_ = new PlanTransfers(this);
-    connect(transfers_, &QTreeWidget::currentItemChanged, this, &PlanView::refreshStrips);
+    ladder_ = new PlanLadder(this);
+    ladder_->drop().takeDropsOn(this);
+    connect(&ladder_->drop(), &ReplicaDrop::changed, this, &PlanView::setReplicas);
+    connect(&ladder_->giveUpBox(), &QCheckBox::clicked, this, &PlanView::setGivingUp);
+    connect(ladder_, &PlanLadder::bytesWanted, this, &PlanView::showBytes);
+    stages_ = newScrollArea(this, ladder_);
 
     statePage_ = new StatePage(this);
     connect(statePage_, &StatePage::pressed, this, &PlanView::planAgain);
@@ -97,10 +105,8 @@ void PlanView::build()
     stack_->addWidget(content_);
     stack_->addWidget(statePage_);
     stack_->addWidget(transfers_);
+    stack_->addWidget(stages_);
     stack_->setMinimumHeight(belowReplicas_ ? scaled(54) : 0);
-    wayCards_ = new PlanWays(this);
-    connect(wayCards_, &PlanWays::chosen, this, &PlanView::chooseWay);
-    connect(wayCards_, &PlanWays::foldToggled, this, &PlanView::refreshWays);
     partitions_ = new PlanPartitions(this);
     connect(partitions_, &PlanPartitions::stepWanted, this, [this](int step) {
         table_->setCurrentIndex(model_->index(step, PlanStepsModel::kStep));
@@ -108,18 +114,37 @@ void PlanView::build()
     });
     topicId_ = new PlanTopicId(this);
     connect(topicId_, &PlanTopicId::chosen, this, &PlanView::takeTopicId);
-    auto* middle = layRow(nullptr, {layColumn(nullptr, {{wayCards_, 1}, {partitions_, 1}}),
-                                    {layColumn(nullptr, {topicId_, {stack_, 1}}), 1}});
+    auto* middle = layRow(nullptr, {partitions_, {layColumn(nullptr, {topicId_, {stack_, 1}}), 1}});
 
     footer_ = new QWidget(this);
-    setGround(footer_, Tint::Base, Qt::TopEdge);
+    setGround(footer_, Tint::Window, Qt::TopEdge);
+    outlookGlyph_ = new QLabel(footer_);
+    outlookText_ = new QLabel(footer_);
+    outlookText_->setObjectName(QStringLiteral("plan.outlook"));
+    outlookText_->setTextFormat(Qt::RichText);
+    outlookText_->setWordWrap(true);
+    files_ = new QToolButton(footer_);
+    files_->setObjectName(QStringLiteral("plan.files"));
+    files_->setCheckable(true);
+    files_->setAutoRaise(true);
+    files_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    clickOnEnter(files_);
+    connect(files_, &QToolButton::clicked, this, &PlanView::refresh);
+    backup_ = new ElidedLabel(footer_);
     checks_ = new PlanChecks(footer_);
     losses_ = new ElidedLabel(footer_);
     losses_->setWrapping();
     note_ = new ElidedLabel(footer_);
     note_->setWrapping();
     auto* buttons = layRow(nullptr, {}, {}, 8);
-    layColumn(footer_, {losses_, checks_, note_, buttons}, {kMargin, 10, kMargin, 10}, 8);
+    command_ = new ElidedLabel(footer_);
+    command_->setElideMode(Qt::ElideMiddle);
+    QBoxLayout* const words = layColumn(nullptr,
+                                        {layRow(nullptr, {outlookGlyph_, {outlookText_, 1}}, {4, 0, 0, 0}, 8),
+                                         layRow(nullptr, {files_, {backup_, 1}}, {}, 4)},
+                                        {}, 4);
+    layColumn(footer_, {losses_, checks_, note_, command_, layRow(nullptr, {{words, 1}, buttons}, {}, kMargin)},
+              {kMargin, 10, kMargin, 8}, 8);
     const auto button = [&](const char* name, const char* iconName, const std::function<void()>& pressed) {
         QPushButton* made = newButton(footer_, name, pressed);
         made->setAutoDefault(true); // Enter presses the one that has the focus
@@ -129,9 +154,6 @@ void PlanView::build()
         buttons->addWidget(made);
         return made;
     };
-    execute_ = button("plan.execute", "", [this] { askToExecute(); });
-    execute_->setProperty("primary", true);
-    execute_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
     undo_ = button("plan.undo", "undo", [this] { askToEnd(ChangeEnd::Undo); });
     resume_ = button("plan.resume", "play", [this] { askToEnd(ChangeEnd::Resume); });
     place_ = button("plan.place", "", [this] { planPlace(); });
@@ -143,6 +165,9 @@ void PlanView::build()
     again_ = button("plan.again", "reload", [this] { planAgain(); });
     save_ = button("plan.save", "", [this] { savePlan(); });
     copy_ = button("plan.copy", "copy", [this] { copyCommand(); });
+    execute_ = button("plan.execute", "", [this] { askToExecute(); });
+    execute_->setProperty("primary", true);
+    execute_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
     progress_ = new QProgressBar(footer_);
     progress_->setRange(0, 1000);
     progress_->setTextVisible(false);
@@ -153,11 +178,7 @@ void PlanView::build()
             job_->stop();
         }
     });
-    command_ = new ElidedLabel(footer_);
-    command_->setElideMode(Qt::ElideMiddle);
-    buttons->addSpacing(6);
-    buttons->addWidget(command_, 1);
-    layColumn(this, {head, {middle, 1}, footer_})->insertWidget(belowReplicas_ ? 2 : 1, strips_);
+    layColumn(this, {head, {middle, 1}, footer_})->insertWidget(belowReplicas_ ? 2 : 1, bars_);
 
     retranslate();
 }
@@ -175,22 +196,18 @@ void PlanView::refreshAnswer()
         break;
     case State::Planning:
         answer = wordPlanning(way(), partitionName());
-        detail = tr("Nothing is written until you choose Execute.");
         break;
     case State::Ready:
         if (count == 0 && plan() != nullptr && !plan()->steps.empty()) {
             answer = tr("No step selected");
             break;
         }
-        answer = !planned_.transfers.empty() ? tr("Restore the replicas of %1").arg(partitionName())
-                 : count > 0                 ? wordReady(way(), partitionName(), count)
-                 : isOfCase(way())           ? tr("No repair of files applies to %1").arg(partitionName())
-                 : wantsTopicId()            ? tr("The topic id of %1 is needed").arg(partitionName())
-                                             : wordNothing(way(), partitionName());
-        detail = count == 0 ? QString()
-                 : wayCards_->isHidden()
-                     ? wordPromise(way(), wordCost(*plan(), outcome_).loss)
-                     : tr("Nothing is written until you choose Execute."); // the cards tell the loss
+        answer = !summary_->copies.empty() ? tr("Restore the replicas of %1").arg(partitionName())
+                 : count > 0               ? wordReady(way(), partitionName(), count)
+                 : isOfCase(way())         ? tr("No repair of files applies to %1").arg(partitionName())
+                 : wantsTopicId()          ? tr("The topic id of %1 is needed").arg(partitionName())
+                                           : wordNothing(way(), partitionName());
+        detail = count == 0 ? QString() : tr("Nothing has been written yet.");
         break;
     case State::Executing:
         answer = wordExecuting(way(), partitionName(), count);
@@ -231,7 +248,12 @@ void PlanView::refreshButtons()
     const bool steps = stepCount() > 0;
     const bool ready = state_ == State::Ready;
     const bool sealed = state_ == State::Failed && isInArchive();
-    execute_->setVisible((ready && steps) || sealed);
+    const bool replans = state_ == State::Planning && summary_ != nullptr;
+    const bool detailed = ready && steps && (files_->isChecked() || !isStaged(way()));
+    execute_->setVisible((ready && steps) || sealed || replans);
+    execute_->setText(summary_ == nullptr
+                          ? tr("Execute")
+                          : wordAction(way(), *summary_, replans ? way_ == 1 : asksFirst(), stepCount()));
     execute_->setEnabled(canExecute());
     execute_->setToolTip(sealed ? tr("These files are in an archive: extract it first.")
                                 : literalToolTip(checks_->objection()));
@@ -247,18 +269,23 @@ void PlanView::refreshButtons()
     place_->setVisible(state_ == State::Done && !copied_.empty());
     output_->setVisible(ready && steps && way().isCopy());
     health_->setVisible(state_ == State::Done || state_ == State::Undone);
-    again_->setVisible(!isBusy() && state_ != State::Planning && state_ != State::Done && !sealed);
+    const bool isCurrent = ready && (steps || showsStages()) && !planned_.checks.filesChanged;
+    const bool isFinished =
+        state_ == State::Done && (!isStaged(way()) || !context_.document.verdict().problem.severity);
+    again_->setVisible(!isBusy() && state_ != State::Planning && !isCurrent && !isFinished && !sealed);
     again_->setProperty("primary", ready && steps && planned_.checks.filesChanged);
     again_->setIcon(icon(QStringLiteral("reload"), again_->property("primary").toBool() ? Tint::OnAccent : Tint::Text));
     again_->update();
-    save_->setVisible(steps && !isBusy());
-    copy_->setVisible(plan() != nullptr && !plan()->command.empty() && !isBusy() && (steps || !belowReplicas_));
-    command_->setVisible(plan() != nullptr || sealed); // it takes the room beside the buttons
+    save_->setVisible(detailed);
+    copy_->setVisible(replans || (ready && steps));
+    copy_->setEnabled(!replans);
+    command_->setVisible(detailed);
     progress_->setVisible(isBusy());
     stop_->setVisible(isBusy());
-    checks_->setVisible(ready && steps);
+    checks_->setShowsAll(files_->isChecked());
+    checks_->setVisible(ready && steps && checks_->showsAny());
     losses_->setText(ready && steps ? wordLosses(*plan()) : QString());
-    losses_->setVisible(!losses_->text().isEmpty());
+    losses_->setVisible(!losses_->text().isEmpty() && !showsStages());
     QString note;
     if (!failure_.isEmpty() && (refused_ || change_)) {
         note = refused_ ? tr("Nothing was changed: %1.").arg(failure_) : tr("Stopped: %1.").arg(failure_);
@@ -268,28 +295,80 @@ void PlanView::refreshButtons()
         note = change_ ? tr("Undo is not possible: %1").arg(against)
                        : tr("The last change can't be undone: %1").arg(against);
     }
-    if (note.isEmpty() && ready && steps && outcome_ && *outcome_ &&
-        outcome_->value().verdict.startup.rating == core::Rating::Blocked) {
-        const core::Verdict& after = outcome_->value().verdict;
-        note = tr("This plan is not enough. After it: %1").arg(localized(after.startup.sentence));
+    if (note.isEmpty() && ready) {
+        note = planned_.refusal ? tr("No plan: %1.").arg(localized(planned_.refusal->message()))
+               : showsStages()  ? wordOmissions(*plan(), *summary_, way_ == 1 || !replicas_.empty())
+                                : QString();
     }
     note_->setText(note);
     note_->setVisible(!note.isEmpty());
-    footer_->setVisible(state_ != State::Idle && state_ != State::Planning);
+    footer_->setVisible(state_ != State::Idle && (state_ != State::Planning || replans));
+    refreshOutlook();
     emit loadedChanged();
+}
+
+void PlanView::refreshOutlook()
+{
+    const PlanOutlook words = outlook();
+    const bool ahead = !words.headline.isEmpty() || !words.more.isEmpty();
+    const Tints tints = Tints::current();
+    outlookGlyph_->setVisible(words.look.has_value());
+    outlookGlyph_->setPixmap(glyph(words.look.value_or(Look::Info), scaled(16), devicePixelRatioF()));
+    outlookText_->setVisible(ahead);
+    outlookText_->setText(QStringLiteral("<b style='color:%1'>%2</b>&nbsp; %3")
+                              .arg(tints.foreground(words.look.value_or(Look::Info)).name(),
+                                   words.headline.toHtmlEscaped(), words.more.toHtmlEscaped()));
+    setQuiet(outlookText_, bodyFont());
+
+    const auto files = static_cast<std::size_t>(stepCount());
+    const bool folds = summary_ != nullptr && isStaged(way()) && (ahead || (showsStages() || files_->isChecked()));
+    files_->setVisible(folds && (state_ == State::Planning || model_->rowCount() > 0));
+    files_->setEnabled(state_ == State::Ready);
+    files_->setIcon(icon(files_->isChecked() ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right")));
+    files_->setText(state_ == State::Planning ? tr("File changes")
+                    : files == 0              ? tr("No file changes.")
+                                              : localized(core::fileChangesSentence(files)));
+    backup_->setText(
+        !ahead || files == 0 ? QString()
+        : !planned_.output.empty()
+            ? tr("The copy is written to %1. %2 is not modified.").arg(escapedName(planned_.output), partitionName())
+            : localized(core::backupSentence(files)));
+}
+
+bool PlanView::showsStages() const
+{
+    if (summary_ == nullptr || !isStaged(way()) || files_->isChecked() ||
+        (state_ != State::Ready && state_ != State::Planning)) {
+        return false;
+    }
+    const bool hasChoices = !summary_->remaining.empty() || !advisedLoss_.empty() || !replicas_.empty() || way_ == 1;
+    // Below the replicas, the list of what is copied says more than three stages of which two are empty.
+    return hasChoices || (stepCount() > 0 && !(belowReplicas_ && !summary_->copies.empty()));
+}
+
+void PlanView::showBytes()
+{
+    files_->setChecked(true);
+    level_->setChosen(1);
+    refresh();
+    table_->setFocus();
 }
 
 void PlanView::refresh()
 {
-    refreshWays();
+    refreshStages();
     refreshAnswer();
     refreshTopicId();
-    partitions_->setVisible(isOfSeveral() && !isOfCase(way()) && plan() != nullptr);
+    const bool stages = showsStages();
+    const bool copies = summary_ != nullptr && !summary_->copies.empty() && !stages;
+    partitions_->setVisible(isOfSeveral() && !isOfCase(way()) && plan() != nullptr && !stages);
     scope_->setTexts({context_.document.title(), tr("Whole case")});
     scope_->setVisible(isOfCase(way()) && !context_.document.isLogDir());
     scope_->setEnabled(!isBusy());
-    level_->setVisible(!planned_.transfers.empty());
-    refreshStrips();
+    level_->setVisible(copies);
+    refreshBars();
+    // The timeline names the partition, and the stages say the rest.
+    head_->setVisible(!stages || isOfSeveral());
     refreshButtons();
     const bool all = plan() != nullptr && stepCount() == static_cast<int>(plan()->steps.size());
     command_->setText(plan() == nullptr || (belowReplicas_ && plan()->steps.empty())
@@ -297,8 +376,8 @@ void PlanView::refresh()
                           : QString::fromStdString(all ? plan()->command : chosenPlan().command));
     const QString sentence = this->sentence();
     statePage_->setState(sentence, {});
-    const bool batches = !planned_.transfers.empty() && level_->chosen() == 0;
-    stack_->setCurrentWidget(!sentence.isEmpty() ? static_cast<QWidget*>(statePage_) : batches ? transfers_ : content_);
+    QWidget* const details = copies && level_->chosen() == 0 ? transfers_ : content_;
+    stack_->setCurrentWidget(stages ? stages_ : sentence.isEmpty() ? details : statePage_);
     context_.actions.refresh();
 }
 
@@ -320,30 +399,16 @@ QString PlanView::sentence() const
     }
 }
 
-void PlanView::refreshWays()
+void PlanView::refreshStages()
 {
-    const bool choice = ways_.size() > 1 && (!path_.empty() || isOfCase(way())) &&
-                        (state_ == State::Planning || state_ == State::Ready || (state_ == State::Failed && !change_));
-    wayCards_->setVisible(choice);
-    std::vector<PlanWays::Way> cards;
-    for (const Way& way : ways_) {
-        const WayWords words = wordWay(way.request);
-        PlanWays::Way card{words.title, way.step.empty() ? words.sentence : localized(way.step), {}, way.forExperts};
-        if (!way.failure.isEmpty()) {
-            card.cost.loss = tr("Not available here");
-        } else if (!way.planned) {
-            card.cost.loss = &way == &ways_[way_] ? tr("Calculating") : QString();
-        } else {
-            card.cost = wordCost(*way.planned->plan, way.outcome);
-            if (way.planned->plan->steps.empty()) {
-                card.cost.loss = way.request.topicId.empty() && needsTopicId(way.request, context_.document.findings())
-                                     ? tr("Needs the topic id")
-                                     : tr("No changes");
-            }
-        }
-        cards.push_back(card);
+    core::PlanStages stages;
+    if (summary_ != nullptr) {
+        stages = core::stagesOf(*summary_, {.hasCopies = !replicas_.empty(), .otherLoss = advisedLoss_});
     }
-    wayCards_->setWays(cards, way_);
+    ladder_->setStages(std::move(stages), {.replicas = replicas_,
+                                           .takesReplicas = !context_.document.isLogDir() || !isOfCase(request_),
+                                           .givesUp = way_ == 1,
+                                           .hasBytes = stepCount() > 0});
 }
 
 bool PlanView::wantsTopicId() const
@@ -361,78 +426,35 @@ void PlanView::refreshTopicId()
     }
 }
 
-void PlanView::refreshStrips()
+void PlanView::refreshBars()
 {
-    constexpr int kRoomForStrips = 300;
-    constexpr int kHeightForStrips = 620; // of the window
-    const Document& document = context_.document;
-    std::vector<RangeRows::Row> rows;
-    const bool ahead = plan() != nullptr && stepCount() > 0 && (state_ == State::Ready || state_ == State::Executing);
-    const auto without = [](core::Harm harm, core::TimelineRow log) {
-        std::erase_if(log.ranges, [harm](const core::HarmedRange& range) { return range.harm == harm; });
-        return log;
-    };
-    if (const Transfer* const transfer = transfers_->current(); ahead && transfer != nullptr) {
-        const QString target = localized(transfer->after->name);
-        for (const core::TimelineRow& log : belowReplicas_ ? std::vector<core::TimelineRow>() : *transfer->replicas) {
-            rows.push_back({log});
-        }
-        if (belowReplicas_) {
-            rows.push_back(
-                {without(core::Harm::AtRisk, (*transfer->replicas)[transfer->to]), tr("%1 now").arg(target)});
-        }
-        const bool whole = transfer->after->ranges.empty();
-        rows.push_back({*transfer->after,
-                        tr("%1 afterwards").arg(target),
-                        {},
-                        whole ? tr("Complete") : tr("Problems remain"),
-                        whole ? Look::Ok : Look::Loss});
-    } else if (ahead && document.partition() != nullptr && planned_.after &&
-               way().verb != RepairRequest::Verb::Rebuild && way().verb != RepairRequest::Verb::Place) {
-        const core::TimelineRow now = paintedLog(document);
-        rows.push_back(
-            {without(core::Harm::AtRisk, now), tr("On disk now"), {}, formatBytes(document.partition()->logBytes())});
-        const bool known = outcome_ && *outcome_;
-        core::TimelineRow after = paintedLog(*planned_.after, planned_.endAfter,
-                                             known ? outcome_->value().remaining : std::vector<core::Finding>());
-        for (const core::LostRange& lost : plan()->lost) {
-            if (lost.from < lost.to && lost.from.value >= 0) {
-                after.ranges.push_back({core::Harm::Missing, lost.from.value, lost.to.value});
-            }
-        }
-        if (std::ranges::count(now.ranges, core::Harm::BadIndex, &core::HarmedRange::harm) == 0) {
-            // Worse damage hides it now, so the plan would seem to cause it.
-            after = without(core::Harm::BadIndex, std::move(after));
-        }
-        after.ranges = core::joinedRanges(std::move(after.ranges));
-        const PlanCost cost = wordCost(*plan(), outcome_);
-        const bool broken = !cost.look && cost.remainingLook && !cost.remaining.isEmpty();
-        rows.push_back({after,
-                        tr("After this plan"),
-                        {},
-                        broken ? tr("Problems remain") : formatBytes(planned_.after->logBytes()),
-                        broken ? cost.remainingLook : cost.look});
-        if (const StartHandle start = document.starts().current(); start != nullptr && start->partition() != nullptr) {
-            const StartWords words = wordStart(document.verdict().startup);
-            rows.push_back({now, tr("Without this plan"), {}, words.headline, words.look});
-        }
+    constexpr int kRoomBelowReplicas = 380;
+    constexpr int kRoomForBars = 620; // of the window
+    const core::PartitionDir* const partition = context_.document.partition();
+    const bool ahead = state_ == State::Planning || state_ == State::Ready || state_ == State::Executing;
+    const bool fits = belowReplicas_ ? height() > scaled(kRoomBelowReplicas) : window()->height() >= kRoomForBars;
+    const std::span<const core::PlanSummary::Replica> replicas =
+        summary_ != nullptr && ahead && fits ? summary_->replicas : std::span<const core::PlanSummary::Replica>();
+    bars_->setVisible(!replicas.empty());
+    if (replicas.empty()) {
+        return;
     }
-    strips_->setVisible(!rows.empty() && (belowReplicas_ ? height() > scaled(kRoomForStrips) && level_->chosen() == 0
-                                                         : window()->height() >= kHeightForStrips));
-    std::vector<core::HarmedRange> ranges;
-    for (const RangeRows::Row& row : rows) {
-        std::ranges::copy(row.log.ranges, std::back_inserter(ranges));
-    }
-    legend_->setRanges(ranges);
-    legend_->setVisible(!belowReplicas_ && !strips_->isHidden() && !ranges.empty());
-    strips_->setRows(std::move(rows));
+    const auto open = std::ranges::find(replicas, partition != nullptr ? path_ : "", &core::PlanSummary::Replica::path);
+    const core::PlanSummary::Replica& shown = open != replicas.end() ? *open : replicas.front();
+    const core::Account& before = shown.before.account;
+    const std::int64_t from = std::min(before.logStart(), shown.after.logStart()).value;
+    const ValueRange offsets{from, std::max({before.end().value, shown.after.end().value, from + 1})};
+    auto* const timeline = open != replicas.end() && !belowReplicas_ ? window()->findChild<TimelineCanvas*>() : nullptr;
+    now_->setVisible(timeline == nullptr);
+    now_->setContent({tr("Now"), before, {}, offsets, escapedName(shown.before.name)});
+    after_->follow(timeline);
+    after_->setContent({tr("After"), shown.after, shown.recovered, offsets});
 }
 
 void PlanView::retranslate()
 {
-    execute_->setText(tr("Execute…"));
     resume_->setText(tr("Resume…"));
-    partitions_->setFixedWidth(wayCards_->minimumWidth());
+    partitions_->setFixedWidth(scaled(276));
     place_->setText(tr("Replace original…"));
     output_->setText(tr("Folder…"));
     health_->setText(tr("Show findings"));
@@ -446,6 +468,8 @@ void PlanView::retranslate()
     table_->setAccessibleName(tr("Plan steps"));
     setQuiet(command_, fixedFont());
     setQuiet(detail_, secondaryFont());
+    setQuiet(backup_, bodyFont());
+    stages_->setAccessibleName(tr("Stages of the repair"));
     answer_->setFont(bold(bodyFont()));
     losses_->setFont(bold(bodyFont()));
     setInk(losses_, Tints::current().foreground(Look::Loss));
@@ -475,7 +499,7 @@ void PlanView::fitColumns()
 void PlanView::resizeEvent(QResizeEvent*)
 {
     fitColumns();
-    refreshStrips();
+    refreshBars();
 }
 
 } // namespace ui

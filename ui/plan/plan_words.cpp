@@ -20,82 +20,12 @@ class Say {
 
 } // namespace
 
-WayWords wordWay(const RepairRequest& way)
-{
-    switch (way.verb) {
-    case Verb::Rebuild:
-        return {Say::tr("Rebuild index files"),
-                Say::tr("Rebuilds them from the logs, as the broker's log recovery would. In place, with undo.")};
-    case Verb::Findings:
-        if (way.acceptLoss) {
-            return {Say::tr("Repair and accept the loss"),
-                    Say::tr("Removes the corrupt bytes and keeps every valid batch. In place, with undo.")};
-        }
-        if (way.restoreBits) {
-            return {Say::tr("Restore the flipped bit"), Say::tr("One bit explains the CRC mismatch. The plan states "
-                                                                "the chance of a false match. In place, with undo.")};
-        }
-        return way.lossless
-                   ? WayWords{Say::tr("Apply all lossless repairs"),
-                              Say::tr("Only repairs that need no input and lose no records. In place, with undo.")}
-                   : WayWords{way.ids.size() != 1 ? Say::tr("Repair all findings") : Say::tr("Repair this finding"),
-                              Say::tr("Applies the repair for each finding as one change. In place, with undo.")};
-    case Verb::Recover:
-        return {Say::tr("Same as the broker"),
-                Say::tr("What the broker does at its next startup, without starting it. In place, with undo.")};
-    case Verb::Truncate:
-        return {Say::tr("Truncate at offset %1").arg(formatOffset(way.to.value)),
-                Say::tr("Removes all records from that offset on, as a follower does. In place, with undo.")};
-    case Verb::Salvage:
-        return {Say::tr("Salvage into a copy"), Say::tr("Skips only the corrupt bytes, keeps all later batches and "
-                                                        "rebuilds dependent files. The original is unchanged.")};
-    case Verb::Clean:
-        return {Say::tr("Remove leftover files"),
-                Say::tr("Files that no broker reads any more. They are kept in the backup.")};
-    case Verb::Place:
-        return {Say::tr("Replace the original with the copy"),
-                Say::tr("The original is moved into the backup and the copy takes its name. Undo reverses this.")};
-    default:
-        return {};
-    }
-}
-
-QString wordLoss(const std::vector<core::LostRange>& lost)
-{
-    std::int64_t offsets = 0;
-    std::uint64_t bytes = 0;
-    std::vector<core::LostRange> joined; // a cut log goes on in the segments behind it
-    for (const core::LostRange& range : lost) {
-        bytes += range.bytes;
-        if (range.to <= range.from) {
-            continue;
-        }
-        offsets += range.to.value - range.from.value;
-        if (!joined.empty() && joined.back().to == range.from) {
-            joined.back().to = range.to;
-        } else {
-            joined.push_back(range);
-        }
-    }
-    if (joined.empty()) {
-        return bytes == 0 ? Say::tr("No data loss")
-                          : Say::tr("Loses %1 containing no complete batch").arg(formatBytes(bytes));
-    }
-    if (joined.size() == 1) {
-        const core::LostRange& range = joined.front();
-        return offsets == 1 ? Say::tr("Loses offset %1").arg(formatOffset(range.from.value))
-                            : Say::tr("Loses offsets %1 to %2")
-                                  .arg(formatOffset(range.from.value), formatOffset(range.to.value - 1));
-    }
-    const int ranges = pluralCount(joined.size());
-    return Say::tr("Loses %1 offsets in %Ln range(s)", nullptr, ranges).arg(formatCount(offsets));
-}
-
 bool losesRecords(const core::RepairPlan& plan)
 {
     // As for a startup, bytes without a complete batch are no loss to consumers.
-    return !plan.transactions.empty() ||
-           std::ranges::any_of(plan.lost, [](const core::LostRange& range) { return range.from < range.to; });
+    return !plan.transactions.empty() || std::ranges::any_of(plan.lost, [](const core::LostRange& range) {
+        return range.from < range.to || range.records > 0;
+    });
 }
 
 QString wordLosses(const core::RepairPlan& plan)
@@ -106,6 +36,20 @@ QString wordLosses(const core::RepairPlan& plan)
     }
     const core::Text text = core::lossText(lost, plan.transactions);
     return lost.empty() ? localized(text) : Say::tr("What is lost: %1").arg(localized(text));
+}
+
+QString wordOmissions(const core::RepairPlan& plan, const core::PlanSummary& summary, bool reasons)
+{
+    constexpr qsizetype kMostOmissions = 3; // the list of files has all
+    QStringList lines;
+    for (const core::PlanOmission& each : plan.omissions) {
+        const bool isWarning = each.file.empty() && !each.segment;
+        const bool isReason = reasons && !summary.remaining.empty() && !summary.explainedFiles.contains(each.file);
+        if ((isWarning || isReason) && lines.size() < kMostOmissions) {
+            lines.push_back(localized(each.why));
+        }
+    }
+    return lines.join(u'\n');
 }
 
 QString wordPlanning(const RepairRequest& way, const QString& partition)
@@ -195,13 +139,20 @@ QString wordWhyNothing(const RepairRequest& way)
     }
 }
 
-QString wordPromise(const RepairRequest& way, const QString& loss)
+QString wordAction(const RepairRequest& way, const core::PlanSummary& summary, bool asks, int steps)
 {
-    if (way.verb == Verb::Rebuild) {
-        return Say::tr("The logs are not modified. Nothing is written until you choose Execute.");
+    const auto recordsOf = [](const std::vector<core::DamagedRecords>& ranges) {
+        return localized(core::recordsPhrase(core::countOf(ranges)));
+    };
+    if (way.isCopy()) {
+        return Say::tr("Write copy");
     }
-    //: what a plan loses, and that it only is a plan
-    return Say::tr("%1. Nothing is written until you choose Execute.").arg(loss);
+    if (asks) {
+        return summary.lost.empty() ? Say::tr("Accept the loss…") : Say::tr("Give up %1…").arg(recordsOf(summary.lost));
+    }
+    const std::vector<core::DamagedRecords> recovered = summary.recovered();
+    return recovered.empty() ? Say::tr("Change %Ln file(s)", nullptr, steps)
+                             : Say::tr("Recover %1").arg(recordsOf(recovered));
 }
 
 } // namespace ui

@@ -1,28 +1,21 @@
 #pragma once
-// What the plan page says of a way out, before it is taken and afterwards.
+// What the plan page says of a request, before it is carried out and afterwards.
 
 #include <QString>
 
 #include <vector>
 
-#include "core/start/lost_range.h"
+#include "core/advice/plan_summary.h"
 #include "ui/document/repair_request.h"
 
 namespace ui {
 
-/// A way as its card says it.
-struct WayWords {
-    QString title;
-    QString sentence;
-};
-WayWords wordWay(const RepairRequest& way);
-
-/// "Loses offsets 377 to 818"; without ranges "Loses nothing".
-QString wordLoss(const std::vector<core::LostRange>& lost);
 /// The plan removes records, or changes the outcome of a transaction.
 bool losesRecords(const core::RepairPlan& plan);
 /// Every loss with its partition, in whole sentences. Empty if there is none.
 QString wordLosses(const core::RepairPlan& plan);
+/// What the plan warns of. With `reasons`, also why it leaves records unreadable.
+QString wordOmissions(const core::RepairPlan& plan, const core::PlanSummary& summary, bool reasons);
 
 /// Headlines of the page.
 QString wordPlanning(const RepairRequest& way, const QString& partition);
@@ -32,7 +25,7 @@ QString wordExecuting(const RepairRequest& way, const QString& partition, int st
 QString wordDone(const RepairRequest& way, const QString& partition, int files);
 /// The sentence of a page without steps.
 QString wordWhyNothing(const RepairRequest& way);
-/// Below the headline of a plan that can be carried out.
-QString wordPromise(const RepairRequest& way, const QString& loss);
+/// On the button that carries a plan out. It ends in dots if a question follows.
+QString wordAction(const RepairRequest& way, const core::PlanSummary& summary, bool asks, int steps);
 
 } // namespace ui

@@ -81,11 +81,11 @@ core::Result<core::PlanOutcome> planOutcome(const PlanSource& source, std::span<
     return core::planOutcome(plans.front(), *source.subject, source.dirs, options, context);
 }
 
-core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest request, const core::RunContext& context)
+namespace {
+
+core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
+                                              const core::RunContext& context)
 {
-    if (source.ofCase) {
-        return makeCasePlan(source, std::move(request), context);
-    }
     request.depth = source.decoded ? std::optional(core::Depth::Decode) : request.depth;
     const core::Case& subject = *source.subject;
     request.start = subject.contextOf(subject.indexOf());
@@ -100,30 +100,81 @@ core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest req
     // In a set of log dirs, the findings of a whole one have other names than a plan for it expects.
     if (source.found != nullptr && (source.partition != nullptr || subject.logDirs().front().path.empty())) {
         target.findings = source.found->findings;
+        notes.take(*source.found, {source.dirs.begin(), source.dirs.end()});
+        if (source.partition != nullptr) { // the other verbs change healthy logs too
+            notes.accounts = source.found->accounts;
+        }
     }
     if (source.partition != nullptr && request.isCopy() && request.output.empty()) {
         request.output = freeOutput(source.directory->diskPath().value_or(""), source.partition->dir);
     }
-    core::Result<core::RequestedPlan> made = core::planRepair(subject, std::move(target), request, context);
+    core::RepairEvents events;
+    notes.listenTo(events, request, context);
+    core::Result<core::RequestedPlan> made = core::planRepair(subject, std::move(target), request, context, events);
     if (!made) {
         return made.error();
     }
     core::RepairPlan& plan = made.value().plan;
     PlannedRepair planned;
-    if (source.partition != nullptr) {
-        const auto root = core::readRoot(*made.value().after);
-        const auto after =
-            root ? core::glancePartition(made.value().after, source.partition->dir, root.value()) : root.error();
-        if (after) { // or else it has another name afterwards
-            planned.after = after.value();
-            planned.endAfter = core::glanceLogEnd(after.value());
-        }
-    }
     planned.output = request.isCopy() ? request.output : "";
     planned.earlier = core::lastChange(plan.partitionPath, source.backupRoot);
     planned.plan = std::make_shared<const core::RepairPlan>(std::move(plan));
-    planned.checks = checkPlan(planned, source.backupRoot);
     return planned;
+}
+
+/// With what their journals are to keep for the report.
+void addFormerLogs(PlannedRepair& planned)
+{
+    std::vector<core::RepairPlan> plans(planned.plans().begin(), planned.plans().end());
+    for (core::RepairPlan& plan : plans) {
+        plan.formerLogs = planned.summary->formerLogsOf(plan);
+    }
+    if (planned.parts != nullptr) {
+        planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
+    } else {
+        planned.plan = std::make_shared<const core::RepairPlan>(std::move(plans.front()));
+    }
+}
+
+} // namespace
+
+core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
+                                     const core::RunContext& context)
+{
+    core::PlanNotes notes;
+    core::Result<PlannedRepair> made =
+        (source.ofCase ? makeCasePlan : makeDirectoryPlan)(source, request, notes, context);
+    if (!made) {
+        // Another replica, or the last stage, may still make a plan possible.
+        notes.copies.clear();
+        auto summary = std::make_shared<const core::PlanSummary>(core::summarize({}, *source.subject, notes, nullptr));
+        const bool hasChoices = !summary->remaining.empty() || !request.replicas.empty() || request.acceptLoss;
+        if (!isStaged(request) || !hasChoices || context.stopRequested()) {
+            return made;
+        }
+        return PlannedRepair{
+            .plan = std::make_shared<const core::RepairPlan>(), .summary = std::move(summary), .refusal = made.error()};
+    }
+    PlannedRepair& planned = made.value();
+    if (core::changesRecords(planned.plans())) {
+        if (core::Result<core::PlanOutcome> outcome = planOutcome(source, planned.plans(), context)) {
+            planned.outcome = std::move(outcome).value();
+        } else if (context.stopRequested()) {
+            return outcome.error();
+        }
+    }
+    planned.summary = std::make_shared<const core::PlanSummary>(
+        core::summarize(planned.plans(), *source.subject, notes, planned.outcome ? &*planned.outcome : nullptr));
+    if (planned.outcome) {
+        addFormerLogs(planned);
+    }
+    planned.checks = checkPlan(planned, source.backupRoot);
+    return made;
+}
+
+bool isStaged(const RepairRequest& request)
+{
+    return request.verb == RepairRequest::Verb::Findings && !request.downgrade;
 }
 
 bool isChoosable(const core::RepairPlan& plan)

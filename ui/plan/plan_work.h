@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "core/advice/plan_summary.h"
 #include "core/case/case.h"
 #include "core/change/executor.h"
 #include "core/health/catalogue/finding.h"
 #include "core/repair/plan_outcome.h"
-#include "core/report/ticket/report_timeline.h"
 #include "core/segment/partition.h"
 #include "core/start/start.h"
 #include "ui/document/repair_request.h"
@@ -40,34 +40,25 @@ struct Preflight {
     bool filesChanged = false; // since the plan: a new one is needed
 };
 
-/// Batches that one replica gets from another.
-struct Transfer {
-    std::string partition;
-    core::OffsetSpan offsets;
-    std::uint64_t bytes = 0;
-    std::size_t from = 0; // in `replicas`
-    std::size_t to = 0;
-    core::Text proof;
-    std::shared_ptr<const std::vector<core::TimelineRow>> replicas;
-    std::shared_ptr<const core::TimelineRow> after;
-};
-
 struct PlannedRepair {
-    std::shared_ptr<const core::RepairPlan> plan; // never null; of a case, the steps of `parts` in one list
-    std::shared_ptr<const std::vector<core::RepairPlan>> parts; // one for each log dir of a case; else null
-    std::vector<Transfer> transfers;
-    std::string output; // of a copy
-    Preflight checks;
-    std::optional<core::ChangeRecord> earlier; // the newest change here that can be taken back
-    std::optional<core::PartitionDir> after;   // the open partition after the plan
-    std::optional<core::Offset> endAfter;
+    std::shared_ptr<const core::RepairPlan> plan = {}; // never null; of a case, the steps of `parts` in one list
+    std::shared_ptr<const std::vector<core::RepairPlan>> parts = {}; // one for each log dir of a case; else null
+    std::shared_ptr<const core::PlanSummary> summary = {};           // never null
+    std::optional<core::PlanOutcome> outcome = {};                   // if the summary needed it
+    std::optional<core::Error> refusal = {};                         // why there are no steps
+    std::string output = {};                                         // of a copy
+    Preflight checks = {};
+    std::optional<core::ChangeRecord> earlier = {}; // the newest change here that can be taken back
 
     std::span<const core::RepairPlan> plans() const { return parts ? std::span(*parts) : std::span(plan.get(), 1); }
 };
 Preflight checkPlan(const PlannedRepair& planned, const std::string& backupRoot);
 
 /// Errors: as the verbs; Unsupported when the partition is not on disk.
-core::Result<PlannedRepair> makePlan(const PlanSource& source, RepairRequest request, const core::RunContext& context);
+core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
+                                     const core::RunContext& context);
+/// Its plan is shown as three stages. The other requests do one thing, and show their files.
+bool isStaged(const RepairRequest& request);
 
 /// Takes the steps in memory, checks the result and predicts its startup.
 core::Result<core::PlanOutcome> planOutcome(const PlanSource& source, std::span<const core::RepairPlan> plans,

@@ -101,16 +101,12 @@ void VerdictBar::refresh()
 {
     const Offer action = offer();
     const auto [counted, read] = splitSentence(place_.summary);
-    //: before what would be after the repair plan: "With this plan: Starts · Loses nothing"
-    const QString planned =
-        words_.withPlan.headline.isEmpty() ? QString() : tr("With this plan:") + u' ' + words_.withPlan.headline;
     glyph_->setPixmap(glyph(words_.look, scaled(18), devicePixelRatioF()));
     glyph_->setVisible(counted.isEmpty());
     headline_->setFont(bold(bodyFont()));
     headline_->setText(!counted.isEmpty() ? counted : !place_.title.isEmpty() ? place_.title : words_.headline);
     aside_->setPalette(Tints::current().quietPalette());
     aside_->setText(!counted.isEmpty()                                ? read
-                    : !planned.isEmpty()                              ? planned
                     : words_.look == Look::Info && !words_.hasFinding ? words_.details.value(0)
                                                                       : words_.adviceText);
     startup_->setText(startupText());
@@ -130,9 +126,8 @@ void VerdictBar::refresh()
     report_->setIcon(icon(QStringLiteral("report")));
 
     QStringList known = words_.details;
-    known << words_.adviceText << words_.steps << planned << words_.withPlan.details
-          << (words_.start.headline.isEmpty() ? QString() : startupText()) << words_.start.details
-          << words_.notChecked.mid(0, kMostGapsShown);
+    known << words_.adviceText << words_.steps << (words_.start.headline.isEmpty() ? QString() : startupText())
+          << words_.start.details << words_.notChecked.mid(0, kMostGapsShown);
     known.removeDuplicates();
     known.removeAll(QString());
     setToolTip(literalToolTip(known.join(u'\n')));
@@ -158,7 +153,7 @@ void VerdictBar::fit()
         part->setVisible(wanted && part->sizeHint().width() + kBarSpacing <= room);
         room -= part->isHidden() ? 0 : part->sizeHint().width() + kBarSpacing;
     };
-    const bool needsAside = !words_.withPlan.headline.isEmpty() || (words_.look == Look::Info && !words_.hasFinding);
+    const bool needsAside = words_.look == Look::Info && !words_.hasFinding;
     if (place_.adds) {
         offerRoom(report_, place_.reports);
     }

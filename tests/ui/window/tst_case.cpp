@@ -250,7 +250,6 @@ private Q_SLOTS:
         auto* const plan = window().findChild<ui::PlanView*>();
         QTRY_VERIFY(plan != nullptr && plan->executeButton()->isEnabled());
         QTest::mouseClick(plan->executeButton(), Qt::LeftButton);
-        confirm(u"plan.question"_s);
         QTRY_COMPARE_WITH_TIMEOUT(plan->state(), ui::PlanView::State::Done, 20'000);
         const std::string log = "/orders-0/00000000000000000000.log";
         QCOMPARE(test::readFile(cluster().toStdString() + "/kafka-1" + log),

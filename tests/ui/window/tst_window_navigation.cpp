@@ -21,7 +21,6 @@
 #include "ui/partitions/partition_map.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/plan_partitions.h"
-#include "ui/plan/plan_ways.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/verdict_bar.h"
 
@@ -107,9 +106,9 @@ private Q_SLOTS:
         model.setGroupBy(ui::GroupBy::Incident);
         model.setFindings(findings, core::incidentsOf(findings));
         QCOMPARE(model.rowCount(), 2);
-        const QModelIndex effect = model.index(1, 0, model.index(0, 0));
+        const QModelIndex effect = model.index(0, 0, model.index(0, 0));
         QCOMPARE(model.explanation(effect).fix->id, "log-torn-tail");
-        for (const char* id : {"log-torn-tail", "tidx-offset-not-in-log", "idx-missing", "log-torn-tail"}) {
+        for (const char* id : {"log-torn-tail", "idx-missing", "log-torn-tail"}) {
             list.showRow(model.nextProblem(list.currentIndex(), 1));
             QCOMPARE(model.finding(list.currentIndex())->id, id);
             QVERIFY(!list.isExpanded(model.index(1, 0)));
@@ -142,17 +141,10 @@ private Q_SLOTS:
         QTRY_COMPARE(plan->partitions().topLevelItem(0)->text(2), u"0"_s);
         bench.document().openPartition(u"orders-0"_s);
         bench.settle();
-        trigger(bench, u"repair.plan"_s);
-        QTRY_VERIFY(bench.document().jobs().empty());
-        const auto cards = plan->findChildren<ui::WayCard*>();
-        const auto broker = std::ranges::find_if(
-            cards, [](const ui::WayCard* card) { return card->accessibleName().startsWith(u"Same as the broker"_s); });
-        QVERIFY(broker != cards.end());
-        (*broker)->click();
-        bench.settle();
-        QVERIFY((*broker)->cost().look != ui::Look::Ok);
-        QVERIFY2((*broker)->cost().remaining.startsWith(u"Remains at offset "_s),
-                 qPrintable((*broker)->accessibleName()));
+        trigger(bench, u"repair.other.recover"_s);
+        QTRY_VERIFY(plan->outcome() != nullptr);
+        QVERIFY(plan->outlook().look != ui::Look::Ok);
+        QVERIFY2(plan->outlook().headline.contains(u" offset "), qPrintable(plan->outlook().headline));
     }
 
     void aDowngradeNeedsAReadableMetadataLog()

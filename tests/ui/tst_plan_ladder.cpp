@@ -1,0 +1,140 @@
+// The plan page on a partition with three faults: a flipped length, a deleted segment and a page of zeros.
+
+#include <QDropEvent>
+#include <QFileDialog>
+#include <QMenu>
+#include <QMimeData>
+#include <QTest>
+#include <QToolButton>
+
+#include "core/change/journal.h"
+#include "tests/ui/repair_case.h"
+#include "ui/plan/account_bar.h"
+#include "ui/plan/replica_drop.h"
+
+using namespace Qt::StringLiterals;
+using core::OffsetState;
+using State = ui::PlanView::State;
+
+namespace {
+
+class ThreeFaults {
+public:
+    ThreeFaults()
+    {
+        test::copyTree(test::fixture("account/pictured") + "/pictured/data", logDir);
+        shown = std::make_unique<test::ShownWindow>(logDir + "/orders-0", backups);
+    }
+
+    void open() const
+    {
+        QTRY_VERIFY(shown->isReady());
+        shown->workspace().pages().planFix();
+        QTRY_VERIFY(isIn(State::Ready));
+    }
+    ui::PlanView& plan() const { return *shown->view<ui::PlanView>("plan"); }
+    bool isIn(State state) const { return plan().state() == state && shown->isReady(); }
+    std::int64_t after(OffsetState state) const { return plan().afterBar().content().account.count(state); }
+    QMessageBox* question() const { return shown->window->findChild<QMessageBox*>(u"plan.question"_s); }
+
+    void drop(const std::string& path) const
+    {
+        QMimeData data;
+        data.setUrls({QUrl::fromLocalFile(QString::fromStdString(path))});
+        QDragEnterEvent enter({100, 100}, Qt::LinkAction, &data, Qt::LeftButton, {});
+        QDropEvent dropped({100, 100}, Qt::LinkAction, &data, Qt::LeftButton, {});
+        QApplication::sendEvent(&plan(), &enter);
+        QApplication::sendEvent(&plan(), &dropped);
+    }
+
+    QTemporaryDir temporary;
+    std::string logDir = temporary.path().toStdString() + "/data";
+    std::string backups = temporary.path().toStdString() + "/backups";
+    std::string replica = test::fixture("account/pictured") + "/pictured/replica/orders-0";
+    std::unique_ptr<test::ShownWindow> shown;
+};
+
+} // namespace
+
+class TestPlanLadder : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theFirstStageNeedsNoQuestion()
+    {
+        const ThreeFaults faults;
+        faults.open();
+        const ui::PlanView& plan = faults.plan();
+        QCOMPARE(faults.after(OffsetState::Corrupt), 11'811 - 11'710);
+        QCOMPARE(faults.after(OffsetState::Missing), 9378 - 7812);
+        QCOMPARE(plan.outlook().headline, u"After this plan, consumers still stop at offset 11,710."_s);
+        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
+        plan.executeButton()->click();
+        QVERIFY(faults.question() == nullptr);
+        QTRY_VERIFY(faults.isIn(State::Done));
+        // What is left can be planned from here.
+        plan.findChild<QPushButton*>(u"plan.again"_s)->click();
+        QTRY_VERIFY(faults.isIn(State::Ready));
+        QVERIFY(plan.ladder().giveUpBox().isVisible() && !plan.ladder().giveUpBox().isChecked());
+        QVERIFY(!plan.executeButton()->isVisible());
+    }
+
+    void tickingTheThirdShowsTheLossAtOnceAndAsks()
+    {
+        const ThreeFaults faults;
+        faults.open();
+        const ui::PlanView& plan = faults.plan();
+        plan.ladder().giveUpBox().click();
+        QCOMPARE(faults.after(OffsetState::GivenUp), 1667);
+        QCOMPARE(plan.executeButton()->text(), u"Give up 1,667 records…"_s);
+        QVERIFY(!plan.executeButton()->isEnabled()); // until it is rehearsed
+        QTRY_VERIFY(faults.isIn(State::Ready) && plan.executeButton()->isEnabled());
+        QCOMPARE(faults.after(OffsetState::GivenUp), 1667);
+        plan.ladder().giveUpBox().click();
+        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
+        plan.ladder().giveUpBox().click();
+        plan.executeButton()->click();
+        QTRY_VERIFY(faults.question() != nullptr);
+        test::accept(*faults.question());
+        QTRY_VERIFY(faults.isIn(State::Done));
+        const auto journal = core::loadJournal(core::changesOf(faults.logDir, faults.backups).at(0).journal);
+        QCOMPARE(journal.value().formerLogs.size(), 1U);
+    }
+
+    void aDroppedReplicaRestoresEverything()
+    {
+        const ThreeFaults faults;
+        faults.open();
+        const ui::PlanView& plan = faults.plan();
+        plan.ladder().giveUpBox().click();
+        faults.drop(faults.replica);
+        QTRY_VERIFY(faults.isIn(State::Ready));
+        QVERIFY(!plan.way().acceptLoss);
+        QCOMPARE(plan.executeButton()->text(), u"Recover 1,684 records"_s);
+        plan.executeButton()->click();
+        QTRY_VERIFY(faults.isIn(State::Done));
+        QVERIFY(test::logsIn(faults.logDir + "/orders-0") == test::logsIn(faults.replica));
+    }
+
+    void aWrongReplicaCanBeTakenOutAgain()
+    {
+        const ThreeFaults faults;
+        faults.open();
+        const ui::PlanView& plan = faults.plan();
+        plan.findChild<QPushButton*>(u"plan.addReplica"_s)->click();
+        QMenu* const menu = plan.ladder().drop().findChild<QMenu*>();
+        menu->actions().front()->trigger();
+        menu->close();
+        auto* const dialog = plan.ladder().drop().findChild<QFileDialog*>();
+        emit dialog->filesSelected({QString::fromStdString(test::fixture("partitions/codecs") + "/data/codec-lz4-0")});
+        dialog->close();
+        QTRY_VERIFY(faults.isIn(State::Ready));
+        QVERIFY2(plan.note().contains(u"codec-lz4-0"), qPrintable(plan.note()));
+        QVERIFY(!plan.executeButton()->isVisible());
+        plan.findChild<QToolButton*>(u"plan.removeReplica"_s)->click();
+        QTRY_VERIFY(faults.isIn(State::Ready));
+        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
+    }
+};
+
+QTEST_MAIN(TestPlanLadder)
+#include "tst_plan_ladder.moc"

@@ -1,0 +1,230 @@
+#include "ui/plan/account_bar.h"
+
+#include <QPainter>
+
+#include <algorithm>
+
+#include "core/health/account/account_text.h"
+#include "ui/look/icons.h"
+#include "ui/look/style_paint.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+#include "ui/timeline/account_legend.h"
+#include "ui/timeline/timeline_canvas.h"
+
+namespace ui {
+
+namespace {
+
+constexpr int kBarTop = 6;
+constexpr int kBarHeight = 28;
+constexpr int kDeletedWidth = 110;
+constexpr int kNarrowestDamage = 7;
+
+class BarPainter {
+public:
+    BarPainter(QPainter& painter, const QRectF& band, std::function<double(std::int64_t)> pixelOf)
+        : painter_(painter)
+        , band_(band)
+        , pixelOf_(std::move(pixelOf))
+    {
+    }
+
+    /// `bases` divide what is readable into segments.
+    void paint(const core::Account& account, const std::vector<std::int64_t>& bases)
+    {
+        for (const core::AccountRange& range : account.ranges) {
+            if (isKept(range)) {
+                paintKept(range, bases);
+            }
+        }
+        std::vector<std::pair<QRectF, const core::AccountRange*>> painted;
+        for (const core::AccountRange& range : account.ranges) {
+            const QRectF box = boxOf(range.offsets, scaled(kNarrowestDamage));
+            // Skipping those that another one covers keeps the work in proportion to the width.
+            const bool covered = !painted.empty() && box.right() < painted.back().first.right() + 2;
+            if (!isKept(range) && range.state != core::OffsetState::Deleted && !box.isNull() && !covered) {
+                paintFate(painter_, box, {range.state, range.unless});
+                painted.emplace_back(box, &range);
+                taken_.push_back(box);
+            }
+        }
+        for (const auto& [box, range] : painted) {
+            const QString text = localized(
+                core::partPhrase(account, {range->state, range->unless, range->offsets.size(), range->inferred}));
+            const QColor ink = inkOf({range->state, range->unless});
+            if (const QString count = formatCount(range->offsets.size()); widthOf(count) + 8 < box.width()) {
+                drawElided(&painter_, box, widthOf(text) + 8 < box.width() ? text : count, font_, ink,
+                           Qt::AlignHCenter);
+            } else if (const QRectF beside(box.right() + 5, box.top(), widthOf(text), box.height()); take(beside)) {
+                writeOnLog(beside, text, ink);
+            }
+        }
+    }
+
+    void markRecovered(core::OffsetSpan offsets, const QString& text)
+    {
+        const QRectF box = boxOf(offsets, 1);
+        const double side = scaled(16);
+        QRectF mark(std::max(band_.left() + 2, box.center().x() - side / 2), band_.top(), side, band_.height());
+        const QRectF whole = mark.adjusted(0, 0, widthOf(text) + 4, 0);
+        const QRectF centred = whole.translated(box.center().x() - whole.center().x(), 0);
+        const QRectF wanted = centred.width() < box.width() ? centred : whole;
+        if (box.isNull()) {
+            return;
+        }
+        if (take(wanted)) {
+            mark.moveLeft(wanted.left());
+            writeOnLog(wanted.adjusted(side + 4, 0, 0, 0), text, Tints::current().foreground(Look::Ok));
+        } else if (!take(mark)) {
+            return;
+        }
+        painter_.drawPixmap(QPointF(mark.left(), mark.center().y() - side / 2),
+                            glyph(Look::Ok, scaled(16), painter_.device()->devicePixelRatioF()));
+    }
+
+private:
+    static bool isKept(const core::AccountRange& range)
+    {
+        return range.state == core::OffsetState::Readable || range.state == core::OffsetState::Present ||
+               range.state == core::OffsetState::Compacted;
+    }
+
+    double widthOf(const QString& text) const { return QFontMetricsF(font_).horizontalAdvance(text) + 2; }
+
+    /// No border of a segment runs through the text.
+    void writeOnLog(const QRectF& box, const QString& text, const QColor& ink)
+    {
+        painter_.fillRect(box.adjusted(0, 5, 0, -5), Tints::current().color(Tint::Segment));
+        drawElided(&painter_, box, text, font_, ink);
+    }
+
+    /// Null if it is out of sight.
+    QRectF boxOf(core::OffsetSpan offsets, double leastWidth) const
+    {
+        const double left = std::max(pixelOf_(offsets.from.value), band_.left());
+        const double right = std::min(pixelOf_(offsets.to.value), band_.right());
+        if (right < left || pixelOf_(offsets.to.value) <= band_.left()) {
+            return {};
+        }
+        const double width = std::max(right - left - 1, leastWidth);
+        return {std::min(left, band_.right() - width), band_.top(), width, band_.height()};
+    }
+
+    void paintKept(const core::AccountRange& range, const std::vector<std::int64_t>& bases)
+    {
+        const QRectF box = boxOf(range.offsets, 1);
+        if (box.isNull()) {
+            return;
+        }
+        // What a correction or a copy has joined is one stretch.
+        stretch_ = !stretch_.isNull() && box.left() < stretch_.right() + 2 ? stretch_ : box;
+        const auto draw = [this](double right) {
+            stretch_.setRight(right);
+            paintFate(painter_, stretch_, {core::OffsetState::Readable});
+        };
+        for (auto base = std::ranges::lower_bound(bases, range.offsets.from.value);
+             base != bases.end() && *base < range.offsets.to.value; ++base) {
+            if (const double at = pixelOf_(*base); at > stretch_.left() + scaled(12) && at < box.right()) {
+                draw(at - 1);
+                stretch_.setLeft(at);
+            }
+        }
+        if (box.right() >= drawnTo_ + 1) {
+            draw(drawnTo_ = box.right());
+        }
+        stretch_.setRight(box.right());
+    }
+
+    bool take(const QRectF& box)
+    {
+        const bool free = box.right() <= band_.right() &&
+                          std::ranges::none_of(taken_, [&box](const QRectF& other) { return other.intersects(box); });
+        if (free) {
+            taken_.push_back(box);
+        }
+        return free;
+    }
+
+    QPainter& painter_;
+    QRectF band_;
+    std::function<double(std::int64_t)> pixelOf_;
+    QFont font_ = bold(smallFont());
+    QRectF stretch_;
+    double drawnTo_ = 0;
+    std::vector<QRectF> taken_;
+};
+
+} // namespace
+
+AccountBar::AccountBar(QWidget* parent)
+    : QWidget(parent)
+    , sum_(new AccountLegend(this))
+{
+    sum_->setObjectName(QStringLiteral("plan.sum"));
+    sum_->setEnabled(false); // its ranges do not exist yet
+    layColumn(this, {sum_});
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    onRestyle(this, [this] { setContent(content_); });
+}
+
+void AccountBar::setContent(Content content)
+{
+    content_ = std::move(content);
+    layout()->setContentsMargins(0, barTop() + scaled(kBarHeight + 5), 0, 3);
+    sum_->setAccount(&content_.account);
+    setAccessibleName(content_.caption + QStringLiteral(": ") + localized(core::sumPhrase(content_.account)));
+    update();
+}
+
+int AccountBar::barTop() const
+{
+    return scaled(kBarTop + (content_.title.isEmpty() ? 0 : 20));
+}
+
+void AccountBar::follow(TimelineCanvas* timeline)
+{
+    if (timeline_ != timeline) {
+        timeline_ = timeline;
+        if (timeline != nullptr) {
+            connect(timeline, &TimelineCanvas::rangeChanged, this, qOverload<>(&QWidget::update), Qt::UniqueConnection);
+        }
+    }
+}
+
+void AccountBar::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    const double gutter = TimelinePainter::gutter();
+    const double top = barTop();
+    drawElided(&painter, QRectF(scaled(12), 4, width() - scaled(24), top - 6), content_.title, bold(secondaryFont()),
+               Tints::current().color(Tint::Text));
+    const double height = scaled(kBarHeight);
+    drawElided(&painter, QRectF(scaled(12), top, gutter - scaled(14), height), content_.caption, bold(smallFont()),
+               Tints::current().color(Tint::Text));
+    const bool deleted = content_.account.logStart() > core::Offset{};
+    const double left = gutter + (deleted ? scaled(kDeletedWidth) : 0);
+    TimelineScale scale(content_.offsets, left, std::max(1.0, width() - left - scaled(14)));
+    std::function<double(std::int64_t)> pixelOf = [&scale](std::int64_t offset) { return scale.pixelOf(offset); };
+    std::vector<std::int64_t> bases;
+    bool atStart = true;
+    if (timeline_ != nullptr) {
+        scale = timeline_->scale();
+        atStart = scale.range().from <= timeline_->axis().range().from;
+        pixelOf = [&](std::int64_t offset) { return timeline_->axis().pixelOf(scale, offset); };
+        for (const auto& segment : timeline_->data().segments) {
+            bases.push_back(segment.base);
+        }
+    }
+    if (deleted && atStart && scale.left() > gutter + 3) {
+        paintFate(painter, QRectF(gutter, top, scale.left() - gutter - 3, height), {core::OffsetState::Deleted});
+    }
+    BarPainter bar(painter, QRectF(scale.left(), top, scale.width(), height), pixelOf);
+    bar.paint(content_.account, bases);
+    for (const core::OffsetSpan& span : content_.recovered.spans()) {
+        bar.markRecovered(
+            span, localized(core::sentence(CORE_TEXT("core", "%1 recovered"), {core::arg::count(span.size())})));
+    }
+}
+
+} // namespace ui

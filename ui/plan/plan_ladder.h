@@ -1,0 +1,52 @@
+#pragma once
+// The three stages of a repair (core/advice/plan_stages.h), one below the other. The user adds replicas to the second,
+// and ticks the third.
+
+#include <QWidget>
+
+#include <array>
+
+#include "core/advice/plan_stages.h"
+
+class QCheckBox;
+
+namespace ui {
+
+class LinkButton;
+class ReplicaDrop;
+
+class PlanLadder : public QWidget {
+    Q_OBJECT
+public:
+    struct Choices {
+        std::vector<std::string> replicas = {};
+        bool takesReplicas = true;
+        bool givesUp = false;
+        bool hasBytes = false; // the plan has steps
+    };
+    explicit PlanLadder(QWidget* parent);
+
+    void setStages(core::PlanStages stages, Choices choices);
+    const core::PlanStages& stages() const { return stages_; }
+    ReplicaDrop& drop() const { return *drop_; }
+    QCheckBox& giveUpBox() const { return *giveUp_; }
+
+signals:
+    void bytesWanted();
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    class Rung;
+    void refresh();
+
+    core::PlanStages stages_;
+    Choices choices_;
+    ReplicaDrop* drop_;
+    QCheckBox* giveUp_;
+    LinkButton* bytes_;
+    std::array<Rung*, 3> rungs_ = {};
+};
+
+} // namespace ui
