@@ -4,10 +4,12 @@
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGraphicsLayout>
+#include <QImageWriter>
 #include <QMimeData>
 #include <QSvgGenerator>
 #include <QtCharts/QValueAxis>
 
+#include "ui/look/widget_picture.h"
 #include "ui/look/widgets.h"
 
 namespace ui {
@@ -50,38 +52,54 @@ void ChartCanvas::setRanges(const QRectF& values)
     yAxis_->setRange(values.top(), values.bottom());
 }
 
+WidgetPicture ChartCanvas::wholePicture()
+{
+    const auto [title, axis] = heading_ ? heading_() : std::pair<QString, QWidget*>(accessibleName(), nullptr);
+    return axis != nullptr ? WidgetPicture(title, {axis, this}) : WidgetPicture(title, {this});
+}
+
 bool ChartCanvas::save(const QString& path)
 {
+    const WidgetPicture picture = wholePicture();
     if (!path.endsWith(QLatin1String(".svg"), Qt::CaseInsensitive)) {
-        return viewport()->grab().toImage().save(path);
+        const bool known = QImageWriter::supportedImageFormats().contains(QFileInfo(path).suffix().toLower().toUtf8());
+        return picture.image().save(known ? path : path + QStringLiteral(".png"));
     }
     QSvgGenerator generator;
     generator.setFileName(path);
-    generator.setSize(viewport()->size());
-    generator.setViewBox(viewport()->rect());
+    generator.setSize(picture.size());
+    generator.setViewBox(QRect({}, picture.size()));
     generator.setTitle(accessibleName());
     generator.setDescription(summary());
     QPainter painter;
     if (!painter.begin(&generator)) {
         return false;
     }
-    render(&painter);
+    picture.paint(painter);
     return painter.end();
 }
 
 void ChartCanvas::askToSave()
 {
-    const QString path = QFileDialog::getSaveFileName(this, tr("Save the chart as an image"), QString(),
-                                                      tr("PNG image (*.png);;SVG image (*.svg)"));
-    if (!path.isEmpty() && !save(path)) {
-        emit failed(tr("%1 could not be written.").arg(path));
-    }
+    QFileDialog* const dialog = newFileDialog(this, tr("Save the chart as an image"), QFileDialog::AnyFile,
+                                              QDir::homePath(), tr("PNG image (*.png);;SVG image (*.svg)"));
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(QStringLiteral("png"));
+    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString& filter) {
+        dialog->setDefaultSuffix(filter.contains(u"*.svg") ? QStringLiteral("svg") : QStringLiteral("png"));
+    });
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
+        if (!save(path)) {
+            emit failed(tr("%1 could not be written.").arg(path));
+        }
+    });
+    dialog->open();
 }
 
 void ChartCanvas::copy()
 {
     auto* const mime = new QMimeData;
-    mime->setImageData(viewport()->grab().toImage());
+    mime->setImageData(wholePicture().image());
     mime->setText(summary());
     QApplication::clipboard()->setMimeData(mime);
 }

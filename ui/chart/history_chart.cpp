@@ -193,6 +193,9 @@ HistoryChart::HistoryChart(QWidget* parent)
     table_->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignRight | Qt::AlignVCenter);
     listed_->setCheckable(true);
+    plot_->setHeading([this] {
+        return std::pair<QString, QWidget*>(title_->text() + QStringLiteral(" · ") + window()->windowTitle(), nullptr);
+    });
     connect(plot_, &ChartCanvas::failed, subtitle_, &ElidedLabel::setText);
     afterRestyle(this, [this] { refresh(); });
 }

@@ -1,8 +1,6 @@
 #include "ui/document/view.h"
 
-#include "core/report/ticket/report_file.h"
-#include "ui/document/document.h"
-#include "ui/document/names.h"
+#include "ui/document/export_file.h"
 
 namespace ui {
 
@@ -68,21 +66,11 @@ void Pages::toggleFollow()
 void exportText(const ViewContext& context, const QString& file, const QString& title,
                 const std::function<std::string()>& text, const QString& caveat)
 {
-    context.document.run<core::Done>(
-        &context.pages, {QStringLiteral("export %1").arg(qHash(file)), JobSlot::Lasting}, title,
-        [path = encodedName(file), text,
-         glance = context.document.sharedGlance()](const core::RunContext&) -> core::Status {
-            if (core::liesIn(path, glance->opened)) {
-                return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is inside the opened directory"), {});
-            }
-            return core::writeUserFile(path, text());
-        },
-        [pages = &context.pages, file, caveat](const core::Status& written) {
-            pages->tellWritten(file, written);
-            if (written && !caveat.isEmpty()) {
-                emit pages->notified(caveat);
-            }
-        });
+    const auto source = [text](const FileWriter& write, const core::RunContext&) {
+        const std::string content = text();
+        return write(std::as_bytes(std::span(content)));
+    };
+    exportFile(context, file, title, source, caveat);
 }
 
 const ViewSpec* findView(const QString& id)

@@ -20,6 +20,10 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     , save_(newIconButton(this, "export", "chart.save", [this] { plot_->askToSave(); }))
 {
     layColumn(this, {plot_});
+    plot_->setHeading([this] { // the timeline names the partition too
+        QWidget* const timeline = window()->findChild<View*>(QStringLiteral("timeline"));
+        return std::pair(timeline != nullptr ? QString() : context_.document.title(), timeline);
+    });
     const auto drawOnce = [this] {
         drawing_ = false;
         drawNow();

@@ -8,6 +8,7 @@
 #include "ui/log/log_view.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/record_table.h"
+#include "ui/log/record_saving.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
 
@@ -66,6 +67,8 @@ void LogView::fillRowMenu(QMenu* menu, const QModelIndex& index)
     if (row.kind == ListRow::Kind::Record) {
         menu->clear(); // the cells are only previews
         recordActions_->fillMenu(*menu, addressOfRow(row));
+    } else if (row.kind == ListRow::Kind::Batch) {
+        addSaveEntries(*menu, context_, this, addressOfRow(row), false);
     }
     if (const QString filter = filterOfCell(row, index.column()); !filter.isEmpty()) {
         menu->addAction(tr("Filter by “%1”").arg(filter), this, [this, filter] { context_.pages.filterLog(filter); });

@@ -12,6 +12,7 @@
 #include "ui/document/document.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/selection.h"
+#include "ui/log/record_saving.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/widgets.h"
@@ -51,18 +52,14 @@ core::Result<QString> formatRecord(const core::ListedPartition& listed, const Re
                                    const Format& format, const core::RunContext& context)
 {
     const core::PartitionDir& partition = listed.dir;
-    core::Result<QString> text = core::makeError(core::Errc::Io, CORE_TEXT("core", "the segment has changed"), {});
-    const core::Segment* const segment = partition.segment(address.segment);
-    const auto log = segment == nullptr ? text.error() : core::openFile(partition, segment->log.name);
+    const core::Result<core::FileContent> log = openLogOf(partition, address);
     if (!log) {
         return log.error();
     }
+    core::Result<QString> text = core::makeError(core::Errc::Io, CORE_TEXT("core", "the segment has changed"), {});
+    const core::Segment* const segment = partition.segment(address.segment);
     const core::Bytes bytes = log.value().bytes();
     const core::BatchHeader& batch = address.batch;
-    const auto pos = static_cast<std::uint64_t>(batch.pos.value);
-    if (batch.end() > bytes.size() || core::batchAt(bytes, pos) != batch) {
-        return text;
-    }
     const bool valid = core::checkedBatchRow(bytes, batch).crcValid;
     std::int64_t index = 0;
     core::BatchDecoder().decode(bytes, batch, [&](const core::Record& record) {
@@ -196,6 +193,8 @@ void RecordActions::fillMenu(QMenu& menu, const RecordAddress& record)
             [](const core::SearchHit& hit, const auto&) { return QString::number(hit.place.offset.value); });
     addCopy(tr("Copy Record as JSON"), exportedAs(core::ExportFormat::JsonLines, context_.document));
     addCopy(tr("Copy Record as CSV"), exportedAs(core::ExportFormat::Csv, context_.document));
+    menu.addSeparator();
+    addSaveEntries(menu, context_, owner_, record, true);
     menu.addSeparator();
     menu.addAction(tr("Follow This &Key"), this,
                    [this, record] {

@@ -1,0 +1,74 @@
+// What the window hands over for a ticket: the picture of a page, a chart, and bytes as a file.
+
+#include <QClipboard>
+#include <QFileDialog>
+#include <QMenu>
+#include <QTest>
+
+#include "tests/support/shown_window.h"
+#include "ui/chart/density_plot.h"
+#include "ui/log/record_saving.h"
+
+using namespace Qt::StringLiterals;
+
+class TestTicketFiles : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void everyPageHasAPictureWithTheTimeline()
+    {
+        const test::PartitionCopy copy;
+        test::ShownWindow shown(copy.dir, copy.backups());
+        QTRY_VERIFY(shown.isReady());
+        for (const QString& page : {u"health"_s, u"log"_s, u"indexes"_s, u"startup"_s, u"plan"_s}) {
+            shown.workspace().showPage(page);
+            QTRY_VERIFY(shown.isReady());
+            QApplication::clipboard()->clear();
+            shown.window->actions().action(u"edit.copyPicture"_s)->trigger();
+            QCOMPARE(QApplication::clipboard()->image().height(),
+                     shown.workspace().timeline()->height() + shown.workspace().view(page)->height());
+        }
+    }
+
+    void aChartIsSavedWithItsAxis()
+    {
+        const test::PartitionCopy copy;
+        test::ShownWindow shown(copy.dir, copy.backups());
+        shown.workspace().showPage(u"indexes"_s);
+        QTRY_VERIFY(shown.isReady());
+        const QTemporaryDir folder;
+        auto* const plot = shown.window->findChild<ui::DensityPlot*>();
+        QVERIFY(plot->save(folder.filePath(u"chart"_s)));
+        QCOMPARE(QImage(folder.filePath(u"chart.png"_s)).height(),
+                 shown.workspace().timeline()->height() + plot->height());
+    }
+
+    void aBatchAndAValueAreSavedByteForByte()
+    {
+        const QTemporaryDir folder;
+        const std::string dir = folder.path().toStdString() + "/codec-none-0";
+        test::copyTree(test::fixture("partitions/codecs") + "/data/codec-none-0", dir);
+        const test::ByteVector log = test::readFile(dir + "/00000000000000000000.log");
+        test::ShownWindow shown(dir, folder.path().toStdString() + "/backups");
+        QTRY_VERIFY(shown.isReady());
+        const core::BatchHeader batch = core::batchAt(log, 0).value();
+        QMenu menu;
+        ui::addSaveEntries(menu, shown.workspace().context(), &shown.workspace(), {.batch = batch}, true);
+        const auto save = [&](QAction* entry, const QString& file) {
+            entry->trigger();
+            const std::unique_ptr<QFileDialog> dialog(shown.workspace().findChild<QFileDialog*>());
+            emit dialog->fileSelected(file);
+            QTRY_VERIFY(shown.document().jobs().empty());
+        };
+        save(menu.actions().back(), folder.filePath(u"batch"_s));
+        const test::ByteVector saved = test::readFile(folder.filePath(u"batch"_s).toStdString());
+        QVERIFY(std::ranges::equal(saved, std::span(log).first(batch.size)));
+        save(menu.actions().front(), folder.filePath(u"value"_s));
+        const std::string value = test::asText(test::readFile(folder.filePath(u"value"_s).toStdString()));
+        QVERIFY(!value.empty() && value.size() < saved.size() && test::asText(saved).find(value) != std::string::npos);
+        save(menu.actions().front(), QString::fromStdString(dir + "/value"));
+        QVERIFY(!QFile::exists(QString::fromStdString(dir + "/value")));
+    }
+};
+
+QTEST_MAIN(TestTicketFiles)
+#include "tst_ticket_files.moc"

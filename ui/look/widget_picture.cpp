@@ -1,0 +1,84 @@
+#include "ui/look/widget_picture.h"
+
+#include <QPushButton>
+#include <QToolButton>
+
+#include "ui/look/fonts.h"
+#include "ui/look/style_paint.h"
+
+namespace ui {
+
+namespace {
+
+/// Hiding the buttons would move the focus and the layout. One that can be checked shows a state, and stays.
+class ButtonEraser : public QObject {
+public:
+    explicit ButtonEraser(const QWidget& part)
+    {
+        for (QAbstractButton* const button : part.findChildren<QAbstractButton*>()) {
+            const bool isPlain = qobject_cast<QPushButton*>(button) || qobject_cast<QToolButton*>(button);
+            if (isPlain && !button->isCheckable()) {
+                button->installEventFilter(this);
+            }
+        }
+    }
+
+protected:
+    bool eventFilter(QObject* /*watched*/, QEvent* event) override { return event->type() == QEvent::Paint; }
+};
+
+QRect placeInWindow(const QWidget& part)
+{
+    return {part.mapTo(part.window(), QPoint()), part.size()};
+}
+
+} // namespace
+
+WidgetPicture::WidgetPicture(QString title, std::vector<QWidget*> parts)
+    : title_(std::move(title))
+    , parts_(std::move(parts))
+{
+    for (const QWidget* const part : parts_) {
+        span_ |= placeInWindow(*part);
+    }
+}
+
+int WidgetPicture::titleHeight() const
+{
+    return title_.isEmpty() ? 0 : scaled(30);
+}
+
+QSize WidgetPicture::size() const
+{
+    int height = titleHeight();
+    for (const QWidget* const part : parts_) {
+        height += part->height();
+    }
+    return {span_.width(), height};
+}
+
+void WidgetPicture::paint(QPainter& painter) const
+{
+    const Tints tints = Tints::current();
+    painter.fillRect(QRect({}, size()), tints.color(Tint::Base));
+    int top = titleHeight();
+    drawElided(&painter, QRect(12, 0, span_.width() - 24, top), title_, bold(bodyFont()), tints.color(Tint::Text));
+    for (QWidget* const part : parts_) {
+        const ButtonEraser eraser(*part);
+        part->render(&painter, {placeInWindow(*part).left() - span_.left(), top}, {}, QWidget::DrawChildren);
+        top += part->height();
+    }
+}
+
+QImage WidgetPicture::image() const
+{
+    const qreal ratio = parts_.front()->devicePixelRatioF();
+    QImage image(size() * ratio, QImage::Format_RGB32);
+    image.setDevicePixelRatio(ratio);
+    QPainter painter(&image);
+    paint(painter);
+    painter.end();
+    return image;
+}
+
+} // namespace ui
