@@ -251,6 +251,13 @@ private Q_SLOTS:
         QCOMPARE(ranges(original("renamed-segment"), "orders-0").section(u'-', 0, 0), u"readable 0");
         const std::string zeroed = run("check " + original("zeroed-base-last-batch")).out;
         QVERIFY2(!mentions(zeroed, "only a backup") && !mentions(zeroed, "Lost for good"), zeroed.c_str());
+        // Behind a corrupt first batch, the snapshot of its segment makes the producer seem to skip sequences.
+        take(original("pictured") + "/replica");
+        const std::string log = "case/orders-0/" + segmentName(6249, ".log");
+        ByteVector bytes = readFile(log);
+        bytes.at(10) ^= std::byte{4};
+        writeFile(log, bytes);
+        QCOMPARE(problems("case/orders-0").size(), std::size_t{1});
     }
 
     void theHeadlineCountsAllSegmentsWithBadIndexes()

@@ -8,7 +8,8 @@ namespace {
 
 constexpr Explains kEffectsOfCorruption{
     Explains::SameSegment,
-    {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd, "group-blocked"}};
+    {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd,
+     "group-blocked pid-sequence-gap"}};
 constexpr FactSpec kDamageFrom{"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")};
 constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt bytes")};
 constexpr FactSpec kDamageExpected{"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")};
