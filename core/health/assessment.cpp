@@ -24,6 +24,7 @@
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
 #include "core/insight/local_replicas.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -249,10 +250,8 @@ private:
     {
         const CaseLogDir& logDir = case_.logDirs()[one.logDir];
         if (loneFileOf(logDir) != nullptr && one.files.segments.empty()) {
-            result_.coverage.indexWithoutLog = std::ranges::any_of(one.files.files, [](const NamedFile& file) {
-                const FileKind kind = file.name.kind;
-                return kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex || kind == FileKind::TxnIndex;
-            });
+            result_.coverage.indexWithoutLog =
+                std::ranges::any_of(one.files.files, [](const NamedFile& file) { return isIndexKind(file.name.kind); });
         }
         mayAdopt_ = mayAdopt_ || mayBeAdopted(one.files, case_.brokerOf(one.logDir));
         const CaseView& view = *logDir.viewOf(one.files.dir);

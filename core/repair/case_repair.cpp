@@ -3,12 +3,9 @@
 #include <algorithm>
 #include <numeric>
 
-#include "core/change/plan_after.h"
+#include "core/health/account/partial_copy.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
-#include "core/io/read_failures.h"
-#include "core/repair/plan_changes.h"
-#include "core/repair/plan_guard.h"
 #include "core/repair/repair_verbs.h"
 #include "core/repair/replica_copies.h"
 #include "core/repair/spread_log_start.h"
@@ -20,12 +17,6 @@ namespace {
 /// Each round but the last changes files, which takes at most: restore, corrections, restore, derived files, loss,
 /// restore, derived files, the rest. A compacted partition takes a round for each replica.
 constexpr int kMostRounds = 24;
-
-/// A smaller log is checked again as a whole, which takes a fraction of a second.
-constexpr std::uint64_t kLeastPartlyCheckedBytes = std::uint64_t{256} << 20;
-/// These can only be judged from all batches of a log.
-constexpr Traits kOfWholeLog =
-    Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs | Trait::LostMarker | Trait::OpenTransaction;
 
 constexpr Traits kOfDerivedFiles =
     Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs;
@@ -89,22 +80,6 @@ std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surv
     return found == needs.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - needs.begin()));
 }
 
-/// Adds a survey for each of `wanted`, unless that of another replica includes it.
-void surveyMissing(const Case& files, const std::set<ReplicaKey>& wanted, std::vector<SurveyedPartition>& surveys,
-                   const EarlierReading* earlier, const RunContext& context)
-{
-    std::set<ReplicaKey> covered;
-    for (const auto& [logDir, dir] : wanted) {
-        if (!covered.contains({logDir, dir})) {
-            const Case around = files.viewing({{logDir, std::vector{dir}}});
-            surveys.push_back(surveyWithPeers(around, logDir, dir, context.withoutProgress(), earlier));
-            for (const ReplicaState& each : surveys.back().partition.replicas) {
-                covered.emplace(each.place, dir);
-            }
-        }
-    }
-}
-
 /// The segments whose derived files have a problem, by replica. Nothing stands for the active one.
 std::map<ReplicaKey, std::set<std::optional<Offset>>> suspectSegments(std::span<const Finding> findings)
 {
@@ -115,18 +90,6 @@ std::map<ReplicaKey, std::set<std::optional<Offset>>> suspectSegments(std::span<
         }
     }
     return suspect;
-}
-
-/// An absent replica counts too.
-bool hasPartition(const Case& subject, const Assessment& assessment, const std::string& dir)
-{
-    const auto isIn = [&dir](const CaseLogDir& logDir) {
-        const auto entry = logDir.directory->find(dir);
-        return logDir.viewOf(dir) != nullptr && entry && entry.value();
-    };
-    return std::ranges::any_of(subject.logDirs(), isIn) ||
-           std::ranges::any_of(assessment.findings,
-                               [&](const Finding& each) { return lastName(each.partition()) == dir; });
 }
 
 void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& wanted, bool mayRemove,
@@ -273,7 +236,8 @@ bool CaseRepair::isAsked(std::size_t logDir, const std::string& dir) const
     const CaseLogDir& at = subject_.logDirs()[logDir];
     return dir.empty()
                ? !at.views.empty() && request_.partitions.empty()
-               : at.viewOf(dir) != nullptr && (request_.partitions.empty() || request_.partitions.contains(dir));
+               : at.viewOf(dir) != nullptr && (request_.partitions.empty() || request_.partitions.contains(dir)) &&
+                     !lacksSegments(subject_, logDir, dir);
 }
 
 bool CaseRepair::mayChangeLog(const Replica& replica) const
@@ -350,30 +314,7 @@ void CaseRepair::surveyLoneReplicas()
             wanted.insert(replica);
         }
     }
-    std::erase_if(wanted, [this](const Replica& each) {
-        return each.second == kClusterMetadataDir || surveyed_.find(each) != nullptr;
-    });
-    surveyMissing(now_, wanted, surveys_, nullptr, context_);
-    surveyed_ = SurveyIndex(surveys_);
-}
-
-/// They take the place of all other surveys, because only the copies that were named may give batches.
-Status CaseRepair::surveyWithCopies(const Case& files, const std::set<std::string>& dirs,
-                                    std::vector<SurveyedPartition>& surveys) const
-{
-    const std::size_t logDir = subject_.indexOf();
-    surveys.clear();
-    for (const std::string& dir : dirs) {
-        if (!request_.partitions.contains(dir)) {
-            continue;
-        }
-        Result<SurveyedPartition> surveyed = surveyCopies(files, logDir, dir, request_, context_.withoutProgress());
-        if (!surveyed) {
-            return surveyed.error();
-        }
-        surveys.push_back(std::move(surveyed).value());
-    }
-    return Done{};
+    addSurveys(std::move(wanted));
 }
 
 Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
@@ -654,214 +595,14 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
     return changed;
 }
 
-Status CaseRepair::assessAgain(const Changed& changed)
-{
-    std::vector<RepairPlan> plans;
-    std::map<std::size_t, std::shared_ptr<const Directory>> directories;
-    std::map<std::size_t, std::optional<std::vector<std::string>>> view;
-    AssessOptions options = AssessOptions::atDepth(request_.depth);
-    const EarlierReading earlier = readingBefore(changed);
-    options.earlier = &earlier;
-    bool metadataChanged = false;
-    for (const auto& [logDir, work] : work_) {
-        Result<RepairPlan> plan = work.plan("repair", {}, context_);
-        const auto after = plan ? directoryAfter(plan.value(), subject_.logDirs()[logDir].directory) : plan.error();
-        if (!after) {
-            return after.error();
-        }
-        if (!plan.value().steps.empty()) {
-            directories[logDir] = after.value();
-            metadataChanged = metadataChanged || after.value()->isChanged(kClusterMetadataDir);
-            plans.push_back(std::move(plan).value());
-        }
-    }
-    Case after = subject_.afterChanges(directories, metadataChanged, context_);
-    after.assumeChanges(subject_, plans);
-    for (const auto& [logDir, dir] : changed) {
-        std::optional<std::vector<std::string>>& dirs = view.try_emplace(logDir, std::in_place).first->second;
-        const auto entry = after.logDirs()[logDir].directory->find(dir);
-        if (dir.empty() || dir == kClusterMetadataDir) { // these change the answer for every partition
-            dirs.reset();
-        } else if (dirs && entry && entry.value()) {
-            dirs->push_back(dir);
-        }
-        options.followed.insert(dir);
-    }
-    for (const auto& refused : refusals_) { // a root file may have been in its way
-        if (changed.contains({refused.first.first, ""})) {
-            options.followed.insert(refused.first.second);
-        }
-    }
-    Assessment result = assess(after.viewing(view), options, context_.withoutProgress());
-    if (result.isCancelled()) {
-        return *result.error;
-    }
-    useNamesOfLogDirs(result.findings, after);
-    Status safe = hasCopies() ? surveyWithCopies(after, options.followed, result.replicas) : Done{};
-    if (safe = safe ? guardRound(changed, after, result, earlier) : safe; !safe) {
-        return safe;
-    }
-    const auto isFresh = [&](const Finding& finding) {
-        const auto seen = view.find(finding.logDir);
-        return (seen != view.end() && !seen->second) || changed.contains({finding.logDir, finding.partition()}) ||
-               (finding.has(Trait::Replicas) && !finding.dir.empty() && options.followed.contains(finding.dir));
-    };
-    // Other partitions are not read again, but what was found about a removed root file holds for none of them.
-    const auto isOfRemovedFile = [&](const Finding& finding) {
-        const auto isIn = [&finding](const Case& files) {
-            const auto entry = files.logDirs()[finding.logDir].directory->find(finding.file);
-            return entry && entry.value();
-        };
-        return finding.dir.empty() && !finding.lineOf.empty() && isIn(subject_) && !isIn(after);
-    };
-    std::erase_if(findings_, [&](const Finding& finding) { return isFresh(finding) || isOfRemovedFile(finding); });
-    std::ranges::copy_if(result.findings, std::back_inserter(findings_), isFresh);
-    std::erase_if(surveys_,
-                  [&](const SurveyedPartition& each) { return options.followed.contains(each.partition.name); });
-    for (SurveyedPartition& surveyed : result.replicas) {
-        if (options.followed.contains(surveyed.partition.name)) {
-            surveys_.push_back(std::move(surveyed));
-        }
-    }
-    // One replica's repair can make that of another possible. A finding's own repair is tried again only on a new log.
-    const bool newLogs = way_ != Way::Findings && way_ != Way::Rest;
-    std::erase_if(tried_, [&](const auto& each) {
-        const Way way = each.second;
-        if (way_ == Way::Rest && way == Way::Findings) {
-            return true; // a checkpoint that was emptied can ask for a repair in every partition
-        }
-        return options.followed.contains(each.first.second) && way != Way::Salvage &&
-               (newLogs || !repairsFindings(way));
-    });
-    now_ = std::move(after);
-    surveyed_ = SurveyIndex(surveys_);
-    return Done{};
-}
-
-/// Also notes whether the round has corrected a log.
-EarlierReading CaseRepair::readingBefore(const Changed& changed)
-{
-    EarlierReading earlier{surveyed_, way_ == Way::Lossless};
-    for (const auto& [logDir, work] : work_) {
-        const std::vector<RepairNote>& notes = work.made().notes;
-        for (const RepairNote& note : std::span(notes).subspan(std::exchange(assessedNotes_[logDir], notes.size()))) {
-            if (const FileName name = parseFileName(lastName(note.path)); name.base) {
-                earlier.changed[{logDir, note.path.substr(0, note.path.find('/'))}].insert(*name.base);
-                correctedLogs_ = correctedLogs_ || name.kind == FileKind::Log;
-            }
-        }
-    }
-    if (scope_ != Scope::Rehearsal) {
-        return earlier;
-    }
-    for (const Replica& replica : changed) {
-        const auto files = now_.logDirs()[replica.first].directory->list(replica.second);
-        const auto add = [](std::uint64_t bytes, const DirEntry& file) { return bytes + file.size; };
-        if (files && std::accumulate(files.value().begin(), files.value().end(), std::uint64_t{0}, add) >=
-                         kLeastPartlyCheckedBytes) {
-            earlier.checked[replica] = earlier.changed[replica];
-        }
-    }
-    // Every problem must show again if it is still there.
-    for (const Finding& finding : findings_) {
-        const auto checked = earlier.checked.find({finding.logDir, finding.partition()});
-        if (checked == earlier.checked.end() || !isProblem(finding) || finding.has(Trait::Replicas)) {
-            continue;
-        }
-        if (finding.segment && !finding.has(kOfWholeLog)) {
-            checked->second.insert(*finding.segment);
-        } else {
-            earlier.checked.erase(checked);
-        }
-    }
-    return earlier;
-}
-
-/// What one replica gives up is no loss while another has it.
-void CaseRepair::forgetLossesThatOthersHave(const Changed& changed, const SurveyIndex& after)
-{
-    std::map<std::string, const SurveyedPartition*> surveys;
-    for (const Replica& replica : changed) {
-        if (const SurveyedPartition* const now = after.find(replica); now != nullptr && now->files.size() > 1) {
-            surveys[replica.second] = now;
-        }
-    }
-    const auto isKept = [&surveys](const LostRange& range) {
-        const auto found = surveys.find(range.dir);
-        if (found == surveys.end() || range.records > 0 || range.from >= range.to) {
-            return false;
-        }
-        const SurveyedPartition& now = *found->second;
-        // In a compacted log, the gap that the repair leaves counts as intact.
-        const auto hasIt = [&range](const ReplicaFiles& other) { return hasBatchIn(other, {range.from, range.to}); };
-        return (OffsetSet({{range.from, range.to}}) - outcomeOf(now.partition, now.comparison).intact).empty() &&
-               range.from >= now.partition.replicas.front().cleanedTo && std::ranges::any_of(now.files, hasIt);
-    };
-    for (auto& each : work_) {
-        std::erase_if(each.second.lost(), isKept);
-    }
-}
-
-Status CaseRepair::guardRound(const Changed& changed, const Case& after, Assessment& result,
-                              const EarlierReading& earlier)
-{
-    if (way_ == Way::Findings && !findingRequest().lossless) {
-        return Done{}; // these repairs say in their own words what they cost, such as a directory that is moved out
-    }
-    std::map<std::size_t, GuardedPlan> plans;
-    Changed compared;
-    for (const Replica& replica : changed) {
-        GuardedPlan& plan = plans[replica.first];
-        plan.logDir = replica.first;
-        plan.salvages = way_ != Way::Lossless && !hasCopies();
-        if (!repairsFindings(way_) && surveyed_.find(replica) != nullptr) {
-            plan.dirs.insert(replica.second);
-            compared.insert(replica);
-        }
-    }
-    Changed missing = compared;
-    std::erase_if(missing, [known = SurveyIndex(result.replicas)](const Replica& each) { return known.find(each); });
-    surveyMissing(after, missing, result.replicas, &earlier, context_);
-    const SurveyIndex surveyed(result.replicas);
-    forgetLossesThatOthersHave(compared, surveyed);
-    std::vector<LostRange> announced;
-    for (const auto& each : work_) {
-        std::ranges::copy(each.second.made().lost, std::back_inserter(announced));
-    }
-    for (auto& each : plans) {
-        each.second.announced = announced;
-        const auto safe =
-            guardPlan({now_, &surveyed_, findings_}, {after, &surveyed, result.findings}, each.second, context_);
-        if (!safe) {
-            return safe.error();
-        }
-    }
-    return Done{};
-}
-
-/// Only after the last round, because a later one may repair what a forced recovery would truncate.
-Status CaseRepair::guardRecoveries()
-{
-    using enum GuardedPlan::Recovery;
-    for (const std::size_t logDir : mayForceRecovery_) {
-        LogDirWork& work = workOf(logDir);
-        const GuardedPlan plan{.logDir = logDir,
-                               .recovery = !work.mayForceRecovery()            ? NotForced
-                                           : request_.lossless || changedLogs_ ? MustKeepAll
-                                                                               : MayDiscard};
-        const Result<std::vector<Text>> warnings = guardPlan({subject_}, {now_}, plan, context_);
-        if (!warnings) {
-            return warnings.error();
-        }
-        for (const Text& warning : warnings.value()) {
-            work.omit({}, {{}, {}, warning});
-        }
-    }
-    return Done{};
-}
-
 void CaseRepair::explainWhatStays()
 {
+    for (const SurveyedPartition& surveyed : surveys_) { // a correction alone must not hide that mistake
+        if (const std::optional<Error> wrong = hasCopies() ? wrongCopyAmong(surveyed) : std::nullopt;
+            wrong && !refusal(surveyed.partition.name)) {
+            workOf(surveyed.partition.replicas.front().place).leaveOut(surveyed.partition.name, *wrong);
+        }
+    }
     std::set<Replica> explained;
     for (const Finding& finding : findings_) {
         const Replica replica{finding.logDir, finding.partition()};
@@ -890,99 +631,6 @@ void CaseRepair::explainWhatStays()
                        sentence(CORE_TEXT("core", "%1: %2"), {arg::words(finding.id), arg::text(why)})});
         }
     }
-}
-
-std::optional<Error> unreadReplicas(const Case& subject, const Assessment& assessment)
-{
-    const auto unread = std::ranges::find(subject.unread(), Unread::Kind::Data, &Unread::kind);
-    if (unread == subject.unread().end() && (!assessment.error || subject.brokers().size() == 1)) {
-        return std::nullopt;
-    }
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "%1. A repair depends on all replicas, so run it as a user who can read them"),
-                     {arg::error(unread != subject.unread().end() ? unread->why : *assessment.error)});
-}
-
-Result<Assessment> assessForRepair(const Case& subject, const RepairRequest& request, const RunContext& context,
-                                   const RepairEvents& events)
-{
-    AssessOptions options = AssessOptions::atDepth(request.depth);
-    options.sorted = false;
-    bool readAny = false;
-    AssessEvents progress;
-    progress.partition = [&](const PartitionChecked& one) {
-        readAny = true;
-        if (events.partitionRead) {
-            events.partitionRead(one.files);
-        }
-        return true;
-    };
-    progress.failed = [&events](const std::string&, const Error& error) {
-        if (error.code != Errc::Cancelled && events.unread) {
-            events.unread(error);
-        }
-    };
-    const ReadFailures failures;
-    Assessment result = assess(subject, options, context, progress);
-    if (result.error && (result.isCancelled() || !readAny)) {
-        return *result.error;
-    }
-    for (const CaseLogDir& logDir : subject.logDirs()) { // the findings are incomplete, and the disk may be failing
-        if (const auto unread = failures.affecting(logDir.directory->displayPath("")); !unread.empty()) {
-            return unread.front().error;
-        }
-    }
-    if (std::optional<Error> refusal = unreadReplicas(subject, result)) {
-        return std::move(*refusal);
-    }
-    if (events.assessed) {
-        events.assessed(result);
-    }
-    return result;
-}
-
-Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const RepairRequest& request,
-                                               const RunContext& context, const RepairEvents& events,
-                                               const Assessment* found)
-{
-    Result<Assessment> assessed =
-        found != nullptr ? Result<Assessment>(*found) : assessForRepair(subject, request, context, events);
-    if (!assessed) {
-        return assessed.error();
-    }
-    if (std::optional<Error> refusal = unreadReplicas(subject, assessed.value())) {
-        return std::move(*refusal);
-    }
-    for (const std::string& dir : request.partitions) {
-        if (!hasPartition(subject, assessed.value(), dir)) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "--partition: these paths have no partition %1"),
-                             {arg::path(dir)});
-        }
-    }
-    CaseRepair repair(subject, std::move(assessed.value().findings), std::move(assessed.value().replicas),
-                      CaseRepair::Scope::Case, context, events);
-    if (const Status done = repair.apply(request); !done) {
-        return done.error();
-    }
-    std::vector<RepairPlan> plans;
-    const std::string command = commandLineOf(request, subject.paths());
-    for (const auto& each : repair.work()) {
-        Result<RepairPlan> plan = each.second.plan("repair", command, context);
-        if (!plan) {
-            return plan.error();
-        }
-        if (!plan.value().steps.empty() || !plan.value().omissions.empty()) {
-            plans.push_back(std::move(plan).value());
-        }
-    }
-    // Whoever asks for everything must not take a few lesser repairs for the restore.
-    const bool restoredNothing = !request.lossless && request.ids.empty() && !repair.mendedLogs();
-    if (repair.refusal() &&
-        (restoredNothing || std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.steps.empty(); }))) {
-        return *repair.refusal();
-    }
-    undoTogether(plans);
-    return plans;
 }
 
 const ReplicaNeeds* needsAmongPeers(const Finding& finding, std::span<const SurveyedPartition> surveys)

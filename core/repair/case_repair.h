@@ -63,6 +63,7 @@ private:
     bool mayLoseAny(const Finding& finding) const;
     AllowedLoss allowedLoss(const SurveyedPartition& surveyed) const;
     void surveyLoneReplicas();
+    void addSurveys(std::set<Replica> wanted);
     Status surveyWithCopies(const Case& files, const std::set<std::string>& dirs,
                             std::vector<SurveyedPartition>& surveys) const;
     Result<Changed> restoreReplicas(Way way);

@@ -7,6 +7,7 @@
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/adoption_commands.h"
 #include "core/repair/plan_changes.h"
+#include "core/segment/file_roles.h"
 #include "core/start/start_model.h"
 
 namespace core {
@@ -17,9 +18,7 @@ bool isPartOfLog(const NamedFile& file)
 {
     const FileKind kind = file.name.kind;
     return file.name.state == FileState::Live &&
-           (kind == FileKind::Log || kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex ||
-            kind == FileKind::TxnIndex || kind == FileKind::ProducerSnapshot ||
-            kind == FileKind::LeaderEpochCheckpoint);
+           (isSegmentKind(kind) || kind == FileKind::ProducerSnapshot || kind == FileKind::LeaderEpochCheckpoint);
 }
 
 /// The changes to one log dir. Its functions throw Error.

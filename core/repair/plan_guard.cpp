@@ -4,6 +4,7 @@
 
 #include "core/change/plan_after.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/segment/file_roles.h"
 #include "core/start/start_loss.h"
 
 namespace core {
@@ -202,8 +203,7 @@ std::set<std::string> dirsWithChangedLogs(const RepairPlan& plan)
 {
     std::set<std::string> dirs;
     for (const PlanStep& step : plan.steps) {
-        const FileName name = parseFileName(step.file);
-        if (name.kind == FileKind::Log && name.state == FileState::Live && dirAfter(plan, step.dir) == step.dir) {
+        if (liveBase(parseFileName(step.file), FileKind::Log) && dirAfter(plan, step.dir) == step.dir) {
             dirs.insert(step.dir);
         }
     }

@@ -8,6 +8,7 @@
 #include "core/format/file_name.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/cleanup_policy.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -107,8 +108,7 @@ private:
     {
         if (file.name.kind == FileKind::KraftSnapshot) {
             const bool newer = std::ranges::any_of(partition_.files, [&](const NamedFile& other) {
-                return other.name.kind == FileKind::KraftSnapshot && other.name.state == FileState::Live &&
-                       other.name.base && file.name.base && *other.name.base > *file.name.base;
+                return file.name.base && liveBase(other.name, FileKind::KraftSnapshot) > file.name.base;
             });
             newer ? remove(file.entry.name, {CORE_TEXT("core", "A deleted snapshot; a newer one exists.")})
                   : keep(file, {CORE_TEXT("core", "%1 may be the only snapshot of the metadata log.")});

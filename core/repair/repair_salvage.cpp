@@ -15,6 +15,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/segment/decode.h"
 #include "core/segment/emptied_log.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/misdirected.h"
 
 namespace core {
@@ -107,8 +108,7 @@ private:
     {
         for (const NamedFile& file : partition_.files) {
             const FileKind kind = file.name.kind;
-            const bool ofSegment = kind == FileKind::Log || kind == FileKind::OffsetIndex ||
-                                   kind == FileKind::TimeIndex || kind == FileKind::TxnIndex;
+            const bool ofSegment = isSegmentKind(kind);
             const bool stays = kind != FileKind::Foreign && file.name.state == FileState::Live && file.name.canonical &&
                                (!ofSegment || (file.name.base && partition_.segment(*file.name.base) != nullptr));
             if (!stays) {

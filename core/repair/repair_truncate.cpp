@@ -8,6 +8,7 @@
 #include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/batch_finder.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/walk.h"
 #include "core/start/leader_epochs.h"
 
@@ -63,8 +64,7 @@ void dropLaterSegments(RepairWork& work, const PartitionDir& partition, Offset t
         }
     }
     for (const NamedFile& file : partition.files) {
-        if (file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live && file.name.base &&
-            *file.name.base > to) {
+        if (liveBase(file.name, FileKind::ProducerSnapshot) > to) {
             work.unlink(work.in(file.entry.name), ofTruncation(), why);
         }
     }

@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/change/preflight.h"
 #include "core/repair/handover.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -54,9 +55,7 @@ void RepairWork::note(const std::string& path, Text what, Text why)
     std::optional<Offset> segment;
     if (!dir_.empty() && path.starts_with(dir_ + "/")) {
         const FileName name = parseFileName(path.substr(dir_.size() + 1));
-        const bool ofSegment = name.kind == FileKind::Log || name.kind == FileKind::OffsetIndex ||
-                               name.kind == FileKind::TimeIndex || name.kind == FileKind::TxnIndex;
-        segment = ofSegment ? name.base : std::nullopt;
+        segment = isSegmentKind(name.kind) ? name.base : std::nullopt;
     }
     outcome_.notes.push_back({path, segment, std::move(what), std::move(why)});
 }

@@ -11,6 +11,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/repair/restore_pieces.h"
 #include "core/repair/spread_log_start.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -294,8 +295,8 @@ private:
             const FileKind kind = file.name.kind;
             const bool missing = (kind == FileKind::PartitionMetadata || kind == FileKind::KraftSnapshot) &&
                                  (needs_.otherTopic || !work_.exists(work_.in(file.entry.name)));
-            if (file.name.state == FileState::Live &&
-                (missing || (kind == FileKind::ProducerSnapshot && file.name.base == first.run.segment))) {
+            if ((missing && file.name.state == FileState::Live) ||
+                liveBase(file.name, FileKind::ProducerSnapshot) == first.run.segment) {
                 copyFile(donor, file.entry.name);
             }
         }
@@ -327,11 +328,8 @@ private:
     void removeStaleIndexes(const PartitionDir& now)
     {
         for (const NamedFile& file : now.files) {
-            const FileKind kind = file.name.kind;
-            const bool index =
-                kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex || kind == FileKind::TxnIndex;
-            if (index && file.name.state == FileState::Live && file.name.base &&
-                now.segment(*file.name.base) == nullptr) {
+            const std::optional<Offset> base = liveBase(file.name, file.name.kind);
+            if (isIndexKind(file.name.kind) && base && now.segment(*base) == nullptr) {
                 work_.unlink(work_.in(file.entry.name), sentence(CORE_TEXT("core", "Delete the file")),
                              sentence(CORE_TEXT("core", "The restored log has no such segment.")));
             }

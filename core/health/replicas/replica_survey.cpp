@@ -9,6 +9,7 @@
 #include "core/payload/cluster_settings.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/decode.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/misdirected.h"
 #include "core/segment/setting_value.h"
 
@@ -222,11 +223,10 @@ private:
                               std::min(before, header.lastOffset), header.lastOffset);
         }
         const bool thinned = !header.isLegacy() && header.count != std::int64_t{header.lastOffsetDelta} + 1;
-        if (thinned || (adjacent && from != before && isCompacted())) {
+        const bool followsCleanedGap = adjacent && from != before && isCompacted();
+        if (thinned || followsCleanedGap) {
             replica_.gaplessFrom = thinned ? header.nextOffset() : from;
-        }
-        if (thinned ||
-            (isCompacted() && adjacent && from != before)) { // the cleaner checkpoints only at the end of a pass
+            // The cleaner checkpoints only at the end of a pass.
             state_.cleanedTo = std::max(state_.cleanedTo, segment.nextBase.value_or(header.nextOffset()));
         }
         if (from >= options_.digested.from && header.nextOffset() <= options_.digested.to) {
@@ -447,8 +447,8 @@ ReplicaState stateOfBroker(const RootState& root)
 bool isIndexAhead(const PartitionDir& partition, Offset end)
 {
     return std::ranges::any_of(partition.files, [&](const NamedFile& file) {
-        if (file.name.kind != FileKind::OffsetIndex || file.name.state != FileState::Live || !file.name.base ||
-            (!partition.segments.empty() && *file.name.base < partition.segments.back().base)) {
+        const std::optional<Offset> base = liveBase(file.name, FileKind::OffsetIndex);
+        if (!base || (!partition.segments.empty() && base < partition.segments.back().base)) {
             return false;
         }
         const Result<FileContent> content = openFile(partition, file.entry.name);

@@ -72,13 +72,15 @@ struct Unconfirmed {
     bool agreesLater = false;     // logs that have diverged never do
     bool takesTheirPlace = false; // it lies where the others' earlier batches would, and beyond every checkpoint
 
-    bool isOutvoted() const { return takesTheirPlace || (byTwo && (sameEpoch || byCheckpoint || agreesLater)); }
-    bool isDisputed() const { return contradicted && (sameEpoch || byCheckpoint || agreesLater); }
+    /// No election explains the difference.
+    bool isOfOneHistory() const { return sameEpoch || byCheckpoint || agreesLater; }
+    bool isOutvoted() const { return takesTheirPlace || (byTwo && isOfOneHistory()); }
+    bool isDisputed() const { return contradicted && isOfOneHistory(); }
     /// With one other replica, the replica's own files must cast the second vote.
     bool isSuspect() const
     {
         const bool small = bytes.end - bytes.pos <= kMostMisdirectedBytes;
-        const bool torn = (afterCorruption && beforeCorruption) || (small && (afterCorruption || beforeCorruption));
+        const bool torn = small ? afterCorruption || beforeCorruption : afterCorruption && beforeCorruption;
         return isDisputed() && (torn || (byCheckpoint && agreesLater));
     }
 };

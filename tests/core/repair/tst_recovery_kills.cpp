@@ -23,6 +23,14 @@ using State = core::ChangeRecord::State;
 
 namespace {
 
+/// Both programs call executeAll(), also for one plan.
+core::Result<core::ChangeRecord> executeAsPrograms(const core::RepairPlan& plan, const std::string& backups,
+                                                   const core::RunContext& context)
+{
+    const core::Executed executed = core::executeAll({&plan, 1}, backups, context);
+    return executed.failure ? core::Result<core::ChangeRecord>(*executed.failure) : executed.changes.at(0);
+}
+
 /// Fails the call with this number among those of some kinds. If the same call follows at once, that fails too: what
 /// the kernel does not copy is written by hand.
 class FailingCall : public core::StepObserver {
@@ -125,7 +133,7 @@ private:
                      } dies;
                      dies.left = rename;
                      core::setStepObserver(&dies);
-                     return core::execute(plan, bench_->backups, {}) ? 0 : 1;
+                     return executeAsPrograms(plan, bench_->backups, {}) ? 0 : 1;
                  }),
                  9);
     }
@@ -137,7 +145,7 @@ private:
             const core::Status copied = core::copyTree(bench_->root, copy, {});
             return copied ? core::takeStepsInCopy(plan, bench_->root, copy, {}) : copied;
         }
-        const auto done = core::execute(plan, bench_->backups, {});
+        const auto done = executeAsPrograms(plan, bench_->backups, {});
         return done ? core::Status(core::Done{}) : done.error();
     }
 
@@ -206,7 +214,7 @@ private Q_SLOTS:
             const int errorNumber = kErrors[call % 3];
             {
                 const FailingCall failing(kinds, call, errorNumber);
-                const auto done = core::execute(plan, bench_->backups, {});
+                const auto done = executeAsPrograms(plan, bench_->backups, {});
                 if (!failing.struck()) {
                     QVERIFY(done && call > 10);
                     return;
@@ -230,7 +238,7 @@ private Q_SLOTS:
         core::RepairPlan plan;
         const int kills = killEverywhere(
             static_cast<Fault>(fault), [&] { plan = bench_->plan(); },
-            [&] { return core::execute(plan, bench_->backups, {}); }, [&](int step) { undoes(step, before); });
+            [&] { return executeAsPrograms(plan, bench_->backups, {}); }, [&](int step) { undoes(step, before); });
         QVERIFY(kills > 100);
     }
 
@@ -239,13 +247,13 @@ private Q_SLOTS:
     {
         QFETCH(int, fault);
         const test::Tree before = bench_->tree();
-        QVERIFY(core::execute(bench_->plan(), bench_->backups, {}));
+        QVERIFY(executeAsPrograms(bench_->plan(), bench_->backups, {}));
         const auto planned = test::bytesOf(bench_->tree());
         int ended = 0;
         core::RepairPlan plan;
         const int kills = killEverywhere(
             static_cast<Fault>(fault), [&] { plan = bench_->plan(); },
-            [&] { return core::execute(plan, bench_->backups, {}); },
+            [&] { return executeAsPrograms(plan, bench_->backups, {}); },
             [&](int step) {
                 const auto last = core::lastChange(bench_->root, bench_->backups);
                 if (!last || !last->resumable) {
@@ -270,7 +278,7 @@ private Q_SLOTS:
         QFETCH(int, fault);
         const test::Tree before = bench_->tree();
         const int kills = killEverywhere(
-            static_cast<Fault>(fault), [&] { QVERIFY(core::execute(bench_->plan(), bench_->backups, {})); },
+            static_cast<Fault>(fault), [&] { QVERIFY(executeAsPrograms(bench_->plan(), bench_->backups, {})); },
             [&] { return core::undo(bench_->root, bench_->backups, {}); },
             [&](int step) {
                 const auto resumed = core::resume(bench_->root, bench_->backups, {});
@@ -296,7 +304,7 @@ private Q_SLOTS:
     {
         QFETCH(int, fault);
         const test::Tree before = bench_->tree();
-        QVERIFY(core::execute(bench_->plan(), bench_->backups, {}));
+        QVERIFY(executeAsPrograms(bench_->plan(), bench_->backups, {}));
         const auto planned = test::bytesOf(bench_->tree());
         const int kills = killEverywhere(
             static_cast<Fault>(fault), [&] { interrupt(5); },
@@ -372,7 +380,7 @@ private Q_SLOTS:
             stops.stop = &stop;
             stops.left = steps;
             core::StepObserver* const previous = core::setStepObserver(&stops);
-            const auto done = core::execute(plan, bench_->backups, core::RunContext{stop.get_token()});
+            const auto done = executeAsPrograms(plan, bench_->backups, core::RunContext{stop.get_token()});
             core::setStepObserver(previous);
             stopped = stops.left < 0;
             if (!done) {
