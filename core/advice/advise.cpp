@@ -1,6 +1,8 @@
 #include "core/advice/advise.h"
 
 #include <algorithm>
+#include <array>
+#include <tuple>
 
 #include "core/advice/rehearsal.h"
 #include "core/advice/step_order.h"
@@ -30,6 +32,32 @@ bool givesUpRecords(const Finding& fix)
 {
     return fix.repair.verb == RepairVerb::Salvage || fix.cost.acknowledged;
 }
+
+/// The start itself gives up records: by log recovery, or by electing a replica that lacks them.
+bool costsRecordsAtStartup(const Finding& finding)
+{
+    const bool byElection = finding.has(Trait::Replicas) && finding.severity <= Severity::Loss;
+    const bool byRecovery = finding.cost.records > 0 || finding.cost.acknowledged;
+    return isProblem(finding) && (byElection || byRecovery);
+}
+
+/// Only another replica or a backup has the records. With "files" they are still here, but the broker does not read
+/// them.
+bool lacksRecordsWithoutRepair(const Finding& fix)
+{
+    if (fix.has(Trait::Replicas | Trait::HealedByQuorum) || fix.evidence.find("files")) {
+        return false;
+    }
+    return fix.severity <= Severity::Loss && fix.has(Trait::MissingRecords) && !hasRepair(fix);
+}
+
+/// Who else may have the records of a finding's partition.
+enum class OtherReplicas : std::uint8_t {
+    Unknown, // no assignment is known
+    Unseen,  // a broker that is not in the case
+    Unread,  // one that is, but not everything was read
+    AllRead
+};
 
 class Adviser {
 public:
@@ -61,8 +89,11 @@ public:
         std::vector<Step> repairs = rehearseRepairs(case_, assessment_, options_, candidates_, context_);
         std::vector<std::vector<Step>> ofProblems;
         for (std::size_t i = 0; i < all_.size(); ++i) {
-            (all_[i].front()->kind == Incident::Kind::Problem ? ofProblems.emplace_back()
-                                                              : assessment_.incidents[i].steps) = stepsOf(i, repairs);
+            if (all_[i].front()->kind == Incident::Kind::Problem) {
+                holdIfStartLoses(i, ofProblems.emplace_back(stepsOf(i, repairs)));
+            } else {
+                assessment_.incidents[i].steps = stepsOf(i, repairs);
+            }
         }
         const std::vector<StepBroker> brokers = stepBrokers(ofProblems);
         assessment_.steps = orderSteps(ofProblems, std::move(repairs), brokers, commands_.check());
@@ -111,10 +142,18 @@ private:
         return !case_.brokerOf(fix.logDir).peerLogDirs.empty() && !verdict_.complete;
     }
 
-    bool isLostForGood(const Finding& fix) const
+    OtherReplicas otherReplicasOf(const Finding& fix) const
     {
         const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, fix);
-        return unseen && unseen->empty() && verdict_.complete && !hasDonor(fix);
+        return !unseen             ? OtherReplicas::Unknown
+               : !unseen->empty()  ? OtherReplicas::Unseen
+               : verdict_.complete ? OtherReplicas::AllRead
+                                   : OtherReplicas::Unread;
+    }
+
+    bool isLostForGood(const Finding& fix) const
+    {
+        return otherReplicasOf(fix) == OtherReplicas::AllRead && !hasDonor(fix);
     }
 
     /// No replica has the missing records, and the bytes in their place still stop the broker or its consumers.
@@ -122,17 +161,80 @@ private:
     {
         const Finding& cause = findings_[incident.cause];
         const Finding& fix = findings_[incident.fix];
-        return incident.kind == Incident::Kind::Problem && cause.has(Trait::CorruptLog) && hasRepair(cause) &&
-               !hasRepair(fix) && !fix.has(Trait::HealedByQuorum) && isLostForGood(fix);
+        const bool isRemovable = cause.has(Trait::CorruptLog) && hasRepair(cause);
+        const bool hasOtherCure = hasRepair(fix) || fix.has(Trait::HealedByQuorum);
+        if (incident.kind != Incident::Kind::Problem || !isRemovable) {
+            return false;
+        }
+        return !hasOtherCure && isLostForGood(fix);
     }
 
     /// Rebuilt from batches that may be foreign, the leader epochs would no longer expose them to a restore.
     bool hidesDamage(const Finding& fix) const
     {
         return fix.has(Trait::LeaderEpochs) && std::ranges::any_of(findings_, [&fix](const Finding& each) {
-                   return each.has(Trait::CorruptLog) && isProblem(each) && each.logDir == fix.logDir &&
-                          each.dir == fix.dir;
+                   return each.has(Trait::CorruptLog) && isProblem(each) &&
+                          std::tie(each.logDir, each.dir) == std::tie(fix.logDir, fix.dir);
                });
+    }
+
+    /// Nothing proves the outcome of a lost marker, and no corrupt bytes must go. A repair would only rebuild the
+    /// snapshots and the transaction index without it, and so end the outcome that the broker still serves.
+    bool isBetterLeft(const Finding& fix) const
+    {
+        const auto isCorruptReplica = [&fix](const Finding& each) {
+            return each.has(Trait::CorruptLog) && isProblem(each) && lastName(each.dir) == lastName(fix.dir);
+        };
+        return fix.has(Trait::LostMarker) && !fix.evidence.find("outcome") &&
+               std::ranges::none_of(findings_, isCorruptReplica);
+    }
+
+    /// Its repair may give up or hide what a replica has that was not read.
+    bool waitsForReplicas(const Finding& fix) const
+    {
+        if (fix.repair.verb == RepairVerb::Restore) {
+            return !verdict_.complete;
+        }
+        if (!givesUpRecords(fix) && !hidesDamage(fix)) {
+            return false;
+        }
+        return mayHaveUnreadReplica(fix) || otherReplicasOf(fix) == OtherReplicas::Unseen;
+    }
+
+    /// Its problems that the repairs leave.
+    std::vector<const RepairCandidate*> unresolvedOf(std::size_t incident) const
+    {
+        std::vector<const RepairCandidate*> left;
+        for (const RepairCandidate& candidate : candidates_) {
+            if (candidate.incident == incident && !candidate.resolved) {
+                left.push_back(&candidate);
+            }
+        }
+        return left;
+    }
+
+    /// The start is the last step of the rehearsal. It is held back if, after the repairs, it would still give up
+    /// records that no step of the incident saves or names.
+    void holdIfStartLoses(std::size_t incident, std::vector<Step>& steps) const
+    {
+        const auto costs = [this](const Incident* each) {
+            const auto costly = [this](std::size_t i) { return costsRecordsAtStartup(findings_[i]); };
+            const auto isEnded = [each](const RepairCandidate& one) { return one.findings == each && one.resolved; };
+            return (costly(each->cause) || std::ranges::any_of(each->related, costly)) &&
+                   std::ranges::none_of(candidates_, isEnded);
+        };
+        const auto answersIt = [](const Step& step) {
+            constexpr std::array kAnswers{StepSpec::Export, StepSpec::Hold, StepSpec::Start};
+            return std::ranges::count(kAnswers, step.kind) > 0 || (!step.loses.empty() && !step.command.empty());
+        };
+        if (std::ranges::any_of(steps, answersIt) || std::ranges::none_of(all_[incident], costs)) {
+            return;
+        }
+        // The advice itself says what must happen before the start.
+        const auto isAdvice = [](const Step& step) { return step.kind == StepSpec::Own && !step.needsCluster; };
+        if (const auto last = std::find_if(steps.rbegin(), steps.rend(), isAdvice); last != steps.rend()) {
+            last->kind = StepSpec::Hold;
+        }
     }
 
     void addCandidates(std::size_t incident)
@@ -148,11 +250,8 @@ private:
                 continue;
             }
             const Finding& fix = findings_[each->fix];
-            const bool waits = fix.repair.verb == RepairVerb::Restore
-                                   ? !verdict_.complete
-                                   : (givesUpRecords(fix) || hidesDamage(fix)) &&
-                                         (mayHaveUnreadReplica(fix) || !unseenNodes(fix).empty());
-            candidates_.push_back({incident, each, !waits, unrecoverable_.contains(each)});
+            const bool mayLose = !waitsForReplicas(fix) && !isBetterLeft(fix);
+            candidates_.push_back({incident, each, mayLose, unrecoverable_.contains(each)});
         }
     }
 
@@ -200,11 +299,10 @@ private:
         }
         steps.push_back(marker(StepSpec::Repair));
         std::size_t told = 0;
-        for (const RepairCandidate& candidate : candidates_) {
-            if (candidate.incident == incident && !candidate.resolved && !candidate.onlooker &&
-                told++ < kMostFetchedPartitions) {
-                steps.push_back(stepInsteadOfRepair(candidate));
-                steps.back().partition = findings_[candidate.findings->fix].partition();
+        for (const RepairCandidate* const candidate : unresolvedOf(incident)) {
+            if (!candidate->onlooker && told++ < kMostFetchedPartitions) {
+                steps.push_back(stepInsteadOfRepair(*candidate));
+                steps.back().partition = findings_[candidate->findings->fix].partition();
             }
         }
     }
@@ -214,6 +312,9 @@ private:
         const Finding& fix = findings_[candidate.findings->fix];
         if (!candidate.mayLose && !unseenNodes(fix).empty()) {
             return fetchStep(fix);
+        }
+        if (isBetterLeft(fix)) {
+            return {fix.repair.how};
         }
         if (!candidate.mayLose) {
             return {.text = sentence(CORE_TEXT(
@@ -245,12 +346,10 @@ private:
     std::vector<Step> stepsForMissingRecords(std::size_t incident) const
     {
         const Finding& fix = fixOf(incident);
-        // With "files", the records are still here, in files that the broker does not read.
-        if (fix.severity > Severity::Loss || !fix.has(Trait::MissingRecords) || hasRepair(fix) ||
-            fix.has(Trait::Replicas | Trait::HealedByQuorum) || fix.evidence.find("files")) {
+        if (!lacksRecordsWithoutRepair(fix)) {
             return {};
         }
-        if (isLostForGood(fix)) {
+        if (isLostForGood(fix) && !fix.inferred) { // the comparison passes over a gap that compaction can explain
             return {{sentence(kNoOtherReplica)}};
         }
         if (unseenNodes(fix).empty() || !canBeChanged()) {
@@ -268,7 +367,6 @@ private:
             return {advice}; // without a fix in the files, a check would find the same again
         }
         if (!hasRepair(fix)) {
-            advice.kind = fix.has(Trait::Replicas) && fix.severity <= Severity::Loss ? StepSpec::Hold : advice.kind;
             return {advice, check};
         }
         if (!canBeChanged()) {
@@ -287,7 +385,10 @@ private:
                 {sentence(CORE_TEXT("core", "Fix the first problem and check again to get the repair for this one."))}};
         }
         if (startupRepairs(fix)) {
-            return {{sentence(CORE_TEXT("core", "Start the broker, which repairs this.")), {}, fix.repair.loses},
+            return {{sentence(CORE_TEXT("core", "Start the broker, which repairs this.")),
+                     {},
+                     fix.repair.loses,
+                     StepSpec::Start},
                     check};
         }
         std::vector steps{stopOf(incident, repairs)};
@@ -315,7 +416,9 @@ private:
     {
         const auto holds = [this](const Repeats& other) {
             const FindingText* const row = findings_[other.front()->fix].stepsFrom;
-            return row != nullptr && std::ranges::count(row->steps, StepSpec::Hold, &StepSpec::kind) > 0;
+            return row != nullptr && std::ranges::any_of(row->steps, [](const StepSpec& spec) {
+                       return spec.kind == StepSpec::Hold || spec.kind == StepSpec::Start;
+                   });
         };
         return kWaitsForBrokers.contains(fixOf(incident).id) && std::ranges::any_of(all_, holds);
     }

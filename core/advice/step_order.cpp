@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "core/health/replicas/replica_findings.h"
 
@@ -22,14 +23,16 @@ void addIncident(Step& step, std::size_t incident)
     }
 }
 
+bool isSameWork(const Step& a, const Step& b)
+{
+    // The words may name what a command is for, but running it once on a broker serves all.
+    const bool runsOnBroker = a.kind == StepSpec::Own && !a.brokers.empty() && !a.command.empty();
+    return std::tie(a.command, a.brokers) == std::tie(b.command, b.brokers) && (runsOnBroker || a.text == b.text);
+}
+
 void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)
 {
-    auto same = std::ranges::find_if(steps, [&](const Step& each) {
-        // The words may name what a command is for, but running it once on a broker serves all.
-        const bool sameWork =
-            each.text == step.text || (step.kind == StepSpec::Own && !step.brokers.empty() && !step.command.empty());
-        return sameWork && each.command == step.command && each.brokers == step.brokers;
-    });
+    auto same = std::ranges::find_if(steps, [&step](const Step& each) { return isSameWork(step, each); });
     if (same == steps.end()) {
         same = steps.insert(same, step);
     } else if (same->partition != step.partition) {
@@ -38,15 +41,18 @@ void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)
     addIncident(*same, incident);
 }
 
-enum class Stage : std::uint8_t { Confirm, Prepare, Repair, Manual, Running };
+enum class Stage : std::uint8_t { Confirm, Prepare, Repair, Manual, Start, Running };
 
 /// `at` is one of an incident's steps.
 Stage stageOf(const std::vector<Step>& steps, std::vector<Step>::const_iterator at)
 {
     const auto find = [&steps](StepSpec::Kind kind) { return std::ranges::find(steps, kind, &Step::kind); };
     const auto precedes = [&](StepSpec::Kind kind) { return find(kind) != steps.end() && at < find(kind); };
-    if (at->needsCluster || at > find(StepSpec::Check)) {
+    if (at->needsCluster || at > std::min(find(StepSpec::Check), find(StepSpec::Start))) {
         return Stage::Running;
+    }
+    if (at->kind == StepSpec::Start) {
+        return Stage::Start;
     }
     if (precedes(StepSpec::Stop)) {
         return Stage::Confirm;
@@ -55,6 +61,16 @@ Stage stageOf(const std::vector<Step>& steps, std::vector<Step>::const_iterator 
     const bool plainAdvice = find(StepSpec::Stop) == steps.end() &&
                              std::all_of(steps.begin(), at + 1, [](const Step& each) { return each.command.empty(); });
     return at->kind == StepSpec::Export || precedes(StepSpec::Repair) || plainAdvice ? Stage::Prepare : Stage::Manual;
+}
+
+/// It stops a broker, and its last command checks and starts that one, at the place where the files then are.
+bool startsByItself(const std::vector<Step>& steps)
+{
+    const auto has = [&steps](StepSpec::Kind kind) { return std::ranges::count(steps, kind, &Step::kind) > 0; };
+    if (!has(StepSpec::Stop) || has(StepSpec::Check)) {
+        return false;
+    }
+    return steps.back().kind == StepSpec::Own && !steps.back().needsCluster && !steps.back().command.empty();
 }
 
 class StepOrder {
@@ -87,10 +103,7 @@ public:
                 addOnce(of(stage), step, incident);
             }
         }
-        const bool checks = std::ranges::count(steps, StepSpec::Check, &Step::kind) > 0;
-        if (stop != steps.end() && !checks && steps.back().kind == StepSpec::Own && !steps.back().needsCluster) {
-            startedByAdvice_ = startedByAdvice_ || !steps.back().command.empty();
-        }
+        startedByAdvice_ = startedByAdvice_ || startsByItself(steps);
     }
 
     std::vector<Step> finish(std::vector<Step> repairs) &&
@@ -105,15 +118,19 @@ public:
             addWork(all, Stage::Repair, turn, last);
             addWork(all, Stage::Manual, turn, last);
             if (!last) {
-                all.push_back({sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partition."),
-                                        {arg::text(namesOf(turn))}),
-                               kAwaitIsr,
-                               {},
-                               StepSpec::Start});
+                const Text text =
+                    sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partition."),
+                             {arg::text(namesOf(turn))});
+                all.push_back({unlessHeld(text), kAwaitIsr, {}, StepSpec::Start});
                 all.back().incidents = stop.incidents;
             }
         }
         addCheck(all, turns.back());
+        for (Step& step : of(Stage::Start)) {
+            step.text = unlessHeld(step.text);
+            step.kind = StepSpec::Own; // it belongs to its incident
+            all.push_back(std::move(step));
+        }
         // A check that ends one incident's steps on the running cluster waits for those of the others.
         std::ranges::stable_sort(of(Stage::Running), {}, [](const Step& step) { return step.kind == StepSpec::Check; });
         std::ranges::move(of(Stage::Running), std::back_inserter(all));
@@ -122,6 +139,13 @@ public:
 
 private:
     std::vector<Step>& of(Stage stage) { return stages_.at(static_cast<std::size_t>(stage)); }
+
+    Text unlessHeld(const Text& start) const
+    {
+        return held_ ? sentence(CORE_TEXT("core", "Only when no earlier step or check forbids it any more: %1"),
+                                {arg::text(start)})
+                     : start;
+    }
 
     /// The steps for these brokers, and with `takesRest` those that belong to none that is stopped.
     void addWork(std::vector<Step>& all, Stage stage, const std::vector<std::size_t>& turn, bool takesRest)
@@ -207,9 +231,9 @@ private:
             return;
         }
         if (startedByAdvice_ && !check_.command.empty()) {
-            return; // that advice ends with a check of its own, of the place where the files then are
+            return;
         }
-        if (!lastTurn.empty() && !held_) {
+        if (!lastTurn.empty() && !held_ && of(Stage::Start).empty()) {
             check_.text = isClusterDown(lastTurn) ? sentence(CORE_TEXT("core", "Check again, then start the brokers."))
                                                   : sentence(CORE_TEXT("core", "Check again, then start %1."),
                                                              {arg::text(namesOf(lastTurn))});

@@ -399,7 +399,8 @@ private:
         for (const HostedLogDir& logDir : logDirs_) {
             StepBroker& broker = brokers[logDir.host];
             broker.running = broker.running || logDir.shared.broker.running;
-            if (broker.running && !broker.node && logDir.shared.broker.node && stopped_.contains(logDir.host)) {
+            const bool isStopped = broker.running && stopped_.contains(logDir.host);
+            if (isStopped && !broker.node && logDir.shared.broker.node) {
                 broker.node = logDir.shared.broker.node;
                 broker.warning = warningFor(logDir.shared.clusterId, *broker.node);
             }
@@ -652,16 +653,24 @@ private:
         };
         counts.behindCleaner += std::ranges::any_of(partition.replicas, isBehindCleaner) ? 1U : 0U;
         counts.withoutEpochs += std::ranges::all_of(comparison.needs, &ReplicaNeeds::comparable) ? 0U : 1U;
+        if (!partition.isMetadataLog()) {
+            noteRunningLag(partition);
+        }
+        report(partition);
+    }
+
+    /// It is not judged, because such a replica may only have been read earlier than the others.
+    void noteRunningLag(const HostedPartition& partition)
+    {
+        const ReplicaComparison& comparison = partition.comparison;
         for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
             const ReplicaState& replica = partition.replicas[i];
-            if (replica.running && !replica.absent && replica.end < comparison.end && !partition.isMetadataLog() &&
-                !comparison.needs[i].divergedAt) { // it may only have been read earlier
-                const RunningLag lag = {static_cast<std::uint64_t>(comparison.end - replica.end),
+            if (replica.running && !replica.absent && !comparison.needs[i].divergedAt) {
+                const RunningLag lag = {static_cast<std::uint64_t>(std::max(replica.end, comparison.end) - replica.end),
                                         logDirs_[replica.place].host, partition.name};
                 report_.largestRunningLag = std::ranges::max(report_.largestRunningLag, lag, {}, &RunningLag::offsets);
             }
         }
-        report(partition);
     }
 
     /// What the hosts found in these replicas of the partition.

@@ -13,6 +13,10 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
 {
     const ReplicaCounts& counts = report.counts;
     std::vector<Text> notes;
+    if (counts.partitions > counts.single) {
+        notes.push_back(sentence(
+            CORE_TEXT("core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
+    }
     const auto note = [&notes](std::uint64_t count, Sentence forms, TextArgs args = {}) {
         if (count > 0) {
             notes.push_back({forms, std::move(args), static_cast<std::int64_t>(count)});
@@ -151,11 +155,6 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
         document.line(say(sentence("%1", {arg::words(line.text)})), line.tone); // `say` may add --lang to a command
     }
     std::vector<Text> notes = replicaNotes(report);
-    if (report.counts.partitions > report.counts.single) {
-        notes.insert(notes.begin(),
-                     sentence(CORE_TEXT(
-                         "core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
-    }
     for (const CaseIncident& incident : assessment.incidents) {
         if (incident.first.kind != Incident::Kind::Problem) {
             notes.push_back(sentence(CORE_TEXT("core", "NOTE  %1: %2"),

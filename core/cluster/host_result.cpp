@@ -268,7 +268,7 @@ public:
     bool read(std::string_view line, bool terminated)
     {
         ++lines_;
-        if (line.find_first_not_of(" \t\r") == std::string_view::npos || (started_ && terminated && skips(line))) {
+        if (line.find_first_not_of(" \t\r") == std::string_view::npos || (terminated && skips(line))) {
             return true;
         }
         if (isTooLarge(line)) {
@@ -339,7 +339,7 @@ private:
     /// escaped, so no name can imitate these patterns.
     bool skips(std::string_view line)
     {
-        if (!line.ends_with('}')) {
+        if (!started_ || !line.ends_with('}')) {
             return false;
         }
         if (line.starts_with(R"({"settings":)")) {

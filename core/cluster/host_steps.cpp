@@ -204,9 +204,12 @@ std::vector<Step> orderedSteps(std::span<const HostProcedure> procedures, std::s
                                std::span<const StepBroker> hosts)
 {
     std::vector<Step> steps = orderSteps(procedures, {}, hosts, {});
-    const auto forbidsStart = [](const Step& step) { return step.kind == StepSpec::Hold && step.command.empty(); };
+    const auto decidesStart = [](const Step& step) {
+        return step.kind == StepSpec::Start || (step.kind == StepSpec::Hold && step.command.empty());
+    };
     const bool starts =
-        std::ranges::count(steps, StepSpec::Stop, &Step::kind) > 0 && std::ranges::none_of(steps, forbidsStart);
+        std::ranges::count(steps, StepSpec::Stop, &Step::kind) > 0 &&
+        std::ranges::none_of(procedures, [&](const auto& each) { return std::ranges::any_of(each, decidesStart); });
     for (Step& step : steps) {
         std::ranges::transform(step.incidents, step.incidents.begin(), [served](std::size_t i) { return served[i]; });
         step.incidents.erase(std::unique(step.incidents.begin(), step.incidents.end()), step.incidents.end());

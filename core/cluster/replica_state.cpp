@@ -109,7 +109,9 @@ void writeReplica(JsonWriter& json, const NamedReplica& replica)
     } else if (present) {
         writeNumbers(json, "segments", state.segments, [](Offset base) { return std::array{base.value}; });
     }
-    if (present && (!state.holes.empty() || state.lostItsEnd() || state.indexAhead || !replica.givenUp.empty())) {
+    const bool hasGaps = !state.holes.empty() || !replica.givenUp.empty();
+    const bool endsEarly = state.lostItsEnd() || state.indexAhead;
+    if (present && (hasGaps || endsEarly)) {
         writeDamage(json, replica);
     }
     if (replica.assignment) {
@@ -169,11 +171,15 @@ bool hasGapAboveCleaned(PartitionDir partition)
     return false;
 }
 
-/// Its leader epochs begin before its segments: its first records are lost, or in tiered storage.
-bool lacksItsStart(const ReplicaState& replica)
+/// What looks like retention or compaction by itself, and can be a lost segment beside another replica.
+bool mayLackSegments(const PartitionDir& partition, const ReplicaState& state, const Settings& settings)
 {
-    return !replica.epochs.empty() && !replica.segments.empty() &&
-           replica.epochs.front().startOffset < replica.segments.front();
+    const bool epochsBeginEarlier =
+        !state.epochs.empty() && !state.segments.empty() && state.epochs.front().startOffset < state.segments.front();
+    if (epochsBeginEarlier && partition.logStartCheckpoint < state.start) {
+        return true;
+    }
+    return !state.running && cleanupPolicyOf(partition, settings).everCompacted && hasGapAboveCleaned(partition);
 }
 
 bool mayShowLostBatches(const Finding& finding)
@@ -241,15 +247,11 @@ void ReplicaCollector::add(const PartitionChecked& one)
                          one.coverage.unreadable.empty(), glanceReplica(partition), partition.logStart()};
     replica.state.indexAhead =
         !replica.state.running && !replica.state.cleanShutdown && isIndexAhead(partition, replica.state.end);
-    // By itself this looks like retention, but beside another replica it can be a lost first segment.
-    const bool mayLackItsStart = lacksItsStart(replica.state) && partition.logStartCheckpoint < replica.state.start;
-    const bool mayLackSegments = !replica.state.running && cleanupPolicyOf(partition, one.settings).everCompacted &&
-                                 hasGapAboveCleaned(partition);
     replica.assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), partition.dir, one.settings);
     // An announced gap is no problem here, but the merge must not take this replica for its donor.
     const OffsetSet gaps = givenUpIn(case_, one.logDir, partition.dir).offsets;
-    if (replica.usable &&
-        (mayLackItsStart || mayLackSegments || !gaps.empty() || damaged_.contains({one.logDir, one.name}))) {
+    const bool isDamaged = !gaps.empty() || damaged_.contains({one.logDir, one.name});
+    if (replica.usable && (isDamaged || mayLackSegments(partition, replica.state, one.settings))) {
         std::array files{ReplicaFiles{partition}};
         SurveyOptions options = surveyOptionsFor(files, one.settings);
         options.mayBeTiered = tieringOf(one.settings, replica.assignment.has_value()) != Tri::No;

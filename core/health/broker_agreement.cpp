@@ -170,7 +170,8 @@ std::optional<PartitionActions::Deed> PartitionActions::onLog(const Finding& fin
         return Deed{
             BrokerEffect::Repairs,
             sentence(
-                CORE_TEXT("core", "Log recovery truncates the segment from %1 to %2 bytes. No intact record is lost."),
+                CORE_TEXT("core", "Log recovery truncates the segment from %1 to %2 bytes. Only incomplete or corrupt "
+                                  "data is lost."),
                 {arg::count(from), arg::count(to)})};
     }
     if (const StartAction* const split = onSegment(StartOp::Split, finding.segment)) {

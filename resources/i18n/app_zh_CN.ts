@@ -2,173 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name></name>
-    <message>
-        <source>The log had reached offset %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Compaction did not remove them.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The log continues at %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kafka assigns offsets without gaps.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The next segment begins at %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 was written there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A segment began at %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 is still here, without its .log file.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Segment %1 had records.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Its .log file is empty, but its indexes are not.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Segment %1 was longer.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Its time index reaches beyond its .log file.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The high watermark is %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The recovery point is %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A leader epoch begins at %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>They are not in tiered storage.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The last upload ends before offset %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The records were written.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Another replica has them.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A repair gave them up.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Its journal names these offsets.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>cleanup.policy does not include compact.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The cluster metadata sets no cleanup.policy for this topic.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>A producer&apos;s sequence numbers jump here, and nowhere else.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Offset %1 has no key, which a compacted topic would reject.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The key of offset %1 occurs again, and both records are still here.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The cleaner has only come as far as offset %1.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Deleted by retention.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Deleted.</source>
-        <translation>已删除。</translation>
-    </message>
-    <message>
-        <source>In tiered storage.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Removed by compaction.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Given up in a repair.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Not included in this copy.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Possibly missing.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Missing, with the whole segment.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Missing.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Tiered storage has them. The broker fetches them from there when a consumer asks.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Ask for the other .log files of this partition.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Kafka removed them on purpose. Only an older backup can still have them.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Another replica has them intact, and the repair plan copies them from there.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Another replica may still have them. Replication never fills a gap, so they must be copied.</source>
-        <translation type="unfinished"></translation>
-    </message>
-</context>
-<context>
     <name>core</name>
     <message>
         <source>An entry cannot be shorter than 14 bytes.</source>
@@ -2549,10 +2382,6 @@
     <message>
         <source>Log recovery truncates the segment from %1 to %2 bytes. Intact records lost: %3.</source>
         <translation>日志恢复将日志段从 %1 字节截断到 %2 字节。丢失的完好记录：%3 条。</translation>
-    </message>
-    <message>
-        <source>Log recovery truncates the segment from %1 to %2 bytes. No intact record is lost.</source>
-        <translation>日志恢复将日志段从 %1 字节截断到 %2 字节。不会丢失完好的记录。</translation>
     </message>
     <message>
         <source>Startup splits segment %1 into %2 segments.</source>
@@ -14860,7 +14689,7 @@
     </message>
     <message>
         <source>Complete the change as it was planned.</source>
-        <translation>按计划完成该更改。</translation>
+        <translation>按方案完成该更改。</translation>
     </message>
     <message>
         <source>A change by Seglens was interrupted</source>
@@ -14884,7 +14713,7 @@
     </message>
     <message>
         <source>Complete the change as it was planned. To revert it instead, run seglens undo with the same journal.</source>
-        <translation>按计划完成该更改。如要撤销，请对同一操作日志运行 seglens undo。</translation>
+        <translation>按方案完成该更改。如要撤销，请对同一操作日志运行 seglens undo。</translation>
     </message>
     <message>
         <source>Revert the change, since it cannot be completed.</source>
@@ -15506,7 +15335,7 @@
     </message>
     <message>
         <source>the records that its plan lists.</source>
-        <translation>其计划列出的记录。</translation>
+        <translation>其方案列出的记录。</translation>
     </message>
     <message>
         <source>Write the lost transaction marker again.</source>
@@ -15538,7 +15367,7 @@
     </message>
     <message>
         <source>%1 This was not rehearsed, because %2, so read the plan first.</source>
-        <translation>%1因为%2，此步骤未经演练，请先阅读计划。</translation>
+        <translation>%1因为%2，此步骤未经演练，请先阅读方案。</translation>
     </message>
     <message>
         <source>the broker</source>
@@ -15654,11 +15483,11 @@
     </message>
     <message>
         <source>in a rehearsal, the broker did not start after the plan: %1</source>
-        <translation>演练中，执行计划后 broker 无法启动：%1</translation>
+        <translation>演练中，执行方案后 broker 无法启动：%1</translation>
     </message>
     <message>
         <source>in a rehearsal, %1 could not be read after the plan</source>
-        <translation>演练中，执行计划后无法读取 %1</translation>
+        <translation>演练中，执行方案后无法读取 %1</translation>
     </message>
     <message>
         <source>The missing records may be intact on %1. Add that log dir to the paths, or a copy of the partition with --replica.</source>
@@ -15674,7 +15503,7 @@
     </message>
     <message>
         <source>This plan forces log recovery, which truncates %1. Intact records discarded at startup: %2 instead of %3. Repair that partition first.</source>
-        <translation>此计划会强制进行日志恢复，从而截断 %1。启动时丢弃的完好记录将是 %2 条，而不是 %3 条。请先修复该分区。</translation>
+        <translation>此方案会强制进行日志恢复，从而截断 %1。启动时丢弃的完好记录将是 %2 条，而不是 %3 条。请先修复该分区。</translation>
     </message>
     <message>
         <source>Replace or delete the file</source>
@@ -15706,7 +15535,7 @@
     </message>
     <message>
         <source>Give up what the plan lists as lost, and change %1?</source>
-        <translation>放弃计划中列为丢失的数据，并修改 %1？</translation>
+        <translation>放弃方案中列为丢失的数据，并修改 %1？</translation>
     </message>
     <message>
         <source>As above.</source>
@@ -15784,7 +15613,7 @@
     </message>
     <message>
         <source>Copy %1 from another replica (%2) to a folder outside the log dir, and pass that folder as COPY. If it cannot help, the plan says what to do next.</source>
-        <translation>把 %1 从另一个副本（%2）复制到日志目录之外的文件夹，并用该文件夹替换 COPY。如果它无济于事，修复计划会说明下一步。</translation>
+        <translation>把 %1 从另一个副本（%2）复制到日志目录之外的文件夹，并用该文件夹替换 COPY。如果它无济于事，修复方案会说明下一步。</translation>
     </message>
     <message>
         <source>Run a full check before a repair that loses records, because another replica may be intact.</source>
@@ -16532,7 +16361,7 @@
     </message>
     <message>
         <source>in a rehearsal, the repair lost the records at %2 of %1, although its plan does not list them</source>
-        <translation>演练中，计划丢失了 %1 中%2 的记录，而它并未声明这一点</translation>
+        <translation>演练中，方案丢失了 %1 中%2 的记录，而它并未声明这一点</translation>
     </message>
     <message>
         <source>%1 has no corrupt data to remove</source>
@@ -23218,7 +23047,7 @@
     </message>
     <message>
         <source>%1 not sent</source>
-        <translation>%1 条未提供</translation>
+        <translation>%1 条未发送</translation>
     </message>
     <message>
         <source>Offset %1 is in a .log file that this copy does not include.</source>
@@ -23284,11 +23113,11 @@
     </message>
     <message>
         <source>Add the topic&apos;s cleanup.policy with --config, or the output of kafka-configs.sh --describe, and check again. If a repair left the gap, add its --backup folder.</source>
-        <translation>请用 --config 提供主题的 cleanup.policy，或加上 kafka-configs.sh --describe 的输出，然后重新检查。如果缺口是修复留下的，请加上它的 --backup 目录。</translation>
+        <translation>请用 --config 提供主题的 cleanup.policy，或加上 kafka-configs.sh --describe 的输出，然后重新检查。如果空缺是修复留下的，请加上它的 --backup 目录。</translation>
     </message>
     <message>
         <source>The local log has an offset gap {range}. Tiered storage has these offsets, but the broker reads from there only below its first local segment.</source>
-        <translation>本地日志有偏移量缺口（{range}）。分层存储中有这些偏移量，但 broker 只对第一个本地日志段之前的偏移量读取分层存储。</translation>
+        <translation>本地日志有偏移量空缺（{range}）。分层存储中有这些偏移量，但 broker 只对第一个本地日志段之前的偏移量读取分层存储。</translation>
     </message>
     <message>
         <source>Offsets without an explanation</source>
@@ -23308,7 +23137,7 @@
     </message>
     <message>
         <source>Segments were not included</source>
-        <translation>未提供日志段</translation>
+        <translation>未发送日志段</translation>
     </message>
     <message>
         <source>No partition here has a .log file, so no record was checked.</source>
@@ -23460,7 +23289,7 @@
     </message>
     <message>
         <source>List every file of a plan, and the preconditions that hold</source>
-        <translation>列出计划中的每个文件，以及已满足的前提条件</translation>
+        <translation>列出方案中的每个文件，以及已满足的前提条件</translation>
     </message>
     <message>
         <source>%1 no longer exists. If it was renamed or moved, put it back before the undo.</source>
@@ -23564,7 +23393,7 @@
     </message>
     <message>
         <source>Offset %1 is missing, in a segment with more gaps than Seglens lists.</source>
-        <translation>偏移量 %1 缺失，其所在日志段的缺口多于 Seglens 能列出的数量。</translation>
+        <translation>偏移量 %1 缺失，其所在日志段的空缺多于 Seglens 能列出的数量。</translation>
     </message>
     <message>
         <source>The files suggest this, but do not prove it.</source>
@@ -23580,39 +23409,39 @@
     </message>
     <message>
         <source>%1 between %2 and %4 UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 %2 至 %4（UTC）</translation>
     </message>
     <message>
         <source>between %1 %2 and %3 %4 UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 %2 至 %3 %4（UTC）</translation>
     </message>
     <message>
         <source>after %1 %2 UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 %2（UTC）之后</translation>
     </message>
     <message>
         <source>before %1 %2 UTC</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 %2（UTC）之前</translation>
     </message>
     <message>
         <source>After this plan, a replica still lacks %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>执行此方案后，仍有副本缺少 %1。</translation>
     </message>
     <message>
         <source>After this plan, consumers of %2 still stop at offset %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>执行此方案后，%2 的消费者仍会停在偏移量 %1。</translation>
     </message>
     <message>
         <source>After this plan, consumers still stop at offset %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>执行此方案后，消费者仍会停在偏移量 %1。</translation>
     </message>
     <message>
         <source>Step 2 or 3 fixes that.</source>
-        <translation type="unfinished"></translation>
+        <translation>第 2 步或第 3 步可以解决。</translation>
     </message>
     <message>
         <source>Recovers %1</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复 %1</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -23620,121 +23449,113 @@
     </message>
     <message>
         <source>Offset %1: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>偏移量 %1：%3</translation>
     </message>
     <message>
         <source>Offsets %1 to %2: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>偏移量 %1 至 %2：%3</translation>
     </message>
     <message>
         <source>written %1</source>
-        <translation type="unfinished"></translation>
+        <translation>写入于 %1</translation>
     </message>
     <message>
         <source>Correct from the partition&apos;s own files</source>
-        <translation type="unfinished"></translation>
+        <translation>根据分区自身的文件更正</translation>
     </message>
     <message>
         <source>Nothing to correct</source>
-        <translation type="unfinished"></translation>
+        <translation>没有可更正的内容</translation>
     </message>
     <message>
         <source>They become readable again.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些记录将重新可读。</translation>
     </message>
     <message>
         <source>They can be corrected, but not by this plan. A flipped bit needs --restore-bits.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些记录可以更正，但此方案不做更正。恢复翻转的比特需要 --restore-bits。</translation>
     </message>
     <message>
         <source>Not in this plan</source>
-        <translation type="unfinished"></translation>
+        <translation>不在此方案中</translation>
     </message>
     <message>
         <source>Copy from another replica</source>
-        <translation type="unfinished"></translation>
+        <translation>从其他副本复制</translation>
     </message>
     <message>
         <source>Not needed</source>
-        <translation type="unfinished"></translation>
+        <translation>不需要</translation>
     </message>
     <message>
         <source>%1 from %2 to %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>从 %2 复制 %1 到 %3。</translation>
     </message>
     <message>
         <source>Another replica or tiered storage has them, but this plan does not copy them.</source>
-        <translation type="unfinished"></translation>
+        <translation>其他副本或分层存储中有这些记录，但此方案不复制它们。</translation>
     </message>
     <message>
         <source>Makes the replicas agree</source>
-        <translation type="unfinished"></translation>
+        <translation>使各副本一致</translation>
     </message>
     <message>
         <source>May recover %1</source>
-        <translation type="unfinished"></translation>
+        <translation>可能恢复 %1</translation>
     </message>
     <message>
         <source>May recover the other %1</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>No other broker has these records, but a backup may.</source>
-        <translation type="unfinished"></translation>
+        <translation>可能恢复其余 %1 条</translation>
     </message>
     <message>
         <source>None was given.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The given ones lack records too.</source>
-        <translation type="unfinished"></translation>
+        <translation>未提供其他副本。</translation>
     </message>
     <message>
         <source>To fetch %1 from %2:</source>
-        <translation type="unfinished"></translation>
+        <translation>从 %2 获取 %1：</translation>
     </message>
     <message>
         <source>To fetch one from another broker that has %1:</source>
-        <translation type="unfinished"></translation>
+        <translation>从另一个有 %1 的 broker 获取副本：</translation>
     </message>
     <message>
         <source>Give up the rest</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃其余记录</translation>
     </message>
     <message>
         <source>Give up the rest: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃其余记录：%1</translation>
     </message>
     <message>
         <source>Only if no replica or backup has them.</source>
-        <translation type="unfinished"></translation>
+        <translation>仅当所有副本和备份中都没有这些记录时。</translation>
     </message>
     <message>
         <source>In this plan</source>
-        <translation type="unfinished"></translation>
+        <translation>在此方案中</translation>
     </message>
     <message>
         <source>Loses %1</source>
-        <translation type="unfinished"></translation>
+        <translation>丢失 %1</translation>
     </message>
     <message numerus="yes">
         <source>%n files change.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>将更改 %n 个文件。</numerusform>
         </translation>
     </message>
     <message>
         <source>It is backed up first, and the repair can be undone.</source>
-        <translation type="unfinished"></translation>
+        <translation>该文件会先备份，修复可以撤销。</translation>
     </message>
     <message>
         <source>They are backed up first, and the repair can be undone.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些文件会先备份，修复可以撤销。</translation>
     </message>
     <message>
         <source>One flipped bit at position %1 is restored, and the CRC matches again.</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复物理位置 %1 处翻转的一个比特，CRC 随即重新匹配。</translation>
     </message>
     <message>
         <source>Check %1 together with the fetched copies, and follow the steps that you get, but start no broker yet.</source>
@@ -23938,15 +23759,15 @@
     </message>
     <message>
         <source>end of the batch before</source>
-        <translation type="unfinished"></translation>
+        <translation>前一个批次的末尾</translation>
     </message>
     <message>
         <source>next valid batch</source>
-        <translation type="unfinished"></translation>
+        <translation>下一个有效批次</translation>
     </message>
     <message>
         <source>Producer snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>生产者快照</translation>
     </message>
     <message>
         <source>Index entries</source>
@@ -23954,39 +23775,39 @@
     </message>
     <message>
         <source>Line %1</source>
-        <translation type="unfinished"></translation>
+        <translation>第 %1 行</translation>
     </message>
     <message>
         <source>and %1 more segments, which --verbose lists</source>
-        <translation type="unfinished"></translation>
+        <translation>另有 %1 个日志段，用 --verbose 列出</translation>
     </message>
     <message>
         <source>lost: %2 (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>丢失：%2（%1）</translation>
     </message>
     <message>
         <source>Now:    %1</source>
-        <translation type="unfinished"></translation>
+        <translation>现在：  %1</translation>
     </message>
     <message>
         <source>After:  %1</source>
-        <translation type="unfinished"></translation>
+        <translation>修复后：%1</translation>
     </message>
     <message>
         <source>and %1 more replicas, which --verbose lists</source>
-        <translation type="unfinished"></translation>
+        <translation>另有 %1 个副本，用 --verbose 列出</translation>
     </message>
     <message>
         <source>%1. %2. %3.</source>
-        <translation type="unfinished">%1：%2。%3. {1.?} {2.?}</translation>
+        <translation>%1. %2。%3。</translation>
     </message>
     <message>
         <source>Then add --replica and its path.</source>
-        <translation type="unfinished"></translation>
+        <translation>然后加上 --replica 及其路径。</translation>
     </message>
     <message>
         <source>--accept-loss gives them up.</source>
-        <translation type="unfinished"></translation>
+        <translation>加上 --accept-loss 即放弃这些记录。</translation>
     </message>
     <message numerus="yes">
         <source>%n partitions are left out, because segments were not sent.</source>
@@ -24004,13 +23825,13 @@
     </message>
     <message numerus="yes">
         <source>Repairs %n files</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>修复 %n 个文件</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 is %2 and becomes %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 现为 %2，将改为 %3。</translation>
     </message>
     <message>
         <source>These partitions have no directory on {broker}: {partitions}. If such a replica is elected, the others delete their records.</source>
@@ -24022,7 +23843,7 @@
     </message>
     <message>
         <source>With the default retention.ms ({retention}), segment {segment} expired at {deletableFrom}. The next retention check deletes it, unless the topic&apos;s cleanup.policy is compact.</source>
-        <translation type="unfinished"></translation>
+        <translation>按默认的 retention.ms（{retention}），日志段 {segment} 已于 {deletableFrom} 过期。除非该主题的 cleanup.policy 是 compact，否则下一次保留检查会删除它。</translation>
     </message>
     <message>
         <source>{removed} of the {written} offsets of {dir} have no record, probably because of compaction.</source>
@@ -24034,7 +23855,7 @@
     </message>
     <message>
         <source>%1 recovered</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 条已恢复</translation>
     </message>
     <message>
         <source>Worked cases (中文: add --lang zh_CN)</source>
@@ -24050,211 +23871,271 @@
     </message>
     <message>
         <source>What was done</source>
-        <translation type="unfinished"></translation>
+        <translation>已完成的处理</translation>
     </message>
     <message>
         <source>What remains to do</source>
-        <translation type="unfinished"></translation>
+        <translation>后续步骤</translation>
     </message>
     <message>
         <source>up to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>最多 %1</translation>
     </message>
     <message>
         <source>Written</source>
-        <translation type="unfinished"></translation>
+        <translation>写入时间</translation>
     </message>
     <message>
         <source>in %1 more ranges</source>
-        <translation type="unfinished"></translation>
+        <translation>另外 %1 个范围</translation>
     </message>
     <message>
         <source>Records that cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取的记录</translation>
     </message>
     <message>
         <source>is %1, and should be %2</source>
-        <translation type="unfinished"></translation>
+        <translation>现为 %1，应为 %2</translation>
     </message>
     <message>
         <source>Effect</source>
-        <translation type="unfinished"></translation>
+        <translation>影响</translation>
     </message>
     <message numerus="yes">
         <source>%n records cannot be restored from these files.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 条记录无法从这些文件恢复。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Up to %n records cannot be restored from these files.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>最多有 %n 条记录无法从这些文件恢复。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n records are lost for good.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 条记录已永久丢失。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Up to %n records are lost for good.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>最多 %n 条记录已永久丢失。</numerusform>
         </translation>
     </message>
     <message>
         <source>These records are damaged on a replica, and can be restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些记录在某个副本上已损坏，但可以恢复。</translation>
     </message>
     <message>
         <source>Further damage to %1 can be repaired without loss.</source>
-        <translation type="unfinished"></translation>
+        <translation>另有 %1受损，可以无损修复。</translation>
     </message>
     <message>
         <source>The files are repaired.</source>
-        <translation type="unfinished"></translation>
+        <translation>文件已修复。</translation>
     </message>
     <message>
         <source>Partition %1 is repaired.</source>
-        <translation type="unfinished"></translation>
+        <translation>分区 %1 已修复。</translation>
     </message>
     <message>
         <source>%1 partitions are repaired.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 个分区已修复。</translation>
     </message>
     <message>
         <source>The repair gave up no record.</source>
-        <translation type="unfinished"></translation>
+        <translation>修复没有放弃任何记录。</translation>
     </message>
     <message numerus="yes">
         <source>The other %n records in the partition are readable.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>分区中其余 %n 条记录均可读取。</numerusform>
         </translation>
     </message>
     <message>
         <source>All other records are readable.</source>
-        <translation type="unfinished"></translation>
+        <translation>其余记录均可读取。</translation>
     </message>
     <message numerus="yes">
         <source>The logs of %1 were damaged in %n places.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1 的日志有 %n 处受损。</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 These are the first.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1以下是其中的前几处。</translation>
     </message>
     <message>
         <source>Before the last repair: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>上次修复之前：%1</translation>
     </message>
     <message>
         <source>Corrupt data</source>
-        <translation type="unfinished"></translation>
+        <translation>数据损坏</translation>
     </message>
     <message>
         <source>The log lacked %1, at %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>日志缺少 %1，位于%2。</translation>
     </message>
     <message>
         <source>That made %1 unreadable, at %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>这导致 %1无法读取，位于%2。</translation>
     </message>
     <message>
         <source>A correction recovered %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>通过更正恢复了 %1。</translation>
     </message>
     <message>
         <source>Their checksums confirm it.</source>
-        <translation type="unfinished"></translation>
+        <translation>校验和证实这些记录完好。</translation>
     </message>
     <message>
         <source>A copy from another replica restored %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>从其他副本复制恢复了 %1。</translation>
     </message>
     <message>
         <source>The repair gave up %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>修复放弃了 %1。</translation>
     </message>
     <message>
         <source>No intact copy of them was supplied.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有提供这些记录的完好副本。</translation>
     </message>
     <message numerus="yes">
         <source>%n files were repaired.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>修复了 %n 个文件。</numerusform>
         </translation>
     </message>
     <message>
         <source>The originals are in the backup.</source>
-        <translation type="unfinished"></translation>
+        <translation>原文件保存在备份中。</translation>
     </message>
     <message>
         <source>The files were checked again.</source>
-        <translation type="unfinished"></translation>
+        <translation>已重新检查文件。</translation>
     </message>
     <message>
         <source>No problems remain.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有遗留问题。</translation>
     </message>
     <message>
         <source>Start the brokers.</source>
-        <translation type="unfinished"></translation>
+        <translation>启动各 broker。</translation>
     </message>
     <message>
         <source>Start %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>启动 %1。</translation>
     </message>
     <message>
         <source>%1 Consumers will skip the lost offsets without an error.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1消费者会跳过丢失的偏移量，不会报错。</translation>
     </message>
     <message>
         <source>Send the lost records again. If the producing application still has them, use the time spans above. Some records at both ends of each will then exist twice.</source>
-        <translation type="unfinished"></translation>
+        <translation>重新发送丢失的记录。如果生产端应用仍保存着这些记录，请按上面的时间范围发送。每个范围两端的少量记录会因此重复。</translation>
     </message>
     <message>
         <source>Send the lost records again, if the producing application still has them.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果生产端应用仍保存着丢失的记录，请重新发送。</translation>
     </message>
     <message>
         <source>Find out what removed the records from %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>查明是什么删除了 %1 上的记录。</translation>
     </message>
     <message>
         <source>Have the disks of %1 checked. Also find out what removed the missing records.</source>
-        <translation type="unfinished"></translation>
+        <translation>检查 %1 的磁盘。同时查明是什么删除了缺失的记录。</translation>
     </message>
     <message>
         <source>Have the disks of %1 checked.</source>
-        <translation type="unfinished"></translation>
+        <translation>检查 %1 的磁盘。</translation>
     </message>
     <message>
         <source>%1 lost</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 条丢失</translation>
+    </message>
+    <message>
+        <source>Only when no earlier step or check forbids it any more: %1</source>
+        <translation>只有在前面的步骤和检查都不再禁止启动时：%1</translation>
+    </message>
+    <message>
+        <source>What was removed is in the backup.</source>
+        <translation>被移除的内容保存在备份中。</translation>
+    </message>
+    <message>
+        <source>the record cannot be decoded</source>
+        <translation>无法解码该记录</translation>
+    </message>
+    <message>
+        <source>it is null in this record</source>
+        <translation>它在此记录中为 null</translation>
+    </message>
+    <message>
+        <source>Segment missing on the broker</source>
+        <translation>broker 上缺少日志段</translation>
+    </message>
+    <message>
+        <source>Indexes or checkpoints show that these offsets were written, and the broker&apos;s own file list has no .log file for them.</source>
+        <translation>索引或检查点表明这些偏移量曾被写入，而 broker 自己的文件清单中没有对应的 .log 文件。</translation>
+    </message>
+    <message>
+        <source>Another replica or tiered storage may still have the records. Ask for the whole partition from all its brokers, and check them together.</source>
+        <translation>其他副本或分层存储中可能还有这些记录。请向该分区的所有 broker 索取整个分区，并一起检查。</translation>
+    </message>
+    <message>
+        <source>This replica of {dir} lacks offsets {firstMissing} to {lastMissing}.</source>
+        <translation>{dir} 的这个副本缺少偏移量 {firstMissing} 至 {lastMissing}。</translation>
+    </message>
+    <message>
+        <source>the broker&apos;s file list shows segments of %1 that are not in this copy. Ask for the whole partition</source>
+        <translation>broker 的文件清单中有 %1 的日志段不在这份拷贝中。请索取整个分区</translation>
+    </message>
+    <message>
+        <source>Log recovery truncates the segment from %1 to %2 bytes. Only incomplete or corrupt data is lost.</source>
+        <translation>日志恢复会把该日志段从 %1 字节截断到 %2 字节。丢失的只有不完整或已损坏的数据。</translation>
+    </message>
+    <message>
+        <source>Then repair one replica&apos;s directory with --replica and its path.</source>
+        <translation>然后用 --replica 及其路径修复某个副本的目录。</translation>
+    </message>
+    <message>
+        <source>The given ones do not supply all records.</source>
+        <translation>所提供的副本不能补齐所有记录。</translation>
+    </message>
+    <message>
+        <source>segments of %1 were not sent</source>
+        <translation>%1 的日志段未发送</translation>
+    </message>
+    <message>
+        <source>No broker has %1, but a backup may.</source>
+        <translation>没有任何 broker 有%1，但备份中可能有。</translation>
     </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
     <message>
         <source>Where is offset %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>偏移量 %1 在哪里？</translation>
+    </message>
+    <message>
+        <source>Copy picture</source>
+        <translation>复制图片</translation>
     </message>
 </context>
 <context>
     <name>ui::AbsencePanel</name>
     <message>
         <source>The .log file of segment %1 was deleted or lost.</source>
-        <translation type="unfinished"></translation>
+        <translation>日志段 %1 的 .log 文件被删除或丢失。</translation>
     </message>
     <message>
         <source>Nothing explains why offsets %1 to %2 are gone.</source>
-        <translation type="unfinished"></translation>
+        <translation>偏移量 %1 到 %2 的消失没有任何解释。</translation>
     </message>
     <message>
         <source>The files suggest this, but do not prove it.</source>
@@ -24262,57 +24143,217 @@
     </message>
     <message>
         <source>The records were written:</source>
-        <translation type="unfinished"></translation>
+        <translation>这些记录的写入时间：</translation>
     </message>
     <message>
         <source>after</source>
-        <translation type="unfinished"></translation>
+        <translation>晚于</translation>
     </message>
     <message>
         <source>before</source>
-        <translation type="unfinished"></translation>
+        <translation>早于</translation>
     </message>
     <message>
         <source>How Seglens knows</source>
-        <translation type="unfinished"></translation>
+        <translation>Seglens 的依据</translation>
     </message>
     <message>
         <source>How to get them back</source>
-        <translation type="unfinished"></translation>
+        <translation>如何找回</translation>
     </message>
     <message>
         <source>Add a replica…</source>
-        <translation type="unfinished"></translation>
+        <translation>添加副本…</translation>
     </message>
     <message>
         <source>The records were written.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些记录曾被写入。</translation>
     </message>
     <message>
         <source>Producer %1 jumps from sequence %2 to %3 here.</source>
-        <translation type="unfinished"></translation>
+        <translation>生产者 %1 的序列号在此处从 %2 跳到 %3。</translation>
     </message>
     <message>
         <source>The log starts at %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>日志从 %1 开始。</translation>
     </message>
     <message>
         <source>Kafka serves nothing below the log start offset.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kafka 不提供日志起始偏移量之前的记录。</translation>
     </message>
     <message>
         <source>Retention did not remove them.</source>
-        <translation type="unfinished"></translation>
+        <translation>它们不是被保留策略删除的。</translation>
     </message>
     <message numerus="yes">
         <source>It deletes the oldest first, and %Ln older segment(s) remain.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>保留策略先删除最旧的，而更旧的 %Ln 个日志段还在。</numerusform>
         </translation>
     </message>
     <message>
         <source>The topic&apos;s settings and the files around this range agree with it.</source>
-        <translation type="unfinished"></translation>
+        <translation>主题的配置和该范围前后的文件与此一致。</translation>
+    </message>
+    <message>
+        <source>The log had reached offset %1.</source>
+        <translation>日志曾写到偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>Compaction did not remove them.</source>
+        <translation>它们不是被日志压实移除的。</translation>
+    </message>
+    <message>
+        <source>The log continues at %1.</source>
+        <translation>日志从 %1 继续。</translation>
+    </message>
+    <message>
+        <source>Kafka assigns offsets without gaps.</source>
+        <translation>Kafka 连续分配偏移量，不留空缺。</translation>
+    </message>
+    <message>
+        <source>The next segment begins at %1.</source>
+        <translation>下一个日志段从 %1 开始。</translation>
+    </message>
+    <message>
+        <source>%1 was written there.</source>
+        <translation>%1 是在该处写入的。</translation>
+    </message>
+    <message>
+        <source>A segment began at %1.</source>
+        <translation>曾有一个日志段从 %1 开始。</translation>
+    </message>
+    <message>
+        <source>%1 is still here, without its .log file.</source>
+        <translation>%1 仍在，但它的 .log 文件不在。</translation>
+    </message>
+    <message>
+        <source>Segment %1 had records.</source>
+        <translation>日志段 %1 曾有记录。</translation>
+    </message>
+    <message>
+        <source>Its .log file is empty, but its indexes are not.</source>
+        <translation>它的 .log 文件是空的，但索引不是。</translation>
+    </message>
+    <message>
+        <source>Segment %1 was longer.</source>
+        <translation>日志段 %1 原本更长。</translation>
+    </message>
+    <message>
+        <source>Its time index reaches beyond its .log file.</source>
+        <translation>它的时间索引超出了 .log 文件的末尾。</translation>
+    </message>
+    <message>
+        <source>The high watermark is %1.</source>
+        <translation>高水位是 %1。</translation>
+    </message>
+    <message>
+        <source>The recovery point is %1.</source>
+        <translation>恢复点是 %1。</translation>
+    </message>
+    <message>
+        <source>A leader epoch begins at %1.</source>
+        <translation>有一个 Leader Epoch 从 %1 开始。</translation>
+    </message>
+    <message>
+        <source>They are not in tiered storage.</source>
+        <translation>它们不在分层存储中。</translation>
+    </message>
+    <message>
+        <source>The last upload ends before offset %1.</source>
+        <translation>最后一次上传止于偏移量 %1 之前。</translation>
+    </message>
+    <message>
+        <source>Another replica has them.</source>
+        <translation>另一个副本有这些记录。</translation>
+    </message>
+    <message>
+        <source>A repair gave them up.</source>
+        <translation>一次修复放弃了它们。</translation>
+    </message>
+    <message>
+        <source>Its journal names these offsets.</source>
+        <translation>该修复的日志列出了这些偏移量。</translation>
+    </message>
+    <message>
+        <source>cleanup.policy does not include compact.</source>
+        <translation>cleanup.policy 不包含 compact。</translation>
+    </message>
+    <message>
+        <source>The cluster metadata sets no cleanup.policy for this topic.</source>
+        <translation>集群元数据没有为该主题设置 cleanup.policy。</translation>
+    </message>
+    <message>
+        <source>Offset %1 has no key, which a compacted topic would reject.</source>
+        <translation>偏移量 %1 没有键，而压实主题会拒绝这样的记录。</translation>
+    </message>
+    <message>
+        <source>The key of offset %1 occurs again, and both records are still here.</source>
+        <translation>偏移量 %1 的键再次出现，而两条记录都还在。</translation>
+    </message>
+    <message>
+        <source>The cleaner has only come as far as offset %1.</source>
+        <translation>清理线程只处理到偏移量 %1。</translation>
+    </message>
+    <message>
+        <source>Deleted by retention.</source>
+        <translation>已被保留策略删除。</translation>
+    </message>
+    <message>
+        <source>Deleted.</source>
+        <translation>已删除。</translation>
+    </message>
+    <message>
+        <source>In tiered storage.</source>
+        <translation>在分层存储中。</translation>
+    </message>
+    <message>
+        <source>Removed by compaction.</source>
+        <translation>已被日志压实移除。</translation>
+    </message>
+    <message>
+        <source>Given up in a repair.</source>
+        <translation>已在修复中放弃。</translation>
+    </message>
+    <message>
+        <source>Not included in this copy.</source>
+        <translation>不在这份拷贝中。</translation>
+    </message>
+    <message>
+        <source>Possibly missing.</source>
+        <translation>可能缺失。</translation>
+    </message>
+    <message>
+        <source>Missing, with the whole segment.</source>
+        <translation>缺失，整个日志段都不在了。</translation>
+    </message>
+    <message>
+        <source>Missing.</source>
+        <translation>缺失。</translation>
+    </message>
+    <message>
+        <source>Tiered storage has them. The broker fetches them from there when a consumer asks.</source>
+        <translation>分层存储中有这些记录。消费者请求时，broker 会从那里读取。</translation>
+    </message>
+    <message>
+        <source>Ask for the other .log files of this partition.</source>
+        <translation>请索取该分区的其他 .log 文件。</translation>
+    </message>
+    <message>
+        <source>Kafka removed them on purpose. Only an older backup can still have them.</source>
+        <translation>Kafka 有意移除了它们。只有较早的备份中可能还有。</translation>
+    </message>
+    <message>
+        <source>Another replica has them intact, and the repair plan copies them from there.</source>
+        <translation>另一个副本中它们完好，修复方案会从那里复制。</translation>
+    </message>
+    <message>
+        <source>Another replica may still have them. Replication never fills a gap, so they must be copied.</source>
+        <translation>另一个副本中可能还有。副本同步不会填补空缺，因此必须复制。</translation>
+    </message>
+    <message>
+        <source>A producer&apos;s sequence numbers jump here.</source>
+        <translation>某个生产者的序列号在此处跳变。</translation>
     </message>
 </context>
 <context>
@@ -24846,20 +24887,8 @@
         <translation>自动(&amp;A)</translation>
     </message>
     <message>
-        <source>Plan Broker Recovery…</source>
-        <translation>查看 broker 日志恢复方案…</translation>
-    </message>
-    <message>
-        <source>Plan Salvage into a Copy…</source>
-        <translation>查看抢救到拷贝的方案…</translation>
-    </message>
-    <message>
         <source>Plan Segment Split…</source>
         <translation>查看日志段拆分方案…</translation>
-    </message>
-    <message>
-        <source>Plan Truncation…</source>
-        <translation>查看截断方案…</translation>
     </message>
     <message>
         <source>Plan Leader Epoch Repair…</source>
@@ -24887,7 +24916,23 @@
     </message>
     <message>
         <source>&amp;Zoom to the Selection</source>
-        <translation type="unfinished"></translation>
+        <translation>放大到选中位置(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;Picture</source>
+        <translation>复制图片(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Plan &amp;Broker Recovery…</source>
+        <translation>查看 broker 日志恢复方案(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>Plan Salvage into a &amp;Copy…</source>
+        <translation>查看抢救到拷贝的方案(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>Plan &amp;Truncation…</source>
+        <translation>查看截断方案(&amp;T)…</translation>
     </message>
 </context>
 <context>
@@ -25164,7 +25209,11 @@
     </message>
     <message>
         <source>%1 at position %2 should be %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>物理位置 %2 处的 %1 应为 %3。</translation>
+    </message>
+    <message>
+        <source>Save These Bytes…</source>
+        <translation>保存这些字节…</translation>
     </message>
 </context>
 <context>
@@ -25580,7 +25629,7 @@
     <message>
         <source>%1, should be %2</source>
         <extracomment>the value of a field, and its right value</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1，应为 %2</translation>
     </message>
 </context>
 <context>
@@ -25770,7 +25819,7 @@
     </message>
     <message>
         <source>Effect</source>
-        <translation type="unfinished"></translation>
+        <translation>影响</translation>
     </message>
     <message>
         <source>Fix</source>
@@ -25858,24 +25907,24 @@
     </message>
     <message>
         <source>Show plan</source>
-        <translation>查看计划</translation>
+        <translation>查看方案</translation>
     </message>
     <message>
         <source>The length is negative.</source>
-        <translation type="unfinished"></translation>
+        <translation>长度为负数。</translation>
     </message>
     <message>
         <source>The batch seems %1 bytes longer than it is.</source>
-        <translation type="unfinished"></translation>
+        <translation>该批次看起来比实际长 %1 字节。</translation>
     </message>
     <message>
         <source>The batch seems %1 bytes shorter than it is.</source>
-        <translation type="unfinished"></translation>
+        <translation>该批次看起来比实际短 %1 字节。</translation>
     </message>
     <message numerus="yes">
         <source>With %1 the CRC matches, so all %Ln record(s) are intact.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>长度为 %1 时 CRC 匹配，因此全部 %Ln 条记录完好。</numerusform>
         </translation>
     </message>
     <message>
@@ -25884,7 +25933,7 @@
     </message>
     <message>
         <source>%1 is %2, should be %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 是 %2，应为 %3。</translation>
     </message>
     <message>
         <source>Show records</source>
@@ -25892,19 +25941,19 @@
     </message>
     <message>
         <source>Where are offsets %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>偏移量 %1 在哪里？</translation>
     </message>
     <message>
         <source>%1 · position %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 · 物理位置 %2</translation>
     </message>
     <message>
         <source>All facts</source>
-        <translation type="unfinished"></translation>
+        <translation>全部信息</translation>
     </message>
     <message>
         <source>One bit is flipped in the %1 field.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 字段中有一位被翻转。</translation>
     </message>
     <message>
         <source>What is lost: %1</source>
@@ -25912,7 +25961,15 @@
     </message>
     <message>
         <source>Add a replica…</source>
-        <translation type="unfinished"></translation>
+        <translation>添加副本…</translation>
+    </message>
+    <message>
+        <source>Copy picture</source>
+        <translation>复制图片</translation>
+    </message>
+    <message>
+        <source>Restoring this bit makes the CRC match, and nothing is lost.</source>
+        <translation>恢复这一位后 CRC 即可匹配，不会丢失任何数据。</translation>
     </message>
 </context>
 <context>
@@ -25943,7 +26000,7 @@
     </message>
     <message>
         <source>Show on the Timeline</source>
-        <translation type="unfinished"></translation>
+        <translation>在时间线上显示</translation>
     </message>
 </context>
 <context>
@@ -25959,25 +26016,25 @@
     </message>
     <message numerus="yes">
         <source>%Ln file(s)</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln 个文件</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 (+%2)</source>
         <extracomment>the offsets of one occurrence, and how many others there are</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1（+%2）</translation>
     </message>
     <message numerus="yes">
         <source>%Ln note(s), nothing to do</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln 条提示，无需处理</numerusform>
         </translation>
     </message>
     <message>
         <source>%1: %2. %3 %4</source>
         <extracomment>a finding as a screen reader speaks it: its severity, its sentence, its effect and its fix</extracomment>
-        <translation type="unfinished">%1：%2。%3 %4 {1:?} {2.?}</translation>
+        <translation>%1：%2。%3%4</translation>
     </message>
 </context>
 <context>
@@ -26171,19 +26228,19 @@
     </message>
     <message numerus="yes">
         <source>%Ln segment(s), %1 records read.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln 个日志段，已读取 %1 条记录。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln segment(s), %1 batches read.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln 个日志段，已读取 %1 个批次。</numerusform>
         </translation>
     </message>
     <message>
         <source>No findings. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>未发现问题。%1</translation>
     </message>
 </context>
 <context>
@@ -26286,7 +26343,7 @@
     </message>
     <message>
         <source>Plan repair…</source>
-        <translation>查看修复方案…</translation>
+        <translation>制定修复方案…</translation>
     </message>
     <message>
         <source>Open the log directory to check its files.</source>
@@ -26725,11 +26782,11 @@
     </message>
     <message>
         <source>Plan repair…</source>
-        <translation>制定修复计划…</translation>
+        <translation>制定修复方案…</translation>
     </message>
     <message>
         <source>Show plan</source>
-        <translation>查看计划</translation>
+        <translation>查看方案</translation>
     </message>
     <message>
         <source>Undo</source>
@@ -27620,8 +27677,8 @@ Uses Qt %1.</source>
     </message>
     <message numerus="yes">
         <source>%Ln more problem(s).</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>另有 %Ln 个问题。</numerusform>
         </translation>
     </message>
 </context>
@@ -27823,35 +27880,35 @@ Uses Qt %1.</source>
     <name>ui::PlacePicture</name>
     <message>
         <source>Close-up of the bytes</source>
-        <translation type="unfinished"></translation>
+        <translation>字节特写</translation>
     </message>
     <message>
         <source>stored</source>
-        <translation type="unfinished"></translation>
+        <translation>存储值</translation>
     </message>
     <message>
         <source>computed</source>
-        <translation type="unfinished"></translation>
+        <translation>计算值</translation>
     </message>
     <message>
         <source>“%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”</translation>
     </message>
     <message>
         <source>is</source>
-        <translation type="unfinished"></translation>
+        <translation>实际</translation>
     </message>
     <message>
         <source>should be</source>
-        <translation type="unfinished"></translation>
+        <translation>应为</translation>
     </message>
     <message>
         <source>Byte at position %1</source>
-        <translation type="unfinished"></translation>
+        <translation>物理位置 %1 处的字节</translation>
     </message>
     <message>
         <source>Bytes from position %1</source>
-        <translation type="unfinished"></translation>
+        <translation>从物理位置 %1 开始的字节</translation>
     </message>
 </context>
 <context>
@@ -27990,15 +28047,15 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>This plan gives up records.</source>
-        <translation type="unfinished"></translation>
+        <translation>此方案会放弃记录。</translation>
     </message>
     <message>
         <source>No other problem remains after it.</source>
-        <translation type="unfinished"></translation>
+        <translation>执行后没有其他遗留问题。</translation>
     </message>
     <message>
         <source>After this plan, the check finds no problem.</source>
-        <translation type="unfinished"></translation>
+        <translation>执行此方案后，检查不再发现问题。</translation>
     </message>
     <message>
         <source>Write copy</source>
@@ -28006,21 +28063,21 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Accept the loss…</source>
-        <translation type="unfinished"></translation>
+        <translation>接受丢失…</translation>
     </message>
     <message>
         <source>Give up %1…</source>
-        <translation type="unfinished"></translation>
+        <translation>放弃 %1…</translation>
     </message>
     <message numerus="yes">
         <source>Change %Ln file(s)</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>更改 %Ln 个文件</numerusform>
         </translation>
     </message>
     <message>
         <source>Recover %1</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复 %1</translation>
     </message>
 </context>
 <context>
@@ -28489,15 +28546,15 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Nothing has been written yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未写入任何内容。</translation>
     </message>
     <message>
         <source>File changes</source>
-        <translation type="unfinished"></translation>
+        <translation>文件更改</translation>
     </message>
     <message>
         <source>No file changes.</source>
-        <translation type="unfinished"></translation>
+        <translation>不更改任何文件。</translation>
     </message>
     <message>
         <source>Now</source>
@@ -28509,34 +28566,38 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Stages of the repair</source>
-        <translation type="unfinished"></translation>
+        <translation>修复的各个阶段</translation>
+    </message>
+    <message>
+        <source>No plan without a loss for %1</source>
+        <translation>%1 没有无损的方案</translation>
     </message>
 </context>
 <context>
     <name>ui::ProblemRow</name>
     <message>
         <source>Flipped bit in a batch length</source>
-        <translation type="unfinished"></translation>
+        <translation>批次长度中有一位翻转</translation>
     </message>
     <message>
         <source>Flipped bit in a base offset</source>
-        <translation type="unfinished"></translation>
+        <translation>基准偏移量中有一位翻转</translation>
     </message>
     <message>
         <source>Flipped bit in a batch header</source>
-        <translation type="unfinished"></translation>
+        <translation>批次头中有一位翻转</translation>
     </message>
     <message>
         <source>Flipped bit in a batch</source>
-        <translation type="unfinished"></translation>
+        <translation>批次中有一位翻转</translation>
     </message>
     <message>
         <source>%1 of zeros in segment %2</source>
-        <translation type="unfinished"></translation>
+        <translation>日志段 %2 中有 %1 的零</translation>
     </message>
     <message>
         <source>Segment %1 is missing</source>
-        <translation type="unfinished"></translation>
+        <translation>日志段 %1 缺失</translation>
     </message>
     <message>
         <source>The broker will not start.</source>
@@ -28548,34 +28609,34 @@ Uses Qt %1.</source>
     </message>
     <message numerus="yes">
         <source>The next startup discards %Ln record(s).</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>下次启动会丢弃 %Ln 条记录。</numerusform>
         </translation>
     </message>
     <message>
         <source>Consumers stop here.</source>
-        <translation type="unfinished"></translation>
+        <translation>消费者会停在这里。</translation>
     </message>
     <message>
         <source>Consumers skip these offsets without an error.</source>
-        <translation type="unfinished"></translation>
+        <translation>消费者会跳过这些偏移量，且不报错。</translation>
     </message>
     <message>
         <source>The records can be recovered without a replica.</source>
-        <translation type="unfinished"></translation>
+        <translation>无需其他副本即可恢复这些记录。</translation>
     </message>
     <message>
         <source>Tiered storage has these records.</source>
-        <translation type="unfinished"></translation>
+        <translation>分层存储中有这些记录。</translation>
     </message>
     <message>
         <source>The records can be copied from another replica.</source>
-        <translation type="unfinished"></translation>
+        <translation>可以从另一个副本复制这些记录。</translation>
     </message>
     <message numerus="yes">
         <source>Up to %Ln record(s) need another replica.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>最多 %Ln 条记录需要另一个副本。</numerusform>
         </translation>
     </message>
     <message>
@@ -28584,19 +28645,19 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Consumers can skip records or get errors.</source>
-        <translation type="unfinished"></translation>
+        <translation>消费者可能跳过记录或遇到错误。</translation>
     </message>
     <message>
         <source>Lookups by time can skip records.</source>
-        <translation type="unfinished"></translation>
+        <translation>按时间查找可能跳过记录。</translation>
     </message>
     <message>
         <source>read_committed consumers get wrong records.</source>
-        <translation type="unfinished"></translation>
+        <translation>read_committed 消费者会读到错误的记录。</translation>
     </message>
     <message>
         <source>The broker serves the wrong value.</source>
-        <translation type="unfinished"></translation>
+        <translation>broker 会返回错误的值。</translation>
     </message>
 </context>
 <context>
@@ -28781,6 +28842,18 @@ Uses Qt %1.</source>
     <message>
         <source>Can&apos;t load the schemas: %1.</source>
         <translation>无法加载 schema：%1。</translation>
+    </message>
+    <message>
+        <source>Save Value…</source>
+        <translation>保存值…</translation>
+    </message>
+    <message>
+        <source>Save Key…</source>
+        <translation>保存键…</translation>
+    </message>
+    <message>
+        <source>Save Batch…</source>
+        <translation>保存批次…</translation>
     </message>
 </context>
 <context>
@@ -28971,27 +29044,27 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Archive or segment…</source>
-        <translation type="unfinished"></translation>
+        <translation>压缩包或日志段…</translation>
     </message>
     <message>
         <source>Add a copy of another replica</source>
-        <translation type="unfinished"></translation>
+        <translation>添加其他副本的拷贝</translation>
     </message>
     <message>
         <source>Add a replica…</source>
-        <translation type="unfinished"></translation>
+        <translation>添加副本…</translation>
     </message>
     <message>
         <source>Add another…</source>
-        <translation type="unfinished"></translation>
+        <translation>再添加一个…</translation>
     </message>
     <message>
         <source>or drop its folder or archive here</source>
-        <translation type="unfinished"></translation>
+        <translation>或将其文件夹或压缩包拖到这里</translation>
     </message>
     <message>
         <source>Remove %1 from the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>从方案中移除 %1</translation>
     </message>
 </context>
 <context>
@@ -30118,7 +30191,7 @@ Uses Qt %1.</source>
     <message>
         <source>%1 · 1 byte selected</source>
         <extracomment>%1 is &quot;offset N · byte N&quot;</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 · 已选中 1 字节</translation>
     </message>
 </context>
 <context>
@@ -30129,7 +30202,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Plan repair…</source>
-        <translation>制定修复计划…</translation>
+        <translation>制定修复方案…</translation>
     </message>
     <message>
         <source>Check now</source>
@@ -30428,10 +30501,6 @@ Uses Qt %1.</source>
         <translation>复制描述</translation>
     </message>
     <message>
-        <source>Copy as Picture</source>
-        <translation>复制为图片</translation>
-    </message>
-    <message>
         <source>last stable offset</source>
         <translation>最后稳定偏移量</translation>
     </message>
@@ -30620,6 +30689,10 @@ Uses Qt %1.</source>
         <source>%1 corrupt</source>
         <translation>%1 条损坏</translation>
     </message>
+    <message>
+        <source>The segments were not sent.</source>
+        <translation>日志段未发送。</translation>
+    </message>
 </context>
 <context>
     <name>ui::TransactionsView</name>
@@ -30644,7 +30717,7 @@ Uses Qt %1.</source>
     <name>ui::VerdictBar</name>
     <message>
         <source>Plan repair…</source>
-        <translation>查看修复方案…</translation>
+        <translation>制定修复方案…</translation>
     </message>
     <message>
         <source>Report…</source>
@@ -30781,6 +30854,10 @@ Uses Qt %1.</source>
     <message>
         <source>Records</source>
         <translation>记录</translation>
+    </message>
+    <message>
+        <source>Save bytes</source>
+        <translation>保存字节</translation>
     </message>
 </context>
 <context>

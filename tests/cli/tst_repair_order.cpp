@@ -3,7 +3,6 @@
 
 #include <QTest>
 
-
 #include "core/advice/step_order.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
@@ -202,6 +201,49 @@ private Q_SLOTS:
             QVERIFY(step.kind != Kind::Repair || step.brokers == stopped);
         }
         QCOMPARE(repairs, 2);
+    }
+
+    void aStartInAnIncidentsOwnWordsComesAfterAllRepairs()
+    {
+        using Kind = core::StepSpec;
+        const std::vector<core::StepBroker> brokers{{1, false, true}, {2, true, true}};
+        std::vector<std::vector<core::Step>> incidents{
+            {{.text = core::sentence("Start it."), .kind = Kind::Start}},
+            {{.kind = Kind::Stop, .brokers = {0, 1}}, {.kind = Kind::Repair}, {.kind = Kind::Check}}};
+        const auto texts = [&] {
+            const core::Step repair{.text = core::sentence("Repair."), .kind = Kind::Repair, .brokers = {1}};
+            std::string all;
+            for (const core::Step& step : core::orderSteps(incidents, {repair}, brokers, "seglens check a b")) {
+                all += core::english(step.text) + '|';
+            }
+            return all;
+        };
+        QVERIFY2(texts().ends_with("|Repair.|Check again.|Start it.|"), texts().c_str());
+        incidents.push_back({{.text = core::sentence("Start nothing."), .kind = Kind::Hold}});
+        QVERIFY2(!mentions(texts(), "|Start it") && !mentions(texts(), "|Start broker 1"), texts().c_str());
+    }
+
+    /// It would begin the absent partition again at offset 0.
+    void aRepairOffersNoStartThatLosesAnotherPartition()
+    {
+        const DemoCase bench;
+        QVERIFY(mentions(RecordedCase::steps().dump(), "then start"));
+        fs::remove_all("case/prices-0");
+        const std::string steps = RecordedCase::steps().dump();
+        QVERIFY2(mentions(steps, "seglens repair") && !mentions(steps, "then start"), steps.c_str());
+    }
+
+    void mergedResultsKnowWhatAnEmptyBrokerErases()
+    {
+        const RecordedCase bench("last-isr-disk-replaced-3.9");
+        for (const std::string host : {"kafka-1", "kafka-2", "kafka-3"}) {
+            QByteArray result = QByteArray::fromStdString(RecordedCase::run("check --jsonl case/" + host).out);
+            result.replace(R"("eligibleLeaders":)", R"("dynamicQuorum":true,"eligibleLeaders":)");
+            test::writeFile(host, test::ofText(result.toStdString()));
+        }
+        const std::string out = RecordedCase::run("report --json --from kafka-1 kafka-2 kafka-3").out;
+        QVERIFY2(mentions(out, "Starting that broker erases") && mentions(out, " --no-initial-controllers"),
+                 out.c_str());
     }
 
     void twoForeignFoldersNeedOneMove()

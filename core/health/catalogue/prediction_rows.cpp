@@ -62,7 +62,8 @@ const CheckRow kPredictionRows[] = {
               .consequence = {CORE_TEXT("core", "The broker will stop serving the records of {dir}.")},
               .steps = {{CORE_TEXT("core", "If you need these records, back them up before the broker starts."),
                          "tar -cSf ./{dir}.tar {dirPath}"},
-                        {CORE_TEXT("core", "Start the broker."), "", CORE_TEXT("core", "This replica of {dir}.")}}}},
+                        {CORE_TEXT("core", "Start the broker."), "", CORE_TEXT("core", "This replica of {dir}."),
+                         StepSpec::Start}}}},
 };
 
 } // namespace

@@ -419,7 +419,8 @@ const CheckRow kReplicaRows[] = {
                                      "this one only when each of its partitions has a leader.")},
                    .consequence = {CORE_TEXT("core", "The log dir of {broker} is empty. If it starts first, it can be "
                                                      "elected and erase the other replicas.")},
-                   .steps = {{CORE_TEXT("core", "Keep {broker} stopped, and start the other brokers.")},
+                   .steps = {{.text = CORE_TEXT("core", "Keep {broker} stopped, and start the other brokers."),
+                              .kind = StepSpec::Start},
                              {CORE_TEXT("core", "Start {broker} only when this command lists no partition."),
                               "kafka-topics.sh --bootstrap-server HOST:PORT --describe --unavailable-partitions"}}}}},
     {.info = {"replica-behind", Depth::Walk, CORE_TEXT("core", "Replica lags behind"),

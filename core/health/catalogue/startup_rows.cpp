@@ -397,12 +397,15 @@ const CheckRow kStartupRows[] = {
           .consequence = {CORE_TEXT("core", "The quorum has lost the vote of controller {node}.")},
           .steps = {{CORE_TEXT("core", "Start the controller, and remove its old directory ID from the quorum."),
                      "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT remove-controller --controller-id {node} "
-                     "--controller-directory-id={voterDirectoryId}"},
+                     "--controller-directory-id={voterDirectoryId}",
+                     "", StepSpec::OnCluster},
                     {CORE_TEXT("core", "On that controller, add it again with its own settings."),
                      "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT --command-config SERVER_PROPERTIES "
-                     "add-controller"},
+                     "add-controller",
+                     "", StepSpec::OnCluster},
                     {CORE_TEXT("core", "Confirm that it is listed under CurrentVoters."),
-                     "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status"}}},
+                     "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status", "",
+                     StepSpec::OnCluster}}},
      .variants = {{.variant = "no-majority",
                    .inService = CORE_TEXT(
                        "core", "The quorum cannot elect a leader without this voter, so no broker becomes ready."),
