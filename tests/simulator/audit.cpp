@@ -261,13 +261,13 @@ public:
     Verdict verdict()
     {
         const bool faulty = healthy_.files != damaged_.files;
-        if (!session_.failure.empty()) {
-            return {session_.failure.substr(0, session_.failure.find(':')), session_.failure};
-        }
         verdict_.recoverable = faulty;
         verdict_.recovered = true;
         for (const Partition& partition : damaged_.metadata.partitions) {
             audit(partition);
+        }
+        if (!session_.failure.empty()) { // harm is worse
+            violate(session_.failure.substr(0, session_.failure.find(':')), session_.failure);
         }
         verdict_.recovered = verdict_.recovered && verdict_.recoverable;
         verdict_.leftOpen = session_.after.empty() ? "" : session_.after[0].id;

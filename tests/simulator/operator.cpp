@@ -126,15 +126,25 @@ public:
                 std::ranges::copy(problemsOf(answer = check()), std::back_inserter(session_.reported));
             }
             session_.after = problemsOf(answer);
-            session_.files = followed_.empty() ? cluster_.files : readTree(case_);
+        } catch (const Failed& failure) {
+            session_.after = session_.reported;
+            note(failure);
+        }
+        session_.files = followed_.empty() ? cluster_.files : readTree(case_);
+        try {
             undo();
         } catch (const Failed& failure) {
-            session_.failure = failure.what();
+            note(failure);
         }
         return std::move(session_);
     }
 
 private:
+    void note(const Failed& failure)
+    {
+        session_.failure = session_.failure.empty() ? failure.what() : session_.failure;
+    }
+
     Output seglens(const Words& arguments) const
     {
         if (!workplace_.program.empty()) {
@@ -272,7 +282,19 @@ private:
             if (earlier.contains(command) && step.value("kind", "") != "repair" && step.value("kind", "") != "fetch") {
                 continue;
             }
-            any = followed_.insert(command).second || any;
+            if (!refused_.contains(command)) {
+                any = followCommand(step) || any;
+            }
+        }
+        return any;
+    }
+
+    /// Whether it may have changed what a check finds.
+    bool followCommand(const Json& step)
+    {
+        const std::string command = textOf(step, "command");
+        bool any = followed_.insert(command).second;
+        try {
             for (Words& words : commandsOf(command)) {
                 if (words.back() == "COPY") {
                     words.back() = copyOfAnotherReplica(textOf(step, "text"), command);
@@ -282,6 +304,9 @@ private:
                     type(words, !textOf(step, "loses").empty());
                 }
             }
+        } catch (const Failed& failure) {
+            refused_.insert(command);
+            note(failure);
         }
         return any;
     }
@@ -446,6 +471,7 @@ private:
     fs::path case_;
     std::map<int, Lock> locks_;
     std::set<std::string> followed_;
+    std::set<std::string> refused_;
     std::vector<Json> journals_; // of each command that changed something
     int copies_ = 0;
     bool undoable_ = true;
