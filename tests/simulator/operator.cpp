@@ -76,6 +76,38 @@ std::string lastNameOf(const std::string& path)
     return path.substr(path.rfind('/') + 1);
 }
 
+bool startsBrokers(const Json& step)
+{
+    const std::string text = textOf(step, "text");
+    const auto says = [&text](const char* words) { return text.find(words) != std::string::npos; };
+    const bool hasCondition = says("Only when") || says("only when");
+    return !hasCondition && (text.starts_with("Start ") || says(", then start ") || says(", and start the "));
+}
+
+/// Why a person could not follow the steps in their order; empty if they could.
+std::string flawOf(const Json& steps)
+{
+    std::set<std::string> seen;
+    bool held = false;
+    bool started = false;
+    for (const Json& step : steps) {
+        const std::string kind = step.value("kind", "");
+        if (!seen.insert(textOf(step, "text") + textOf(step, "command")).second) {
+            return "a step is printed twice: " + textOf(step, "text");
+        }
+        if (started && kind == "repair") {
+            return "a repair follows the start of its broker: " + textOf(step, "text");
+        }
+        const bool starts = startsBrokers(step) && !step.value("needsCluster", false);
+        if (starts && held) {
+            return "a start follows a step that forbids it: " + textOf(step, "text");
+        }
+        held = held || kind == "hold";
+        started = starts || (started && kind != "stop");
+    }
+    return {};
+}
+
 /// A running broker's hold on its log dir.
 class Lock {
 public:
@@ -258,6 +290,9 @@ private:
     {
         bool any = false;
         std::set<std::string> earlier = followed_;
+        if (const std::string flaw = flawOf(stepsOf(answer)); !flaw.empty()) {
+            note(Failed(flaw));
+        }
         for (const Json& step : stepsOf(answer)) {
             const std::string command = textOf(step, "command");
             if (step.value("kind", "") == "stop") {
