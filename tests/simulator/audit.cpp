@@ -12,6 +12,8 @@ namespace {
 
 using Fate = ReadRecord::Fate;
 
+constexpr std::string_view kFetchFails = "a fetch fails";
+
 struct Harm {
     std::string_view kind;
     std::int64_t offset = -1;
@@ -178,7 +180,7 @@ private:
     {
         std::vector<Harm> harms;
         if (reading.failsAt) {
-            harms.push_back({"a fetch fails", *reading.failsAt});
+            harms.push_back({kFetchFails, *reading.failsAt});
         }
         std::set<std::int64_t> present;
         std::map<std::string, std::int64_t> newestOfKey;
@@ -238,6 +240,18 @@ const Problem* warningAbout(const std::vector<Problem>& problems, const Partitio
         return problem.severity != "degraded" && (problem.partition == partition.dir() || problem.partition.empty());
     });
     return found == problems.end() ? nullptr : &*found;
+}
+
+/// Whether a start without the steps would have spared consumers this harm, whoever leads.
+bool isDoneBySteps(const Harm& harm, std::span<const Harm> untreated)
+{
+    const auto mayBeTheSame = [&harm](const Harm& other) {
+        if (other.cause < 0) { // behind a failing fetch the records are still there, but no outcome counts
+            return harm.outcome || other.kind != kFetchFails;
+        }
+        return other.cause == harm.cause || other.offset == harm.offset;
+    };
+    return harm.cause >= 0 && std::ranges::none_of(untreated, mayBeTheSame);
 }
 
 bool isAnnounced(const Harm& harm, const Truth& truth, const Partition& partition, const Session& session)
@@ -304,6 +318,9 @@ private:
         atRisk_ = atRisk_ || !untreated.empty();
         verdict_.recoverable = verdict_.recoverable && truth.isRecoverable();
         for (const Harm& harm : harms) {
+            if (isDoneBySteps(harm, untreated) && (harm.outcome || truth.survived(harm.cause))) {
+                violate("only after the steps, ", harm, partition);
+            }
             if (!harm.outcome && session_.exported.contains(harm.cause)) {
                 continue;
             }
