@@ -233,6 +233,18 @@ private:
     std::set<std::int64_t> survivors_;
 };
 
+/// Of all replicas.
+Files logsOf(const Files& files, const Partition& partition)
+{
+    Files logs;
+    for (const int broker : partition.replicas) {
+        for (const std::string& path : pathsOf(files, logDirOf(broker) + partition.dir() + "/", ".log")) {
+            logs[path] = files.at(path);
+        }
+    }
+    return logs;
+}
+
 /// The worst of the problems that concern a partition and say more than that it is degraded.
 const Problem* warningAbout(const std::vector<Problem>& problems, const Partition& partition)
 {
@@ -316,7 +328,10 @@ private:
                                             : truth.harmOfStart(session_.files, session_.startsLast);
         const bool warned = warningAbout(session_.reported, partition) != nullptr;
         atRisk_ = atRisk_ || !untreated.empty();
-        verdict_.recoverable = verdict_.recoverable && truth.isRecoverable();
+        const bool recoverable = truth.isRecoverable();
+        const bool repaired = logsOf(session_.files, partition) != logsOf(damaged_.files, partition);
+        const bool stillWarned = warningAbout(session_.after, partition) != nullptr && !(recoverable && repaired);
+        verdict_.recoverable = verdict_.recoverable && recoverable;
         for (const Harm& harm : harms) {
             if (isDoneBySteps(harm, untreated) && (harm.outcome || truth.survived(harm.cause))) {
                 violate("only after the steps, ", harm, partition);
@@ -328,7 +343,7 @@ private:
             // What nothing can bring back needs no plan, so the first check may be the only one to name it.
             const bool named = harm.cause >= 0 && !harm.outcome && !truth.survived(harm.cause) && warned;
             if ((harm.cause < 0 || truth.isKnowable(harm.cause)) && !named &&
-                !isAnnounced(harm, truth, partition, session_) && warningAbout(session_.after, partition) == nullptr) {
+                !isAnnounced(harm, truth, partition, session_) && !stillWarned) {
                 violate("", harm, partition);
             }
         }
