@@ -51,10 +51,13 @@ public:
                     std::max(cleanedTo_, checkpointOf(healthy.files, logDirOf(broker) + "cleaner-offset-checkpoint",
                                                       partition.dir()));
             }
+            const std::string checkpoint = logDirOf(broker) + "replication-offset-checkpoint";
+            if (!damaged.files.contains(dir) &&
+                textAt(damaged.files, checkpoint) == textAt(healthy.files, checkpoint)) {
+                vanishedBelow_ = std::max(vanishedBelow_, checkpointOf(damaged.files, checkpoint, partition.dir()));
+            }
             if (textAt(damaged.files, dir + "partition.metadata").ends_with(partition.topicId)) {
-                highWatermark_ = std::max(
-                    highWatermark_,
-                    checkpointOf(damaged.files, logDirOf(broker) + "replication-offset-checkpoint", partition.dir()));
+                highWatermark_ = std::max(highWatermark_, checkpointOf(damaged.files, checkpoint, partition.dir()));
             }
         }
     }
@@ -66,6 +69,9 @@ public:
     bool isKnowable(std::int64_t time) const
     {
         const Entry& lost = entry(time);
+        if (lost.current && lost.offset < vanishedBelow_ && (!compacted_ || survivors_.empty())) {
+            return true;
+        }
         if (survived(time) || compacted_ || !lost.current) {
             return survived(time) || (lost.tombstone && lost.current && lost.offset < cleanedTo_);
         }
@@ -229,6 +235,7 @@ private:
     std::int64_t start_ = 0;
     std::int64_t cleanedTo_ = 0; // on a replica that no fault has hit
     std::int64_t highWatermark_ = 0;
+    std::int64_t vanishedBelow_ = 0; // the high watermark of a replica whose directory is gone
     std::set<std::int64_t> expected_;
     std::set<std::int64_t> survivors_;
 };
@@ -249,6 +256,9 @@ Files logsOf(const Files& files, const Partition& partition)
 const Problem* warningAbout(const std::vector<Problem>& problems, const Partition& partition)
 {
     const auto found = std::ranges::find_if(problems, [&](const Problem& problem) {
+        if (problem.severity == "info") {
+            return problem.sentence.find(partition.dir()) != std::string::npos;
+        }
         return problem.severity != "degraded" && (problem.partition == partition.dir() || problem.partition.empty());
     });
     return found == problems.end() ? nullptr : &*found;

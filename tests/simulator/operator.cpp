@@ -267,7 +267,10 @@ private:
                 }
             }
         }
-        std::erase_if(problems, [](const Problem& problem) { return problem.severity == "info"; });
+        // This note replaces the all-clear, because the files cannot tell a lost replica from one that was not sent.
+        std::erase_if(problems, [](const Problem& problem) {
+            return problem.severity == "info" && problem.id != "replica-not-here";
+        });
         return problems;
     }
 
