@@ -329,6 +329,18 @@ private:
                             harm.broker, harm.leader));
     }
 
+    std::set<std::int64_t> offsetsGivenUp(const Partition& partition) const
+    {
+        std::set<std::int64_t> offsets;
+        for (const Announcement& range : session_.announced) {
+            const std::int64_t to = std::min<std::int64_t>(range.to, std::ssize(damaged_.ledger) + 1);
+            for (std::int64_t at = range.from; range.gap && range.partition == partition.dir() && at < to; ++at) {
+                offsets.insert(at);
+            }
+        }
+        return offsets;
+    }
+
     void audit(const Partition& partition)
     {
         const Truth truth(healthy_, damaged_, partition);
@@ -336,6 +348,7 @@ private:
         const std::vector<Harm> harms = session_.files == damaged_.files && session_.startsLast.empty()
                                             ? untreated
                                             : truth.harmOfStart(session_.files, session_.startsLast);
+        const std::set<std::int64_t> givenUp = offsetsGivenUp(partition);
         const bool warned = warningAbout(session_.reported, partition) != nullptr;
         atRisk_ = atRisk_ || !untreated.empty();
         const bool recoverable = truth.isRecoverable();
@@ -350,8 +363,11 @@ private:
                 continue;
             }
             verdict_.recovered = false;
-            // What nothing can bring back needs no plan, so the first check may be the only one to name it.
-            const bool named = harm.cause >= 0 && !harm.outcome && !truth.survived(harm.cause) && warned;
+            // What nothing can bring back needs no plan, so the first check may be the only one to name it. But a plan
+            // that names its neighbour must name it too.
+            const bool isGone = harm.cause >= 0 && !harm.outcome && !truth.survived(harm.cause);
+            const bool named =
+                isGone && warned && !givenUp.contains(harm.offset - 1) && !givenUp.contains(harm.offset + 1);
             if ((harm.cause < 0 || truth.isKnowable(harm.cause)) && !named &&
                 !isAnnounced(harm, truth, partition, session_) && !stillWarned) {
                 violate("", harm, partition);
@@ -361,6 +377,11 @@ private:
             if (harm.cause >= 0 && truth.survived(harm.cause) && !warned) {
                 violate("without the steps, and without a warning, ", harm, partition);
             }
+        }
+        const auto headlined = session_.headlined.find(partition.dir());
+        if (headlined != session_.headlined.end() && !givenUp.empty() && headlined->second != std::ssize(givenUp)) {
+            violate("the headline names another loss than the plans",
+                    fmt::format("{} instead of {} in {}", headlined->second, givenUp.size(), partition.dir()));
         }
         for (const Announcement& range : session_.announced) {
             const auto served =

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <regex>
 #include <sstream>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -108,6 +109,31 @@ std::string flawOf(const Json& steps)
     return {};
 }
 
+using Offsets = std::set<std::pair<std::string, std::int64_t>>; // with their partitions
+
+std::int64_t numberIn(std::string digits)
+{
+    std::erase(digits, ',');
+    return std::stoll(digits);
+}
+
+/// Those of "the records at offset 7 and offsets 20 to 39 of orders-0".
+Offsets offsetsNamedIn(const std::string& loses)
+{
+    static const std::regex ofPartition(R"(the records at (.*?) of (\w+-\d+))");
+    static const std::regex range(R"((\d+)(?: to (\d+))?)");
+    Offsets offsets;
+    for (std::sregex_iterator part(loses.begin(), loses.end(), ofPartition); part != std::sregex_iterator(); ++part) {
+        for (std::sregex_iterator each((*part)[1].first, (*part)[1].second, range); each != std::sregex_iterator();
+             ++each) {
+            for (std::int64_t at = numberIn((*each)[1]); at <= numberIn((*each)[(*each)[2].matched ? 2 : 1]); ++at) {
+                offsets.emplace((*part)[2], at);
+            }
+        }
+    }
+    return offsets;
+}
+
 /// A running broker's hold on its log dir.
 class Lock {
 public:
@@ -151,6 +177,7 @@ public:
         try {
             Json answer = check();
             session_.reported = problemsOf(answer);
+            noteHeadline(answer);
             for (int checks = 1; follow(answer); ++checks) {
                 if (checks == kMostChecks) {
                     throw Failed("the steps never end");
@@ -332,6 +359,7 @@ private:
     {
         const std::string command = textOf(step, "command");
         bool any = followed_.insert(command).second;
+        const std::size_t announced = session_.announced.size();
         try {
             for (Words& words : commandsOf(command)) {
                 if (words.back() == "COPY") {
@@ -341,6 +369,9 @@ private:
                     any = any || step.value("kind", "") != "fetch";
                     type(words, !textOf(step, "loses").empty());
                 }
+            }
+            if (step.value("rehearsed", false)) {
+                compareLosses(textOf(step, "loses"), std::span(session_.announced).subspan(announced));
             }
         } catch (const Failed& failure) {
             refused_.insert(command);
@@ -443,6 +474,31 @@ private:
                 writeTree(case_, files);
                 undoable_ = false;
             }
+        }
+    }
+
+    void noteHeadline(const Json& answer)
+    {
+        static const std::regex lost(R"(^([\d,]+) records? of (\w+-\d+) (is|are) lost on all replicas\.$)");
+        const Json incidents = answer.value("incidents", Json::array());
+        const std::string title = incidents.empty() ? "" : textOf(incidents[0], "title");
+        if (std::smatch match; std::regex_search(title, match, lost)) {
+            session_.headlined[match[2]] = numberIn(match[1]);
+        }
+    }
+
+    static void compareLosses(const std::string& loses, std::span<const Announcement> ofPlans)
+    {
+        constexpr std::int64_t kMostOffsets = 100'000; // a wild offset must not fill the memory
+        Offsets planned;
+        for (const Announcement& range : ofPlans) {
+            for (std::int64_t at = range.from; range.gap && at < std::min(range.to, range.from + kMostOffsets); ++at) {
+                planned.emplace(range.partition, at);
+            }
+        }
+        const bool abridged = loses.find(" more") != std::string::npos || std::ssize(planned) >= kMostOffsets;
+        if (!abridged && planned != offsetsNamedIn(loses)) {
+            throw Failed("a step names other offsets than its plan: " + loses);
         }
     }
 

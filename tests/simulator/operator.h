@@ -31,10 +31,11 @@ struct Session {
     std::vector<Problem> reported = {}; // by any check, above a note
     std::vector<Problem> after = {};    // by the last one
     std::vector<Announcement> announced = {};
-    std::set<std::int64_t> exported = {}; // the timestamps of those records
-    Brokers startsLast = {};              // once every partition has a leader
-    Files files = {};                     // after the steps
-    std::string failure = {};             // a command failed, the steps never end, or undo left a difference
+    std::map<std::string, std::int64_t> headlined = {}; // by partition, the records that the first title calls lost
+    std::set<std::int64_t> exported = {};               // the timestamps of those records
+    Brokers startsLast = {};                            // once every partition has a leader
+    Files files = {};                                   // after the steps
+    std::string failure = {}; // a command failed, the steps never end, or undo left a difference
 };
 
 /// `view`: "files" checks all log dirs together, "merged" merges a check of each host, and "host" checks only the
