@@ -23,6 +23,19 @@ struct Harm {
     int leader = 0;
 };
 
+/// Also those behind corrupt bytes.
+void forEachIntactBatch(const ByteVector& file, const std::function<void(const Batch&)>& visit)
+{
+    for (std::size_t pos = 0; pos < file.size();) {
+        const std::optional<Batch> batch = batchAt(file, pos);
+        const bool intact = batch && batch->intact;
+        if (intact) {
+            visit(*batch);
+        }
+        pos += intact ? batch->bytes.size() : 1;
+    }
+}
+
 /// What the producers of one partition can expect, and what the damaged files still hold of it.
 class Truth {
 public:
@@ -134,7 +147,72 @@ public:
         return std::nullopt;
     }
 
+    /// The first offset of the range that is not what the account says.
+    std::optional<std::int64_t> contradictionOf(const Accounted& range, const Files& healthy) const
+    {
+        const Held now = heldBy(cluster_.files, range.dir);
+        const Held before = heldBy(healthy, range.dir);
+        // Only the leader epochs tell a lost beginning from retention, and after a crash they may lag behind that.
+        const std::string epochs = range.dir + "leader-epoch-checkpoint";
+        const bool isWitnessed =
+            textAt(cluster_.files, epochs) == textAt(healthy, epochs) &&
+            cluster_.files.contains(range.dir.substr(0, range.dir.find('/')) + "/.kafka_cleanshutdown");
+        const std::map<std::string, std::function<bool(std::int64_t)>> isWrong{
+            {"readable", [&](std::int64_t at) { return !range.hasHoles && !now.covered.contains(at); }},
+            {"missing", [&](std::int64_t at) { return now.own.contains(at) || at >= std::ssize(cluster_.ledger); }},
+            {"compacted", [&](std::int64_t at) { return !compacted_ || now.own.contains(at); }},
+            {"deleted", [&](std::int64_t at) {
+                 return at >= start_ && (now.own.contains(at) || (isWitnessed && before.own.contains(at)));
+             }}};
+        const auto rule = isWrong.find(range.state);
+        for (std::int64_t at = range.from; rule != isWrong.end() && at < range.to; ++at) {
+            if (rule->second(at)) {
+                return at;
+            }
+        }
+        return std::nullopt;
+    }
+
 private:
+    struct Held {
+        std::set<std::int64_t> covered = {}; // by any valid batch
+        std::set<std::int64_t> own = {};     // by the record that was written there, in the segment that it belongs to
+    };
+
+    Held heldBy(const Files& files, const std::string& dir) const
+    {
+        Held held;
+        for (const std::string& path : pathsOf(files, dir, ".log")) {
+            forEachIntactBatch(files.at(path).bytes, [&](const Batch& batch) {
+                for (std::int64_t at = batch.first(); at <= batch.last(); ++at) {
+                    held.covered.insert(at);
+                }
+                for (const test::BuiltRecord& record : batch.content.records) {
+                    if (cluster_.ledger.contains(record.timestamp)) { // no checksum covers the base offset
+                        held.covered.insert(entry(record.timestamp).offset);
+                    }
+                    if (isOriginal(batch, record) && batch.first() >= numberOf(path) && isInPlace(files, path, batch)) {
+                        held.own.insert(batch.offsetOf(record));
+                    }
+                }
+            });
+        }
+        return held;
+    }
+
+    static bool isInPlace(const Files& files, const std::string& path, const Batch& batch)
+    {
+        const std::vector<std::string> logs = pathsOf(files, path.substr(0, path.rfind('/') + 1), ".log");
+        const auto next = std::ranges::upper_bound(logs, path);
+        return next == logs.end() || batch.last() < numberOf(*next);
+    }
+
+    bool isOriginal(const Batch& batch, const test::BuiltRecord& record) const
+    {
+        return isOwn(record.timestamp, batch.offsetOf(record)) &&
+               entry(record.timestamp).epoch == batch.content.leaderEpoch;
+    }
+
     bool isDecided(const Entry& record) const
     {
         return record.decidedBy >= 0 && record.current && entry(record.decidedBy).acknowledged &&
@@ -162,18 +240,13 @@ private:
 
     void findSurvivors(const ByteVector& file)
     {
-        for (std::size_t pos = 0; pos < file.size();) {
-            const std::optional<Batch> batch = batchAt(file, pos);
-            const bool intact = batch && batch->intact;
-            for (std::size_t i = 0; intact && i < batch->content.records.size(); ++i) {
-                const test::BuiltRecord& record = batch->content.records[i];
-                if (isOwn(record.timestamp, batch->offsetOf(record)) &&
-                    entry(record.timestamp).epoch == batch->content.leaderEpoch) {
+        forEachIntactBatch(file, [this](const Batch& batch) {
+            for (const test::BuiltRecord& record : batch.content.records) {
+                if (isOriginal(batch, record)) {
                     survivors_.insert(record.timestamp);
                 }
             }
-            pos += intact ? batch->bytes.size() : 1;
-        }
+        });
     }
 
     bool isOwn(std::int64_t time, std::int64_t offset) const
@@ -341,6 +414,18 @@ private:
         return offsets;
     }
 
+    void auditAccounts(const Partition& partition, const Truth& truth)
+    {
+        for (const Accounted& range : session_.accounted) {
+            const bool isCurrent =
+                range.dir.ends_with("/" + partition.dir() + "/") &&
+                textAt(damaged_.files, range.dir + "partition.metadata").ends_with(partition.topicId);
+            if (const auto at = isCurrent ? truth.contradictionOf(range, healthy_.files) : std::nullopt) {
+                violate("the account is wrong to say " + range.state, fmt::format("offset {} of {}", *at, range.dir));
+            }
+        }
+    }
+
     void audit(const Partition& partition)
     {
         const Truth truth(healthy_, damaged_, partition);
@@ -383,6 +468,7 @@ private:
             violate("the headline names another loss than the plans",
                     fmt::format("{} instead of {} in {}", headlined->second, givenUp.size(), partition.dir()));
         }
+        auditAccounts(partition, truth);
         for (const Announcement& range : session_.announced) {
             const auto served =
                 range.gap && range.partition == partition.dir() ? truth.servedWithin(range, harms) : std::nullopt;

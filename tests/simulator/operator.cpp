@@ -178,6 +178,7 @@ public:
             Json answer = check();
             session_.reported = problemsOf(answer);
             noteHeadline(answer);
+            noteAccounts(answer);
             for (int checks = 1; follow(answer); ++checks) {
                 if (checks == kMostChecks) {
                     throw Failed("the steps never end");
@@ -484,6 +485,17 @@ private:
         const std::string title = incidents.empty() ? "" : textOf(incidents[0], "title");
         if (std::smatch match; std::regex_search(title, match, lost)) {
             session_.headlined[match[2]] = numberIn(match[1]);
+        }
+    }
+
+    void noteAccounts(const Json& answer)
+    {
+        for (const Json& account : answer.value("accounts", Json::array())) {
+            for (const Json& range : account["ranges"]) {
+                session_.accounted.push_back({textOf(account, "dir") + "/", range["state"], range["firstOffset"],
+                                              range["lastOffset"].get<std::int64_t>() + 1,
+                                              range.value("holes", 0) > 0});
+            }
         }
     }
 

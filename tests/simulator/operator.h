@@ -27,15 +27,25 @@ struct Problem {
     std::string sentence;
 };
 
+/// What the first check says of some offsets of a replica.
+struct Accounted {
+    std::string dir; // "kafka-1/orders-0/"
+    std::string state;
+    std::int64_t from;
+    std::int64_t to; // exclusive
+    bool hasHoles;
+};
+
 struct Session {
     std::vector<Problem> reported = {}; // by any check, above a note
     std::vector<Problem> after = {};    // by the last one
     std::vector<Announcement> announced = {};
     std::map<std::string, std::int64_t> headlined = {}; // by partition, the records that the first title calls lost
-    std::set<std::int64_t> exported = {};               // the timestamps of those records
-    Brokers startsLast = {};                            // once every partition has a leader
-    Files files = {};                                   // after the steps
-    std::string failure = {}; // a command failed, the steps never end, or undo left a difference
+    std::vector<Accounted> accounted = {};
+    std::set<std::int64_t> exported = {}; // the timestamps of those records
+    Brokers startsLast = {};              // once every partition has a leader
+    Files files = {};                     // after the steps
+    std::string failure = {};             // a command failed, the steps never end, or undo left a difference
 };
 
 /// `view`: "files" checks all log dirs together, "merged" merges a check of each host, and "host" checks only the
