@@ -380,9 +380,6 @@ public:
         }
         verdict_.recovered = verdict_.recovered && verdict_.recoverable;
         verdict_.leftOpen = session_.after.empty() ? "" : session_.after[0].id;
-        if (!faulty && !damaged_.troubled && !atRisk_ && !session_.reported.empty()) {
-            violate("false alarm " + session_.reported[0].id, session_.reported[0].sentence);
-        }
         return verdict_;
     }
 
@@ -414,6 +411,57 @@ private:
         return offsets;
     }
 
+    /// No fault has hit its replicas, the root files or the metadata.
+    bool isUntouched(const Partition& partition) const
+    {
+        const auto ownFiles = [&](Files files) {
+            for (const Partition& other : damaged_.metadata.partitions) {
+                std::erase_if(files, [&](const auto& file) {
+                    return other.dir() != partition.dir() &&
+                           file.first.find("/" + other.dir() + "/") != std::string::npos;
+                });
+            }
+            return files;
+        };
+        return ownFiles(healthy_.files) == ownFiles(damaged_.files);
+    }
+
+    /// Whether the life of the cluster has left what the problem is about.
+    bool isBorneOut(const Problem& problem, const Partition& partition) const
+    {
+        std::set<std::tuple<std::string, std::int64_t, std::int32_t>> ends;
+        bool hasOpenTransaction = false;
+        for (const int broker : partition.replicas) {
+            const Log log = loadLog(damaged_.files, logDirOf(broker), partition.dir()).log;
+            ends.emplace(log.topicId, log.end, log.epochAt(log.end - 1));
+            hasOpenTransaction = hasOpenTransaction || std::ranges::any_of(log.producers, [](const auto& each) {
+                                     return each.second.openSince >= 0;
+                                 });
+        }
+        const bool lacksReplicas = partition.leader < 0 || partition.isr.size() < partition.replicas.size();
+        const std::pair<const char*, bool> truths[] = {{"replica-", ends.size() > 1},
+                                                       {"txn-open-", hasOpenTransaction},
+                                                       {"described-", lacksReplicas},
+                                                       {"cluster-", lacksReplicas}};
+        return std::ranges::any_of(truths,
+                                   [&](const auto& each) { return each.second && problem.id.starts_with(each.first); });
+    }
+
+    /// For a partition that a plain start does no harm.
+    void auditAlarms(const Partition& partition)
+    {
+        for (const Problem& problem : isUntouched(partition) ? session_.first : std::vector<Problem>()) {
+            const bool ofBroker = problem.partition.empty() && healthy_.files == damaged_.files;
+            const auto bearsItOut = [&](const Partition& each) {
+                return (ofBroker || &each == &partition) && isBorneOut(problem, each);
+            };
+            if ((ofBroker || problem.partition == partition.dir()) &&
+                std::ranges::none_of(damaged_.metadata.partitions, bearsItOut)) {
+                violate("false alarm " + problem.id, problem.sentence);
+            }
+        }
+    }
+
     void auditAccounts(const Partition& partition, const Truth& truth)
     {
         for (const Accounted& range : session_.accounted) {
@@ -435,7 +483,9 @@ private:
                                             : truth.harmOfStart(session_.files, session_.startsLast);
         const std::set<std::int64_t> givenUp = offsetsGivenUp(partition);
         const bool warned = warningAbout(session_.reported, partition) != nullptr;
-        atRisk_ = atRisk_ || !untreated.empty();
+        if (untreated.empty()) {
+            auditAlarms(partition);
+        }
         const bool recoverable = truth.isRecoverable();
         const bool repaired = logsOf(session_.files, partition) != logsOf(damaged_.files, partition);
         const bool stillWarned = warningAbout(session_.after, partition) != nullptr && !(recoverable && repaired);
@@ -481,7 +531,6 @@ private:
     const Halted& healthy_;
     const Halted& damaged_;
     const Session& session_;
-    bool atRisk_ = false; // a start without the steps does harm
     Verdict verdict_;
 };
 

@@ -423,7 +423,6 @@ private:
         for (std::size_t i = 0; i < topics_.size(); ++i) { // the coordinator aborts what has timed out
             closeTransaction(i, 1, false);
             closeTransaction(i, 2, false);
-            stalled_ = stalled_ || (topics_[i].transactional && writableLog(i) == nullptr);
         }
         replicate();
         now_ += 2 * kHourMs / 3;
@@ -485,7 +484,6 @@ private:
         leaving.state = killed ? Broker::State::Killed : Broker::State::Stopped;
         leaving.metadataLog = controller_.log();
         leaving.downAt = ++now_;
-        crashed_ = crashed_ || killed;
         if (!killed) {
             for (auto& [dir, log] : leaving.logs) {
                 log.flushed = log.end;
@@ -603,15 +601,7 @@ private:
         if (runningCount() > 0) {
             controller_.commit(now_);
         }
-        Halted halted{files(),
-                      described_.value_or(metadata()),
-                      ledger_,
-                      ids_,
-                      {},
-                      backups_,
-                      deletedBelow_,
-                      {},
-                      crashed_ || stalled_,
+        Halted halted{files(),      described_.value_or(metadata()), ledger_, ids_, {}, backups_, deletedBelow_, {},
                       now_ + 60'000};
         for (const Broker& each : brokers_) {
             if (each.runs()) {
@@ -636,8 +626,6 @@ private:
     std::vector<Backup> backups_;
     std::map<std::string, std::int64_t> deletedBelow_;
     std::optional<Metadata> described_; // ZooKeeper can only be asked while a broker runs
-    bool crashed_ = false;
-    bool stalled_ = false;
 };
 
 } // namespace

@@ -41,7 +41,6 @@ struct Halted {
     std::vector<Backup> backups = {};
     std::map<std::string, std::int64_t> deletedBelow = {}; // by topic ID: the highest log start of any replica
     std::map<std::string, std::int64_t> flushed = {};      // by the path of a replica
-    bool troubled = false; // a broker has crashed, or a transaction could not end for a long time
     std::int64_t now = 0;
     bool diskReplaced = false;
 };

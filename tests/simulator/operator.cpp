@@ -176,7 +176,7 @@ public:
     {
         try {
             Json answer = check();
-            session_.reported = problemsOf(answer);
+            session_.first = session_.reported = problemsOf(answer);
             noteHeadline(answer);
             noteAccounts(answer);
             for (int checks = 1; follow(answer); ++checks) {

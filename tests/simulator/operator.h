@@ -37,7 +37,8 @@ struct Accounted {
 };
 
 struct Session {
-    std::vector<Problem> reported = {}; // by any check, above a note
+    std::vector<Problem> first = {};    // by the first check, above a note
+    std::vector<Problem> reported = {}; // by any check
     std::vector<Problem> after = {};    // by the last one
     std::vector<Announcement> announced = {};
     std::map<std::string, std::int64_t> headlined = {}; // by partition, the records that the first title calls lost
