@@ -13,6 +13,7 @@ namespace {
 using Fate = ReadRecord::Fate;
 
 constexpr std::string_view kFetchFails = "a fetch fails";
+constexpr std::string_view kForeignRecord = "a foreign record is served";
 
 struct Harm {
     std::string_view kind;
@@ -147,6 +148,12 @@ public:
         return std::nullopt;
     }
 
+    /// Offsets and leader epochs do not show it.
+    bool needsContents(const Harm& harm) const
+    {
+        return harm.kind == kForeignRecord || (compacted_ && harm.cause >= 0 && !harm.outcome);
+    }
+
     /// The first offset of the range that is not what the account says.
     std::optional<std::int64_t> contradictionOf(const Accounted& range, const Files& healthy) const
     {
@@ -268,7 +275,7 @@ private:
                 continue;
             }
             if (!isOwn(record.time, record.offset)) {
-                harms.push_back({"a foreign record is served", record.offset});
+                harms.push_back({kForeignRecord, record.offset});
                 continue;
             }
             present.insert(record.time);
@@ -490,6 +497,7 @@ private:
         const bool repaired = logsOf(session_.files, partition) != logsOf(damaged_.files, partition);
         const bool stillWarned = warningAbout(session_.after, partition) != nullptr && !(recoverable && repaired);
         verdict_.recoverable = verdict_.recoverable && recoverable;
+        const auto isOutOfSight = [&](const Harm& harm) { return session_.uncompared && truth.needsContents(harm); };
         for (const Harm& harm : harms) {
             if (isDoneBySteps(harm, untreated) && (harm.outcome || truth.survived(harm.cause))) {
                 violate("only after the steps, ", harm, partition);
@@ -503,13 +511,14 @@ private:
             const bool isGone = harm.cause >= 0 && !harm.outcome && !truth.survived(harm.cause);
             const bool named =
                 isGone && warned && !givenUp.contains(harm.offset - 1) && !givenUp.contains(harm.offset + 1);
-            if ((harm.cause < 0 || truth.isKnowable(harm.cause)) && !named &&
-                !isAnnounced(harm, truth, partition, session_) && !stillWarned) {
+            const bool knowable = (harm.cause < 0 || truth.isKnowable(harm.cause)) && !isOutOfSight(harm);
+            const bool told = named || stillWarned || isAnnounced(harm, truth, partition, session_);
+            if (knowable && !told) {
                 violate("", harm, partition);
             }
         }
         for (const Harm& harm : untreated) {
-            if (harm.cause >= 0 && truth.survived(harm.cause) && !warned) {
+            if (harm.cause >= 0 && truth.survived(harm.cause) && !warned && !isOutOfSight(harm)) {
                 violate("without the steps, and without a warning, ", harm, partition);
             }
         }

@@ -186,6 +186,9 @@ public:
                 std::ranges::copy(problemsOf(answer = check()), std::back_inserter(session_.reported));
             }
             session_.after = problemsOf(answer);
+            const std::string scope = answer.value("cluster", answer.value("verdict", Json())).dump();
+            session_.uncompared =
+                view_ != "files" && std::regex_search(scope, std::regex("not by content|were not compared"));
         } catch (const Failed& failure) {
             session_.after = session_.reported;
             note(failure);
