@@ -237,4 +237,18 @@ void applyFault(Halted& cluster, const Event& fault)
     Strike(cluster, fault).apply();
 }
 
+Script scriptWithFaults(std::uint64_t seed)
+{
+    std::map<std::string, Halted> lives; // by the kind of halt, which a fault may change
+    return scriptOfSeed(seed, [&lives](const Script& script) {
+        const auto halt = std::ranges::find(script, "halt", &Event::verb);
+        const std::string& how = halt->arguments.at("how");
+        Halted cluster = lives.contains(how) ? lives.at(how) : lives[how] = live(script);
+        std::for_each(halt + 1, script.end() - 1, [&](const Event& fault) { applyFault(cluster, fault); });
+        const Files before = cluster.files;
+        applyFault(cluster, script.back());
+        return cluster.files != before;
+    });
+}
+
 } // namespace sim

@@ -7,4 +7,7 @@ namespace sim {
 
 void applyFault(Halted& cluster, const Event& fault);
 
+/// The script of a seed, in which each fault changes a file.
+Script scriptWithFaults(std::uint64_t seed);
+
 } // namespace sim

@@ -96,7 +96,7 @@ public:
     {
     }
 
-    Script write()
+    Script write(const std::function<bool(const Script&)>& bites)
     {
         add(kCluster);
         for (topics_ = 0; topics_ < 1 || (topics_ < 2 && below(3) == 0); ++topics_) {
@@ -112,11 +112,19 @@ public:
             add(draw(life_));
         }
         add(kHalt);
+        constexpr int kMostDraws = 20; // a cluster without records may have nothing to hit
         const std::size_t halt = script_.size() - 1;
-        for (int count = below(12) == 0 ? 0 : 1 + below(5) / 2; count > 0; --count) {
+        int wanted = below(12) == 0 ? 0 : 1 + below(5) / 2;
+        for (int draws = 0; wanted > 0 && draws < kMostDraws; ++draws) {
+            Script before = script_;
             add(draw(kFaults));
             if (script_.back().verb == "power-loss") {
                 script_[halt].arguments["how"] = "kill";
+            }
+            if (bites(script_)) {
+                --wanted;
+            } else {
+                script_ = std::move(before);
             }
         }
         return script_;
@@ -198,9 +206,9 @@ bool Event::names(std::string_view name, int broker) const
     return argumentOf(*this, name).find(std::to_string(broker)) != std::string::npos;
 }
 
-Script scriptOfSeed(std::uint64_t seed)
+Script scriptOfSeed(std::uint64_t seed, const std::function<bool(const Script&)>& bites)
 {
-    return Author(seed).write();
+    return Author(seed).write(bites);
 }
 
 std::string textOf(const Script& script)

@@ -24,7 +24,8 @@ struct Event {
 
 using Script = std::vector<Event>;
 
-Script scriptOfSeed(std::uint64_t seed);
+/// A fault is drawn again until `bites` says that it changes the files, as the last line of that script.
+Script scriptOfSeed(std::uint64_t seed, const std::function<bool(const Script&)>& bites);
 std::string textOf(const Script& script);
 Script parseScript(const std::string& text);
 

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "tests/simulator/audit.h"
+#include "tests/simulator/faults.h"
 #include "tests/simulator/start.h"
 
 namespace sim {
@@ -79,7 +80,7 @@ int trySeeds(std::uint64_t first, std::uint64_t count, Workplace workplace, cons
         }
         workplace.dir += std::to_string(job);
         while ((seed = first + tally.next++) < first + count) {
-            const Verdict verdict = simulate(scriptOfSeed(seed), workplace);
+            const Verdict verdict = simulate(scriptWithFaults(seed), workplace);
             ++tally.tried;
             tally.recoverable += verdict.recoverable ? 1 : 0;
             tally.recovered += verdict.recovered ? 1 : 0;
@@ -130,7 +131,7 @@ std::string kindOf(const Verdict& verdict)
 
 int showSeed(std::uint64_t seed, Workplace workplace)
 {
-    Script script = scriptOfSeed(seed);
+    Script script = scriptWithFaults(seed);
     const Verdict whole = simulate(script, workplace);
     const std::string result = resultOf(whole);
     if (!result.empty()) {
