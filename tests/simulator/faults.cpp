@@ -39,8 +39,9 @@ public:
             {"empty-file", &Strike::hitFile},  {"delete-replica", &Strike::deleteReplica},
             {"old-replica", &Strike::restore}, {"power-loss", &Strike::losePower}};
         const Brokers down = brokersDown();
-        if (fault_.verb == "old-broker" || fault_.verb == "empty-disk") {
-            replaceDisk(down[static_cast<std::size_t>(fault_.number("broker") - 1) % down.size()]);
+        if (fault_.arguments.contains("broker")) {
+            const int broker = down[static_cast<std::size_t>(fault_.number("broker") - 1) % down.size()];
+            fault_.verb == "checkpoint" ? hitCheckpoint(broker) : replaceDisk(broker);
             return;
         }
         for (const int broker : down) {
@@ -165,6 +166,16 @@ private:
             } else if (!bytes.empty()) {
                 flipIn(bytes, 0, bytes.size());
             }
+        }
+    }
+
+    void hitCheckpoint(int broker)
+    {
+        const auto file = files_.find(logDirOf(broker) + fault_.arguments.at("file") + "-offset-checkpoint");
+        if (file != files_.end() && fault_.is("how", "delete")) {
+            files_.erase(file);
+        } else if (file != files_.end()) {
+            file->second.bytes.assign(fault_.is("how", "zero") ? file->second.bytes.size() : 0, std::byte{0});
         }
     }
 

@@ -216,6 +216,11 @@ public:
         log_.flushed = checkpoint("recovery-point");
         log_.cleanedTo = checkpoint("cleaner");
         readSmallFiles();
+        for (const std::string& path : pathsOf(files_, logDir_, "-offset-checkpoint")) {
+            if (textAt(files_, path).starts_with('\0')) {
+                failure_ = "a checkpoint is malformed";
+            }
+        }
         log_.segments.clear();
         for (const std::string& path : pathsOf(files_, dir_, ".log")) {
             openSegment(path);

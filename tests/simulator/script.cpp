@@ -61,6 +61,7 @@ constexpr Form kFaults[] = {
     {1, "delete-replica topic=$t brokers=$m"},
     {3, "old-replica topic=$t brokers=1|2|3|1|2|3|12|23 backup=0..9"},
     {2, "old-broker broker=$b backup=0..9"},
+    {2, "checkpoint broker=$b file=recovery-point|replication|log-start|cleaner how=delete|empty|zero"},
     {1, "empty-disk broker=$b formatted=0|1"},
     {4, "power-loss brokers=1|2|3|12|13|23|123 at=0..999 zeros=0|0|1"},
 };
