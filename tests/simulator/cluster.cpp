@@ -98,7 +98,8 @@ public:
             {"stop", &Cluster::takeDown},     {"kill", &Cluster::takeDown},
             {"crash", &Cluster::crash},       {"start", &Cluster::start},
             {"lag", &Cluster::lag},           {"catch-up", &Cluster::lag},
-            {"elect", &Cluster::elect},       {"elect-unclean", &Cluster::elect}};
+            {"elect", &Cluster::elect},       {"elect-unclean", &Cluster::elect},
+            {"make-room", &Cluster::makeRoom}};
         if (!event.arguments.contains("topic") || event.number("topic") < std::ssize(topics_)) {
             (this->*handlers.at(event.verb))(event);
             replicate();
@@ -413,6 +414,23 @@ private:
         if (Log* log = writableLog(indexOf(event)); log != nullptr && !topics_[indexOf(event)].compacted) {
             log->advanceStart(log->highWatermark * event.number("at") / 1000);
             noteStart(*log);
+        }
+    }
+
+    /// The oldest segment of a stopped broker is deleted by hand. Once the broker has run again, its files are those
+    /// that DeleteRecords leaves, so nobody can expect the records back.
+    void makeRoom(const Event& event)
+    {
+        Broker& stopped = broker(event.number("broker"));
+        const auto log = stopped.logs.find(metadata().partitions[indexOf(event)].dir());
+        if (stopped.runs() || log == stopped.logs.end() || topics_[indexOf(event)].compacted) {
+            return;
+        }
+        std::vector<Segment>& segments = log->second.segments;
+        if (segments.size() > 1) {
+            log->second.snapshots.erase(segments[0].base);
+            segments.erase(segments.begin());
+            deletedBelow_[log->second.topicId] = std::max(deletedBelow_[log->second.topicId], segments[0].base);
         }
     }
 

@@ -32,12 +32,17 @@ public:
     void apply()
     {
         using Handler = void (Strike::*)(const std::string&);
-        static const std::map<std::string, Handler> handlers{
-            {"flip", &Strike::flip},           {"zero", &Strike::zero},
-            {"misdirect", &Strike::misdirect}, {"cut", &Strike::cut},
-            {"flip-file", &Strike::hitFile},   {"delete-file", &Strike::hitFile},
-            {"empty-file", &Strike::hitFile},  {"delete-replica", &Strike::deleteReplica},
-            {"old-replica", &Strike::restore}, {"power-loss", &Strike::losePower}};
+        static const std::map<std::string, Handler> handlers{{"flip", &Strike::flip},
+                                                             {"zero", &Strike::zero},
+                                                             {"misdirect", &Strike::misdirect},
+                                                             {"cut", &Strike::cut},
+                                                             {"flip-file", &Strike::hitFile},
+                                                             {"delete-file", &Strike::hitFile},
+                                                             {"empty-file", &Strike::hitFile},
+                                                             {"delete-replica", &Strike::deleteReplica},
+                                                             {"old-replica", &Strike::restore},
+                                                             {"power-loss", &Strike::losePower},
+                                                             {"delete-oldest", &Strike::deleteOldest}};
         const Brokers down = brokersDown();
         if (fault_.arguments.contains("broker")) {
             const int broker = down[static_cast<std::size_t>(fault_.number("broker") - 1) % down.size()];
@@ -176,6 +181,22 @@ private:
             files_.erase(file);
         } else if (file != files_.end()) {
             file->second.bytes.assign(fault_.is("how", "zero") ? file->second.bytes.size() : 0, std::byte{0});
+        }
+    }
+
+    /// All but the active segment at most.
+    void deleteOldest(const std::string& dir)
+    {
+        std::vector<std::string> logs = pathsOf(files_, dir, ".log");
+        if (logs.size() < 2) {
+            return;
+        }
+        logs.pop_back();
+        const std::int64_t last = numberOf(pick(logs, fault_));
+        for (const std::string& path : pathsOf(files_, dir + "0")) {
+            if (numberOf(path) <= last) {
+                files_.erase(path);
+            }
         }
     }
 

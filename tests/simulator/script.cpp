@@ -41,6 +41,7 @@ constexpr Form kLife[] = {
     {1, "stop broker=$b"},
     {1, "lag brokers=$b"},
     {1, "lag brokers=123;*;stop broker=$b;catch-up;elect-unclean topic=$t"},
+    {1, "stop broker=$b;make-room topic=$t broker=$b;start;elect topic=$t;elect topic=$t"},
     {1, "reassign topic=$t"},
     {1, "recreate topic=$t"},
 };
@@ -58,6 +59,7 @@ constexpr Form kFaults[] = {
      "delete-file topic=$t brokers=$m at=0..999 file=log|segment|segment|index|timeindex|txnindex|snapshot|epochs|id"},
     {2, "empty-file topic=$t brokers=$m at=0..999 file=log|log|segment|index|timeindex|txnindex|snapshot|epochs|id"},
     {1, "flip-file topic=$t brokers=$m at=0..999 file=index|timeindex|txnindex|snapshot bit=0..9999"},
+    {2, "delete-oldest topic=$t brokers=$m at=0..999"},
     {1, "delete-replica topic=$t brokers=$m"},
     {3, "old-replica topic=$t brokers=1|2|3|1|2|3|12|23 backup=0..9"},
     {2, "old-broker broker=$b backup=0..9"},
