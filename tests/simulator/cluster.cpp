@@ -1,6 +1,7 @@
 #include "tests/simulator/cluster.h"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <utility>
@@ -352,7 +353,8 @@ private:
         const bool both = event.is("kind", "both");
         topics_.push_back({both || event.is("kind", "compacted"), both || event.is("kind", "transactional"),
                            static_cast<std::size_t>(event.number("segment"))});
-        Partition partition{.topic = topics_.size() == 1 ? "orders" : "prices", .unclean = event.is("unclean", "1")};
+        constexpr std::array kNames{"orders", "prices", "audit"};
+        Partition partition{.topic = kNames.at(topics_.size() - 1), .unclean = event.is("unclean", "1")};
         for (int i = 0; i < event.number("replicas") && i < std::ssize(ids_); ++i) {
             partition.replicas.push_back(broker(event.number("first") + i).id);
         }

@@ -105,6 +105,13 @@ public:
         for (topics_ = 0; topics_ < 1 || (topics_ < 2 && below(3) == 0); ++topics_) {
             add(kTopic);
         }
+        if (below(2) == 0) { // no later event names it
+            add(kTopic);
+            for (int count = 1 + below(12); count > 0; --count) {
+                add(kLife[0].lines);
+                script_.back().arguments["topic"] = std::to_string(topics_);
+            }
+        }
         // A life without some kinds of event reaches states that one with all of them rarely does.
         for (const Form& form : kLife) {
             if (form.weight >= 10 || below(3) > 0) {
