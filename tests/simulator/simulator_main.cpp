@@ -27,6 +27,7 @@ seglens_simulator start DIR                      what each replica of the real K
 --program PATH  run this program for each command, instead of the command line inside the simulator
 --dir DIR       where the files are written (default: below /dev/shm); the last case stays there
 --open FILE     seeds with a known violation, at the start of its lines; they must have one, and no others may
+--shrink no     show the whole script of a `seed`
 --list yes      also list the recoverable seeds that were not fully recovered
 )";
 
@@ -129,12 +130,12 @@ std::string kindOf(const Verdict& verdict)
     return kind;
 }
 
-int showSeed(std::uint64_t seed, Workplace workplace)
+int showSeed(std::uint64_t seed, Workplace workplace, bool shrinks)
 {
     Script script = scriptWithFaults(seed);
     const Verdict whole = simulate(script, workplace);
     const std::string result = resultOf(whole);
-    if (!result.empty()) {
+    if (shrinks && !result.empty()) {
         script = shrink(script,
                         [&](const Script& shorter) { return kindOf(simulate(shorter, workplace)) == kindOf(whole); });
     }
@@ -218,7 +219,8 @@ int showStart(const fs::path& root)
 
 int run(const std::vector<std::string>& arguments)
 {
-    Options options{{"--jobs", "1"}, {"--program", ""}, {"--dir", ""}, {"--list", "no"}, {"--open", ""}};
+    Options options{{"--jobs", "1"},  {"--program", ""}, {"--dir", ""},
+                    {"--list", "no"}, {"--open", ""},    {"--shrink", "yes"}};
     std::vector<std::string> words;
     for (std::size_t i = 0; i < arguments.size(); ++i) {
         if (const auto option = options.find(arguments[i]); option != options.end()) {
@@ -238,7 +240,7 @@ int run(const std::vector<std::string>& arguments)
     if (words.size() == 3 && words[0] == "seeds") {
         code = trySeeds(std::stoull(words[1]), std::stoull(words[2]), workplace, options);
     } else if (words.size() == 2 && words[0] == "seed") {
-        code = showSeed(std::stoull(words[1]), workplace);
+        code = showSeed(std::stoull(words[1]), workplace, options["--shrink"] != "no");
     } else if (words.size() >= 2 && words[0] == "script") {
         code = tryScripts({words.begin() + 1, words.end()}, workplace);
     } else if (words.size() == 2 && words[0] == "start") {
