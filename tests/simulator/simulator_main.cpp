@@ -60,7 +60,7 @@ std::set<std::uint64_t> seedsListedIn(const std::string& path)
     std::set<std::uint64_t> seeds;
     std::ifstream in(path);
     for (std::string line; std::getline(in, line);) {
-        std::istringstream words(line);
+        std::istringstream words(line.starts_with("seed ") ? line.substr(line.find(' ')) : line);
         for (std::uint64_t seed = 0; words >> seed;) {
             seeds.insert(seed);
         }
@@ -155,9 +155,14 @@ int tryScripts(const std::vector<std::string>& paths, Workplace workplace)
         text << std::ifstream(path).rdbuf();
         const Verdict verdict = simulate(parseScript(text.str()), workplace);
         // A script in which a person has the last word says so in its first line.
-        const bool failed =
-            text.str().starts_with("# Not recoverable") ? !verdict.violation.empty() : !resultOf(verdict).empty();
-        say(fmt::format("{}: {} {}", fs::path(path).filename().string(), failed ? resultOf(verdict) : "passed",
+        const bool mayStay = text.str().starts_with("# Not recoverable");
+        const bool isOpen = text.str().starts_with("# Open");
+        const std::string result = mayStay ? verdict.violation : resultOf(verdict);
+        const bool failed = result.empty() == isOpen;
+        say(fmt::format("{}: {} {}", fs::path(path).filename().string(),
+                        !failed  ? "passed"
+                        : isOpen ? "passes, so remove its first line"
+                                 : result,
                         verdict.detail));
         code = failed ? 1 : code;
     }
