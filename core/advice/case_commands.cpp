@@ -61,25 +61,16 @@ std::optional<std::string> commandOfRow(std::string_view pattern, const Finding&
 
 } // namespace
 
-std::string withLanguageOption(std::string text, std::string_view language)
+std::string withLanguageOption(std::string command, std::string_view language)
 {
     constexpr std::string_view kProgram = "seglens ";
+    const std::size_t afterVerb =
+        command.starts_with(kProgram) ? command.find(' ', kProgram.size()) : std::string::npos;
     const std::string option = " --lang " + std::string(language);
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (at > 0 && text[at - 1] != ' ' && text[at - 1] != '`' && (text[at - 1] & 0x80) == 0) {
-            continue;
-        }
-        if (text[at] == '\'') { // a quoted path or term stays as it is
-            at = std::min(text.find('\'', at + 1), text.size());
-        } else if (text.compare(at, kProgram.size(), kProgram) == 0) {
-            const std::size_t end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz", at + kProgram.size());
-            if (end != std::string::npos && end > at + kProgram.size() && text[end] == ' ' &&
-                text.compare(end, option.size(), option) != 0) {
-                text.insert(end, option);
-            }
-        }
+    if (afterVerb != std::string::npos && command.compare(afterVerb, option.size(), option) != 0) {
+        command.insert(afterVerb, option);
     }
-    return text;
+    return command;
 }
 
 std::string rawName(std::string_view escaped)

@@ -16,8 +16,9 @@ struct RowPaths {
 /// Nothing if the step has no text of its own, or if the finding lacks a fact that it names.
 std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths);
 
-/// Adds `--lang language` to each command of Seglens in `text`, so that a pasted command answers in the same language.
-std::string withLanguageOption(std::string text, std::string_view language);
+/// Adds `--lang language` if the whole of `command` is one of Seglens, so that it answers in the same language when it
+/// is pasted.
+std::string withLanguageOption(std::string command, std::string_view language);
 
 /// Reverses escapeName().
 std::string rawName(std::string_view escaped);

@@ -152,7 +152,7 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
                               .findingsListed = true,
                               .say = say};
     for (const TonedLine& line : answerLines(assessment, layout)) {
-        document.line(say(sentence("%1", {arg::words(line.text)})), line.tone); // `say` may add --lang to a command
+        document.line(line.text, line.tone);
     }
     std::vector<Text> notes = replicaNotes(report);
     for (const CaseIncident& incident : assessment.incidents) {

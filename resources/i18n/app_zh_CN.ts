@@ -16886,18 +16886,6 @@
         <translation>内存不足</translation>
     </message>
     <message>
-        <source>the change is incomplete: seglens resume %1 completes it, seglens undo %1 reverts it</source>
-        <translation>更改未完成：用 seglens resume %1 完成它，或用 seglens undo %1 撤销它</translation>
-    </message>
-    <message>
-        <source>the change is incomplete: seglens undo %1 reverts it</source>
-        <translation>更改未完成：用 seglens undo %1 撤销它</translation>
-    </message>
-    <message>
-        <source>the change is only partly undone: seglens undo %1 continues the undo</source>
-        <translation>更改只撤销了一部分：用 seglens undo %1 继续撤销</translation>
-    </message>
-    <message>
         <source>--output requires PATH to be a directory</source>
         <translation>使用 --output 时，PATH 必须是目录</translation>
     </message>
@@ -24114,6 +24102,18 @@
     <message>
         <source>No broker has %1, but a backup may.</source>
         <translation>没有任何 broker 有%1，但备份中可能有。</translation>
+    </message>
+    <message>
+        <source>the change is incomplete: %2 completes it, %1 reverts it</source>
+        <translation>更改未完成：用 %2 完成它，或用 %1 撤销它</translation>
+    </message>
+    <message>
+        <source>the change is incomplete: %1 reverts it</source>
+        <translation>更改未完成：用 %1 撤销它</translation>
+    </message>
+    <message>
+        <source>the change is only partly undone: %1 continues the undo</source>
+        <translation>更改只撤销了一部分：用 %1 继续撤销</translation>
     </message>
 </context>
 <context>

@@ -194,8 +194,8 @@ private Q_SLOTS:
 
     void onlyCommandsGetTheOption()
     {
-        QCOMPARE(core::withLanguageOption("seglens undo '/a seglens check b' && seglens check x", "zh_CN"),
-                 std::string("seglens undo --lang zh_CN '/a seglens check b' && seglens check --lang zh_CN x"));
+        QCOMPARE(core::withLanguageOption("seglens undo '/a seglens check b'", "zh_CN"),
+                 std::string("seglens undo --lang zh_CN '/a seglens check b'"));
         for (const std::string text : {"ls /state/seglens x y", "seglens check --lang zh_CN x", "seglens ", "'"}) {
             QCOMPARE(core::withLanguageOption(text, "zh_CN"), text);
         }

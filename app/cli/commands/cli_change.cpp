@@ -57,16 +57,14 @@ void tellUnfinished(Session& session, const core::Error& error, const std::strin
         return;
     }
     const std::string journal = core::shellPath(change->journal);
-    if (change->state == core::ChangeRecord::State::Started) {
-        session.note(
-            change->resumable
-                ? CORE_TEXT("core",
-                            "the change is incomplete: seglens resume %1 completes it, seglens undo %1 reverts it")
-                : CORE_TEXT("core", "the change is incomplete: seglens undo %1 reverts it"),
-            {core::arg::name(journal)});
+    const core::TextArg undo = core::arg::name("seglens undo " + journal);
+    if (change->state == core::ChangeRecord::State::Started && change->resumable) {
+        session.note(CORE_TEXT("core", "the change is incomplete: %2 completes it, %1 reverts it"),
+                     {undo, core::arg::name("seglens resume " + journal)});
+    } else if (change->state == core::ChangeRecord::State::Started) {
+        session.note(CORE_TEXT("core", "the change is incomplete: %1 reverts it"), {undo});
     } else if (change->state == core::ChangeRecord::State::Undoing) {
-        session.note(CORE_TEXT("core", "the change is only partly undone: seglens undo %1 continues the undo"),
-                     {core::arg::name(journal)});
+        session.note(CORE_TEXT("core", "the change is only partly undone: %1 continues the undo"), {undo});
     }
 }
 

@@ -217,7 +217,7 @@ private:
     void writeLines(const std::vector<core::TonedLine>& lines)
     {
         for (const core::TonedLine& line : lines) {
-            document_.line(session_.withLanguage(line.text), line.tone);
+            document_.line(line.text, line.tone);
         }
     }
 

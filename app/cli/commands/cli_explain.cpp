@@ -289,7 +289,7 @@ private:
             document_.line(session_.say(core::sentence(CORE_TEXT("core", "These sections contain its words:"))));
         }
         for (std::size_t i = 0; i < std::min(hits.size(), kMaxHits); ++i) {
-            document_.line(session_.withLanguage("  seglens explain " + hits[i].link));
+            document_.line("  " + session_.withLanguage("seglens explain " + hits[i].link));
         }
     }
 

@@ -81,7 +81,11 @@ std::string_view Session::language() const
 Wording Session::wording(Wording inEnglish) const
 {
     return [this, words = wordingOf(language(), std::move(inEnglish))](const core::Text& text) {
-        return withLanguage(words(text));
+        std::vector<core::TextArg> args = text.args.list();
+        for (core::TextArg& arg : args) { // a command in a sentence is an argument of its own
+            arg.text = arg.nested ? std::move(arg.text) : withLanguage(std::move(arg.text));
+        }
+        return words({text.sentence, args, text.count});
     };
 }
 

@@ -194,7 +194,7 @@ void printMoves(Session& session, const core::Storage& storage, const core::Move
                 : CORE_TEXT("core", "Nothing was moved. To start, follow and finish the moves:"));
     }
     for (const std::string& command : commands) {
-        document.line(session.withLanguage("  " + command));
+        document.line("  " + session.withLanguage(command));
     }
     session.setResult(plan.complete ? kExitDone : kExitFindings);
 }

@@ -110,6 +110,9 @@ private:
     std::string say(const Text& text) const { return layout_.say(text); }
     std::string say(const char* english, TextArgs args = {}) const { return say(sentence(english, std::move(args))); }
 
+    /// The wording may add --lang to it.
+    std::string commandOf(const Step& step) const { return say("%1", {arg::words(step.command)}); }
+
     std::string joinedSentences(const std::vector<Text>& sentences) const
     {
         std::string text;
@@ -280,7 +283,7 @@ private:
         }
         if (asksForFiles) {
             out.push_back({say(assessment_.further->text)});
-            out.push_back({assessment_.further->command, Tone::Strong, "  ", 0, false});
+            out.push_back({commandOf(*assessment_.further), Tone::Strong, "  ", 0, false});
         }
     }
 
@@ -368,7 +371,7 @@ private:
         }
         if (const std::optional<Step>& further = assessment_.further; shown.empty() && further && verdict_.complete) {
             notes.push_back(
-                {spacedAfter(say(further->text), further->command), Tone::Plain, "", 0, false, Spare::Aside});
+                {spacedAfter(say(further->text), commandOf(*further)), Tone::Plain, "", 0, false, Spare::Aside});
         }
         if (!verdict_.complete && assessment_.coverage.isComplete() && !verdict_.action.explanation.empty()) {
             return withOpenQuestions();
@@ -472,7 +475,7 @@ private:
             if (wanted(step)) {
                 out.push_back(stepParagraph(step, ++number, hasOneList()));
                 if (!step.command.empty()) {
-                    out.push_back({step.command, Tone::Strong, "       ", 0, false});
+                    out.push_back({commandOf(step), Tone::Strong, "       ", 0, false});
                 }
             }
         }
@@ -531,7 +534,7 @@ private:
             }
             out.push_back({say(CORE_TEXT("core", "After these steps, %1"), {arg::words(text)})});
             if (!check.command.empty()) {
-                out.push_back({check.command, Tone::Strong, "  ", 0, false});
+                out.push_back({commandOf(check), Tone::Strong, "  ", 0, false});
             }
         }
         addSum(out);
