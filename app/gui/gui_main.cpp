@@ -291,12 +291,12 @@ int main(int argc, char** argv)
     ui::Program program;
     program.setForced(parser.value(QStringLiteral("theme")), parser.value(QStringLiteral("lang")));
 
-    QString path;
-    if (options.paths.isEmpty() && !options.lesson && options.screenshot.file.isEmpty() &&
-        program.preferences().reopenLast()) {
-        path = program.recent().last();
+    ui::MainWindow* first = program.openWindow({});
+    if (const QString last = program.recent().last(); options.paths.isEmpty() && !options.lesson &&
+                                                      options.screenshot.file.isEmpty() &&
+                                                      program.preferences().reopenLast() && !last.isEmpty()) {
+        first->reopen(last);
     }
-    ui::MainWindow* first = program.openWindow(path);
     openPaths(options, *first);
     if (options.lesson) {
         first->openLesson(*options.lesson);

@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>ui::AbsencePanel</name>
+    <message numerus="yes">
+        <source>It deletes the oldest first, and %Ln older segment(s) remain.</source>
+        <translation>
+            <numerusform>It deletes the oldest first, and %Ln older segment remains.</numerusform>
+            <numerusform>It deletes the oldest first, and %Ln older segments remain.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::BytesPanel</name>
     <message numerus="yes">
         <source>position %1, length %Ln</source>
@@ -32,36 +42,53 @@
     </message>
 </context>
 <context>
+    <name>ui::FindingDetail</name>
+    <message numerus="yes">
+        <source>With %1 the CRC matches, so all %Ln record(s) are intact.</source>
+        <translation>
+            <numerusform>With %1 the CRC matches, so its %Ln record is intact.</numerusform>
+            <numerusform>With %1 the CRC matches, so all %Ln records are intact.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::FindingModel</name>
     <message numerus="yes">
-        <source>%1, %Ln finding(s)</source>
+        <source>%Ln note(s), nothing to do</source>
         <translation>
-            <numerusform>%1, %Ln finding</numerusform>
-            <numerusform>%1, %Ln findings</numerusform>
+            <numerusform>%Ln note, nothing to do</numerusform>
+            <numerusform>%Ln notes, nothing to do</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln file(s)</source>
+        <translation>
+            <numerusform>%Ln file</numerusform>
+            <numerusform>%Ln files</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ui::HealthView</name>
     <message numerus="yes">
+        <source>%Ln segment(s), %1 batches read.</source>
+        <translation>
+            <numerusform>%Ln segment, %1 batches read.</numerusform>
+            <numerusform>%Ln segments, %1 batches read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln segment(s), %1 records read.</source>
+        <translation>
+            <numerusform>%Ln segment, %1 records read.</numerusform>
+            <numerusform>%Ln segments, %1 records read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Checking %1 of %2; %Ln finding(s) so far</source>
         <translation>
             <numerusform>Checking %1 of %2; %Ln finding so far</numerusform>
             <numerusform>Checking %1 of %2; %Ln findings so far</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No findings. %Ln segment(s), %1 records read.</source>
-        <translation>
-            <numerusform>No findings. %Ln segment, %1 records read.</numerusform>
-            <numerusform>No findings. %Ln segments, %1 records read.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No findings. %Ln segment(s), %1 batches read.</source>
-        <translation>
-            <numerusform>No findings. %Ln segment, %1 batches read.</numerusform>
-            <numerusform>No findings. %Ln segments, %1 batches read.</numerusform>
         </translation>
     </message>
 </context>
@@ -164,6 +191,16 @@
     </message>
 </context>
 <context>
+    <name>ui::MainWindow</name>
+    <message numerus="yes">
+        <source>%Ln more problem(s).</source>
+        <translation>
+            <numerusform>%Ln more problem.</numerusform>
+            <numerusform>%Ln more problems.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::PartitionsModel</name>
     <message numerus="yes">
         <source>%Ln partition(s)</source>
@@ -176,10 +213,10 @@
 <context>
     <name>ui::Plan</name>
     <message numerus="yes">
-        <source>Loses %1 offsets in %Ln range(s)</source>
+        <source>Change %Ln file(s)</source>
         <translation>
-            <numerusform>Loses %1 offsets in %Ln range</numerusform>
-            <numerusform>Loses %1 offsets in %Ln ranges</numerusform>
+            <numerusform>Change %Ln file</numerusform>
+            <numerusform>Change %Ln files</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -294,6 +331,23 @@
         <translation>
             <numerusform>%Ln file of %1 was restored</numerusform>
             <numerusform>%Ln files of %1 were restored</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ProblemRow</name>
+    <message numerus="yes">
+        <source>Up to %Ln record(s) need another replica.</source>
+        <translation>
+            <numerusform>%Ln record needs another replica.</numerusform>
+            <numerusform>Up to %Ln records need another replica.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The next startup discards %Ln record(s).</source>
+        <translation>
+            <numerusform>The next startup discards %Ln record.</numerusform>
+            <numerusform>The next startup discards %Ln records.</numerusform>
         </translation>
     </message>
 </context>

@@ -84,7 +84,6 @@ private Q_SLOTS:
     void filters();
     void stepsThroughProblems();
     void tenThousandStreamIn();
-    void everyEffectHasItsChip();
 
     void firstFindingIsSelected();
     void keysActOnTheFinding();
@@ -103,12 +102,12 @@ void TestHealthView::groupsBySeverity()
     FindingModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setFindings(some());
+    model.setGroupBy(ui::GroupBy::Severity);
     QCOMPARE(titles(model), QStringList({u"Data loss · 1"_s, u"Wrong results · 1"_s, u"Degraded · 1"_s,
-                                         u"Normal, nothing to do · 1"_s}));
+                                         u"1 note(s), nothing to do"_s}));
     const QModelIndex wrong = model.index(0, 0, model.index(1, 0));
     QCOMPARE(wrong.data().toString(), ui::titleOf(some()[1]));
-    QCOMPARE(wrong.data(FindingModel::kSecondLine).toString(),
-             u"occurrence 1 of 3 · position 0 · offset 0 · idx-bad-position"_s);
+    QCOMPARE(model.cells(wrong).offsets, u"0 (+2)"_s);
     QCOMPARE(model.index(3, 0).data(FindingModel::kLook).toInt(), static_cast<int>(ui::Look::Ok));
     model.setFindings({});
     QCOMPARE(model.rowCount(), 0);
@@ -121,7 +120,7 @@ void TestHealthView::groupsByFile()
     model.setFindings(some());
     model.setGroupBy(ui::GroupBy::File);
     QCOMPARE(titles(model),
-             QStringList({u"0.log · 1"_s, u"0.index · 1"_s, u"5.timeindex · 1"_s, u"Normal, nothing to do · 1"_s}));
+             QStringList({u"0.log · 1"_s, u"0.index · 1"_s, u"5.timeindex · 1"_s, u"1 note(s), nothing to do"_s}));
     model.setGroupBy(ui::GroupBy::Severity);
     QCOMPARE(titles(model).front(), u"Data loss · 1"_s);
 }
@@ -131,6 +130,7 @@ void TestHealthView::filters()
     FindingModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setFindings(some());
+    model.setGroupBy(ui::GroupBy::Severity);
     model.setFilter({.text = u"TIMEINDEX"_s});
     QCOMPARE(model.shownCount(), 1);
     QCOMPARE(idAt(model, 0, 0), u"tidx-missing"_s);
@@ -148,6 +148,7 @@ void TestHealthView::stepsThroughProblems()
     FindingModel model;
     std::vector<Finding> findings = some();
     findings.insert(findings.begin() + 3, made("snap-old", Severity::Info, "5.snapshot"));
+    model.setGroupBy(ui::GroupBy::Severity);
     model.setFindings(findings);
     QModelIndex at = model.firstProblem();
     QCOMPARE(model.finding(at)->id, "batch-crc-mismatch");
@@ -179,32 +180,13 @@ void TestHealthView::tenThousandStreamIn()
         model.setFindings(part);
         QCoreApplication::processEvents();
     }
-    list.showRow(model.index(4'999, 0, model.index(1, 0)));
+    list.showRow(model.index(9'999, 0));
     list.grab();
     for (int i = 0; i < 50; ++i) {
         QTest::keyClick(&list, Qt::Key_Up);
     }
     QCOMPARE(model.shownCount(), 10'000);
-    QCOMPARE(list.currentIndex().row(), 4'949);
-}
-
-void TestHealthView::everyEffectHasItsChip()
-{
-    QSet<QString> texts;
-    core::Finding finding;
-    for (const auto effect : {core::BrokerEffect::WillNotStart, core::BrokerEffect::DirOffline,
-                              core::BrokerEffect::MakesWorse, core::BrokerEffect::DoesNotNotice,
-                              core::BrokerEffect::LeavesIt, core::BrokerEffect::Repairs, core::BrokerEffect::Normal}) {
-        finding.effect = effect;
-        texts.insert(ui::chipText(finding));
-        QVERIFY(ui::chipLook(finding) != ui::Look::Info);
-    }
-    QCOMPARE(texts.size(), 7);
-    finding.effect = core::BrokerEffect::Repairs;
-    QCOMPARE(ui::chipLook(finding), ui::Look::Ok);
-    finding.severity = core::Severity::Loss; // an incomplete batch below the high watermark
-    QCOMPARE(ui::chipText(finding), u"Records stay lost"_s);
-    QCOMPARE(ui::chipLook(finding), ui::Look::Loss);
+    QCOMPARE(list.currentIndex().row(), 9'949);
 }
 
 namespace {
@@ -239,7 +221,7 @@ void TestHealthView::firstFindingIsSelected()
     QCOMPARE(selection.pos, damaged.current().places.front().filePos);
     QVERIFY(std::ranges::count(damaged.view()->detail().findChildren<QLabel*>(),
                                ui::localized(damaged.current().sentence), &QLabel::text) == 1);
-    QVERIFY(damaged.view()->detail().planButton()->isVisible());
+    QVERIFY(damaged.view()->findChild<QWidget*>(u"health.plan"_s)->isVisible());
 }
 
 void TestHealthView::keysActOnTheFinding()
@@ -256,22 +238,11 @@ void TestHealthView::keysActOnTheFinding()
 
     const std::string first = damaged.current().file;
     ShownWindow::key(Qt::Key_Down);
-    while (damaged.view()->model().finding(list.currentIndex()) == nullptr) {
-        ShownWindow::key(Qt::Key_Down); // over the title of a group
-    }
     QVERIFY(damaged.current().file != first);
     QCOMPARE(damaged.shown->workspace().selection().current().file.toStdString(), damaged.current().file);
 
-    ShownWindow::key(Qt::Key_Left);
-    QVERIFY(!list.currentIndex().parent().isValid()); // its group
-    ShownWindow::key(Qt::Key_Left);
-    QVERIFY(!list.isExpanded(list.currentIndex()));
-    ShownWindow::key(Qt::Key_Right);
-    QVERIFY(list.isExpanded(list.currentIndex()));
-
-    ShownWindow::key(Qt::Key_Down);
     ShownWindow::key(Qt::Key_Return);
-    QVERIFY(damaged.view()->detail().planButton()->hasFocus());
+    QVERIFY(damaged.view()->findChild<QWidget*>(u"health.plan"_s)->hasFocus());
     list.setFocus();
     ShownWindow::key(Qt::Key_P);
     QCOMPARE(damaged.shown->workspace().page(), u"plan"_s);
@@ -285,7 +256,7 @@ void TestHealthView::placesAreStepped()
     view = damaged.view();
     const std::vector<Finding> repeated = {made("idx-bad-position", Severity::Wrong, test::kOffsetIndex, 3)};
     view->model().setFindings(repeated);
-    const QModelIndex row = view->model().index(0, 0, view->model().index(0, 0));
+    const QModelIndex row = view->model().index(0, 0);
     view->list().showRow(row);
     view->list().setFocus();
     ShownWindow::key(Qt::Key_Right);
@@ -305,7 +276,7 @@ void TestHealthView::rescanKeepsTheChoice()
     QTest::keyClick(damaged.shown->window.get(), Qt::Key_F8);
     const std::string file = damaged.current().file;
     const QModelIndex normal = damaged.view()->model().index(damaged.view()->model().rowCount() - 1, 0);
-    const bool folded = damaged.view()->model().isNormal(normal);
+    const bool folded = damaged.view()->model().isNotes(normal);
     if (folded) {
         list.setExpanded(normal, true);
     }
@@ -379,10 +350,8 @@ void TestHealthView::normalOnesFold()
     std::vector<Finding> findings = some();
     view.model().setFindings(findings);
     const QModelIndex last = view.model().index(view.model().rowCount() - 1, 0);
-    QVERIFY(view.model().isNormal(last));
+    QVERIFY(view.model().isNotes(last));
     QVERIFY(!view.list().isExpanded(last));
-    QVERIFY(view.list().isExpanded(view.model().index(0, 0)));
-    QVERIFY(last.data(FindingModel::kSecondLine).toString().startsWith(u'('));
     QTest::mouseClick(view.list().viewport(), Qt::LeftButton, {}, view.list().visualRect(last).center());
     QVERIFY(view.list().isExpanded(last));
     view.model().setFindings(findings);
@@ -411,7 +380,7 @@ void TestHealthView::speaks()
     QCOMPARE(damaged.view()->list().accessibleName(), u"Findings"_s);
     const QString spoken = damaged.view()->list().currentIndex().data(Qt::AccessibleTextRole).toString();
     QVERIFY(spoken.contains(ui::headline(damaged.current())));
-    QVERIFY(spoken.contains(ui::chipText(damaged.current())));
+    QVERIFY(spoken.contains(damaged.view()->model().cells(damaged.view()->list().currentIndex()).effect));
     QVERIFY(damaged.view()->detail().accessibleName().startsWith(u"Detail: "_s));
 }
 

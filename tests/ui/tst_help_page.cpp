@@ -96,6 +96,7 @@ private Q_SLOTS:
         ShownWindow::key(Qt::Key_F1);
         QVERIFY(!helpShows(shown, {}));
 
+        shown.window->layoutOfDocks().setShown(u"fields"_s, true);
         shown.workspace().selection().select(
             {.dir = u"codec-lz4-0"_s, .file = QString::fromStdString(kIndex), .length = 4});
         QTRY_VERIFY(shown.isReady());

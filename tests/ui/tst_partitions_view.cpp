@@ -50,7 +50,7 @@ void TestPartitionsView::repeatsInOneRootFileStayApart()
     const core::Finding c = finding("Of c.", core::Severity::Wrong);
     const auto sentences = [&model] {
         QStringList all;
-        const QModelIndex group = model.index(0, 0);
+        const QModelIndex group;
         for (int row = 0; row < model.rowCount(group); ++row) {
             all.push_back(
                 model.index(row, 0, group).data(Qt::AccessibleTextRole).toString().section(u": "_s, 1).left(4));
@@ -60,7 +60,7 @@ void TestPartitionsView::repeatsInOneRootFileStayApart()
     model.setFindings(std::vector{a});
     model.setFindings(std::vector{a, b});
     QCOMPARE(sentences(), (QStringList{u"Of a"_s, u"Of b"_s}));
-    QVERIFY(model.index(0, 0, model.index(0, 0)).data() != model.index(1, 0, model.index(0, 0)).data());
+    QVERIFY(model.index(0, 0).data() != model.index(1, 0).data());
     model.setFindings(std::vector{c, a, b});
     QCOMPARE(sentences(), (QStringList{u"Of c"_s, u"Of a"_s, u"Of b"_s}));
     model.setFindings(std::vector{b});

@@ -272,6 +272,8 @@ void TestShellWindow::filesTreeFollowsAndSets()
 void TestShellWindow::panesByKeyboard()
 {
     bench_->open(bench_->orders());
+    window().layoutOfDocks().setShown(u"bytes"_s, true);
+    window().layoutOfDocks().setShown(u"fields"_s, true);
     key(Qt::Key_1, Qt::ControlModifier | Qt::ShiftModifier);
     QTRY_VERIFY(dockShown("files"));
     QSet<QWidget*> visited;
@@ -303,18 +305,17 @@ void TestShellWindow::panesByKeyboard()
 void TestShellWindow::pagesRememberTheirDocks()
 {
     bench_->open(bench_->orders());
-    QVERIFY(!dockShown("files"));
-    QVERIFY(dockShown("bytes"));
-    QVERIFY(dockShown("fields"));
-    QVERIFY(!dockShown("jobs"));
-    key(Qt::Key_2, Qt::ControlModifier | Qt::ShiftModifier); // Bytes away, on this page
-    QTRY_VERIFY(!dockShown("bytes"));
-    key(Qt::Key_2, Qt::ControlModifier);
+    QVERIFY(!dockShown("files") && !dockShown("bytes") && !dockShown("fields") && !dockShown("jobs"));
+    key(Qt::Key_2, Qt::ControlModifier | Qt::ShiftModifier); // Bytes, on this page
     QTRY_VERIFY(dockShown("bytes"));
-    key(Qt::Key_1, Qt::ControlModifier);
+    key(Qt::Key_2, Qt::ControlModifier);
+    QTRY_VERIFY(dockShown("bytes") && dockShown("fields"));
+    key(Qt::Key_2, Qt::ControlModifier | Qt::ShiftModifier);
     QTRY_VERIFY(!dockShown("bytes"));
-    QVERIFY(dockShown("fields"));
     QVERIFY(!window().actions().action(u"view.panelBytes"_s)->isChecked());
+    key(Qt::Key_1, Qt::ControlModifier);
+    QTRY_VERIFY(dockShown("bytes"));
+    QVERIFY(!dockShown("fields"));
     // The plan page has neither, and a timeline neither.
     bench_->workspace().pages().show(u"plan"_s);
     QTRY_COMPARE(bench_->workspace().page(), u"plan"_s);
@@ -325,12 +326,13 @@ void TestShellWindow::pagesRememberTheirDocks()
     // Another window starts with what was remembered.
     window().close();
     bench_->open(bench_->orders());
-    QVERIFY(!dockShown("bytes"));
+    QVERIFY(dockShown("bytes"));
 }
 
 void TestShellWindow::resetLayout()
 {
     bench_->open(bench_->orders());
+    key(Qt::Key_2, Qt::ControlModifier);
     window().layoutOfDocks().setShown(u"bytes"_s, false);
     window().layoutOfDocks().setShown(u"files"_s, true);
     window().layoutOfDocks().setTimelineFull(true);
@@ -342,12 +344,14 @@ void TestShellWindow::resetLayout()
     QCOMPARE(bench_->workspace().timeline()->height(), 120);
     QTRY_VERIFY(fields->width() >= 420 && window().layoutOfDocks().dock(u"bytes"_s)->width() >= 600);
     QVERIFY(!dockShown("files"));
-    QTRY_VERIFY(std::abs(fields->height() - 224) < 6);
+    QTRY_VERIFY(std::abs(fields->height() - 276) < 6);
 }
 
 void TestShellWindow::narrowAndLow()
 {
     bench_->open(bench_->orders());
+    window().layoutOfDocks().setShown(u"bytes"_s, true);
+    window().layoutOfDocks().setShown(u"fields"_s, true);
     window().layoutOfDocks().setShown(u"files"_s, true);
     window().resize(1100, 900);
     FilesPanel* files = window().layoutOfDocks().files();

@@ -14,7 +14,6 @@ class QPushButton;
 
 namespace ui {
 
-class LinkButton;
 class LogSteps;
 
 class BytesPanel : public View {
@@ -68,7 +67,6 @@ private:
     QLabel* noteGlyph_;
     ElidedLabel* noteText_;
     QPushButton* noteButton_;
-    LinkButton* plan_;
     HexView* hex_;
     ByteSource source_;
     HitPositions hits_;

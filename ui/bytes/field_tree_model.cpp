@@ -153,6 +153,17 @@ QIcon FieldTreeModel::chip(core::FieldKind kind) const
     return icon;
 }
 
+std::optional<Look> FieldTreeModel::lookOfField(const core::Field& field) const
+{
+    const FileMark* const marked = markAt(marks_, field.pos, field.length);
+    // A mark on a whole batch blames the batch, and none of its fields.
+    const bool isBlamed = marked != nullptr && (marked->mark.isExact() || field.length >= marked->mark.length);
+    const bool isBroken =
+        (field.damaged && !field.children.empty()) || (flip_ && flip_->byte - field.pos < field.length);
+    return !isBlamed && !isBroken ? std::nullopt
+                                  : std::optional(marked != nullptr ? marked->look : lookOf(core::Harm::Corrupt));
+}
+
 QString FieldTreeModel::valueText(std::size_t node) const
 {
     const core::Field& field = *nodes_[node].field;
@@ -165,6 +176,11 @@ QString FieldTreeModel::valueText(std::size_t node) const
             values.push_back(fieldValueText(child));
         }
         return values.join(values.size() == 2 ? u" → " : u" · ");
+    }
+    if (const FileMark* const marked = markAt(marks_, field.pos, field.length);
+        marked != nullptr && marked->mark.right && marked->mark.field == field.spec && !raw_) {
+        //: the value of a field, and its right value
+        return tr("%1, should be %2").arg(fieldValueText(field), markValueText(*field.spec, *marked->mark.right));
     }
     return raw_ ? fieldRawText(field) : fieldValueText(field);
 }
@@ -211,8 +227,8 @@ QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
         if (node == 0 && look_) {
             return glyphIcon(*look_);
         }
-        if ((field.damaged && !field.children.empty()) || (flip_ && flip_->byte - field.pos < field.length)) {
-            return glyphIcon(lookOf(core::Harm::Corrupt));
+        if (const std::optional<Look> look = lookOfField(field)) {
+            return glyphIcon(*look);
         }
         return chip(field.spec->kind);
     case Qt::FontRole:
@@ -221,7 +237,7 @@ QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
         }
         return index.column() == Value ? QVariant(fixedFont()) : QVariant();
     case Qt::ForegroundRole:
-        if (field.damaged && index.column() == Value) {
+        if (index.column() == Value && (field.damaged || (field.children.empty() && lookOfField(field)))) {
             return Tints::current().foreground(lookOf(core::Harm::Corrupt));
         }
         return index.column() == Bytes ? QVariant(Tints::current().color(Tint::Text2)) : QVariant();

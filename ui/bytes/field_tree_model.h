@@ -9,6 +9,7 @@
 
 #include "core/format/field.h"
 #include "core/health/log/bit_flip.h"
+#include "ui/document/file_marks.h"
 #include "ui/look/marked_text.h"
 #include "ui/look/tints.h"
 
@@ -32,6 +33,10 @@ public:
 
     /// Call it before setTree().
     void setFlip(const std::optional<core::BitFlip>& flip) { flip_ = flip; }
+    void setMarks(std::vector<FileMark> marks) { marks_ = std::move(marks); }
+    const std::vector<FileMark>& marks() const { return marks_; }
+    /// The look of the finding that blames this field or a part of it, or else of the damage that it shows.
+    std::optional<Look> lookOfField(const core::Field& field) const;
     /// The value of the innermost field that has the flipped bit; nothing for every other cell.
     std::optional<MarkedText> flippedValue(const QModelIndex& index) const;
 
@@ -66,6 +71,7 @@ private:
     QString value_;
     std::optional<Look> look_;
     std::optional<core::BitFlip> flip_;
+    std::vector<FileMark> marks_;
     bool raw_ = false;
     std::optional<std::size_t> hovered_;
 };

@@ -100,6 +100,10 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
         showTree(); // a tree that gets its number is a new one, so its row is chosen anew
         showCurrent();
     });
+    connect(&context.document, &Document::findingsChanged, this, [this] {
+        showTree();
+        showCurrent();
+    });
     connect(&context.selection, &SelectionModel::changed, this,
             [this](const Selection&, QObject* origin) { ownSelection_ = origin == this; });
     connect(&context.selection, &SelectionModel::hovered, this, [this](const Selection& place, QObject* origin) {
@@ -209,7 +213,15 @@ void FieldsPanel::showTree()
     } else if (root != nullptr && unit.damage) {
         look = lookOf(core::Harm::Corrupt);
     }
-    if (tree == shownTree_ && root == shownRoot_ && title == shownTitle_) {
+    const std::vector<FileMark> ofFile = marksIn(context_.document.findings(), unit.place.dir, unit.place.file);
+    // The records of a compressed batch have no positions in the file, so its marks hold for all of them.
+    const core::Field* const stored = tree == unit.stored ? root : unit.stored.get();
+    if (const FileMark* const marked =
+            look && stored != nullptr ? markAt(ofFile, stored->pos, stored->length) : nullptr) {
+        look = marked->look;
+    }
+    std::vector<FileMark> marks = tree == unit.stored ? ofFile : std::vector<FileMark>();
+    if (tree == shownTree_ && root == shownRoot_ && title == shownTitle_ && marks == model_->marks()) {
         return;
     }
     shownTree_ = tree;
@@ -217,6 +229,7 @@ void FieldsPanel::showTree()
     shownTitle_ = title;
     following_ = true;
     model_->setFlip(tree == unit.stored ? unit.flip : std::nullopt);
+    model_->setMarks(std::move(marks));
     model_->setTree(tree, root, title, value, look);
     if (root != nullptr) {
         const QModelIndex top = model_->index(0, 0);
@@ -270,7 +283,9 @@ void FieldsPanel::revealContent(const QModelIndex& whole)
             flip && record_ && !isStreamShown() ? model_->indexOf(flip->byte, 1) : QModelIndex();
         flipped.isValid()) {
         tree_->scrollTo(flipped);
-    } else if (const auto damaged = std::ranges::find_if(fields, &core::Field::damaged); damaged != fields.end()) {
+    } else if (const auto damaged = std::ranges::find_if(
+                   fields, [this](const core::Field& each) { return each.damaged || model_->lookOfField(each); });
+               damaged != fields.end()) {
         tree_->scrollTo(indexOf(damaged));
     } else if (const auto content = std::ranges::find_if(fields, &core::Field::payload);
                record_ && content != fields.end()) {
@@ -354,8 +369,7 @@ void FieldsPanel::copy()
 {
     const QModelIndex current = tree_->currentIndex();
     if (current.isValid()) {
-        const QString value = current.siblingAtColumn(FieldTreeModel::Value).data().toString();
-        copyText(QStringLiteral("%1\t%2").arg(model_->name(current), value));
+        copyText(current.siblingAtColumn(FieldTreeModel::Value).data().toString());
     }
 }
 

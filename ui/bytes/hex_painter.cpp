@@ -139,6 +139,9 @@ void HexPainter::paint(QPainter& painter, const QRect& dirty, const HexLayout& l
     for (const ByteSpan& parent : marks.parents) {
         outline(parent, QPen(tints_.color(Tint::LineStrong), 1));
     }
+    for (const ByteSpan& span : marks.bookmarked) {
+        outline(span, QPen(tints_.color(Tint::Accent), 2, Qt::DotLine));
+    }
     outline(marks.hovered, QPen(tints_.color(Tint::Accent), 1));
     outline(marks.selected, QPen(tints_.color(Tint::Accent), 2, Qt::SolidLine, Qt::SquareCap, Qt::RoundJoin));
     for (const Line& line : lines) {
@@ -206,7 +209,12 @@ void HexPainter::paintBytes(QPainter& painter, const Line& line, HexCache& cache
     if (marks.filled) {
         fillSpan(painter, line, marks.selected, tints_.color(Tint::Selected), false);
     }
-    fillSpan(painter, line, marks.flipped, tints_.foreground(lookOf(core::Harm::Corrupt)), false);
+    std::vector<ByteSpan> wrong;
+    for (const ByteSpan& span : marks.wrong) {
+        if (columnsIn(line.row, span)) {
+            fillSpan(painter, line, wrong.emplace_back(span), tints_.foreground(lookOf(core::Harm::Corrupt)), false);
+        }
+    }
     for (const ByteSpan& span : marks.changed) {
         if (const auto columns = columnsIn(line.row, span)) {
             const QRectF box = cells(line, columns->first, columns->last, false);
@@ -224,9 +232,10 @@ void HexPainter::paintBytes(QPainter& painter, const Line& line, HexCache& cache
             continue;
         }
         const auto value = static_cast<unsigned char>(*byte);
-        const Ink ink = line.row.from + static_cast<std::uint64_t>(column) - marks.flipped.from < marks.flipped.length
-                            ? Inverse
-                            : Plain;
+        const auto holds = [pos = line.row.from + static_cast<std::uint64_t>(column)](const ByteSpan& span) {
+            return pos - span.from < span.length;
+        };
+        const Ink ink = std::ranges::any_of(wrong, holds) ? Inverse : Plain;
         if (geometry_.text || !characters_) {
             addGlyph(QLatin1Char(kDigits[value >> 4U]), x, y, ink);
             addGlyph(QLatin1Char(kDigits[value & 0xFU]), x + geometry_.charWidth, y, ink);

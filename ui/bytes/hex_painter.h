@@ -24,7 +24,8 @@ struct HexMarks {
     bool filled = false;           // the selection was made byte by byte: filled too
     std::vector<ByteSpan> parents; // thin frames
     ByteSpan hovered;
-    ByteSpan flipped;                   // the byte that explains a CRC mismatch
+    std::vector<ByteSpan> wrong;        // by the marks of findings, and the byte that explains a CRC mismatch
+    std::vector<ByteSpan> bookmarked;   // dashed frames
     std::vector<ByteSpan> changed;      // by a step of a lesson: underlined
     std::optional<std::uint64_t> caret; // shown when the view has the focus
     friend bool operator==(const HexMarks&, const HexMarks&) = default;

@@ -275,9 +275,9 @@ void HexView::setHovered(const ByteSpan& span)
     }
 }
 
-void HexView::setFlipped(const ByteSpan& span)
+void HexView::setWrong(std::vector<ByteSpan> spans)
 {
-    marks_.flipped = span;
+    marks_.wrong = std::move(spans);
     viewport()->update();
 }
 

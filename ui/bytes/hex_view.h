@@ -33,6 +33,7 @@ public:
     void resetContent();
     /// Keeps the byte at the top where it is, and folds that the user opened open.
     void setRanges(std::vector<NamedRange> ranges);
+    void setBookmarked(std::vector<ByteSpan> spans) { marks_.bookmarked = std::move(spans); }
     void setChanged(std::vector<ByteSpan> spans) { marks_.changed = std::move(spans); }
     void setMapMarks(std::vector<MapMark> marks);
     /// 0: as many as fit. `named`: the bytes are batches or records, and get a margin.
@@ -56,7 +57,7 @@ public:
     /// Frames a range, fills it when it was chosen byte by byte; the caret goes to its first byte.
     void setSelected(const ByteSpan& span, bool filled, std::vector<ByteSpan> parents);
     void setHovered(const ByteSpan& span);
-    void setFlipped(const ByteSpan& span);
+    void setWrong(std::vector<ByteSpan> spans);
     std::uint64_t caret() const { return caret_; }
     /// Scrolls as little as needed so that the start of the range is seen, and all of it if it fits.
     void reveal(const ByteSpan& span);

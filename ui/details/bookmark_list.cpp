@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "ui/document/selected_unit.h"
+#include "ui/document/shown_bookmarks.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/row_table.h"
@@ -56,6 +57,9 @@ void BookmarkList::reload()
     model_->setRowCount(0);
     model_->setHorizontalHeaderLabels({tr("Location"), tr("Note", "of a bookmark")});
     bookmarks_ = loadBookmarks(context_.document);
+    std::vector<Selection> places;
+    std::ranges::transform(bookmarks_, std::back_inserter(places), &Bookmark::place);
+    ShownBookmarks::of(context_.document).setPlaces(std::move(places));
     for (const auto& [place, note] : bookmarks_) {
         const QString position =
             tr("Position %1 in %2")

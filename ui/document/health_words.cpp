@@ -23,32 +23,6 @@ QString fileOf(const core::Finding& finding)
     return escapedName(finding.file.empty() ? finding.dir : finding.file);
 }
 
-std::pair<QString, Look> chipOf(const core::Finding& finding)
-{
-    switch (finding.effect) {
-    case core::BrokerEffect::WillNotStart:
-        return {HealthText::tr("Broker will not start"), Look::Block};
-    case core::BrokerEffect::DirOffline:
-        return {HealthText::tr("Log directory offline"), Look::Block};
-    case core::BrokerEffect::MakesWorse:
-        return {HealthText::tr("Broker makes it worse"), Look::Loss};
-    case core::BrokerEffect::DoesNotNotice:
-        return {HealthText::tr("Broker does not notice"), Look::Wrong};
-    case core::BrokerEffect::LeavesIt: // the running broker may still resolve it
-        return {HealthText::tr("Remains after startup"), Look::Slow};
-    case core::BrokerEffect::Repairs:
-        // Truncating a log lets the broker start, but that is no repair if acknowledged records are gone.
-        if (!finding.harmless && (finding.severity <= core::Severity::Loss || finding.cost.acknowledged)) {
-            return {HealthText::tr("Records stay lost"), Look::Loss};
-        }
-        return {HealthText::tr("Broker repairs this"), Look::Ok};
-    case core::BrokerEffect::Normal:
-        break;
-    }
-    //: what the broker makes of a finding
-    return {HealthText::tr("Normal"), Look::Ok};
-}
-
 } // namespace
 
 HarmGroup harmGroupOf(const core::Finding& finding)
@@ -73,16 +47,6 @@ Look lookOf(HarmGroup group)
     return group == HarmGroup::Normal ? Look::Ok : lookOf(static_cast<core::Severity>(group));
 }
 
-QString chipText(const core::Finding& finding)
-{
-    return chipOf(finding).first;
-}
-
-Look chipLook(const core::Finding& finding)
-{
-    return chipOf(finding).second;
-}
-
 QString placeText(const core::Finding& finding, std::size_t place)
 {
     if (place >= finding.places.size()) {
@@ -92,24 +56,6 @@ QString placeText(const core::Finding& finding, std::size_t place)
     const QString byte = formatOffset(static_cast<std::int64_t>(at.filePos));
     return at.offset ? HealthText::tr("position %1 · offset %2").arg(byte, formatOffset(at.offset->value))
                      : HealthText::tr("position %1").arg(byte);
-}
-
-QString secondLine(const core::Finding& finding, std::size_t place)
-{
-    QStringList facts;
-    if (finding.count > 1) {
-        facts.push_back(
-            place < finding.places.size()
-                ? HealthText::tr("occurrence %1 of %2").arg(formatCount(place + 1), formatCount(finding.count))
-                : HealthText::tr("%1 occurrences").arg(formatCount(finding.count)));
-    }
-    if (finding.segment && place < finding.places.size()) {
-        facts.push_back(HealthText::tr("segment %1").arg(formatOffset(finding.segment->value)));
-    }
-    facts.push_back(placeText(finding, place));
-    facts.push_back(QString::fromStdString(finding.id));
-    facts.removeAll(QString()); // a finding about the whole log dir has no place
-    return facts.join(kDot);
 }
 
 QString fullPlace(const core::Finding& finding, std::size_t place)

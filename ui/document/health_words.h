@@ -1,5 +1,5 @@
 #pragma once
-// What the health page says of a finding: names of groups and chips, the place in a line, the whole as text.
+// What the health page says of a finding: names of groups, the place in a line, the whole as text.
 
 #include <QString>
 
@@ -14,13 +14,8 @@ HarmGroup harmGroupOf(const core::Finding& finding);
 QString titleOf(HarmGroup group); // "Loses data"
 Look lookOf(HarmGroup group);
 
-QString chipText(const core::Finding& finding); // "Broker makes it worse"
-Look chipLook(const core::Finding& finding);
-
 /// "byte 41,941,730 · offset 2,143,552"; of a file as a whole its name. `place` counts from 0.
 QString placeText(const core::Finding& finding, std::size_t place);
-/// The line below the sentence: "place 3 of 12 · byte 41,941,730 · offset 2,143,552 · log-zero-hole".
-QString secondLine(const core::Finding& finding, std::size_t place);
 /// File, place and rule: "00000000000002015902.log · byte 41,941,730 · log-zero-hole".
 QString fullPlace(const core::Finding& finding, std::size_t place);
 /// The title of its check.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/account/account_text.h"
+#include "core/health/catalogue/marks.h"
 #include "core/health/incident_text.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
@@ -34,11 +35,17 @@ Selection selectionOf(const core::Finding& finding, std::size_t place, std::span
     const auto placed = std::ranges::find_if(all, [&finding](const core::Finding& each) {
         return !each.places.empty() && each.file == finding.file && each.dir == finding.dir && core::isProblem(each);
     });
-    const auto& places = (finding.places.empty() && placed != all.end() ? *placed : finding).places;
+    const core::Finding& marked = finding.places.empty() && placed != all.end() ? *placed : finding;
+    const auto& places = marked.places;
     if (place < places.size()) {
-        selection.pos = places[place].filePos;
-        selection.length = places[place].length;
-        selection.offset = places[place].offset;
+        // An entry is small enough to be seen whole, and a batch is not.
+        const core::Mark whole{places[place].filePos, places[place].length};
+        const core::Mark mark = core::markOf(marked, place);
+        const core::Mark shown = mark.flippedBit || mark.stored ? mark.wrongBytes() : whole;
+        selection.pos = shown.pos;
+        selection.length = shown.length;
+        const auto missing = place == 0 && whole.length == 0 ? core::factOf(marked, "firstMissing") : std::nullopt;
+        selection.offset = missing ? core::Offset{missing->number} : places[place].offset;
     } else if (const auto missing = core::factOf(finding, "firstMissing")) {
         selection.offset = core::Offset{missing->number};
     } else if (const auto offset = core::factOf(finding, "offset"); offset && finding.has(core::Trait::Replicas)) {

@@ -46,6 +46,7 @@ QList<RecentEntry> load()
             QDateTime::fromMSecsSinceEpoch(settings.value(QStringLiteral("opened")).toLongLong(), QTimeZone::utc());
         entry.pinned = settings.value(QStringLiteral("pinned")).toBool();
         entry.problem = storedProblem(settings.value(QStringLiteral("problem")).toStringList());
+        entry.whereabouts = settings.value(QStringLiteral("whereabouts")).toMap();
         if (!entry.path.isEmpty()) {
             entries.push_back(entry);
         }
@@ -94,6 +95,7 @@ void Recent::keep(QList<RecentEntry> entries)
         settings.setValue(QStringLiteral("path"), entry.path);
         settings.setValue(QStringLiteral("opened"), entry.opened.toMSecsSinceEpoch());
         settings.setValue(QStringLiteral("pinned"), entry.pinned);
+        settings.setValue(QStringLiteral("whereabouts"), entry.whereabouts);
         if (const auto& problem = entry.problem) {
             settings.setValue(QStringLiteral("problem"),
                               QStringList{QString::fromStdString(problem->id),
@@ -134,6 +136,22 @@ void Recent::judged(const QString& path, const core::Problem& problem)
     }
     entry->problem = problem;
     keep(std::move(entries));
+}
+
+void Recent::left(const QString& path, const QVariantMap& whereabouts)
+{
+    QList<RecentEntry> entries = load();
+    if (RecentEntry* entry = find(entries, path); entry != nullptr && !whereabouts.isEmpty()) {
+        entry->whereabouts = whereabouts;
+        keep(std::move(entries));
+    }
+}
+
+QVariantMap Recent::whereabouts(const QString& path) const
+{
+    QList<RecentEntry> entries = load();
+    const RecentEntry* entry = find(entries, path);
+    return entry != nullptr ? entry->whereabouts : QVariantMap();
 }
 
 void Recent::setPinned(const QString& path, bool pinned)

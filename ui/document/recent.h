@@ -5,6 +5,7 @@
 #include <QList>
 #include <QObject>
 #include <QString>
+#include <QVariantMap>
 
 #include <optional>
 
@@ -18,6 +19,7 @@ struct RecentEntry {
     bool pinned = false;
     std::optional<core::Problem> problem = {}; // headline of the last check, if it had a result
     bool missing = false;                      // not kept: looked up when shown
+    QVariantMap whereabouts = {};              // where the user left it
     friend bool operator==(const RecentEntry&, const RecentEntry&) = default;
 };
 
@@ -31,6 +33,8 @@ public:
     QString last() const;               // opened last; empty: nothing
     void opened(const QString& path);
     void judged(const QString& path, const core::Problem& problem);
+    void left(const QString& path, const QVariantMap& whereabouts);
+    QVariantMap whereabouts(const QString& path) const;
     void setPinned(const QString& path, bool pinned);
     bool isPinned(const QString& path) const;
     void remove(const QString& path);

@@ -3,137 +3,124 @@
 #include <QPainter>
 #include <QTreeView>
 
+#include <array>
+
 #include "ui/health/health_model.h"
-#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
+#include "ui/look/widgets.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kGroupHeight = 26;
-constexpr int kFindingHeight = 46;
-constexpr int kMargin = 12;
+constexpr int kRowHeight = 32;
+constexpr int kCaptionsHeight = 26;
+constexpr int kTextLeft = 44;
 constexpr int kGlyph = 16;
-constexpr int kGap = 8;
-constexpr int kChevron = 22;
+constexpr int kGap = 14;
+constexpr int kFoldWidth = 40;
 constexpr int kEdge = 3; // bar in front of the current finding
+constexpr int kWidthForAllColumns = 1000;
 
-/// A rectangle inside the row.
-QRect placed(const QStyleOptionViewItem& option, int left, int top, int width, int height)
+/// Problem, offsets, effect and fix. A narrow list has no room for the fix, which the detail has too.
+std::array<QRect, 4> columnsOf(const QRect& row, int width)
 {
-    return QRect(left, top, width, height).translated(option.rect.topLeft());
-}
-
-void paintGlyph(QPainter* painter, const QRect& rect, Look look)
-{
-    painter->drawPixmap(rect, glyph(look, rect.width(), painter->device()->devicePixelRatioF()));
-}
-
-/// The title of a group, wrapped. The width allows for the chevron, and for a scroll bar whether or not it shows.
-QStringList titleLines(const QModelIndex& index, const QObject* list)
-{
-    const int width = static_cast<const QWidget*>(list)->width() - 3 * kMargin - scaled(kGlyph + kChevron) - kGap;
-    return wrapText(index.data().toString(), bold(bodyFont()), width, 3);
+    const bool narrow = width < scaled(kWidthForAllColumns);
+    const std::array percents = narrow ? std::array{40, 60, 100, 100} : std::array{29, 42, 70, 100};
+    std::array<QRect, 4> columns;
+    int left = scaled(kTextLeft);
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        const int right = (width - scaled(kFoldWidth - kGap)) * percents[i] / 100;
+        columns[i] = {left, row.top(), std::max(0, right - left - scaled(kGap)), row.height()};
+        left = right;
+    }
+    return columns;
 }
 
 } // namespace
 
+int FindingDelegate::rowHeight()
+{
+    return scaled(kRowHeight);
+}
+
+QRect FindingDelegate::foldRect(const QRect& row)
+{
+    return row.adjusted(row.width() - scaled(kFoldWidth), 0, 0, 0);
+}
+
 void FindingDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
+    const Tints tints = Tints::current();
+    const auto* const list = static_cast<const QTreeView*>(parent());
+    const auto* const model = static_cast<const FindingModel*>(index.model());
+    const QRect row = option.rect;
+    const bool selected = option.state.testFlag(QStyle::State_Selected);
+    const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
     painter->save();
-    if (!index.parent().isValid()) {
-        paintGroup(painter, option, index);
+    painter->fillRect(row, tints.color(selected ? Tint::Selected : hovered ? Tint::Hover : Tint::Base));
+    painter->fillRect(selected ? QRect(row.left(), row.top(), kEdge, row.height())
+                               : QRect(scaled(kTextLeft), row.bottom(), row.width(), 1),
+                      tints.color(selected ? Tint::Accent : Tint::Line));
+    const auto chevron = [&](int x) {
+        drawChevron(painter, QPointF(x + 0.5, row.center().y() + 0.5),
+                    list->isExpanded(index) ? Qt::DownArrow : Qt::RightArrow, tints.color(Tint::Text2), scaled(4));
+    };
+    std::array<QRect, 4> columns = columnsOf(row, list->width());
+    const int side = scaled(kGlyph);
+    QRect sign(scaled(kTextLeft - 11) - side, row.center().y() - side / 2 + 1, side, side);
+    if (model->finding(index) == nullptr) {
+        chevron(sign.center().x());
+        drawElided(painter, columns.front() | columns.back(), index.data().toString(), bodyFont(),
+                   tints.color(Tint::Text2));
     } else {
-        paintFinding(painter, option, index);
+        const bool leads = !index.parent().isValid();
+        const ProblemRow cells = model->cells(index);
+        if (!leads) {
+            sign.moveLeft(scaled(kTextLeft));
+            columns[0].setLeft(sign.right() + scaled(9));
+        }
+        painter->drawPixmap(sign, glyph(static_cast<Look>(index.data(FindingModel::kLook).toInt()), side,
+                                        painter->device()->devicePixelRatioF()));
+        const QColor ink = tints.color(Tint::Text);
+        drawElided(painter, columns[0], cells.problem, leads ? bold(bodyFont()) : bodyFont(), ink);
+        drawElided(painter, columns[1], cells.offsets, bodyFont(), ink);
+        drawElided(painter, cells.fix.isEmpty() ? columns[2] | columns[3] : columns[2], cells.effect, bodyFont(), ink);
+        drawElided(painter, columns[3], cells.fix, bodyFont(), cells.lossless ? tints.foreground(Look::Ok) : ink);
+        if (model->rowCount(index) > 0) {
+            chevron(foldRect(row).center().x());
+        }
     }
-    if (option.state.testFlag(QStyle::State_HasFocus)) {
-        drawFocus(painter, option.rect, false);
+    if (option.state.testFlag(QStyle::State_HasFocus) && option.state.testFlag(QStyle::State_KeyboardFocusChange)) {
+        drawFocus(painter, row, false);
     }
     painter->restore();
 }
 
-void FindingDelegate::paintGroup(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
+QSize FindingDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const
 {
-    const Tints tints = Tints::current();
-    const bool selected = (option.state & QStyle::State_Selected) != 0;
-    const bool hovered = (option.state & QStyle::State_MouseOver) != 0;
-    painter->fillRect(option.rect, tints.color(selected ? Tint::Selected : hovered ? Tint::Hover : Tint::Window));
-    painter->fillRect(QRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1), tints.color(Tint::Line));
-    const int height = scaled(kGroupHeight);
-    const int side = scaled(kGlyph);
-    const int textLeft = kMargin + side + kGap;
-    const int chevron = scaled(kChevron);
-    paintGlyph(painter, placed(option, kMargin, (height - side) / 2, side, side),
-               static_cast<Look>(index.data(FindingModel::kLook).toInt()));
-    const QFont font = bold(bodyFont());
-    const QStringList lines = titleLines(index, parent());
-    const int room = option.rect.width() - textLeft - kMargin - chevron;
-    const int width = std::min(room, QFontMetrics(font).horizontalAdvance(lines.value(0)) + 2);
-    for (int i = 0; i < lines.size(); ++i) {
-        drawElided(painter, placed(option, textLeft, i * QFontMetrics(font).height(), room + chevron, height), lines[i],
-                   font, tints.color(Tint::Text));
-    }
-    const bool open = static_cast<const QTreeView*>(parent())->isExpanded(index);
-    const int left = textLeft + width + kGap;
-    if (!open && left < textLeft + room) {
-        drawElided(painter, placed(option, left, 0, textLeft + room - left, height),
-                   index.data(FindingModel::kSecondLine).toString(), secondaryFont(), tints.color(Tint::Text2));
-    }
-    const QRect arrow = placed(option, option.rect.width() - kMargin - chevron / 2 - scaled(4), 0, chevron, height);
-    drawChevron(painter, QPointF(arrow.center()) + QPointF(0.5, 0.5), open ? Qt::DownArrow : Qt::RightArrow,
-                tints.color(Tint::Text2), scaled(4));
+    return {scaled(200), rowHeight()};
 }
 
-void FindingDelegate::paintFinding(QPainter* painter, const QStyleOptionViewItem& option,
-                                   const QModelIndex& index) const
+FindingCaptions::FindingCaptions(QWidget* parent)
+    : QWidget(parent)
 {
-    const Tints tints = Tints::current();
-    const bool selected = (option.state & QStyle::State_Selected) != 0;
-    const bool hovered = (option.state & QStyle::State_MouseOver) != 0;
-    painter->fillRect(option.rect, tints.color(selected ? Tint::Selected : hovered ? Tint::Hover : Tint::Base));
-    painter->fillRect(placed(option, kMargin + scaled(kGlyph) + kGap, option.rect.height() - 1,
-                             option.rect.width() - kMargin - scaled(kGlyph) - kGap, 1),
-                      tints.color(Tint::Line));
-    if (selected) {
-        painter->fillRect(placed(option, 0, 0, kEdge, option.rect.height()), tints.color(Tint::Accent));
-    }
-
-    const int top = scaled(5);
-    const int first = QFontMetrics(bodyFont()).height();
-    const int below = top + first + scaled(3);
-    // The chip: text in a capsule.
-    const QString chip = index.data(FindingModel::kChip).toString();
-    const auto chipLook = static_cast<Look>(index.data(FindingModel::kChipLook).toInt());
-    const QFont chipFont = bold(smallFont());
-    const QFontMetrics chipMetrics(chipFont);
-    const int chipHeight = chipMetrics.height() + scaled(4);
-    const int chipWidth = chipMetrics.horizontalAdvance(chip) + scaled(14);
-    const int chipLeft = option.rect.width() - kMargin - chipWidth;
-    const QRect capsule = placed(option, chipLeft, below, chipWidth, chipHeight);
-    drawPanel(painter, capsule, tints.background(chipLook), tints.foreground(chipLook), chipHeight / 2.0);
-    drawElided(painter, capsule, chip, chipFont, tints.foreground(chipLook), Qt::AlignHCenter);
-
-    const int side = scaled(kGlyph);
-    const int left = kMargin + side + kGap;
-    const int width = chipLeft - kGap * 2 - left;
-    paintGlyph(painter, placed(option, kMargin, top + (first - side) / 2, side, side),
-               static_cast<Look>(index.data(FindingModel::kLook).toInt()));
-    drawElided(painter, placed(option, left, top, option.rect.width() - left - kMargin, first), index.data().toString(),
-               bodyFont(), tints.color(Tint::Text));
-    drawElided(painter, placed(option, left, below, width, chipHeight),
-               index.data(FindingModel::kSecondLine).toString(), secondaryFont(), tints.color(Tint::Text2));
+    setGround(this, Tint::Window, Qt::BottomEdge);
+    const auto fit = [this] { setFixedHeight(scaled(kCaptionsHeight)); };
+    onRestyle(this, fit);
+    fit();
 }
 
-QSize FindingDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const
+void FindingCaptions::paintEvent(QPaintEvent*)
 {
-    if (index.parent().isValid()) {
-        return {scaled(200), scaled(kFindingHeight)};
+    QPainter painter(this);
+    const std::array<QRect, 4> columns = columnsOf(rect(), width());
+    const std::array captions{tr("Problem"), tr("Offsets"), tr("Effect"), tr("Fix")};
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        drawElided(&painter, columns[i], captions[i], bold(secondaryFont()), Tints::current().color(Tint::Text2));
     }
-    const int further = std::max(0, static_cast<int>(titleLines(index, parent()).size()) - 1);
-    return {scaled(200), scaled(kGroupHeight) + further * QFontMetrics(bold(bodyFont())).height()};
 }
 
 } // namespace ui

@@ -1,5 +1,5 @@
 #pragma once
-// Draws the rows of the health page: groups in bold with a chevron, findings with their title, place and chip.
+// Draws the rows of the health page in four columns, and the captions above them.
 
 #include <QStyledItemDelegate>
 
@@ -13,9 +13,18 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
-private:
-    void paintGroup(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const;
-    void paintFinding(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const;
+    static int rowHeight();
+    /// Where a click folds a row that has findings below it.
+    static QRect foldRect(const QRect& row);
+};
+
+class FindingCaptions final : public QWidget {
+    Q_OBJECT
+public:
+    explicit FindingCaptions(QWidget* parent);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
 };
 
 } // namespace ui

@@ -1,15 +1,25 @@
 #include "ui/health/health_detail.h"
 
+#include <QAction>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollBar>
+#include <QStackedWidget>
 
 #include <string_view>
 
+#include "core/format/batch_layout.h"
 #include "core/health/check.h"
+#include "ui/details/absence_panel.h"
+#include "ui/document/document.h"
+#include "ui/document/file_marks.h"
 #include "ui/document/health_words.h"
+#include "ui/document/names.h"
+#include "ui/document/selection.h"
+#include "ui/document/shown_account.h"
+#include "ui/health/place_picture.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
+#include "ui/look/harm_paint.h"
 #include "ui/look/help_topic.h"
 #include "ui/look/icons.h"
 #include "ui/look/panel_header.h"
@@ -20,92 +30,157 @@ namespace ui {
 
 namespace {
 
+constexpr int kDetailMargin = 22;
+
 int lessonOf(const core::Finding& finding)
 {
     const core::CheckRow* const row = core::findRow(finding.id);
     return row != nullptr ? row->lesson : 0;
 }
 
-constexpr int kDetailMargin = 14;
+QScrollArea* scrolledColumn(QWidget* parent, const std::vector<BoxItem>& items, int bottom)
+{
+    auto* const body = new QWidget;
+    layColumn(body, items, {scaled(kDetailMargin), scaled(14), scaled(14), bottom}, scaled(10))->addStretch();
+    QScrollArea* const area = newScrollArea(parent, body);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area->viewport()->setAutoFillBackground(false);
+    body->setAutoFillBackground(false); // setWidget() turned it on
+    return area;
+}
+
+/// Why the right length is certain. Empty for any other mark.
+QString lengthStory(const core::MarkedPlace& place)
+{
+    const core::Mark& mark = place.mark;
+    const auto count = std::ranges::find(place.cells, &core::specOf(core::kBatchV2, "recordsCount"),
+                                         [](const core::PlaceCell& cell) { return cell.field.spec; });
+    const auto* const records = count == place.cells.end() ? nullptr : std::get_if<std::int64_t>(&count->field.value);
+    if (mark.field != &core::specOf(core::kBatchV2, "batchLength") || !mark.right || !mark.stored || !records) {
+        return {};
+    }
+    const std::int64_t surplus = *mark.stored - *mark.right;
+    const QString seems =
+        *mark.stored < 0 ? FindingDetail::tr("The length is negative.")
+        : surplus > 0    ? FindingDetail::tr("The batch seems %1 bytes longer than it is.").arg(formatCount(surplus))
+                         : FindingDetail::tr("The batch seems %1 bytes shorter than it is.").arg(formatCount(-surplus));
+    return seems + u' ' +
+           FindingDetail::tr("With %1 the CRC matches, so all %Ln record(s) are intact.", nullptr,
+                             pluralCount(static_cast<std::uint64_t>(*records)))
+               .arg(formatCount(*mark.right));
+}
 
 } // namespace
 
-FindingDetail::FindingDetail(QWidget* parent)
+FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
-    , body_(new QWidget)
-    , scroll_(newScrollArea(this, body_))
-    , glyph_(new QLabel(body_))
-    , sentence_(plainLabel({}, body_))
-    , facts_(new FactList(body_))
-    , stepper_(new Stepper(this))
+    , context_(context)
+    , header_(new PanelHeader(this))
+    , where_(new ElidedLabel(header_))
+    , stepper_(new Stepper(header_))
+    , details_(newButton(header_, "health.details", [this] { refresh(); }))
+    , copy_(newButton(header_, "health.copy",
+                      [this] { context_.actions.action(QStringLiteral("edit.copyPicture"))->trigger(); }))
+    , headline_(plainLabel({}, this))
+    , sentence_(plainLabel({}, this))
+    , fix_(plainLabel({}, this))
     , rebuild_(newButton(this, "health.rebuild", [this] { emit rebuildWanted(); }))
     , plan_(newButton(this, "health.plan", [this] { emit planWanted(); }))
     , command_(newButton(this, "health.command", [this] { copyText(commandOf(*finding_)); }))
-    , bytes_(newButton(this, "", [this] { emit bytesWanted(); }))
-    , explain_(newButton(this, "", [this] { showHelp(this, helpTopicOf(this)); }))
+    , replica_(newButton(this, "health.replica",
+                         [this] { context_.actions.action(QStringLiteral("file.addFolder"))->trigger(); }))
+    , records_(newButton(this, "health.records", [this] { emit recordsWanted(); }))
+    , explain_(newButton(this, "health.explain", [this] { showHelp(this, helpTopicOf(this)); }))
+    , picture_(new PlacePicture(this))
+    , facts_(new FactList(this))
     , lesson_(newButton(this, "", [this] { showHelp(this, QStringLiteral("lesson:%1").arg(lessonOf(*finding_))); }))
-    , reason_(new ElidedLabel(this))
+    , side_(new QStackedWidget(this))
+    , absence_(new AbsencePanel(context, this))
+    , body_(new QStackedWidget(this))
 {
     setObjectName(QStringLiteral("health.detail"));
-    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll_->viewport()->setAutoFillBackground(false);
-    body_->setAutoFillBackground(false); // setWidget() turned it on
-    auto* head = layRow(nullptr, {{glyph_, 0, Qt::AlignTop}, {sentence_, 1}, {stepper_, 0, Qt::AlignTop}}, {}, 8);
-    layColumn(body_, {head, facts_, {lesson_, 0, Qt::AlignLeading}, boxStretch()},
-              {kDetailMargin, 10, kDetailMargin, 6}, 8);
-    auto* row =
-        layRow(nullptr, {rebuild_, plan_, command_, bytes_, explain_, {reason_, 1}}, {kDetailMargin, 6, 0, 10}, 6);
-    layColumn(this, {{scroll_, 1}, row});
+    header_->add(where_, 1);
+    header_->add(stepper_);
+    header_->add(details_);
+    header_->add(copy_);
+    details_->setCheckable(true);
+    factsPage_ = scrolledColumn(this, {facts_, {lesson_, 0, Qt::AlignLeading}}, scaled(10));
+    side_->addWidget(picture_);
+    side_->addWidget(factsPage_);
+    auto* const words = new QWidget(this);
+    auto* const buttons = layRow(nullptr, {rebuild_, plan_, command_, replica_, records_, explain_, boxStretch()},
+                                 {scaled(kDetailMargin), scaled(6), scaled(8), scaled(12)}, 8);
+    layColumn(words, {{scrolledColumn(this, {headline_, sentence_, fix_}, 0), 1}, buttons}, {0, 0, 1, 0});
+    setGround(words, Tint::Base, Qt::RightEdge);
+    auto* const both = new QWidget(this);
+    layRow(both, {{words, 3}, {side_, 7}});
+    body_->addWidget(both);
+    body_->addWidget(absence_);
+    layColumn(this, {header_, {body_, 1}});
     rebuild_->setProperty("primary", true);
-    rebuild_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
-    setRebuild(false);
     connect(stepper_, &Stepper::stepped, this, &FindingDetail::placeWanted);
+    connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &FindingDetail::refresh);
+    connect(picture_, &PlacePicture::bytesChosen, this, [this](quint64 pos, quint64 length) {
+        context_.selection.select({.dir = decodedName(finding_->dir),
+                                   .file = decodedName(finding_->file),
+                                   .segment = finding_->segment,
+                                   .pos = pos,
+                                   .length = length});
+        context_.pages.show(QStringLiteral("bytes"));
+    });
     refresh();
     onRestyle(this, [this] { refresh(); });
+    onEvent(this, {QEvent::Resize}, [this] { refresh(); });
     setGround(this, Tint::Base);
 }
 
-void FindingDetail::setFinding(const FindingModel& model, const QModelIndex& index, const QString& steps)
+void FindingDetail::setFinding(const FindingModel& model, const QModelIndex& index, const QString& steps,
+                               const Offers& offers)
 {
-    auto finding = model.finding(index);
-    const std::size_t place = model.place(index);
-    if (std::exchange(steps_, steps) == steps && finding_ == finding && place_ == place &&
-        incident_ == model.explanation(index)) {
+    const std::shared_ptr<const core::Finding> before = std::exchange(finding_, model.finding(index));
+    const bool moved = std::exchange(place_, model.place(index)) != place_ || before != finding_;
+    if (!moved && steps_ == steps && offers_ == offers) {
         return;
     }
-    if (finding_ == nullptr || finding == nullptr || finding_->sentence != finding->sentence) {
-        scroll_->verticalScrollBar()->setValue(0);
-    }
+    steps_ = steps;
+    offers_ = offers;
     incident_ = model.explanation(index);
-    finding_ = std::move(finding);
-    place_ = place;
-    // The parent also holds the list of findings, where F1 is pressed.
-    setHelpTopic(parentWidget(), finding_ == nullptr ? QString() : QString::fromStdString(finding_->id));
+    if (moved) {
+        // While a check runs, the same finding arrives again and again, and its picture must not blink.
+        const bool same = before != nullptr && finding_ != nullptr && before->id == finding_->id &&
+                          before->file == finding_->file &&
+                          core::placeAt(*finding_, picture_->place().mark.pos) == place_;
+        if (!same) {
+            picture_->setPlace({}, nullptr);
+        }
+        readPlace();
+    }
     refresh();
 }
 
-void FindingDetail::setPlanState(bool shown, bool enabled, const QString& reason)
+void FindingDetail::readPlace()
 {
-    plan_->setVisible(shown);
-    plan_->setEnabled(enabled);
-    plan_->setToolTip(literalToolTip(reason));
-    reason_->setText(reason);
-}
-
-void FindingDetail::setRebuild(bool offered)
-{
-    rebuild_->setVisible(offered);
-    //: what to do with a finding: opens the plan of a repair
-    plan_->setText(offered ? tr("Show plan") : tr("Plan repair…"));
-    const bool leads = !offered && finding_ != nullptr && core::isProblem(*finding_);
-    plan_->setProperty("primary", leads);
-    plan_->setFont(leads ? bold(bodyFont()) : bodyFont());
-    plan_->setIcon(!leads ? QIcon() : icon(QStringLiteral("wrench"), Tint::OnAccent));
+    reading_ = finding_ != nullptr && place_ < finding_->places.size() && context_.document.hasGlance();
+    if (reading_) {
+        context_.document.run<core::MarkedPlace>(
+            this, QStringLiteral("place"), QString(),
+            [directory = context_.document.glance().opened.directory, finding = finding_, place = place_](
+                const core::RunContext& run) { return core::readMarkedPlace(*directory, *finding, place, run); },
+            [this, finding = finding_](const core::Result<core::MarkedPlace>& read) {
+                if (finding == finding_) { // a file that can't be read leaves the facts
+                    reading_ = false;
+                    picture_->setPlace(read ? read.value() : core::MarkedPlace(), finding.get());
+                    refresh();
+                    emit loadedChanged();
+                }
+            });
+    }
+    emit loadedChanged();
 }
 
 void FindingDetail::enter()
 {
-    for (QPushButton* button : {plan_, command_, bytes_, explain_}) {
+    for (QPushButton* button : {plan_, command_, replica_, records_, explain_, details_}) {
         if (button->isVisible() && button->isEnabled()) {
             button->setFocus(Qt::OtherFocusReason);
             return;
@@ -113,22 +188,24 @@ void FindingDetail::enter()
     }
 }
 
+QString FindingDetail::fixOf(const core::Finding& finding) const
+{
+    const bool another = incident_.fix != nullptr && !incident_.fix->repair.how.empty();
+    return steps_.isEmpty() ? localized((another ? *incident_.fix : finding).repair.how) : steps_;
+}
+
 FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
 {
-    const core::Repair& first =
-        incident_.fix != nullptr && !incident_.fix->repair.how.empty() ? incident_.fix->repair : finding.repair;
     const bool isEffect = incident_.cause != nullptr && incident_.cause != finding_;
+    const QString own = localized(finding.repair.how);
     const QString all = formatCount(finding.count);
     FactList::Facts facts{
-        {core::isProblem(finding) || isEffect ? tr("Fix") : tr("Advice"),
-         steps_.isEmpty() ? localized(first.how) : steps_},
-        {tr("For this file"), first.how != finding.repair.how && !steps_.contains(localized(finding.repair.how))
-                                  ? localized(finding.repair.how)
-                                  : QString()},
-        {tr("Command"), commandOf(finding)},
-        {tr("Cost"), steps_.isEmpty() ? localized(finding.repair.loses) : QString()},
+        {tr("Finding"), lengthStory(picture_->place()).isEmpty() ? QString() : localized(finding.sentence)},
+        {tr("Likely cause"), localized(isEffect ? incident_.cause->sentence : finding.cause)},
         {tr("Broker"), localized(finding.broker)},
-        {tr("Likely cause"), localized(isEffect ? incident_.cause->sentence : finding.cause)}};
+        {tr("For this file"), fixOf(finding).contains(own) ? QString() : own},
+        {tr("Command"), commandOf(finding)},
+        {tr("Cost"), steps_.isEmpty() ? localized(finding.repair.loses) : QString()}};
     if (finding.count > 1) {
         facts.emplace_back(
             tr("Occurrences"),
@@ -145,37 +222,93 @@ FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
     return facts;
 }
 
+void FindingDetail::showWords(const core::Finding& finding, const core::AccountRange* range)
+{
+    const core::Mark& mark = picture_->place().mark;
+    const core::PlaceCell* const cell = picture_->place().markedCell();
+    QString headline = titleOf(finding);
+    if (mark.field != nullptr && mark.stored && mark.right) {
+        headline = tr("%1 is %2, should be %3.")
+                       .arg(QLatin1String(mark.field->name), markValueText(*mark.field, *mark.stored),
+                            markValueText(*mark.field, *mark.right));
+    } else if (mark.flippedBit && cell != nullptr) {
+        headline = tr("One bit is flipped in the %1 field.").arg(QLatin1String(cell->field.spec->name));
+    }
+    const QString story = lengthStory(picture_->place());
+    const int room = height() - header_->sizeHint().height();
+    headline_->setFont(explainingFont(headlineFont(), room));
+    sentence_->setFont(explainingFont(bodyFont(), room));
+    headline_->setText(headline);
+    sentence_->setText(story.isEmpty() ? localized(finding.sentence) : story);
+    const QString cost = steps_.isEmpty() && !finding.repair.loses.empty()
+                             ? tr("What is lost: %1").arg(localized(finding.repair.loses))
+                             : QString();
+    QStringList advice{fixOf(finding), cost};
+    if (range != nullptr && range->correctable && mark.flippedBit) { // the finding's own advice fits any CRC mismatch
+        advice = {tr("Restoring this bit makes the CRC match, and nothing is lost.")};
+    }
+    advice << offers_.obstacle;
+    advice.removeAll(QString());
+    fix_->setText(advice.join(u' '));
+    setQuiet(fix_, explainingFont(bodyFont(), room));
+}
+
+void FindingDetail::showButtons(const core::Finding& finding, const core::AccountRange* range)
+{
+    const bool hasRecords = place_ < finding.places.size() && finding.places[place_].offset;
+    offerButton(rebuild_, offers_.rebuild ? tr("Rebuild now") : QString());
+    rebuild_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
+    rebuild_->setToolTip(tr("Rebuilds the indexes that have this problem. Nothing is lost, and it can be undone."));
+    offerButton(plan_, offers_.plan ? tr("Show plan") : QString());
+    offerButton(command_, commandOf(finding).isEmpty() ? QString() : tr("Copy command"));
+    const bool needsReplica = range != nullptr && range->isUnexplained() && !range->correctable && !range->uploaded &&
+                              !range->onOtherReplica && !finding.repair.automatic;
+    offerButton(replica_, needsReplica ? tr("Add a replica…") : QString());
+    offerButton(records_, hasRecords && !offers_.plan ? tr("Show records") : QString());
+    copy_->setText(tr("Copy picture"));
+    copy_->setIcon(icon(QStringLiteral("copy")));
+    explain_->setText(tr("Explain"));
+    const int lesson = lessonOf(finding);
+    offerButton(lesson_, lesson > 0 ? tr("See it happen in lesson %1").arg(lesson) : QString());
+    stepper_->setVisible(finding.places.size() > 1);
+    stepper_->setTexts(tr("Occurrence %1 of %2").arg(formatCount(place_ + 1), formatCount(finding.places.size())),
+                       tr("Previous occurrence"), tr("Next occurrence"));
+    stepper_->setAvailable(place_ > 0, place_ + 1 < finding.places.size());
+}
+
 void FindingDetail::refresh()
 {
-    rebuild_->setText(tr("Rebuild now"));
-    rebuild_->setToolTip(tr("Rebuilds the indexes that have this problem. Nothing is lost, and it can be undone."));
-    bytes_->setText(tr("Show bytes"));
-    explain_->setText(tr("Explain"));
-    const int lesson = finding_ == nullptr ? 0 : lessonOf(*finding_);
-    lesson_->setText(tr("See it happen in lesson %1").arg(lesson));
-    lesson_->setVisible(lesson > 0);
-    const bool any = finding_ != nullptr;
-    facts_->setFacts(any ? factsOf(*finding_) : FactList::Facts());
-    for (QWidget* widget : std::initializer_list<QWidget*>{glyph_, sentence_, bytes_, explain_}) {
-        widget->setVisible(any);
-    }
-    command_->setText(tr("Copy command"));
-    command_->setVisible(any && !commandOf(*finding_).isEmpty());
-    stepper_->setVisible(any && finding_->places.size() > 1);
-    sentence_->setFont(bold(bodyFont()));
-    setQuiet(reason_, secondaryFont());
-    if (!any) {
-        plan_->hide();
-        reason_->setText({});
+    body_->setVisible(finding_ != nullptr);
+    if (finding_ == nullptr) {
         setAccessibleName(tr("No finding selected"));
         return;
     }
     const core::Finding& finding = *finding_;
-    glyph_->setPixmap(glyph(lookOf(harmGroupOf(finding)), scaled(18), devicePixelRatioF()));
-    sentence_->setText(localized(finding.sentence));
-    stepper_->setTexts(tr("Occurrence %1 of %2").arg(formatCount(place_ + 1), formatCount(finding.places.size())),
-                       tr("Previous occurrence"), tr("Next occurrence"));
-    stepper_->setAvailable(place_ > 0, place_ + 1 < finding.places.size());
+    const core::MarkedPlace& place = picture_->place();
+    const core::AccountRange* const range =
+        harmedRange(finding, place_, ShownAccount::of(context_.document).account().get());
+    const bool isAbsent = range != nullptr && range->state != core::OffsetState::Corrupt &&
+                          !finding.has(core::Trait::CorruptLog | core::Trait::CorruptHeader);
+    const bool isPictured = !isAbsent && (reading_ || !place.cells.empty());
+    showWords(finding, range);
+    showButtons(finding, range);
+    facts_->setFacts(factsOf(finding));
+    if (isAbsent) {
+        absence_->setAdvice(fixOf(finding));
+        absence_->setOffset(range->offsets.from);
+    }
+    const QString file = escapedName(finding.file.empty() ? finding.dir : finding.file);
+    header_->setTitle(
+        isAbsent     ? tr("Where are offsets %1?").arg(rangeText(range->offsets.from.value, range->offsets.to.value))
+        : isPictured ? localized(place.title)
+                     : tr("Finding"));
+    where_->setText(isAbsent              ? QString()
+                    : place.cells.empty() ? file
+                                          : tr("%1 · position %2").arg(file, formatCount(place.pos)));
+    setQuiet(where_, bodyFont());
+    offerButton(details_, isAbsent || isPictured ? tr("All facts") : QString());
+    side_->setCurrentWidget(isPictured && !details_->isChecked() ? picture_ : factsPage_);
+    body_->setCurrentIndex(isAbsent && !details_->isChecked() ? 1 : 0);
     //: the detail of a finding, as a screen reader speaks it
     setAccessibleName(tr("Detail: %1").arg(headline(finding)));
 }

@@ -3,7 +3,6 @@
 #include <QContextMenuEvent>
 #include <QKeyEvent>
 #include <QMenu>
-#include <QResizeEvent>
 #include <QScrollBar>
 
 #include "core/report/ticket/finding_list.h"
@@ -31,6 +30,7 @@ FindingList::FindingList(FindingModel& model, QWidget* parent)
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setTabKeyNavigation(false);
+    setUniformRowHeights(true);
     setMouseTracking(true);
     setItemDelegate(new FindingDelegate(this));
     setModel(&model);
@@ -38,10 +38,11 @@ FindingList::FindingList(FindingModel& model, QWidget* parent)
     for (const auto toggled : {&QTreeView::expanded, &QTreeView::collapsed}) {
         connect(this, toggled, this, [this](const QModelIndex& group) {
             open_.insert(group.data(FindingModel::kKey).toString(), isExpanded(group));
+            emit heightChanged();
         });
     }
     const auto fit = [this] {
-        verticalScrollBar()->setSingleStep(scaled(46));
+        verticalScrollBar()->setSingleStep(FindingDelegate::rowHeight());
         scheduleDelayedItemsLayout();
     };
     onRestyle(this, fit);
@@ -51,10 +52,6 @@ FindingList::FindingList(FindingModel& model, QWidget* parent)
 void FindingList::showRow(const QModelIndex& index)
 {
     if (!index.isValid()) {
-        return;
-    }
-    if (index.row() == 0 && model_.isRepeated(index.parent()) && !isExpanded(index.parent())) {
-        showRow(index.parent());
         return;
     }
     if (index.parent().isValid()) {
@@ -71,7 +68,7 @@ void FindingList::openGroups()
     const QSignalBlocker notByTheUser(this);
     for (int group = 0; group < model_.rowCount(); ++group) {
         const QModelIndex at = model_.index(group, 0);
-        const bool atFirst = !model_.isNormal(at) && !model_.isRepeated(at);
+        const bool atFirst = !model_.isNotes(at) && model_.finding(at) == nullptr;
         setExpanded(at, open_.value(at.data(FindingModel::kKey).toString(), atFirst));
     }
 }
@@ -81,6 +78,9 @@ std::vector<std::shared_ptr<const core::Finding>> FindingList::selectedFindings(
     std::vector<std::shared_ptr<const core::Finding>> findings;
     for (int group = 0; group < model_.rowCount(); ++group) {
         const QModelIndex parent = model_.index(group, 0);
+        if (auto lead = model_.finding(parent); lead != nullptr && selectionModel()->isSelected(parent)) {
+            findings.push_back(std::move(lead));
+        }
         for (int row = 0; row < model_.rowCount(parent); ++row) {
             const QModelIndex at = model_.index(row, 0, parent);
             if (selectionModel()->isSelected(at) || selectionModel()->isSelected(parent)) {
@@ -136,10 +136,19 @@ bool FindingList::stepPlace(int step)
     return true;
 }
 
+int FindingList::contentHeight(int enough) const
+{
+    int height = 0;
+    for (QModelIndex at = model_.index(0, 0); at.isValid() && height < enough; at = indexBelow(at)) {
+        height += FindingDelegate::rowHeight();
+    }
+    return height;
+}
+
 void FindingList::keyPressEvent(QKeyEvent* event)
 {
     const bool plain = (event->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier)) == Qt::NoModifier;
-    const bool onFinding = currentIndex().parent().isValid();
+    const bool onFinding = model_.finding(currentIndex()) != nullptr;
     switch (plain ? event->key() : 0) {
     case Qt::Key_Return:
     case Qt::Key_Enter:
@@ -167,13 +176,19 @@ void FindingList::keyPressEvent(QKeyEvent* event)
     default:
         break;
     }
+    if (event->key() >= Qt::Key_0 && event->key() <= Qt::Key_9) {
+        event->ignore(); // it chooses the level of the timeline
+        return;
+    }
     QTreeView::keyPressEvent(event);
 }
 
 void FindingList::mousePressEvent(QMouseEvent* event)
 {
     const QModelIndex at = indexAt(event->pos());
-    pressed_ = event->button() == Qt::LeftButton && at.isValid() && !at.parent().isValid() ? at : QModelIndex();
+    const bool folds =
+        model_.finding(at) == nullptr || FindingDelegate::foldRect(visualRect(at)).contains(event->pos());
+    pressed_ = event->button() == Qt::LeftButton && folds ? at : QModelIndex();
     QTreeView::mousePressEvent(event);
 }
 
@@ -182,7 +197,7 @@ void FindingList::mouseReleaseEvent(QMouseEvent* event)
     QTreeView::mouseReleaseEvent(event);
     const QModelIndex at = indexAt(event->pos());
     if (pressed_.isValid() && pressed_ == at) {
-        setExpanded(at, !isExpanded(at)); // a click on a group folds it
+        setExpanded(at, !isExpanded(at));
     }
     pressed_ = QPersistentModelIndex();
     if (at.isValid() && at == currentIndex()) { // another page may have selected something else since
@@ -196,11 +211,11 @@ void FindingList::currentChanged(const QModelIndex& current, const QModelIndex& 
     emit chosen(current);
 }
 
-void FindingList::resizeEvent(QResizeEvent* event)
+void FindingList::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    QTreeView::resizeEvent(event);
-    if (event->size().width() != event->oldSize().width()) {
-        scheduleDelayedItemsLayout(); // titles wrap
+    mousePressEvent(event);
+    if (event->button() == Qt::LeftButton && !pressed_.isValid() && indexAt(event->pos()).isValid()) {
+        emit flightWanted();
     }
 }
 
@@ -214,6 +229,7 @@ void FindingList::contextMenuEvent(QContextMenuEvent* event)
     if (canPlan(*finding)) {
         menu->addAction(tr("Plan Repair…"), this, &FindingList::planWanted);
     }
+    menu->addAction(tr("Show on the Timeline"), this, &FindingList::flightWanted);
     menu->addAction(tr("Show Bytes"), this, &FindingList::bytesWanted)->setEnabled(!finding->file.empty());
     menu->addAction(tr("Explain"), this, [this, finding] { showHelp(this, QString::fromStdString(finding->id)); });
     menu->addSeparator();

@@ -24,11 +24,15 @@ public:
     void copySelected() const;
     /// To another place of the current finding. False if there is none.
     bool stepPlace(int step);
+    /// Of all rows that are open, or at least `enough`.
+    int contentHeight(int enough) const;
 
 signals:
     void detailWanted();
     void planWanted();
     void bytesWanted();
+    void flightWanted(); // to the place of the current finding, on the timeline
+    void heightChanged();
     void chosen(const QModelIndex& current);
 
 protected:
@@ -36,7 +40,7 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
-    void resizeEvent(QResizeEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
 
 private:

@@ -3,10 +3,8 @@
 #include <algorithm>
 #include <iterator>
 #include <unordered_map>
-#include <unordered_set>
 
 #include "core/health/check.h"
-#include "core/health/incident_text.h"
 #include "ui/document/names.h"
 #include "ui/jobs/free_later.h"
 #include "ui/look/elided_label.h"
@@ -17,13 +15,14 @@ namespace ui {
 namespace {
 
 constexpr std::size_t kMostUnfolded = 3; // incidents of one kind
-constexpr int kMostTitles = 8;           // named behind a folded group
 
 /// No file has a slash in its name, so this is not the key of a file.
 std::string severityKey(HarmGroup harm)
 {
     return '/' + std::to_string(static_cast<int>(harm));
 }
+
+const std::string kNotesKey = "/notes";
 
 } // namespace
 
@@ -65,6 +64,14 @@ void FindingModel::setGroupBy(GroupBy by)
     }
 }
 
+void FindingModel::setAccount(std::shared_ptr<const core::Account> account)
+{
+    account_ = std::move(account);
+    if (!groups_.empty()) {
+        emit dataChanged(index(0, 0), index(rowCount() - 1, 0));
+    }
+}
+
 FindingModel::Explanation FindingModel::explanation(const QModelIndex& index) const
 {
     const std::optional<std::size_t> number = numberAt(index);
@@ -72,10 +79,33 @@ FindingModel::Explanation FindingModel::explanation(const QModelIndex& index) co
     return incident == nullptr ? Explanation{} : Explanation{shared(incident->cause), shared(incident->fix)};
 }
 
-bool FindingModel::isRepeated(const QModelIndex& group) const
+ProblemRow FindingModel::cells(const QModelIndex& index) const
 {
-    const Group* found = groupOf(group);
-    return found != nullptr && found->incidents.size() > kMostUnfolded;
+    const core::Finding& own = *finding(index);
+    const Group* const group = groupOf(index);
+    const std::size_t repeats = group != nullptr ? group->repeats : 1;
+    ProblemRow row = problemRow(own, place(index), repeats > 1 ? nullptr : account_.get());
+    const auto isTwin = [&own](const core::Finding& each) { return each.id == own.id && each.file == own.file; };
+    if (own.dir.empty() && std::ranges::count_if(*all_, isTwin) > 1) { // two faults of one root file
+        row.problem = headline(own);
+    }
+    if (repeats > 1) {
+        row.offsets = tr("%Ln file(s)", nullptr, pluralCount(repeats));
+    } else if (own.count > 1 && !row.offsets.isEmpty()) {
+        //: the offsets of one occurrence, and how many others there are
+        row.offsets = tr("%1 (+%2)").arg(row.offsets, formatCount(own.count - 1));
+    }
+    const Explanation incident = explanation(index);
+    const bool follows = group == nullptr && incident.cause != nullptr && incident.cause.get() != &own;
+    if (follows || !core::isProblem(own)) { // the fix is that of its cause, or there is nothing to do
+        row.effect = localized(own.sentence);
+        row.fix.clear();
+    } else if (incident.fix != nullptr && incident.fix.get() != &own && !incident.fix->repair.how.empty()) {
+        const ProblemRow first = problemRow(*incident.fix, 0, account_.get());
+        row.fix = first.fix;
+        row.lossless = first.lossless;
+    }
+    return row;
 }
 
 bool FindingModel::passes(const core::Finding& finding) const
@@ -89,76 +119,85 @@ bool FindingModel::passes(const core::Finding& finding) const
     }
     const auto holds = [this](const QString& text) { return text.contains(filter_.text, Qt::CaseInsensitive); };
     return holds(QString::fromStdString(finding.id)) || holds(escapedName(finding.file)) || holds(titleOf(finding)) ||
-           holds(localized(finding.sentence)) || holds(secondLine(finding, 0));
+           holds(localized(finding.sentence)) || holds(placeText(finding, 0)) ||
+           holds(problemRow(finding, 0, account_.get()).problem);
 }
 
 void FindingModel::regroup()
 {
-    const std::vector<core::Finding>& all = *all_;
     groups_.clear();
-    std::unordered_map<std::string, std::size_t> byKey;
-    const auto groupFor = [&](const std::string& key, HarmGroup harm) -> Group& {
-        const auto [place, fresh] = byKey.try_emplace(key, groups_.size());
-        return fresh ? groups_.emplace_back(Group{key, harm}) : groups_[place->second];
-    };
-    // Problems stay in the order of the verdict, which is that of the log, so only neighbours share a group.
-    std::unordered_map<std::string, int> runs;
-    const auto lastGroupFor = [&](const std::string& key, HarmGroup harm) -> Group& {
-        if (const auto known = byKey.find(key); known != byKey.end() && known->second + 1 < groups_.size()) {
-            known->second = groups_.size();
-            return groups_.emplace_back(Group{key + '#' + std::to_string(++runs[key]), harm});
+    by_ == GroupBy::Incident ? groupByIncident() : groupByHeading();
+    // Findings come worst first; only the notes can stand among others.
+    std::stable_partition(groups_.begin(), groups_.end(), [](const Group& group) { return group.key != kNotesKey; });
+}
+
+void FindingModel::groupByIncident()
+{
+    const std::vector<core::Finding>& all = *all_;
+    Group notes{kNotesKey, HarmGroup::Normal};
+    std::unordered_map<const core::Incident*, const core::Repeats*> repeatsOf;
+    const std::vector<core::Repeats> repeats = core::repeatsOf(incidents_, all);
+    for (const core::Repeats& alike : repeats) {
+        for (const core::Incident* const incident : alike.size() > kMostUnfolded ? alike : core::Repeats()) {
+            repeatsOf.emplace(incident, &alike);
         }
-        return groupFor(key, harm);
-    };
-    const auto keyOf = [&all](const core::Incident& incident) {
-        const core::Finding& cause = all[incident.cause];
-        const core::Finding& fix = all[incident.fix];
-        return cause.id + '/' + std::to_string(cause.sentenceVariant) + '/' + fix.id + '/' +
-               std::to_string(fix.fixVariant) + '/' + std::string(core::severityName(incident.severity));
-    };
-    std::unordered_map<std::string, std::size_t> repeats;
-    for (const core::Incident& incident : incidents_) {
-        ++repeats[keyOf(incident)];
     }
-    for (const core::Incident& incident : by_ == GroupBy::Incident ? incidents_ : std::span<core::Incident>()) {
+    std::unordered_map<const core::Repeats*, std::size_t> folded;
+    std::unordered_map<std::string, std::size_t> byFile; // of the problems
+    for (const core::Incident& incident : incidents_) {  // in the order of the log
         std::vector<std::size_t> rows{incident.cause};
         rows.insert(rows.end(), incident.related.begin(), incident.related.end());
         std::erase_if(rows, [&](std::size_t i) { return !passes(all[i]); });
-        if (!rows.empty()) {
-            const std::string key = keyOf(incident);
-            const bool problem = incident.kind == core::Incident::Kind::Problem;
-            const HarmGroup harm =
-                problem ? static_cast<HarmGroup>(incident.severity) : harmGroupOf(all[incident.cause]);
-            Group& group = problem && repeats[key] <= kMostUnfolded ? lastGroupFor(key, harm) : groupFor(key, harm);
+        const auto alike = repeatsOf.find(&incident);
+        const auto known = alike == repeatsOf.end() ? folded.end() : folded.find(alike->second);
+        if (rows.empty() || incident.kind == core::Incident::Kind::Routine) {
+            notes.rows.insert(notes.rows.end(), rows.begin(), rows.end());
+        } else if (known != folded.end()) {
+            Group& group = groups_[known->second];
             group.rows.insert(group.rows.end(), rows.begin(), rows.end());
-            group.incidents.push_back(&incident);
+            ++group.repeats;
+        } else {
+            if (alike != repeatsOf.end()) {
+                folded.emplace(alike->second, groups_.size());
+            }
+            if (const core::Finding& cause = all[incident.cause]; cause.has(core::Trait::MissingRecords)) {
+                byFile.emplace(cause.file, groups_.size());
+            }
+            groups_.push_back(
+                {{}, static_cast<HarmGroup>(incident.severity), rows.front(), {rows.begin() + 1, rows.end()}});
         }
-    }
-    // The verdict bar has the title of the worst incident, and that of a single finding would only repeat it.
-    byKey.clear();
-    for (Group& group : std::exchange(groups_, {})) {
-        const bool leads = groups_.empty() && group.harm < HarmGroup::Info;
-        if (group.incidents.size() <= kMostUnfolded && (leads || group.rows.size() == 1)) {
-            const std::string key = severityKey(group.harm);
-            Group& common = group.harm < HarmGroup::Info ? lastGroupFor(key, group.harm) : groupFor(key, group.harm);
-            std::ranges::copy(group.rows, std::back_inserter(common.rows));
-            continue;
-        }
-        group.title = leads ? core::findingTitle(all[group.rows.front()])
-                            : core::incidentTitle([&all](std::size_t i) -> const core::Finding& { return all[i]; },
-                                                  group.incidents);
-        groups_.push_back(std::move(group));
     }
     for (std::size_t i = 0; i < all.size(); ++i) {
-        if ((by_ != GroupBy::Incident || incidentOf_[i] == nullptr) && passes(all[i])) {
-            const HarmGroup harm = harmGroupOf(all[i]);
-            const bool byFile = by_ == GroupBy::File && harm != HarmGroup::Normal;
-            groupFor(byFile ? all[i].file : severityKey(harm), harm).rows.push_back(i);
+        if (incidentOf_[i] != nullptr || !passes(all[i])) {
+            continue;
+        }
+        if (core::isProblem(all[i])) { // the check is still running
+            groups_.push_back({{}, harmGroupOf(all[i]), i});
+        } else if (const auto proved = byFile.find(all[i].file); proved != byFile.end() && !all[i].file.empty()) {
+            groups_[proved->second].rows.push_back(i); // a leftover that shows the loss is no mere note
+        } else {
+            notes.rows.push_back(i);
         }
     }
-    // Findings come worst first; only the normal ones can stand among others.
-    std::stable_partition(groups_.begin(), groups_.end(),
-                          [](const Group& group) { return group.harm != HarmGroup::Normal; });
+    if (!notes.rows.empty()) {
+        groups_.push_back(std::move(notes));
+    }
+}
+
+void FindingModel::groupByHeading()
+{
+    std::unordered_map<std::string, std::size_t> byKey;
+    for (std::size_t i = 0; i < all_->size(); ++i) {
+        const core::Finding& finding = (*all_)[i];
+        if (passes(finding)) {
+            const HarmGroup harm = harmGroupOf(finding);
+            const std::string key = finding.harmless       ? kNotesKey
+                                    : by_ == GroupBy::File ? finding.file
+                                                           : severityKey(harm);
+            const auto [place, fresh] = byKey.try_emplace(key, groups_.size());
+            (fresh ? groups_.emplace_back(Group{key, harm}) : groups_[place->second]).rows.push_back(i);
+        }
+    }
 }
 
 std::vector<core::Finding> FindingModel::shownFindings() const
@@ -172,7 +211,7 @@ int FindingModel::shownCount() const
 {
     std::size_t count = 0;
     for (const Group& group : groups_) {
-        count += group.rows.size();
+        count += group.rows.size() + (group.lead ? 1 : 0);
     }
     return static_cast<int>(count);
 }
@@ -187,8 +226,8 @@ const FindingModel::Group* FindingModel::groupOf(const QModelIndex& index) const
 
 std::optional<std::size_t> FindingModel::numberAt(const QModelIndex& index) const
 {
-    if (isRepeated(index)) {
-        return groupOf(index)->rows.front();
+    if (const Group* const top = groupOf(index)) {
+        return top->lead;
     }
     const Group* group = groupOf(index.parent());
     return group != nullptr ? std::optional(group->rows.at(static_cast<std::size_t>(index.row()))) : std::nullopt;
@@ -219,13 +258,16 @@ bool FindingModel::setPlace(const QModelIndex& index, std::size_t place)
 
 QModelIndex FindingModel::find(const std::string& id, const std::string& dir, const std::string& file) const
 {
-    for (int group = 0; group < rowCount(); ++group) {
-        const std::vector<std::size_t>& rows = groups_[static_cast<std::size_t>(group)].rows;
-        const auto found = std::ranges::find_if(rows, [&, &all = *all_](std::size_t i) {
-            return all[i].id == id && all[i].dir == dir && all[i].file == file;
-        });
-        if (found != rows.end()) {
-            return index(static_cast<int>(found - rows.begin()), 0, index(group, 0));
+    const auto isIt = [&, &all = *all_](std::size_t i) {
+        return all[i].id == id && all[i].dir == dir && all[i].file == file;
+    };
+    for (int row = 0; row < rowCount(); ++row) {
+        const Group& group = groups_[static_cast<std::size_t>(row)];
+        if (group.lead && isIt(*group.lead)) {
+            return index(row, 0);
+        }
+        if (const auto found = std::ranges::find_if(group.rows, isIt); found != group.rows.end()) {
+            return index(static_cast<int>(found - group.rows.begin()), 0, index(row, 0));
         }
     }
     return {};
@@ -234,28 +276,30 @@ QModelIndex FindingModel::find(const std::string& id, const std::string& dir, co
 QModelIndex FindingModel::firstProblem() const
 {
     const QModelIndex problem = nextProblem({}, 1);
-    return problem.isValid() || groups_.empty() ? problem : index(0, 0, index(0, 0));
+    const QModelIndex top = index(0, 0);
+    if (problem.isValid() || !top.isValid() || isNotes(top)) {
+        return problem;
+    }
+    return groups_.front().lead ? top : index(0, 0, top);
 }
 
 QModelIndex FindingModel::nextProblem(const QModelIndex& from, int step) const
 {
-    const QModelIndex own = from.parent().isValid() ? from.parent() : from;
-    const QModelIndex start = isRepeated(own) ? index(0, 0, own) : from;
+    const Group* const parent = groupOf(from.parent());
+    const QModelIndex start = parent != nullptr && parent->lead ? from.parent() : from;
     std::vector<QModelIndex> problems;
     std::optional<std::size_t> here; // of the problem that is current, or the first one behind the place
-    for (int group = 0; group < rowCount(); ++group) {
-        const QModelIndex parent = index(group, 0);
-        if (start == parent) {
-            here = problems.size();
+    const auto visit = [&](const QModelIndex& at) {
+        here = start == at ? problems.size() : here;
+        if (const std::optional<std::size_t> number = numberAt(at); number && core::isProblem((*all_)[*number])) {
+            problems.push_back(at);
         }
-        for (int row = 0; row < (isRepeated(parent) ? 1 : rowCount(parent)); ++row) {
-            const QModelIndex at = index(row, 0, parent);
-            if (start == at) {
-                here = problems.size();
-            }
-            if (core::isProblem(*finding(at))) {
-                problems.push_back(at);
-            }
+    };
+    for (int group = 0; group < rowCount(); ++group) {
+        const QModelIndex top = index(group, 0);
+        visit(top);
+        for (int row = 0; row < (groupOf(top)->lead ? 0 : rowCount(top)); ++row) {
+            visit(index(row, 0, top));
         }
     }
     if (problems.empty()) {
@@ -270,9 +314,9 @@ QModelIndex FindingModel::nextProblem(const QModelIndex& from, int step) const
     return problems[step > 0 ? forward % count : (*here + count - 1) % count];
 }
 
-bool FindingModel::isNormal(const QModelIndex& group) const
+bool FindingModel::isNotes(const QModelIndex& group) const
 {
-    return groupOf(group) != nullptr && groupOf(group)->harm == HarmGroup::Normal;
+    return groupOf(group) != nullptr && groupOf(group)->key == kNotesKey;
 }
 
 QModelIndex FindingModel::index(int row, int column, const QModelIndex& parent) const
@@ -302,46 +346,16 @@ int FindingModel::columnCount(const QModelIndex&) const
     return 1;
 }
 
-QString FindingModel::contentsOf(const Group& group) const
+QString FindingModel::headingOf(const Group& group) const
 {
-    QStringList titles;
-    std::unordered_set<std::string_view> ids;
-    for (const std::size_t i : group.rows) {
-        if (titles.size() < kMostTitles && ids.insert(all_->at(i).id).second) {
-            titles.push_back(titleOf(all_->at(i)));
-        }
+    if (group.key == kNotesKey) {
+        return tr("%Ln note(s), nothing to do", nullptr, pluralCount(group.rows.size()));
     }
-    //: between the names of findings that a folded group holds
-    return titles.join(tr(", "));
-}
-
-QVariant FindingModel::groupData(const Group& group, int role) const
-{
-    const bool ofIncident = !group.incidents.empty();
-    const QString title = ofIncident                                                ? localized(group.title)
-                          : by_ != GroupBy::File || group.harm == HarmGroup::Normal ? titleOf(group.harm)
-                          : group.key.empty()                                       ? tr("Whole partition")
-                                                                                    : escapedName(group.key);
-    switch (role) {
-    case Qt::DisplayRole:
-        //: a group of findings and how many are in it
-        return ofIncident && group.incidents.size() <= kMostUnfolded
-                   ? title
-                   : tr("%1 · %2").arg(title, formatCount(std::ssize(group.rows)));
-    case Qt::AccessibleTextRole:
-        return tr("%1, %Ln finding(s)", nullptr, static_cast<int>(group.rows.size())).arg(title);
-    case Qt::ToolTipRole:
-        return literalToolTip(ofIncident ? title : contentsOf(group));
-    case kSecondLine:
-        //: behind the title of a group: what is in it
-        return ofIncident ? QString() : tr("(%1)").arg(contentsOf(group));
-    case kLook:
-        return static_cast<int>(lookOf(group.harm));
-    case kKey:
-        return QString::fromStdString(group.key);
-    default:
-        return {};
-    }
+    const QString title = by_ != GroupBy::File ? titleOf(group.harm)
+                          : group.key.empty()  ? tr("Whole partition")
+                                               : escapedName(group.key);
+    //: a group of findings and how many are in it
+    return tr("%1 · %2").arg(title, formatCount(std::ssize(group.rows)));
 }
 
 QVariant FindingModel::data(const QModelIndex& index, int role) const
@@ -349,31 +363,28 @@ QVariant FindingModel::data(const QModelIndex& index, int role) const
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
         return {};
     }
-    if (const Group* group = groupOf(index)) {
-        return groupData(*group, role);
-    }
-    const core::Finding& finding = *this->finding(index);
-    const auto isTwin = [&](const core::Finding& each) { return each.id == finding.id && each.file == finding.file; };
+    const Group* const group = groupOf(index);
+    const std::shared_ptr<const core::Finding> own = finding(index);
     switch (role) {
-    case Qt::DisplayRole: // its sentence is in the detail, but only that tells apart two faults of one root file
-        return finding.dir.empty() && std::ranges::count_if(*all_, isTwin) > 1 ? headline(finding) : titleOf(finding);
-    case Qt::ToolTipRole:
-        return literalToolTip(localized(finding.sentence));
-    case Qt::AccessibleTextRole:
-        //: a finding as a screen reader speaks it: its group, its sentence, what the broker does, where it is
-        return tr("%1: %2. %3. %4")
-            .arg(titleOf(harmGroupOf(finding)), headline(finding), chipText(finding),
-                 secondLine(finding, place(index)));
     case kLook:
-        return static_cast<int>(lookOf(harmGroupOf(finding)));
-    case kSecondLine:
-        return secondLine(finding, place(index));
+        return static_cast<int>(lookOf(group != nullptr ? group->harm : harmGroupOf(*own)));
     case kKey:
-        return decodedName(finding.id + '\n' + finding.dir + '/' + finding.file);
-    case kChip:
-        return chipText(finding);
-    case kChipLook:
-        return static_cast<int>(chipLook(finding));
+        return decodedName(own == nullptr ? group->key : own->id + '\n' + own->dir + '/' + own->file);
+    case Qt::DisplayRole:
+        return own == nullptr ? headingOf(*group) : cells(index).problem;
+    case Qt::ToolTipRole:
+        return own == nullptr
+                   ? QVariant()
+                   : literalToolTip(
+                         QStringList{localized(own->sentence), localized(own->broker), localized(own->repair.how)}.join(
+                             u'\n'));
+    case Qt::AccessibleTextRole:
+        if (own != nullptr) {
+            const ProblemRow row = cells(index);
+            //: a finding as a screen reader speaks it: its severity, its sentence, its effect and its fix
+            return tr("%1: %2. %3 %4").arg(titleOf(harmGroupOf(*own)), headline(*own), row.effect, row.fix);
+        }
+        return headingOf(*group);
     default:
         return {};
     }

@@ -1,5 +1,5 @@
 #pragma once
-// Findings as a tree of two levels: groups, and findings in them.
+// Findings as a tree of two levels. A row at the top is a cause, with its effects and repeats below it, or a heading.
 
 #include <QAbstractItemModel>
 
@@ -13,6 +13,7 @@
 #include "core/health/catalogue/finding.h"
 #include "core/health/incident.h"
 #include "ui/document/health_words.h"
+#include "ui/health/problem_row.h"
 
 namespace ui {
 
@@ -28,7 +29,7 @@ struct FindingFilter {
 class FindingModel : public QAbstractItemModel {
     Q_OBJECT
 public:
-    enum Role { kLook = Qt::UserRole, kSecondLine, kChip, kChipLook, kKey }; // the looks are ints
+    enum Role { kLook = Qt::UserRole, kKey }; // the look is an int
 
     using QAbstractItemModel::QAbstractItemModel;
     ~FindingModel() override;
@@ -38,6 +39,8 @@ public:
     void setFilter(const FindingFilter& filter);
     const FindingFilter& filter() const { return filter_; }
     void setGroupBy(GroupBy by);
+    /// It says which offsets a finding is about, and whether they can be recovered. May be null.
+    void setAccount(std::shared_ptr<const core::Account> account);
 
     /// Findings that the filter lets through, and all.
     int shownCount() const;
@@ -52,19 +55,19 @@ public:
         friend bool operator==(const Explanation&, const Explanation&) = default;
     };
     Explanation explanation(const QModelIndex& index) const;
-    /// The same incident in many files. The group starts folded and stands for its first finding.
-    bool isRepeated(const QModelIndex& group) const;
-    /// Null for a group, unless it is repeated.
+    ProblemRow cells(const QModelIndex& index) const;
+    /// Null for a heading.
     std::shared_ptr<const core::Finding> finding(const QModelIndex& index) const;
     /// Which of its places a finding stands at.
     std::size_t place(const QModelIndex& index) const;
     bool setPlace(const QModelIndex& index, std::size_t place); // false: it has no such place
     QModelIndex find(const std::string& id, const std::string& dir, const std::string& file) const;
-    /// The first finding that somebody has to see to, else the first one.
+    /// The first finding that somebody has to see to, else the first one outside the notes.
     QModelIndex firstProblem() const;
-    /// The next finding above information, in the order of the list; it goes round.
+    /// The next problem in the order of the list, without those that follow from another; it goes round.
     QModelIndex nextProblem(const QModelIndex& from, int step) const;
-    bool isNormal(const QModelIndex& group) const;
+    /// The heading of the findings that need no attention.
+    bool isNotes(const QModelIndex& group) const;
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& child) const override;
@@ -76,26 +79,28 @@ private:
     struct Group {
         std::string key;
         HarmGroup harm = HarmGroup::Info;
-        std::vector<std::size_t> rows = {}; // in all_
-        core::Repeats incidents = {};       // empty: grouped by severity or file
-        core::Text title = {};              // of its incidents
+        std::optional<std::size_t> lead = {}; // in all_; nothing: a heading
+        std::vector<std::size_t> rows = {};   // in all_, without the lead
+        std::size_t repeats = 1;              // incidents that it stands for
     };
 
     void regroup();
+    void groupByIncident();
+    void groupByHeading();
     bool passes(const core::Finding& finding) const;
     const Group* groupOf(const QModelIndex& index) const;
     std::optional<std::size_t> numberAt(const QModelIndex& index) const; // in all_
     std::shared_ptr<const core::Finding> shared(std::size_t number) const { return {all_, &all_->at(number)}; }
-    QVariant groupData(const Group& group, int role) const;
-    QString contentsOf(const Group& group) const;
+    QString headingOf(const Group& group) const;
 
     std::shared_ptr<const std::vector<core::Finding>> all_ = std::make_shared<std::vector<core::Finding>>();
     std::vector<core::Incident> incidents_;         // refer to all_
     std::vector<const core::Incident*> incidentOf_; // by finding; null for a normal state
     std::vector<std::size_t> places_;               // by finding
     std::vector<Group> groups_;
+    std::shared_ptr<const core::Account> account_;
     FindingFilter filter_;
-    GroupBy by_ = GroupBy::Severity;
+    GroupBy by_ = GroupBy::Incident;
 };
 
 } // namespace ui

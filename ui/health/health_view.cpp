@@ -1,11 +1,13 @@
 #include "ui/health/health_view.h"
 
+#include <QAction>
 #include <QEvent>
 #include <QFileDialog>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QStackedWidget>
 
+#include "core/health/catalogue/marks.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/document/actions.h"
 #include "ui/document/change_work.h"
@@ -13,11 +15,15 @@
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
+#include "ui/document/shown_account.h"
 #include "ui/document/start_words.h"
+#include "ui/health/health_delegate.h"
 #include "ui/health/health_detail.h"
 #include "ui/health/health_filter.h"
 #include "ui/health/health_list.h"
 #include "ui/look/banner.h"
+#include "ui/look/fonts.h"
+#include "ui/look/help_topic.h"
 #include "ui/look/language.h"
 #include "ui/look/state_page.h"
 #include "ui/look/widgets.h"
@@ -32,7 +38,7 @@ namespace {
 constexpr int kProgressMs = 250;
 constexpr int kLateMs = 500; // progress is shown from then on
 
-/// The steps of its incident, without stopping, checking and starting. Empty until they are known, and for a note.
+/// The steps of its incident that are left to the user. Empty for a note, and if a repair or a replica does all.
 QString wordSteps(const core::Assessment& assessment, const core::Finding& finding)
 {
     constexpr qsizetype kMostLines = 8;
@@ -44,8 +50,8 @@ QString wordSteps(const core::Assessment& assessment, const core::Finding& findi
         const bool serves = std::ranges::any_of(step.incidents, [&](std::size_t incident) {
             return std::ranges::any_of(assessment.incidents[incident].findings, isIt);
         });
-        if (serves && (step.repair != nullptr || !step.isShared())) {
-            lines << localized(core::sentenceOf(step)) << QString::fromStdString(step.repair ? "" : step.command);
+        if (serves && step.repair == nullptr && !step.isShared() && step.kind != core::StepSpec::Fetch) {
+            lines << localized(core::sentenceOf(step)) << QString::fromStdString(step.command);
         }
     }
     lines.removeIf([&](const QString& line) { return line.isEmpty() || line == commandOf(finding); });
@@ -58,32 +64,37 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , model_(new FindingModel(this))
     , list_(new FindingList(*model_, this))
-    , detail_(new FindingDetail(this))
+    , detail_(new FindingDetail(context, this))
     , strip_(new Banner(this))
     , changed_(new Banner(this))
     , filter_(new HealthFilter(this))
     , state_(new StatePage(this))
+    , rows_(new QWidget(this))
     , stack_(new QStackedWidget(this))
-    , split_(new QSplitter(Qt::Horizontal, this))
+    , split_(new QSplitter(Qt::Vertical, this))
 {
     setObjectName(QStringLiteral("health"));
-    auto* left = new QWidget(split_);
-    stack_->addWidget(list_);
+    layColumn(rows_, {new FindingCaptions(rows_), {list_, 1}});
+    list_->setMinimumHeight(FindingDelegate::rowHeight());
+    stack_->addWidget(detail_);
     stack_->addWidget(state_);
-    layColumn(left, {strip_, filter_, {stack_, 1}});
-    split_->addWidget(detail_);
+    stack_->setMinimumHeight(scaled(60));
+    split_->addWidget(rows_);
+    split_->addWidget(stack_);
     split_->setChildrenCollapsible(false);
-    split_->setStretchFactor(0, 45);
-    split_->setStretchFactor(1, 55);
-    split_->setSizes({900, 1100});
-    left->setMinimumWidth(260);
-    detail_->setMinimumWidth(260);
-    layColumn(this, {changed_, {split_, 1}});
+    split_->setStretchFactor(1, 1);
+    layColumn(this, {changed_, strip_, filter_, {split_, 1}});
+    connect(split_, &QSplitter::splitterMoved, this, [this] { splitByUser_ = true; });
+    connect(list_, &FindingList::heightChanged, this, &HealthView::fitList);
+    onEvent(split_, {QEvent::Resize, QEvent::Show}, [this] { QTimer::singleShot(0, this, &HealthView::fitList); });
     changed_->setObjectName(QStringLiteral("health.changed"));
     setFocusProxy(list_);
     setFocusPolicy(Qt::ClickFocus); // the page hands the focus on to the list
 
     Document& document = context_.document;
+    const ShownAccount& account = ShownAccount::of(document);
+    model_->setAccount(account.account());
+    connect(&account, &ShownAccount::changed, this, [this, &account] { model_->setAccount(account.account()); });
     connect(&document, &Document::glanceReady, this, &HealthView::refreshFindings);
     connect(&document, &Document::findingsChanged, this, &HealthView::refreshFindings);
     connect(&document, &Document::stageChanged, this, [this] {
@@ -124,7 +135,12 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
                            .stays = true,
                            .warning = rebuild_->hasFailed()});
     });
-    connect(detail_, &FindingDetail::bytesWanted, this, &HealthView::showBytes);
+    connect(list_, &FindingList::flightWanted, this, &HealthView::fly);
+    connect(detail_, &FindingDetail::loadedChanged, this, &View::loadedChanged);
+    connect(detail_, &FindingDetail::recordsWanted, this, [this] {
+        choose(list_->currentIndex());
+        context_.pages.show(QStringLiteral("log"));
+    });
     connect(detail_, &FindingDetail::placeWanted, list_, &FindingList::stepPlace);
     connectActions();
     list_->setAccessibleName(tr("Findings"));
@@ -158,7 +174,7 @@ void HealthView::connectActions()
 bool HealthView::isLoaded() const
 {
     const Document::Stage stage = context_.document.stage();
-    return stage == Document::Stage::Ready || stage == Document::Stage::Failed;
+    return (stage == Document::Stage::Ready && detail_->isLoaded()) || stage == Document::Stage::Failed;
 }
 
 void HealthView::applyFilter()
@@ -196,6 +212,7 @@ void HealthView::relist(const std::function<void()>& change)
         list_->selectKeys(selected);
     }
     refreshState();
+    fitList();
     context_.actions.refresh();
 }
 
@@ -210,21 +227,14 @@ void HealthView::followSelection(const Selection& current, QObject* origin)
     }
     updating_ = true;
     if (target.isValid()) {
-        const auto& places = model_->finding(target)->places;
-        const auto place = std::find_if(places.begin(), places.end(), [&](const core::FindingPlace& each) {
-            return each.filePos == current.pos && each.length == current.length;
-        });
-        if (place != places.end()) {
-            model_->setPlace(target, static_cast<std::size_t>(place - places.begin()));
+        if (const std::optional<std::size_t> place = core::placeAt(*model_->finding(target), current.pos)) {
+            model_->setPlace(target, *place);
         }
         if (target != list_->currentIndex()) {
             list_->showRow(target);
         }
     } else if (!list_->currentIndex().isValid()) {
-        const QModelIndex first = model_->firstProblem();
-        if (first.isValid() && !model_->isNormal(first.parent())) {
-            list_->showRow(first);
-        }
+        list_->showRow(model_->firstProblem());
     }
     updating_ = false;
     refreshDetail();
@@ -251,6 +261,27 @@ void HealthView::stepProblem(int step)
         choose(next); // the only one: back to its place
     } else {
         list_->showRow(next);
+    }
+    fly();
+}
+
+void HealthView::fly()
+{
+    context_.actions.action(QStringLiteral("view.showPlace"))->trigger();
+}
+
+/// The list takes the rows that it has, as long as the place keeps enough room.
+void HealthView::fitList()
+{
+    constexpr int kPlaceHeight = 300;
+    constexpr int kLeastRows = 2;
+    const auto* const above = rows_->findChild<FindingCaptions*>();
+    const int captions = above->isHidden() ? 0 : above->height();
+    const int most = std::max(kLeastRows * FindingDelegate::rowHeight(),
+                              std::min(split_->height() / 2, split_->height() - scaled(kPlaceHeight)) - captions);
+    const int height = captions + std::min(most, list_->contentHeight(most));
+    if (!splitByUser_) {
+        split_->setSizes({height, std::max(1, split_->height() - height - split_->handleWidth())});
     }
 }
 
@@ -311,12 +342,17 @@ void HealthView::refreshDetail()
     const QModelIndex current = list_->currentIndex();
     const auto finding = model_->finding(current);
     const SharedAssessment checked = context_.document.assessment();
-    detail_->setFinding(*model_, current,
-                        finding != nullptr && checked != nullptr ? wordSteps(*checked, *finding) : QString());
     const bool plannable = finding != nullptr && canPlan(*finding);
-    const QString reason = plannable ? reasonAgainstPlan() : QString();
-    detail_->setPlanState(plannable, reason.isEmpty(), reason);
-    detail_->setRebuild(finding != nullptr && rebuild_->allows(*finding));
+    FindingDetail::Offers offers{.rebuild = finding != nullptr && rebuild_->allows(*finding),
+                                 .obstacle = plannable ? reasonAgainstPlan() : QString()};
+    const bool barHasPlan =
+        checked != nullptr && !onlyRebuilds(*checked) && !repairSteps(*checked, core::isProblem).empty();
+    offers.plan =
+        plannable && offers.obstacle.isEmpty() && checked != nullptr && (!barHasPlan || !core::isProblem(*finding));
+    detail_->setFinding(*model_, current,
+                        finding != nullptr && checked != nullptr ? wordSteps(*checked, *finding) : QString(), offers);
+    setHelpTopic(this, finding == nullptr ? QString() : QString::fromStdString(finding->id));
+    stack_->setCurrentWidget(finding != nullptr ? static_cast<QWidget*>(detail_) : state_);
 }
 
 QString HealthView::checkingSentence() const
@@ -344,8 +380,11 @@ void HealthView::refreshState()
     if (!checking) {
         progress_.stop();
     }
-    const bool open =
-        document.stage() == Document::Stage::Ready && document.partition() != nullptr && !document.verdict().complete;
+    // The window's own banner says what is not checked in a file that is read on its own.
+    const bool alone = document.hasGlance() && !document.glance().opened.takenAs.empty() &&
+                       !document.glance().opened.file.empty() && document.coverage().unreadable.empty();
+    const bool open = document.stage() == Document::Stage::Ready && document.partition() != nullptr &&
+                      !document.verdict().complete && !alone;
     const bool failed = open && !document.coverage().isComplete(); // otherwise reading again would answer nothing
     const bool partial =
         document.stage() == Document::Stage::Ready && !failed && document.depth() != core::Depth::Decode;
@@ -367,28 +406,23 @@ void HealthView::refreshState()
     }
     strip_->replace(std::move(unknown));
     filter_->setCounts(model_->shownCount(), model_->allCount());
-    if (model_->shownCount() > 0) {
-        stack_->setCurrentWidget(list_);
-        detail_->show();
-    } else {
-        detail_->hide(); // there is nothing that it could show
-        const auto segments =
-            static_cast<int>(document.partition() != nullptr ? document.partition()->segments.size() : 0);
-        QString sentence;
-        if (model_->allCount() > 0) {
-            sentence = tr("No finding matches the filter.");
-        } else if (const auto checked = document.assessment(); checked != nullptr && !failed) {
-            const core::CheckScanned& scanned = checked->scanned;
-            sentence = scanned.records > 0 ? tr("No findings. %Ln segment(s), %1 records read.", nullptr, segments)
-                                                 .arg(formatCount(scanned.records))
-                                           : tr("No findings. %Ln segment(s), %1 batches read.", nullptr, segments)
-                                                 .arg(formatCount(scanned.batches));
-        } else if (checking) {
-            sentence = late_ ? tr("Nothing found so far.") : QString();
-        }
-        state_->setState(sentence, {});
-        stack_->setCurrentWidget(state_);
+    rows_->setVisible(model_->shownCount() > 0);
+    rows_->findChild<FindingCaptions*>()->setVisible(model_->firstProblem().isValid());
+    const auto segments = static_cast<int>(document.partition() != nullptr ? document.partition()->segments.size() : 0);
+    const auto checked = document.assessment();
+    QString sentence;
+    if (model_->shownCount() == 0 && !filter_->isHidden() && model_->allCount() > 0) {
+        sentence = tr("No finding matches the filter.");
+    } else if (checked != nullptr && !failed && !checked->verdict.problem.severity) {
+        const core::CheckScanned& scanned = checked->scanned;
+        sentence = scanned.records > 0
+                       ? tr("%Ln segment(s), %1 records read.", nullptr, segments).arg(formatCount(scanned.records))
+                       : tr("%Ln segment(s), %1 batches read.", nullptr, segments).arg(formatCount(scanned.batches));
+        sentence = model_->allCount() == 0 ? tr("No findings. %1").arg(sentence) : sentence;
+    } else if (checking && late_ && !model_->firstProblem().isValid()) {
+        sentence = tr("Nothing found so far.");
     }
+    state_->setState(sentence, {});
 }
 
 } // namespace ui

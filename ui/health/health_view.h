@@ -1,5 +1,5 @@
 #pragma once
-// The health page: the findings by incident at the left, the chosen one with its evidence and ways out at the right.
+// The health page: one row for each cause, and below them the place of the chosen one.
 
 #include <QTimer>
 
@@ -40,6 +40,8 @@ private:
     void refreshFindings();
     void refreshState();
     void refreshDetail();
+    void fitList();
+    void fly();
     void applyFilter();
     void relist(const std::function<void()>& change);
     void followSelection(const Selection& current, QObject* origin);
@@ -59,12 +61,14 @@ private:
     Banner* changed_; // what the last rebuild did
     HealthFilter* filter_;
     StatePage* state_;
-    QStackedWidget* stack_; // list, or why there is none
+    QWidget* rows_;         // the list with its captions
+    QStackedWidget* stack_; // the detail, or why there is none
     QSplitter* split_;
     QuickRebuild* rebuild_ = nullptr;
     QTimer progress_;   // while the document is checked
     bool late_ = false; // the check takes long enough to tell how far it is
     bool updating_ = false;
+    bool splitByUser_ = false;
 };
 
 } // namespace ui

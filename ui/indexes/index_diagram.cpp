@@ -8,6 +8,7 @@
 
 #include "core/segment/txn_outcomes.h"
 #include "ui/look/fonts.h"
+#include "ui/look/harm_paint.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
@@ -272,7 +273,8 @@ std::vector<Chip> IndexDiagram::comparisons(const QRectF& lane) const
                          i,
                          widthOf(whole, smallFont()) + 8 < each  ? whole
                          : widthOf(name, smallFont()) + 6 < each ? name
-                                                                 : QString()});
+                         : slot.less                             ? QStringLiteral("→") // where the search goes on
+                                                                 : QStringLiteral("←")});
     }
     return chips;
 }
@@ -298,8 +300,15 @@ void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
     const core::IndexRow* const row = content_.scene.focused();
     const Cell* const astray = row != nullptr && faultOf(*row) != nullptr ? cellOf(layout.cells, row->batch) : nullptr;
     const Cell* const goal = wanted() ? cellOf(layout.cells, wanted()->batch) : nullptr;
+    std::uint64_t start = 0;
     for (const Cell& cell : layout.cells) {
         const QRectF box = cell.box.adjusted(0.5, 0.5, -0.5, -0.5);
+        const std::uint64_t pos = std::exchange(start, cell.end);
+        const FileMark* const marked = markAt(content_.marks, pos, cell.end - std::min(pos, cell.end));
+        if (!cell.batch && marked != nullptr && !marked->mark.isExact()) {
+            paintHarm(painter, box, core::Harm::Corrupt);
+            continue;
+        }
         if (!cell.batch) {
             drawRounded(&painter, box, Qt::NoPen, tints.color(Tint::SegmentActive), 3);
             for (const double dx : {-4.0, 0.0, 4.0}) { // as text, the dots would not fit in every font
@@ -319,6 +328,12 @@ void IndexDiagram::drawCells(QPainter& painter, const Layout& layout) const
                                                   : passed      ? Tint::SegmentActive
                                                                 : Tint::Segment),
                     3);
+        if (marked != nullptr) {
+            paintHarm(painter, QRectF(box.left(), box.bottom() - scaled(5), box.width(), scaled(5)),
+                      core::Harm::Corrupt);
+            painter.drawPixmap(box.topRight() - QPointF(scaled(12), scaled(7)),
+                               glyph(marked->look, scaled(14), devicePixelRatioF()));
+        }
         const bool single = cell.batch->baseOffset == cell.batch->lastOffset;
         drawElided(&painter, box.translated(0, single ? 0 : -scaled(7)), formatOffset(cell.batch->baseOffset.value),
                    bold(smallFont()), tints.color(Tint::Text), Qt::AlignHCenter);

@@ -7,6 +7,7 @@
 
 #include "core/report/indexes/index_entries.h"
 #include "core/report/sheets/lookup_replay.h"
+#include "ui/document/file_marks.h"
 
 namespace ui {
 
@@ -18,6 +19,7 @@ public:
         core::IndexScene scene = {};
         std::shared_ptr<const core::LookupReplay> replay = {}; // may be null
         std::size_t frame = 0;
+        std::vector<FileMark> marks = {}; // of the log
     };
     struct Cell { // a batch, or those that are left out
         QRectF box;

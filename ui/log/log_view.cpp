@@ -10,6 +10,7 @@
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/scope_records.h"
+#include "ui/document/shown_bookmarks.h"
 #include "ui/log/follow_bar.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/record_delegate.h"
@@ -157,6 +158,8 @@ void LogView::connectList()
     });
     connect(table_->findChild<RecordDelegate*>(), &RecordDelegate::linkClicked, this, &LogView::showIntactCopy);
     connect(&context_.document, &Document::verdictChanged, table_->viewport(), qOverload<>(&QWidget::update));
+    connect(&ShownBookmarks::of(context_.document), &ShownBookmarks::changed, table_->viewport(),
+            qOverload<>(&QWidget::update));
     connect(&ScopeRecords::of(context_.document), &ScopeRecords::replicasChanged, this, &LogView::changeReplicas);
     connect(table_, &RowTable::rowHovered, this, [this](const QModelIndex& index) {
         Selection place = index.isValid() ? model_->at(index.row()).selection : Selection();
@@ -194,6 +197,8 @@ void LogView::registerActions()
         QStringLiteral("go.last"), this, [this] { goToEnd(1); }, focused);
     actions.handle(
         QStringLiteral("edit.copy"), this, [this] { copyRows(); }, focused);
+    actions.handle(
+        QStringLiteral("edit.selectAll"), this, [this] { table_->selectAll(); }, focused);
     actions.handle(QStringLiteral("file.export"), this, [this] { showExportMenu(); });
     actions.handle(QStringLiteral("edit.filter"), this, [this] { find({}); });
 }

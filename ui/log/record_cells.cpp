@@ -3,7 +3,9 @@
 #include <array>
 
 #include "core/health/account/account_text.h"
+#include "ui/document/file_marks.h"
 #include "ui/document/names.h"
+#include "ui/document/shown_bookmarks.h"
 #include "ui/document/step_changes.h"
 #include "ui/log/record_list_model.h"
 #include "ui/look/elided_label.h"
@@ -92,6 +94,24 @@ std::optional<Look> lookOfRow(const ListRow& row)
     }
     const bool blocks = row.kind == ListRow::Kind::ConsumerStop || row.batch.transaction == core::TxnOutcome::Open;
     return blocks ? std::optional(lookOf(core::Harm::Blocked)) : std::nullopt;
+}
+
+/// The severity of the finding about its bytes, as on the health page.
+Look signOfRow(const ListRow& row, const Document& document)
+{
+    const std::vector<FileMark> marks =
+        row.absent ? std::vector<FileMark>() : marksIn(document.findings(), row.selection.dir, row.selection.file);
+    const FileMark* const marked = markAt(marks, row.place.pos, std::max<std::uint64_t>(row.batch.header.size, 1));
+    return marked != nullptr ? marked->look : lookOfRow(row).value_or(row.absent ? Look::Info : Look::Wrong);
+}
+
+bool isBookmarked(const ListRow& row, std::span<const Selection> bookmarks)
+{
+    const std::optional<core::Offset> first = row.selection.offset;
+    return first && std::ranges::any_of(bookmarks, [&](const Selection& each) {
+               return each.file == row.selection.file && each.offset >= first &&
+                      each.offset <= row.lastOffset.value_or(*first);
+           });
 }
 
 bool isAborted(const ListRow& row)
@@ -243,9 +263,11 @@ QVariant RecordListModel::data(const QModelIndex& index, int role) const
     case Qt::TextAlignmentRole:
         return {(holdsNumbers(column) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter};
     case Qt::DecorationRole:
-        return column == Value && (row.mismatch || !row.problem.empty())
-                   ? glyphIcon(lookOfRow(row).value_or(row.absent ? Look::Info : Look::Wrong))
-                   : QVariant();
+        if (column == Key && isBookmarked(row, ShownBookmarks::of(document_).places())) {
+            return icon(QStringLiteral("pin"), Tint::Accent);
+        }
+        return column == Value && (row.mismatch || !row.problem.empty()) ? glyphIcon(signOfRow(row, document_))
+                                                                         : QVariant();
     case Qt::ToolTipRole:
         return column == Key || column == Value || column == Headers || column == Batch || column == Partition
                    ? literalToolTip(text(index.row(), column))

@@ -186,7 +186,8 @@ void RecordTable::fitColumns()
                                      : sampled                      ? model_.index(row, column).data().toString().size()
                                                                     : 0;
             int& width = wanted[static_cast<std::size_t>(column)];
-            width = std::max(width, static_cast<int>(std::min<qsizetype>(length + 1, kMaxFittedCharacters)));
+            const qsizetype most = column == RecordListModel::LogOffset ? length + 1 : kMaxFittedCharacters;
+            width = std::max(width, static_cast<int>(std::min(length + 1, most)));
         }
     }
     if (filled != filled_.size()) {
@@ -214,6 +215,8 @@ void RecordTable::keyPressEvent(QKeyEvent* event)
         step(1, false); // Qt would start at the first row that is held, far from those in view
     } else if (event->text().isEmpty() || !event->text().front().isLetterOrNumber()) {
         RowTable::keyPressEvent(event);
+    } else {
+        event->ignore(); // a digit chooses the level of the timeline
     }
 }
 

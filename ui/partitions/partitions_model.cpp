@@ -1,6 +1,7 @@
 #include "ui/partitions/partitions_model.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/health/replicas/replica_findings.h"
 #include "core/io/path.h"
@@ -45,6 +46,7 @@ void PartitionsModel::setCase(std::shared_ptr<const CaseMap> map)
     map_ = std::move(map);
     status_.assign(map_->replicas.size(), {});
     absent_.clear();
+    empty_.clear();
     brokers_.clear();
     rows_.clear();
     endResetModel();
@@ -54,8 +56,10 @@ void PartitionsModel::setContext(std::shared_ptr<const core::ClusterState> clust
 {
     cluster_ = std::move(cluster);
     absent_.clear();
+    empty_.clear();
     for (std::size_t i = 0; assessment != nullptr && i < assessment->findings.size(); ++i) {
         const core::Finding& finding = assessment->findings[i];
+        noteEmptyBroker(finding);
         if (!core::isProblem(finding) || finding.partition().empty() || map_->replicaOf(finding) != nullptr) {
             continue;
         }
@@ -66,6 +70,51 @@ void PartitionsModel::setContext(std::shared_ptr<const core::ClusterState> clust
             }
         }
     }
+}
+
+void PartitionsModel::noteEmptyBroker(const core::Finding& finding)
+{
+    const auto named = finding.evidence.find("folder") ? finding.sentence.args.find("broker") : std::nullopt;
+    if (!named || named->nested == nullptr || cluster_ == nullptr || !core::isProblem(finding)) {
+        return;
+    }
+    for (const auto& [node, registration] : cluster_->quorum.brokers) {
+        if (*named->nested == core::nodesPhrase({node}) && !std::ranges::count(empty_, node, &EmptyBroker::node)) {
+            empty_.push_back({node, {lookOf(finding.severity), finding.sentence}});
+        }
+    }
+}
+
+const PartitionsModel::EmptyBroker* PartitionsModel::emptyBrokerOf(int column) const
+{
+    return column >= firstEmptyColumn() ? &empty_.at(static_cast<std::size_t>(column - firstEmptyColumn())) : nullptr;
+}
+
+const std::string& PartitionsModel::nameOf(const Row& row) const
+{
+    return row.replicas.empty() ? row.lost : map_->replicas[row.replicas.front()].name;
+}
+
+const ReplicaStatus* PartitionsModel::absenceAt(const Row& row, int column) const
+{
+    if (const EmptyBroker* const empty = emptyBrokerOf(column)) {
+        const core::ClusterPartition* const state =
+            row.replicas.empty() || row.partitions > 1 ? nullptr : stateOf(map_->replicas[row.replicas.front()]);
+        return state != nullptr && state->hasReplica(empty->node) ? &empty->status : nullptr;
+    }
+    const std::optional<std::size_t> broker = brokerOf(column);
+    const auto found = broker ? absent_.find({nameOf(row), *broker}) : absent_.end();
+    return found == absent_.end() ? nullptr : &found->second;
+}
+
+PartitionsModel::Row PartitionsModel::withAbsences(Row row) const
+{
+    for (int column = 1; column < columns() && !(absent_.empty() && empty_.empty()); ++column) {
+        if (const ReplicaStatus* const absent = absenceAt(row, column)) {
+            row.look = std::min(row.look, absent->look.value_or(Look::Ok));
+        }
+    }
+    return row;
 }
 
 bool PartitionsModel::update(ReplicaNews changed)
@@ -90,14 +139,10 @@ std::vector<PartitionsModel::Row> PartitionsModel::partitionsOf(std::span<const 
         const CaseReplica& replica = map_->replicas[i];
         // A partition that is on two disks of a broker takes two rows.
         if (previous == nullptr || previous->name != replica.name || previous->broker == replica.broker) {
-            rows.emplace_back();
-            for (const std::size_t broker : absent_.empty() ? std::vector<std::size_t>() : brokers_) {
-                if (const auto absent = absent_.find({replica.name, broker}); absent != absent_.end()) {
-                    rows.back().look = std::min(rows.back().look, absent->second.look.value_or(Look::Ok));
-                }
-            }
+            rows.push_back(withAbsences({{i}}));
+        } else {
+            rows.back().replicas.push_back(i);
         }
-        rows.back().replicas.push_back(i);
         rows.back().look = std::ranges::min(rows.back().look, status_[i].look.value_or(Look::Ok), {}, rankOf);
         previous = &replica;
     }
@@ -108,6 +153,7 @@ std::vector<PartitionsModel::Row> PartitionsModel::partitionsOf(std::span<const 
 void PartitionsModel::arrange(const Scope& scope, const QString& filter)
 {
     beginResetModel();
+    withEmpty_ = !scope.broker;
     brokers_.clear();
     for (std::size_t broker = 0; broker < map_->brokers.size(); ++broker) {
         if (scope.broker.value_or(broker) == broker) {
@@ -130,6 +176,17 @@ void PartitionsModel::arrange(const Scope& scope, const QString& filter)
     for (const std::vector<std::size_t>& topic : replicas) {
         partitions += topics.emplace_back(partitionsOf(topic)).size();
     }
+    std::set<std::string> listed;
+    for (const CaseReplica& replica : absent_.empty() ? std::span<const CaseReplica>() : map_->replicas) {
+        listed.insert(replica.name);
+    }
+    for (const auto& [key, status] : absent_) {
+        const auto& [name, broker] = key;
+        const CaseReplica lost{.dir = {}, .name = name, .topic = name.substr(0, name.rfind('-')), .broker = broker};
+        if (lost.isIn(scope) && escapedName(name).contains(filter, Qt::CaseInsensitive) && listed.insert(name).second) {
+            topics.push_back({withAbsences({.lost = name})});
+        }
+    }
     std::ranges::stable_sort(topics, {}, [](const std::vector<Row>& rows) { return rankOfRow(rows.front()); });
     rows_.clear();
     for (std::vector<Row>& topic : topics) {
@@ -149,7 +206,8 @@ std::optional<std::size_t> PartitionsModel::brokerOf(int column) const
 
 std::vector<std::size_t> PartitionsModel::replicasAt(const QModelIndex& index) const
 {
-    std::vector<std::size_t> found = row(index.row()).replicas;
+    std::vector<std::size_t> found =
+        emptyBrokerOf(index.column()) == nullptr ? row(index.row()).replicas : std::vector<std::size_t>();
     if (const std::optional<std::size_t> broker = brokerOf(index.column())) {
         std::erase_if(found, [&](std::size_t i) { return map_->replicas[i].broker != *broker; });
     }
@@ -180,21 +238,25 @@ QModelIndex PartitionsModel::indexOf(const std::string& dir) const
     return {};
 }
 
-bool PartitionsModel::isLeader(const CaseReplica& replica) const
+const core::ClusterPartition* PartitionsModel::stateOf(const CaseReplica& replica) const
 {
-    if (cluster_ == nullptr || map_->brokers.size() < 2 || !cluster_->topicIdByName.contains(replica.topic)) {
-        return false;
+    if (cluster_ == nullptr || !cluster_->topicIdByName.contains(replica.topic)) {
+        return nullptr;
     }
     const core::ClusterTopic* const topic = cluster_->topicOfId(cluster_->topicIdByName.at(replica.topic));
-    return topic != nullptr && topic->partitions.contains(replica.partition) &&
-           std::to_string(core::lastLeaderOf(topic->partitions.at(replica.partition))) ==
-               map_->brokers[replica.broker].nodeId;
+    return topic != nullptr && topic->partitions.contains(replica.partition) ? &topic->partitions.at(replica.partition)
+                                                                             : nullptr;
+}
+
+bool PartitionsModel::isLeader(const CaseReplica& replica) const
+{
+    const core::ClusterPartition* const state = map_->brokers.size() < 2 ? nullptr : stateOf(replica);
+    return state != nullptr && std::to_string(core::lastLeaderOf(*state)) == map_->brokers[replica.broker].nodeId;
 }
 
 QVariant PartitionsModel::nameData(const Row& row, int role) const
 {
-    const CaseReplica& first = map_->replicas[row.replicas.front()];
-    const QString name = escapedName(row.partitions > 1 ? first.topic : first.name);
+    const QString name = escapedName(row.partitions > 1 ? map_->replicas[row.replicas.front()].topic : nameOf(row));
     switch (role) {
     case Qt::DisplayRole:
         return name;
@@ -210,13 +272,12 @@ QVariant PartitionsModel::nameData(const Row& row, int role) const
 QVariant PartitionsModel::tileData(const QModelIndex& index, int role) const
 {
     const std::vector<std::size_t> found = replicasAt(index);
-    const std::size_t broker = brokerOf(index.column()).value_or(0);
-    const auto absent = absent_.find({map_->replicas[row(index.row()).replicas.front()].name, broker});
-    if (found.empty() && absent == absent_.end()) {
+    const ReplicaStatus* const absent = absenceAt(row(index.row()), index.column());
+    if (found.empty() && absent == nullptr) {
         return {};
     }
     const bool folded = row(index.row()).partitions > 1;
-    const ReplicaStatus& status = found.empty() ? absent->second : status_[found.back()];
+    const ReplicaStatus& status = found.empty() ? *absent : status_[found.back()];
     const bool leads = !folded && !found.empty() && isLeader(map_->replicas[found.back()]);
     const QString text = found.empty() ? tr("absent")
                          : folded      ? tr("%Ln partition(s)", nullptr, static_cast<int>(found.size()))
@@ -253,8 +314,11 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const
     }
     const Row& here = row(index.row());
     if (role == kNewTopicRole) {
-        return index.row() > 0 && map_->replicas[row(index.row() - 1).replicas.front()].topic !=
-                                      map_->replicas[here.replicas.front()].topic;
+        const auto topicOf = [this](const Row& each) {
+            return each.replicas.empty() ? each.lost.substr(0, each.lost.rfind('-'))
+                                         : map_->replicas[each.replicas.front()].topic;
+        };
+        return index.row() > 0 && topicOf(row(index.row() - 1)) != topicOf(here);
     }
     if (role == Qt::TextAlignmentRole) {
         return headerData(index.column(), Qt::Horizontal, role);
@@ -262,7 +326,7 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const
     if (index.column() == 0) {
         return nameData(here, role);
     }
-    if (brokerOf(index.column())) {
+    if (brokerOf(index.column()) || emptyBrokerOf(index.column()) != nullptr) {
         return tileData(index, role);
     }
     std::uint64_t bytes = 0;
@@ -274,6 +338,9 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const
 
 TableModel::Head PartitionsModel::head(int column) const
 {
+    if (const EmptyBroker* const empty = emptyBrokerOf(column)) {
+        return {tr("Broker %1").arg(empty->node), Qt::AlignRight};
+    }
     const std::optional<std::size_t> broker = brokerOf(column);
     const QString title = column == 0                 ? tr("Partition")
                           : !broker                   ? tr("Size")

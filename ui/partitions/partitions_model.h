@@ -10,6 +10,10 @@
 #include "ui/look/table_model.h"
 #include "ui/look/tints.h"
 
+namespace core {
+struct ClusterPartition;
+}
+
 namespace ui {
 
 class PartitionsModel : public TableModel {
@@ -22,6 +26,7 @@ public:
         std::vector<std::size_t> replicas = {}; // in the CaseMap
         std::size_t partitions = 1;             // above 1: it is folded
         Look look = Look::Ok;
+        std::string lost = {}; // the name of a partition without any replica
     };
 
     using TableModel::TableModel;
@@ -47,8 +52,23 @@ public:
     QModelIndex indexOf(const std::string& dir) const;
 
 private:
+    /// One that the cluster metadata knows, but whose log dir holds nothing.
+    struct EmptyBroker {
+        std::int32_t node = 0;
+        ReplicaStatus status = {};
+    };
+
     std::size_t rows() const override { return rows_.size(); }
-    int columns() const override { return 1 + static_cast<int>(brokers_.size()) + (brokers_.size() == 1 ? 1 : 0); }
+    int columns() const override { return firstEmptyColumn() + (withEmpty_ ? static_cast<int>(empty_.size()) : 0); }
+    int firstEmptyColumn() const { return 1 + static_cast<int>(brokers_.size()) + (brokers_.size() == 1 ? 1 : 0); }
+    /// Null for any other column.
+    const EmptyBroker* emptyBrokerOf(int column) const;
+    /// Null unless the broker of the column should have the partition, and has not.
+    const ReplicaStatus* absenceAt(const Row& row, int column) const;
+    const core::ClusterPartition* stateOf(const CaseReplica& replica) const;
+    const std::string& nameOf(const Row& row) const;
+    void noteEmptyBroker(const core::Finding& finding);
+    Row withAbsences(Row row) const;
     Head head(int column) const override;
     std::vector<Row> partitionsOf(std::span<const std::size_t> topic) const;
     std::vector<std::size_t> replicasAt(const QModelIndex& index) const;
@@ -61,6 +81,8 @@ private:
     std::vector<ReplicaStatus> status_;
     std::map<std::pair<std::string, std::size_t>, ReplicaStatus> absent_; // by name and broker
     std::vector<std::size_t> brokers_;                                    // of the columns
+    std::vector<EmptyBroker> empty_;
+    bool withEmpty_ = false; // no other broker is chosen
     std::vector<Row> rows_;
     std::int64_t highestEnd_ = 0;
 };

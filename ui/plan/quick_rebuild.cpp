@@ -63,23 +63,18 @@ bool QuickRebuild::allows(const core::Finding& finding) const
         document.isLive() || (pathOnDisk(document).empty() && !redirected_) || !hasLossless({&finding, 1})) {
         return false;
     }
-    const core::RepairVerb verb = finding.repair.verb;
-    const bool needsRecovery =
-        finding.has(core::Trait::MisplacesLogEnd) && finding.segment == partition->segments.back().base;
-    // Beside other damage, an index can be the only proof of missing records.
-    const auto isEvidence = [&] {
-        return std::ranges::any_of(document.findings(), [&finding](const core::Finding& other) {
-            return core::isProblem(other) && !other.file.ends_with("index") &&
-                   (other.segment == finding.segment || finding.has(core::Trait::DanglingEntry));
-        });
+    // An index that only follows other damage is fixed with that. The planner has the last word, in start().
+    const std::vector<core::Finding>& all = document.findings();
+    const auto isRebuild = [](const core::Finding& each) {
+        return each.repair.verb == core::RepairVerb::RebuildIndexes ||
+               each.repair.verb == core::RepairVerb::RebuildTxnIndex;
     };
-    const bool describesEnd = !finding.segment || finding.segment == partition->segments.back().base;
-    if (lacksRecords(document.findings()) &&
-        (describesEnd || verb != core::RepairVerb::RebuildIndexes || isEvidence())) {
-        return false;
-    }
-    return (verb == core::RepairVerb::RebuildIndexes || verb == core::RepairVerb::RebuildTxnIndex) && !needsRecovery &&
-           (!isEvidence() || (document.assessment() != nullptr && onlyRebuilds(*document.assessment())));
+    return isRebuild(finding) &&
+           std::ranges::none_of(document.verdict().incidents, [&](const core::Incident& incident) {
+               return !isRebuild(all[incident.fix]) && std::ranges::any_of(incident.related, [&](std::size_t i) {
+                   return all[i].id == finding.id && all[i].file == finding.file;
+               });
+           });
 }
 
 void QuickRebuild::tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed)

@@ -22,6 +22,13 @@ core::TimelineRow paintedLog(const core::PartitionDir& partition, std::optional<
     return row;
 }
 
+StartHandle knownStart(const Document& document)
+{
+    const bool alone = document.hasGlance() && !document.glance().opened.file.empty() &&
+                       !document.glance().opened.takenAs.empty() && !document.glance().root->known;
+    return alone ? nullptr : document.starts().current();
+}
+
 core::TimelineRow paintedLog(const Document& document)
 {
     const core::PartitionDir* const partition = document.partition();
@@ -41,7 +48,7 @@ core::TimelineRow paintedLog(const Document& document)
             }
         }
     }
-    const StartHandle start = document.starts().current();
+    const StartHandle start = knownStart(document);
     return paintedLog(*partition, document.glance().logEnd, document.findings(),
                       start != nullptr ? start->partition() : nullptr, compared ? &*compared : nullptr);
 }

@@ -16,6 +16,8 @@ core::TimelineRow paintedLog(const core::PartitionDir& partition, std::optional<
                              const core::TimelineRow* compared = nullptr);
 /// Of the open partition, with what the comparison of its replicas adds.
 core::TimelineRow paintedLog(const Document& document);
+/// Null for a file that is read on its own, because the broker would have the others too.
+StartHandle knownStart(const Document& document);
 
 /// The committed offsets of the groups that are furthest behind, from the internal topics of all brokers. Blocks.
 std::vector<TimelineMarker> groupPositions(const core::Case& subject, const core::PartitionDir& partition,

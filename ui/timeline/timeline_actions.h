@@ -29,6 +29,9 @@ inline constexpr auto kTimelineActions = std::to_array<ActionSpec>({
      .shortcut = "Alt+3",
      .needs = Needs::Partition,
      .group = "axis"},
+    {.id = "view.showPlace",
+     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Zoom to the Selection"),
+     .needs = Needs::Partition},
 });
 
 } // namespace ui

@@ -40,6 +40,7 @@ TimelineCanvas::TimelineCanvas(QWidget* parent)
     setMouseTracking(true);
     grabGesture(Qt::PinchGesture);
     setAttribute(Qt::WA_OpaquePaintEvent);
+    connect(&flight_, &QTimer::timeout, this, &TimelineCanvas::stepFlight);
     onToolTip(this, [this](const QPoint& place) { return lineAt(place); });
     onEvent(this, {QEvent::Resize, QEvent::FontChange}, [this] { refresh(); });
 }
@@ -57,6 +58,7 @@ void TimelineCanvas::setData(TimelineData data, bool grown)
         opened_.clear();
     }
     goal_.reset();
+    stopFlight();
     current_.reset();
     choice_ = {};
     selected_.reset();
@@ -64,9 +66,10 @@ void TimelineCanvas::setData(TimelineData data, bool grown)
     refresh();
 }
 
-void TimelineCanvas::setFindings(std::span<const core::Finding> findings, bool withNormal)
+void TimelineCanvas::setFindings(std::span<const core::Finding> findings, bool withNormal,
+                                 const std::set<std::size_t>& witnesses)
 {
-    addFindings(data_, findings);
+    addFindings(data_, findings, witnesses);
     if (!withNormal) {
         std::erase_if(data_.marks, [](const TimelineMark& mark) { return mark.look == Look::Ok; });
     }
@@ -183,8 +186,8 @@ void TimelineCanvas::setAxis(TimelineAxisKind kind)
 void TimelineCanvas::setChoice(const TimelineChoice& choice)
 {
     const TimelineChoice before = std::exchange(choice_, choice);
-    if (std::tie(before.offset, before.pos, before.estimated) !=
-        std::tie(choice.offset, choice.pos, choice.estimated)) {
+    if (!isFlying() && std::tie(before.offset, before.pos, before.estimated) !=
+                           std::tie(choice.offset, choice.pos, choice.estimated)) {
         reveal();
     }
     update();
@@ -202,7 +205,7 @@ TimelineScene TimelineCanvas::scene() const
     return {.data = data_,
             .axis = axis_,
             .scale = scale(),
-            .lanes = TimelineLanes(height(), scaled(kPercent), !data_.transactions.empty()),
+            .lanes = TimelineLanes(height(), scaled(kPercent), !data_.transactions.empty(), data_.epochs.size() > 1),
             .marks = merged_,
             .choice = choice_,
             .current = hasFocus() ? current_ : std::nullopt,
@@ -451,6 +454,33 @@ void TimelineCanvas::paintEvent(QPaintEvent* event)
     QPainter painter(this);
     TimelinePainter(painter, scene()).paint(event->rect());
     paintHits(painter);
+    paintBookmarks(painter);
+}
+
+void TimelineCanvas::setBookmarks(std::vector<std::int64_t> offsets)
+{
+    bookmarks_ = std::move(offsets);
+    update();
+}
+
+/// A ribbon that hangs from the top of the segments.
+void TimelineCanvas::paintBookmarks(QPainter& painter) const
+{
+    const TimelineScene shown = scene();
+    const double top = shown.lanes.band(TimelineLane::Segments).top;
+    const double half = scaled(4);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Tints::current().color(Tint::Base));
+    painter.setBrush(Tints::current().color(Tint::Accent));
+    for (const std::int64_t offset : bookmarks_) {
+        if (const double x = shown.pixelOf(offset); x >= shown.scale.left() && x <= shown.scale.right()) {
+            painter.drawPolygon(QPolygonF({{x - half, top},
+                                           {x + half, top},
+                                           {x + half, top + 3.5 * half},
+                                           {x, top + 2.5 * half},
+                                           {x - half, top + 3.5 * half}}));
+        }
+    }
 }
 
 void TimelineCanvas::setHits(const std::vector<std::int64_t>& offsets)
@@ -500,7 +530,10 @@ void TimelineCanvas::wheelEvent(QWheelEvent* event)
     if (across || (event->modifiers() & Qt::ShiftModifier)) {
         pan(-steps * scale().width() * kPanPart);
     } else {
-        zoomAt(event->position().x(), std::pow(kWheelFactor, -steps));
+        // A pixel covers thousands of offsets, so zooming around the pointer itself would soon lose the damage.
+        const double x = event->position().x();
+        const std::optional<double> damage = steps > 0 ? damageNear(x) : std::nullopt;
+        zoomAt(damage.value_or(x), std::pow(kWheelFactor, -steps));
     }
     event->accept();
 }
@@ -584,7 +617,15 @@ void TimelineCanvas::mouseDoubleClickEvent(QMouseEvent* event)
     const std::int64_t under = axis_.offsetAt(scale(), x);
     const std::int64_t offset = harm != nullptr ? std::clamp(under, harm->from, harm->to - 1) : under;
     const auto row = data_.segmentAt(offset);
-    if (level_ == TimelineLevel::Batch) {
+    const double reach = scaled(TimelinePainter::kGlyph) / 2.0;
+    const auto problem = std::ranges::find_if(data_.marks, [&](const TimelineMark& mark) {
+        return mark.look < Look::Ok &&
+               (harm != nullptr ? mark.offset == harm->from : std::abs(scene().pixelOf(mark.offset) - x) <= reach);
+    });
+    if (problem != data_.marks.end() && level_ < TimelineLevel::Batch) {
+        emit itemChosen({TimelineLane::Findings, static_cast<std::size_t>(problem - data_.marks.begin())});
+        fly();
+    } else if (level_ == TimelineLevel::Batch) {
         zoomAt(x, 0);
     } else if (level_ == TimelineLevel::Segments && row && axis_.segmentRange(*row).span() < range_.span()) {
         show(axis_.segmentRange(*row));

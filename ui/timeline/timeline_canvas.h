@@ -2,6 +2,7 @@
 // The picture of the timeline with its wheel, mouse and keys. It shows values and says what was chosen; it knows
 // neither the document nor the selection.
 
+#include <QTimer>
 #include <QWidget>
 
 #include <optional>
@@ -18,7 +19,8 @@ public:
 
     /// Other values: shows them as a whole. If the log has only `grown`, its batches stay until they are read again.
     void setData(TimelineData data, bool grown = false);
-    void setFindings(std::span<const core::Finding> findings, bool withNormal);
+    void setFindings(std::span<const core::Finding> findings, bool withNormal,
+                     const std::set<std::size_t>& witnesses = {});
     /// What the next start would discard; null: not known.
     void setStart(const core::StartLoss* loss);
     void setHarms(core::TimelineRow log, std::shared_ptr<const core::Account> account = {});
@@ -27,6 +29,8 @@ public:
     void setRolls(std::span<const core::SegmentRoll> rolls);
     /// The offsets of search matches, drawn as ticks on the segments.
     void setHits(const std::vector<std::int64_t>& offsets);
+    void setBookmarks(std::vector<std::int64_t> offsets);
+    const std::vector<std::int64_t>& bookmarks() const { return bookmarks_; }
     const std::vector<std::int64_t>& hits() const { return hits_; }
     const TimelineData& data() const { return data_; }
 
@@ -54,6 +58,9 @@ public:
     void zoomAt(double pixel, double factor);
     /// The two lower levels are reached once their batches have been read.
     void zoomTo(TimelineLevel level, std::int64_t offset);
+    /// Zooms from the whole partition to the choice: to its bytes if they are few, or else to its batch or its range.
+    void fly();
+    bool isFlying() const { return flight_.isActive(); }
     void pan(double pixels);
     void fit() { show(axis_.range()); }
     /// Shows these places; the ones shown before are a step of the zoom history.
@@ -82,6 +89,7 @@ signals:
     void menuRequested(const QPoint& globalPos, qint64 offset, const QString& description);
     void rangeChanged(); // what is shown, or what is selected
     void hovered(const QString& line);
+    void landed();
 
 protected:
     bool event(QEvent* event) override;
@@ -102,6 +110,11 @@ private:
     void showPixels(double left, double right);
     void reveal();
     void reachGoal();
+    void stepFlight();
+    void stopFlight();
+    /// The pixels of what the flight is to show, and how many it should take.
+    std::pair<QLineF, double> flightTarget() const;
+    std::optional<double> damageNear(double pixel) const;
     void findLevel();
     bool isNear() const;
     double focusPixel() const;
@@ -117,6 +130,7 @@ private:
     std::optional<Target> targetAt(const QPointF& place) const;
     bool stepBrick(int step);
     void paintHits(QPainter& painter) const;
+    void paintBookmarks(QPainter& painter) const;
     void refresh();
     void zoomBack();
     std::optional<TimelineItem> itemAt(const QPointF& place) const;
@@ -143,9 +157,12 @@ private:
     std::vector<core::Text> titles_;
     std::vector<MergedMark> merged_;
     std::vector<std::int64_t> hits_;
+    std::vector<std::int64_t> bookmarks_;
     TimelineChoice choice_;
     std::optional<TimelineItem> current_;
     std::optional<ValueRange> selected_;
+    QTimer flight_;
+    int flightSteps_ = 0;
     std::optional<QPointF> pressed_;
     bool dragging_ = false; // the pointer has left the place of the press
     bool panning_ = false;

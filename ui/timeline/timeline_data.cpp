@@ -185,7 +185,7 @@ TimelineData timelineData(const core::PartitionDir& partition, std::span<const c
     return data;
 }
 
-void addFindings(TimelineData& data, std::span<const core::Finding> findings)
+void addFindings(TimelineData& data, std::span<const core::Finding> findings, const std::set<std::size_t>& witnesses)
 {
     data.marks.clear();
     for (TimelineSegment& segment : data.segments) {
@@ -198,6 +198,9 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings)
         }
     }
     for (std::size_t i = 0; i < findings.size(); ++i) {
+        if (witnesses.contains(i)) {
+            continue;
+        }
         const core::Finding& finding = findings[i];
         const Look look = lookOf(finding.severity, finding.harmless);
         const auto at = finding.segment ? data.segmentOf(finding.segment->value) : std::nullopt;
@@ -214,7 +217,10 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings)
                 index->form = IndexState::Form::Broken;
             }
         }
-        const std::optional<core::Offset> named = finding.places.empty() ? selectionOf(finding).offset : std::nullopt;
+        const std::optional<core::Offset> named =
+            finding.places.empty() || (finding.has(core::Trait::OffsetGap) && finding.places.front().length == 0)
+                ? selectionOf(finding).offset
+                : std::nullopt;
         const std::int64_t elsewhere = named ? named->value : segment != nullptr ? segment->base : data.from;
         // What is normal stands once: a hundred places of it would hide what is not.
         const std::size_t places = look < Look::Ok ? std::max<std::size_t>(1, finding.places.size()) : 1;
@@ -224,7 +230,10 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings)
             TimelineMark mark{elsewhere, look, i, place, count, std::hash<std::string>()(finding.id), index != nullptr};
             if (place < finding.places.size()) {
                 const core::FindingPlace& where = finding.places[place];
-                if (where.offset) {
+                mark.placed = true;
+                if (named && place == 0) {
+                    mark.offset = named->value;
+                } else if (where.offset) {
                     mark.offset = where.offset->value;
                 } else if (segment != nullptr && finding.file.ends_with(".log")) {
                     mark.offset = offsetAtByte(*segment, where.filePos);

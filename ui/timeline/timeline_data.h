@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -70,6 +71,7 @@ struct TimelineMark {
     std::uint64_t count = 1; // places that it stands for
     std::size_t kind = 0;    // the same for findings with one id
     bool ofIndex = false;
+    bool placed = false; // otherwise it is about a whole file
 };
 
 struct TimelineData {
@@ -97,7 +99,9 @@ struct TimelineData {
 TimelineData timelineData(const core::PartitionDir& partition, std::span<const core::SegmentGlance> glances,
                           std::optional<core::Offset> logEnd);
 /// Adds the marks, and what the findings say of segments and index files. Taken again whenever findings came in.
-void addFindings(TimelineData& data, std::span<const core::Finding> findings);
+/// Those in `witnesses` only prove another problem, and get no mark.
+void addFindings(TimelineData& data, std::span<const core::Finding> findings,
+                 const std::set<std::size_t>& witnesses = {});
 
 /// Takes over the damage, and the log end offset if only the check could find it. What is corrupt or absent comes from
 /// the account if there is one.

@@ -85,7 +85,7 @@ ValueRange placesOf(const TimelineData& data, const TimelineAxis& axis, const Ti
     return row ? axis.segmentRange(*row) : axis.placesOf(offsetsOf(data, item));
 }
 
-TimelineLanes::TimelineLanes(int height, int textPercent, bool withTransactions)
+TimelineLanes::TimelineLanes(int height, int textPercent, bool withTransactions, bool withEpochs)
     : full_(height >= kFullHeight * textPercent / 100)
 {
     const auto set = [&](TimelineLane lane, int top, int size) {
@@ -95,7 +95,7 @@ TimelineLanes::TimelineLanes(int height, int textPercent, bool withTransactions)
     if (full_) {
         for (const auto& [lane, size] :
              {std::pair(TimelineLane::Transactions, withTransactions ? 18 : 0), std::pair(TimelineLane::Indexes, 15),
-              std::pair(TimelineLane::Epochs, 16), std::pair(TimelineLane::Findings, 20)}) {
+              std::pair(TimelineLane::Epochs, withEpochs ? 16 : 0), std::pair(TimelineLane::Findings, 20)}) {
             set(lane, bottom - size, size);
             bottom -= size > 0 ? size + 3 : 0;
         }
@@ -283,6 +283,13 @@ double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const 
     };
     return static_cast<double>(rows.last - rows.first - 1) + hidden(rows.last - 1, scale.right()) -
            hidden(rows.first, scale.left());
+}
+
+bool showsRates(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)
+{
+    constexpr std::uint64_t kLargeSegment = std::uint64_t{32} << 20;
+    const bool large = data.bytes > kLargeSegment * data.segments.size();
+    return segmentsInView(data, axis, scale) < (large ? 9 : 3);
 }
 
 std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)

@@ -48,7 +48,7 @@ class TimelineLanes {
 public:
     static constexpr int kFullHeight = 150; // at a text size of 100 %
 
-    TimelineLanes(int height, int textPercent, bool withTransactions = false);
+    TimelineLanes(int height, int textPercent, bool withTransactions = false, bool withEpochs = true);
 
     const TimelineBand& band(TimelineLane lane) const { return bands_[static_cast<std::size_t>(lane)]; }
     std::optional<TimelineLane> laneAt(int y) const;
@@ -113,6 +113,9 @@ SegmentRows shownSegments(const TimelineData& data, const TimelineAxis& axis, co
 
 /// How many segments are in view; those at the edges count in part.
 double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
+
+/// The boxes of so few segments show the write rate inside them, if that says more than their batches would.
+bool showsRates(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
 
 /// Neighbouring segments, at least kBarPixels wide together.
 struct RateBar {

@@ -205,13 +205,14 @@ void TimelinePainter::segments()
     // Between a segment and its batches, the write rate tells where one is.
     std::vector<RateBar> bars;
     for (const core::WriteRate& rate :
-         segmentsInView(scene_.data, scene_.axis, scene_.scale) < 3 ? scene_.rates : scene_.rates.first(0)) {
+         showsRates(scene_.data, scene_.axis, scene_.scale) ? scene_.rates : scene_.rates.first(0)) {
         bars.push_back({scene_.pixelOf(rate.from), scene_.pixelOf(rate.to), rate.perSecond});
     }
     rates(bars, {band.top + 1, band.height - 2}, false);
     holes(band);
     harms(band);
     bool inferred = false;
+    bool explained = false;
     for (std::size_t row = rows.first; row < rows.last; ++row) {
         const QRectF& box = boxes[row - rows.first];
         const std::optional<core::SegmentRoll>& rolled = scene_.data.segments[row].roll;
@@ -221,14 +222,15 @@ void TimelinePainter::segments()
         }
         segmentLabels(row, box);
         if (roomy && rolled && box.width() > 8 && box.right() <= scene_.scale.right() + 1) {
+            explained = explained || rolled->reason != core::RollReason::Unknown;
             inferred = inferred || rolled->likely != core::RollReason::Unknown;
             painter_.fillRect(QRectF(std::round(box.right()) - 1, notes.top + 1, 1, notes.height - 4),
                               tints_.color(Tint::LineStrong));
-            roll(*rolled, QRectF(box.left() + 2, notes.top, box.width() - 8, notes.height), false);
+            roll(*rolled, QRectF(box.left() + 2, notes.top, box.width() - 8, notes.height));
         }
     }
     name(timelineWords::laneName(TimelineLane::Segments), band);
-    if (roomy) {
+    if (inferred || explained) {
         name(inferred ? tr("Likely roll") : tr("Rolled by"), notes);
     }
 }
@@ -256,25 +258,39 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
     QRectF second = first.translated(0, scaled(14));
     if (segment.worst && box.width() < size + 4) {
         painter_.fillRect(box, tints_.foreground(*segment.worst));
-    } else if (segment.worst) {
+    } else if (segment.worst && segment.indexFinding) { // the ruler has the marks of the log itself
         const double left = std::max(box.left() + 2, box.right() - size - 5);
         painter_.drawPixmap(QPointF(left, first.top() + 1),
                             glyph(*segment.worst, size, painter_.device()->devicePixelRatioF()));
         first.setRight(left - 2);
     }
-    // A label gets a plain ground over damage, unless it would hide all of it.
+    // A label makes way for narrow damage, and gets a plain ground over wide damage.
     const TimelineBand all{0, scene_.height};
+    const double labelWidth = QFontMetricsF(boldFont_).horizontalAdvance(formatOffset(segment.base));
+    bool grounded = false;
+    const auto avoid = [&](const auto& range) {
+        const QRectF harm = range.from < segment.end && range.to > segment.base ? scene_.boxOf(range, all) : QRectF();
+        if (!harm.isNull() && harm.left() < first.left() + labelWidth && harm.right() > first.left()) {
+            const bool fitsAfter = harm.right() + 4 + labelWidth <= first.right();
+            grounded = grounded || (!fitsAfter && harm.width() > 2 * labelWidth);
+            first.setLeft(grounded ? first.left() : harm.right() + 4);
+            second.setLeft(first.left());
+        } else if (!harm.isNull() && harm.left() > second.left() && !grounded) {
+            second.setRight(std::min(second.right(), harm.left() - 1));
+        }
+    };
+    for (const core::HarmedRange& harm : scene_.data.harms) {
+        if (harm.harm >= core::Harm::Missing) {
+            avoid(harm);
+        }
+    }
+    const auto& holes = scene_.data.holes;
+    std::ranges::for_each(std::ranges::lower_bound(holes, segment.base, {}, &AbsentRange::from),
+                          std::ranges::lower_bound(holes, segment.end, {}, &AbsentRange::from), avoid);
     const auto label = [&](const QRectF& room, const QString& text, const QFont& font) {
         const QRectF place(room.left() - 2, room.top() + 1, QFontMetricsF(font).horizontalAdvance(text) + 4,
                            room.height() - 2);
-        const auto isBelow = [&](const auto& range) {
-            return range.from < segment.end && range.to > segment.base && scene_.boxOf(range, all).intersects(place);
-        };
-        const auto isHarm = [&](const core::HarmedRange& harm) {
-            return harm.harm >= core::Harm::Missing && isBelow(harm);
-        };
-        if (place.width() - 4 <= room.width() &&
-            (std::ranges::any_of(scene_.data.harms, isHarm) || std::ranges::any_of(scene_.data.holes, isBelow))) {
+        if (grounded && place.width() - 4 <= room.width()) {
             drawRounded(&painter_, place, Qt::NoPen, tints_.color(Tint::Segment), 2);
         }
         return write(room, text, font, tints_.color(Tint::Text));
@@ -287,25 +303,26 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
     if (!segment.active || !label(second, tr("%1 · active").arg(bytes), font_)) {
         label(second, bytes, font_);
     }
-    if (segment.roll && !roomy && !segment.worst && !timelineWords::roll(*segment.roll).isEmpty()) {
+    if (segment.roll && !roomy && !segment.worst && segment.roll->reason != core::RollReason::Unknown) {
         second.setLeft(second.left() + QFontMetricsF(font_).horizontalAdvance(bytes) + 6);
-        roll(*segment.roll, second.adjusted(0, 0, -2, 0), segment.roll->reason == core::RollReason::Unknown);
+        roll(*segment.roll, second.adjusted(0, 0, -2, 0));
     }
 }
 
 /// A roll by size is the usual one, so the others stand out.
-void TimelinePainter::roll(const core::SegmentRoll& roll, const QRectF& room, bool doubted)
+void TimelinePainter::roll(const core::SegmentRoll& roll, const QRectF& room)
 {
     const core::RollReason reason = roll.reason == core::RollReason::Unknown ? roll.likely : roll.reason;
-    const bool usual = reason == core::RollReason::Size || reason == core::RollReason::Unknown;
+    if (reason == core::RollReason::Unknown) {
+        return;
+    }
+    const bool usual = reason == core::RollReason::Size;
     const QFont& font = usual ? font_ : boldFont_;
-    const QString words = reason == core::RollReason::Unknown
-                              ? tr("unknown")
-                              : timelineWords::roll(roll) + QLatin1String(doubted ? "?" : "");
+    const QString words = timelineWords::roll(roll);
     const int side = scaled(12);
     const double left = room.right() - QFontMetricsF(font).horizontalAdvance(words) - side - 3;
     write(room, words, font, tints_.color(usual ? Tint::Text2 : Tint::Text), Qt::AlignRight);
-    if (left >= room.left() && reason != core::RollReason::Unknown) {
+    if (left >= room.left()) {
         icon(reason == core::RollReason::Time ? QStringLiteral("time-index") : QStringLiteral("log"), Tint::Text2)
             .paint(&painter_, QRectF(left, room.center().y() - side / 2.0, side, side).toRect());
     }
@@ -325,7 +342,10 @@ void TimelinePainter::batches()
         QRectF box = places(scene_.axis.segmentRange(row), pins);
         painter_.fillRect(QRectF(box.left(), band.top + band.height / 3.0, box.width(), band.height / 3.0),
                           tints_.color(Tint::Alternate));
-        if (segment.indexFinding && *segment.indexFinding < scene_.titles.size()) {
+        const bool ofWholeFile = std::ranges::any_of(scene_.data.marks, [&segment](const TimelineMark& mark) {
+            return mark.finding == segment.indexFinding && !mark.placed;
+        });
+        if (ofWholeFile && *segment.indexFinding < scene_.titles.size()) {
             const Look look = segment.worst.value_or(Look::Wrong);
             painter_.fillRect(box, tints_.background(look));
             write(box.adjusted(10, 0, -10, 0), localized(scene_.titles[*segment.indexFinding]), boldFont_,
@@ -362,6 +382,14 @@ void TimelinePainter::batches()
         outcome(each, box);
         if (each.indexed) {
             pin(box.left(), pins);
+        }
+        const std::vector<TimelineMark>& marks = scene_.data.marks;
+        for (auto mark = std::ranges::lower_bound(marks, each.from, {}, &TimelineMark::offset);
+             mark != marks.end() && mark->offset < each.to; ++mark) {
+            if (mark->ofIndex && mark->placed && mark->look < Look::Ok) { // the batch that a wrong entry stands for
+                painter_.fillRect(QRectF(box.left() - 1, pins.top, 3, pins.height), tints_.foreground(mark->look));
+                painter_.fillRect(QRectF(box.left() - 4, pins.top, 9, 6), tints_.foreground(mark->look));
+            }
         }
         const bool chosen = scene_.choice.length > 0
                                 ? scene_.choice.pos - each.pos() < each.batch.header.size &&

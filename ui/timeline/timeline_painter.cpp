@@ -63,7 +63,9 @@ void TimelinePainter::paint(const QRectF& exposed)
     painter_.fillRect(exposed, tints_.color(Tint::Base));
     painter_.setFont(font_);
     if (scene_.data.segments.empty()) {
-        const QString sentence = scene_.data.logStart
+        const bool notSent = scene_.data.account && scene_.data.account->count(core::OffsetState::NotSent) > 0;
+        const QString sentence = notSent ? tr("The segments were not sent.")
+                                 : scene_.data.logStart
                                      ? tr("No segments: the broker would start an empty log at offset %1.")
                                            .arg(formatOffset(*scene_.data.logStart))
                                      : tr("No segments: the broker would start an empty log.");
@@ -240,9 +242,7 @@ void TimelinePainter::ruler()
 void TimelinePainter::epochs()
 {
     const TimelineBand& band = scene_.lanes.band(TimelineLane::Epochs);
-    if (scene_.data.epochs.empty()) {
-        drawElided(&painter_, places(scene_.scale.range(), band), tr("No leader-epoch-checkpoint"), font_,
-                   tints_.color(Tint::Text2));
+    if (band.height == 0) {
         return;
     }
     double drawnTo = -1e9;
@@ -377,10 +377,10 @@ void TimelinePainter::findings()
     const auto isChosen = [this](const MergedMark& mark) {
         return scene_.choice.mark >= mark.first && scene_.choice.mark <= mark.last;
     };
-    // The ruler keeps its numbers where the box of a segment already tells of an index.
+    // The ruler keeps its numbers where the box of a segment already tells of a whole index file.
     const auto isWrong = [&](const MergedMark& mark) {
-        return mark.worst < Look::Ok &&
-               (full || scene_.level != TimelineLevel::Segments || !scene_.data.marks[mark.mark].ofIndex);
+        const TimelineMark& own = scene_.data.marks[mark.mark];
+        return mark.worst < Look::Ok && (full || scene_.level != TimelineLevel::Segments || !own.ofIndex || own.placed);
     };
     const auto drawGlyph = [&](const MergedMark& mark) {
         const QRectF place(mark.pixel - size / 2.0, band.middle() - size / 2.0, size, size);
@@ -399,8 +399,19 @@ void TimelinePainter::findings()
     std::size_t labels = 0;
     for (const MergedMark& mark : wrong) {
         const std::size_t finding = scene_.data.marks[mark.mark].finding;
-        const QString title =
-            finding < scene_.titles.size() ? localized(scene_.titles[finding]) : timelineWords::lookName(mark.worst);
+        const core::Offset offset{scene_.data.marks[mark.mark].offset};
+        const core::AccountRange* const range =
+            scene_.data.account != nullptr ? scene_.data.account->at(offset) : nullptr;
+        const bool isCorrupt =
+            range != nullptr && range->state == core::OffsetState::Corrupt && !scene_.data.marks[mark.mark].ofIndex;
+        const AbsentRange* const hole = absentAt(scene_.data.holes, offset.value);
+        if (!full && hole != nullptr && mark.count == 1 &&
+            scene_.boxOf(*hole, band).width() > scaled(kLeastTickPixels)) {
+            continue; // it has its own label
+        }
+        const QString title = isCorrupt && !full ? tr("%1 corrupt").arg(formatCount(range->offsets.size()))
+                              : finding < scene_.titles.size() ? localized(scene_.titles[finding])
+                                                               : timelineWords::lookName(mark.worst);
         const QString more = mark.count > 1 ? u'+' + formatCount(mark.count - 1) : QString();
         const QColor ink = tints_.foreground(mark.worst);
         double end = mark.pixel + size / 2.0;

@@ -98,7 +98,7 @@ private:
     void segments();
     QRectF segmentBox(std::size_t row, const TimelineBand& band);
     void segmentLabels(std::size_t row, QRectF box);
-    void roll(const core::SegmentRoll& roll, const QRectF& room, bool doubted);
+    void roll(const core::SegmentRoll& roll, const QRectF& room);
     void harms(const TimelineBand& band);
     // The offsets that no segment has: timeline_absent.cpp.
     void holes(const TimelineBand& band);

@@ -10,12 +10,14 @@
 #include <algorithm>
 #include <array>
 
+#include "core/health/catalogue/marks.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
+#include "ui/document/shown_bookmarks.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -103,6 +105,18 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
         context.actions.handle(QString::fromLatin1(kAxisActions[i]), this,
                                [this, i] { setAxis(static_cast<TimelineAxisKind>(i)); });
     }
+    context.actions.handle(QStringLiteral("view.showPlace"), this, [this] { canvas_->fly(); });
+    const ShownBookmarks& bookmarks = ShownBookmarks::of(context.document);
+    connect(&bookmarks, &ShownBookmarks::changed, this, [this, &bookmarks] {
+        std::vector<std::int64_t> offsets;
+        for (const Selection& place : bookmarks.places()) {
+            if (place.offset) {
+                offsets.push_back(place.offset->value);
+            }
+        }
+        canvas_->setBookmarks(std::move(offsets));
+    });
+    connect(canvas_, &TimelineCanvas::landed, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, &TimelineView::reload);
     connect(&context.document, &Document::logGrew, this, &TimelineView::grow);
     connect(&context.pages, &Pages::hitsChanged, canvas_, &TimelineCanvas::setHits);
@@ -309,7 +323,7 @@ void TimelineView::showMenu(const QPoint& globalPos, qint64 offset, const QStrin
     menu->addSeparator();
     menu->addAction(tr("Copy Offset"), this, [offset] { copyText(QString::number(offset)); });
     menu->addAction(tr("Copy Description"), this, [description] { copyText(description); });
-    menu->addAction(tr("Copy as Picture"), this, [this] { QApplication::clipboard()->setPixmap(canvas_->grab()); });
+    context_.actions.addTo(*menu, {"edit.copyPicture"});
     menu->popup(globalPos);
 }
 
@@ -348,13 +362,20 @@ bool TimelineView::isInWorkspace() const
 
 void TimelineView::takeFindings()
 {
-    canvas_->setFindings(context_.document.findings(), context_.preferences.showNormal());
+    const std::vector<core::Finding>& findings = context_.document.findings();
+    std::set<std::size_t> witnesses;
+    for (const core::Incident& incident : context_.document.verdict().incidents) {
+        if (incident.cause < findings.size() && findings[incident.cause].has(core::Trait::OffsetGap)) {
+            witnesses.insert(incident.related.begin(), incident.related.end());
+        }
+    }
+    canvas_->setFindings(findings, context_.preferences.showNormal(), witnesses);
     followSelection();
 }
 
 void TimelineView::takeStart()
 {
-    const StartHandle start = context_.document.starts().current();
+    const StartHandle start = knownStart(context_.document);
     canvas_->setStart(start == nullptr ? nullptr : &start->loss);
     takeHarms();
 }
@@ -423,7 +444,7 @@ std::optional<std::size_t> TimelineView::markOf(const Selection& selection) cons
     const std::vector<TimelineMark>& marks = canvas_->data().marks;
     for (std::size_t row = 0; row < marks.size(); ++row) {
         if (const core::Finding& finding = findings[marks[row].finding]; finding.id == id && finding.file == file) {
-            if (finding.places.empty() || finding.places[marks[row].place].filePos == selection.pos) {
+            if (finding.places.empty() || core::placeAt(finding, selection.pos) == marks[row].place) {
                 return row;
             }
             first = marks[row].place == 0 ? row : first;

@@ -26,7 +26,10 @@ public:
     TimelineView(const ViewContext& context, QWidget* parent);
     ~TimelineView() override;
 
-    bool isLoaded() const override { return transactions_ != Loading::Running && !reading_ && !judging_; }
+    bool isLoaded() const override
+    {
+        return !canvas_->isFlying() && transactions_ != Loading::Running && !reading_ && !judging_;
+    }
     TimelineCanvas* canvas() const { return canvas_; }
 
 protected:

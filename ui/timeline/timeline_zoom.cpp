@@ -73,7 +73,7 @@ void TimelineCanvas::findLevel()
 
 std::optional<ValueRange> TimelineCanvas::wantedCloseUp() const
 {
-    if (data_.segments.empty() || !(goal_ || isNear())) {
+    if (data_.segments.empty() || !(goal_ || isNear() || showsRates(data_, axis_, scale()))) {
         return std::nullopt;
     }
     const ValueRange whole{data_.from, data_.to};
@@ -139,6 +139,7 @@ void TimelineCanvas::setRange(const FineRange& range)
 
 void TimelineCanvas::show(const FineRange& range)
 {
+    stopFlight();
     goal_.reset();
     if (range.isSame(range_) || range.to <= range.from) {
         return;
@@ -168,6 +169,7 @@ void TimelineCanvas::showOffsets(const ValueRange& offsets)
 
 void TimelineCanvas::pan(double pixels)
 {
+    stopFlight();
     goal_.reset();
     const TimelineScale now = scale();
     setRange(rangeBetween(now, now.left() + pixels, now.right() + pixels, axis_.range()));

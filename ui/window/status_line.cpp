@@ -106,7 +106,8 @@ QString StatusLine::selectionText() const
     }
     if (at.length > 0) {
         //: %1 is "offset N · byte N"
-        text = tr("%1 · %2 bytes selected").arg(text, formatCount(at.length));
+        text = at.length == 1 ? tr("%1 · 1 byte selected").arg(text)
+                              : tr("%1 · %2 bytes selected").arg(text, formatCount(at.length));
     }
     return text;
 }

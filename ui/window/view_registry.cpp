@@ -46,7 +46,11 @@ Badge badgeOf(const Document& document, bool (*counts)(const core::Finding&))
 
 Badge healthBadge(const Document& document)
 {
-    return badgeOf(document, [](const core::Finding& each) { return !each.harmless; });
+    Badge badge = badgeOf(document, core::isProblem);
+    if (const std::vector<core::Incident>& incidents = document.verdict().incidents; !incidents.empty()) {
+        badge.count = std::ranges::count(incidents, core::Incident::Kind::Problem, &core::Incident::kind);
+    }
+    return badge;
 }
 
 Badge indexBadge(const Document& document)
@@ -103,7 +107,6 @@ std::vector<ViewSpec> makeViews()
                      .title = QT_TRANSLATE_NOOP("ui::View", "Health"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Health"),
                      .shortcut = "Ctrl+1",
-                     .docks = ViewDocks::Bytes,
                      .make = make<HealthView>,
                      .badge = healthBadge});
     views.push_back({.id = "replicas",
@@ -188,6 +191,7 @@ std::vector<ViewSpec> makeViews()
                      .title = QT_TRANSLATE_NOOP("ui::View", "Repair plan"),
                      .place = ViewPlace::Closable,
                      .ofSeveral = true,
+                     .keepsTimeline = true,
                      .make = make<PlanView>});
     views.push_back({.id = "bytes",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Bytes"),

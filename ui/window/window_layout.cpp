@@ -15,6 +15,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
+#include "ui/window/absence_cover.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/jobs_panel.h"
 #include "ui/window/workspace.h"
@@ -32,7 +33,7 @@ constexpr int kRoomyHeight = 900;  // of the window; the bottom docks grow beyon
 constexpr int kFieldsPercent = 34; // of the width that it shares with Bytes
 constexpr int kWidestFields = 540;
 constexpr int kHeightForLanes = 1000;
-constexpr int kHeightForHealthDocks = 620;
+constexpr int kHeightForDocks = 620;
 constexpr int kLeastBytesWidth = 380;
 constexpr int kPercent = 100;
 constexpr int kWidthForFilesAndHelp = 1800;
@@ -153,8 +154,11 @@ void WindowLayout::setWorkspace(Workspace* workspace)
         delete frames_.take(id);
     }
     files_ = nullptr;
+    delete std::exchange(cover_, nullptr);
     workspace_ = workspace;
     if (workspace_ != nullptr) {
+        cover_ = new AbsenceCover(workspace_->context(),
+                                  {dock(QStringLiteral("bytes")), dock(QStringLiteral("fields"))}, window_);
         files_ = new FilesPanel(workspace_->document(), workspace_->selection(), docks_.value(filesId()));
         connect(files_, &FilesPanel::unfoldRequested, this, [this] {
             unfolded_ = true;
@@ -186,7 +190,7 @@ void WindowLayout::setWorkspace(Workspace* workspace)
 
 QSet<QString> WindowLayout::shownOn(const QString& page) const
 {
-    QSet<QString> shown = wishes_.value(page, tiny_ && page == u"health" ? QSet<QString>() : defaultsOf(page));
+    QSet<QString> shown = wishes_.value(page, tiny_ && page == u"log" ? QSet<QString>() : defaultsOf(page));
     shown.remove(filesId());
     return shown + wishes_.value(everyPage());
 }
@@ -198,6 +202,9 @@ void WindowLayout::setPage(const QString& page)
     enlarged_.reset();
     fitTimeline();
     apply();
+    if (cover_ != nullptr) {
+        cover_->refresh();
+    }
 }
 
 void WindowLayout::toggleEnlarged()
@@ -384,7 +391,7 @@ void WindowLayout::setTimelineFull(bool full)
 
 void WindowLayout::resized()
 {
-    const bool tiny = window_->height() < kHeightForHealthDocks;
+    const bool tiny = window_->height() < kHeightForDocks;
     if (std::exchange(tiny_, tiny) != tiny || narrow_ != isNarrow()) {
         arrange();
         apply();

@@ -16,6 +16,7 @@ class QMainWindow;
 
 namespace ui {
 
+class AbsenceCover;
 class FilesPanel;
 class PanelHeader;
 class Workspace;
@@ -72,6 +73,7 @@ private:
     int textSize_ = 0; // per cent that the sizes are for
     Workspace* workspace_ = nullptr;
     FilesPanel* files_ = nullptr;
+    AbsenceCover* cover_ = nullptr;
     QHash<QString, QDockWidget*> docks_;
     QHash<QString, PanelHeader*> titles_;
     QHash<QString, QWidget*> frames_; // around a panel's own header

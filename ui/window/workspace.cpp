@@ -1,6 +1,8 @@
 #include "ui/window/workspace.h"
 
+#include <QCoreApplication>
 #include <QEvent>
+#include <QKeyEvent>
 #include <QStackedWidget>
 #include <QStyle>
 #include <QTabBar>
@@ -64,6 +66,12 @@ private:
     mutable std::map<std::tuple<QString, QString, bool, bool, bool, int, QFont>, QSize> sizes_;
 };
 
+bool isLoneIndex(const Document& document)
+{
+    return document.partition() != nullptr && document.partition()->segments.empty() &&
+           document.glance().opened.file.ends_with("index");
+}
+
 } // namespace
 
 Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions, Preferences& preferences,
@@ -81,6 +89,12 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     setObjectName(QStringLiteral("workspace"));
     document_->setBackupRoot([&preferences] { return backupRootOf(preferences); });
     onEvent(this, {QEvent::Resize}, [this] { fitTabs(); });
+    onKey(stack_, [this](const QKeyEvent& key) { // that no part of the page has taken
+        const bool zooms = key.key() >= Qt::Key_0 && key.key() <= Qt::Key_4 && isTimelineShown() &&
+                           (key.modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier)) == Qt::NoModifier;
+        QKeyEvent copy(QEvent::KeyPress, key.key(), Qt::NoModifier);
+        return zooms && QCoreApplication::sendEvent(timeline_->focusProxy(), &copy);
+    });
     auto* column = layColumn(this, {});
     for (const ViewSpec& spec : allViews()) {
         if (spec.place == ViewPlace::Timeline) {
@@ -111,6 +125,9 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         } else if (again && was && document_->hasWritten() && document_->partition() != nullptr) {
             // The user watches the place heal. A repair may move its bytes, but not its offset.
             selection_->replace({.dir = decodedName(document_->partition()->dir), .offset = was});
+        }
+        if (isLoneIndex(*document_) && wanted_.isEmpty() && page_.isEmpty()) {
+            wanted_ = QStringLiteral("indexes");
         }
         chosenByUs_ = {};
         const bool otherScope = std::exchange(scope_, document_->scope()) != document_->scope();
@@ -395,7 +412,7 @@ void Workspace::setTimelineFull(bool full)
 bool Workspace::isTimelineShown() const
 {
     const ViewSpec* spec = findView(page_);
-    return document_->partition() != nullptr &&
+    return document_->partition() != nullptr && !isLoneIndex(*document_) &&
            (spec == nullptr || spec->place == ViewPlace::Page || spec->keepsTimeline) &&
            page_ != u"replicas"; // which has a row for each broker
 }

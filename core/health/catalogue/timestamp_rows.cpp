@@ -23,7 +23,8 @@ constexpr FindingText kAgeExpired{.variant = "expired",
 constexpr FindingText kAgeExpiredByDefault{
     .variant = "expired-by-default",
     .inService = CORE_TEXT("core", "With the default retention.ms ({retention}), segment {segment} expired at "
-                                   "{deletableFrom}. The next retention check deletes it.")};
+                                   "{deletableFrom}. The next retention check deletes it, unless the topic's "
+                                   "cleanup.policy is compact.")};
 
 const CheckRow kTimestampRows[] = {
     {.info = {"ts-far-future", Depth::Walk, CORE_TEXT("core", "Timestamp in the future"),

@@ -59,6 +59,10 @@ public:
         } else {
             readTxn(row, wrong);
         }
+        if (!segment_.hasLog) {
+            row.has = {};
+            row.effect = sentence(CORE_TEXT("core", "Without its .log file, an index cannot be verified."));
+        }
         if (fault != nullptr && fault->kind == IndexFault::Kind::Entries && row.should.empty()) {
             row.should = indexBrief(fault->finding);
         } else if (fault == nullptr && slot >= segment_.of(file_).listedUpTo) {
@@ -95,7 +99,8 @@ private:
         const std::int64_t position = at<OffsetEntry>(row.slot).position;
         const auto logBytes = static_cast<std::int64_t>(locator_.log().size());
         const bool isLast = row.slot + 1 >= entries();
-        const std::int64_t gap = (isLast ? logBytes : at<OffsetEntry>(row.slot + 1).position) - position;
+        const std::int64_t gap =
+            (isLast ? (segment_.hasLog ? logBytes : position) : at<OffsetEntry>(row.slot + 1).position) - position;
         const Offset next = isLast ? segment_.end : offsetAt(row.slot + 1);
         const TextArg served = offsetsOf(row.offset, next > row.offset ? next + -1 : row.offset);
         row.values = {arg::offset(row.offset.value), arg::byte(position), arg::count(gap)};

@@ -214,6 +214,28 @@ IndexHealth indexHealth(const PartitionDir& partition, std::span<const SegmentGl
     return health;
 }
 
+void listIndexesWithoutLog(IndexHealth& health, const PartitionDir& partition)
+{
+    for (const auto& [entry, name] : partition.files) {
+        const std::optional<IndexFile> kind = indexFileOf(entry.name);
+        if (!kind || !name.base) {
+            continue;
+        }
+        auto row = std::ranges::lower_bound(health.segments, *name.base, {}, &SegmentIndexHealth::base);
+        if (row == health.segments.end() || row->base != *name.base) {
+            row = health.segments.insert(row, {*name.base, *name.base, 0, false});
+        }
+        IndexFileHealth& file = row->files.at(static_cast<std::size_t>(*kind));
+        health.files += std::size_t{file.faults.empty()};
+        file.exists = true;
+        file.entries = entry.size / entryBytesOf(*kind);
+        for (const IndexFault& fault : file.faults) { // it ends in zeros
+            file.entries = static_cast<std::size_t>(
+                numberOf(fault.finding, "entries").value_or(static_cast<std::int64_t>(file.entries)));
+        }
+    }
+}
+
 void nameCopiedIndexes(IndexHealth& health, const PartitionDir& partition)
 {
     std::size_t comparisons = 64;

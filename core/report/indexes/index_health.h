@@ -79,6 +79,9 @@ struct IndexHealth {
 IndexHealth indexHealth(const PartitionDir& partition, std::span<const SegmentGlance> glances,
                         std::optional<Offset> logEnd, std::span<const Finding> findings);
 
+/// For a directory without segments: its index files with their entries, although nothing can verify them.
+void listIndexesWithoutLog(IndexHealth& health, const PartitionDir& partition);
+
 /// Where most entries of an offset index are wrong and another segment's index has the same bytes, says so in `detail`.
 void nameCopiedIndexes(IndexHealth& health, const PartitionDir& partition);
 

@@ -112,9 +112,10 @@ private Q_SLOTS:
         const QAbstractItemModel* const list = w.child<ui::FindingList>()->model();
         QStringList first;
         for (int group = 0; group < 3; ++group) {
-            first << list->index(0, 0, list->index(group, 0)).data().toString();
+            first << list->index(group, 0).data().toString();
         }
-        QCOMPARE(first.join(u'|'), u"Batch length too large|Missing segment|Zeros inside a segment"_s);
+        QCOMPARE(first.join(u'|'),
+                 u"Flipped bit in a batch length|Segment 7,812 is missing|4.0 KiB of zeros in segment 10,942"_s);
         QCOMPARE(std::ranges::count_if(
                      w.canvas().data().marks,
                      [](const ui::TimelineMark& mark) { return mark.look == ui::Look::Loss && mark.offset == 7812; }),

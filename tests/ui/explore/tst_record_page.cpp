@@ -186,11 +186,12 @@ private Q_SLOTS:
         test::flipBit(files[builder.path(0, ".log")], flipped);
         Page p(files);
         QCOMPARE(p.offsets(), u"0 1 – 2 1 2 3"_s);
-        QCOMPARE(p.current(Records::Value),
-                 u"Corrupt batch: CRC mismatch at position %1."_s.arg(segment.batches()[1].pos));
+        QCOMPARE(p.current(Records::Batch), u"flipped bit here"_s);
         p.press(Qt::Key_Home);
         p.press(Qt::Key_Down);
-        QVERIFY((p.hex().marks().flipped == ui::ByteSpan{flipped, 1}) && p.hex().cellRect(flipped));
+        QCOMPARE(p.current(Records::Value),
+                 u"Corrupt batch: CRC mismatch at position %1."_s.arg(segment.batches()[1].pos));
+        QVERIFY((p.hex().marks().wrong == std::vector{ui::ByteSpan{flipped, 1}}) && p.hex().cellRect(flipped));
         const QModelIndex crc = p.fields().model()->index(4, 0, p.fields().model()->index(0, 0));
         QVERIFY(crc.data() == u"crc"_s && p.fields().viewport()->rect().contains(p.fields().visualRect(crc).center()));
     }

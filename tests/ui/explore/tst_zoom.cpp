@@ -95,7 +95,8 @@ private Q_SLOTS:
             for (int notch = 0; notch < 40 && (passed.empty() || passed.back() != Level::Batch); ++notch) {
                 if (passed.empty() || passed.back() != z.canvas().level()) {
                     passed.push_back(z.canvas().level());
-                    QVERIFY(z.paints(u"CRC mismatch"_s));
+                    QVERIFY(
+                        z.paints(u"%1 corrupt"_s.arg(z.canvas().data().account->count(core::OffsetState::Corrupt))));
                 }
                 z.wheel(z.at(3040), 120);
             }
@@ -188,10 +189,11 @@ private Q_SLOTS:
     void aLowWindowHasTheAxisAndOffersTheLanes()
     {
         Zoomer z;
-        QVERIFY(z.paints(u"5,000"_s) && !z.paints(u"Epochs"_s));
+        QVERIFY(z.paints(u"5,000"_s) && !z.paints(u"Findings"_s));
         QVERIFY(!z.window().actions().action(u"view.timeline"_s)->isChecked());
         z.click(z.child<QToolButton>(u"timeline.expand"_s));
-        QVERIFY(z.paints(u"Epochs"_s) && z.window().actions().action(u"view.timeline"_s)->isChecked());
+        QVERIFY(z.paints(u"CRC mismatch"_s) && !z.paints(u"Epochs"_s)); // there is only one
+        QVERIFY(z.paints(u"Findings"_s) && z.window().actions().action(u"view.timeline"_s)->isChecked());
         z.goTo(3042, Qt::Key_4);
         QVERIFY(z.paints(u"Flipped bit at position %L1"_s.arg(z.flipped)));
         z.press(Qt::Key_T, Qt::ControlModifier | Qt::ShiftModifier);
@@ -239,7 +241,7 @@ private Q_SLOTS:
         QCOMPARE(z.row(Columns::Batch), u"unverified"_s);
         z.enter(Qt::Key_G, u"3042"_s);
         QCOMPARE(z.row(Columns::Batch), u"flipped bit here"_s);
-        QVERIFY((z.hex().marks().flipped == ui::ByteSpan{z.flipped, 1}) && z.hex().cellRect(z.flipped));
+        QVERIFY((z.hex().marks().wrong == std::vector{ui::ByteSpan{z.flipped, 1}}) && z.hex().cellRect(z.flipped));
         const ui::FieldTreeModel& fields = z.child<ui::FieldsPanel>()->model();
         QVERIFY(fields.index(0, ui::FieldTreeModel::Value).data().toString().contains(u"unverified"));
         const QModelIndex value = fields.indexOf(z.flipped, 1);

@@ -11,6 +11,13 @@ struct DocumentProbe {
         document.whole_.assessment = std::move(assessment);
         document.refreshVerdict();
     }
+
+    static void setFindings(Document& document, std::vector<core::Finding> findings)
+    {
+        document.findings_ = std::move(findings);
+        document.verdict_.incidents = core::incidentsOf(document.findings_);
+        emit document.findingsChanged();
+    }
 };
 
 } // namespace ui

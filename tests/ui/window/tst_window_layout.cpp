@@ -114,6 +114,7 @@ private Q_SLOTS:
         bench.open(bench.orders());
         ui::MainWindow& window = bench.window();
         window.layoutOfDocks().setShown(u"files"_s, true);
+        window.layoutOfDocks().setShown(u"bytes"_s, true);
         const QDockWidget* bytes = window.layoutOfDocks().dock(u"bytes"_s);
         const QDockWidget* files = window.layoutOfDocks().dock(u"files"_s);
         QTRY_COMPARE(bytes->height(), 224);

@@ -1,0 +1,436 @@
+// Health, Fields, Bytes and the timeline show the same bytes and the same severity for a finding.
+
+#include <QDockWidget>
+#include <QLabel>
+#include <QTest>
+#include <QWheelEvent>
+
+#include "core/health/catalogue/check_row.h"
+#include "tests/support/damage.h"
+#include "tests/ui/explore/explorer.h"
+#include "tests/ui/window/document_probe.h"
+#include "ui/bytes/field_tree_model.h"
+#include "ui/bytes/hex_view.h"
+#include "ui/health/health_detail.h"
+#include "ui/health/health_list.h"
+#include "ui/health/health_view.h"
+#include "ui/health/place_picture.h"
+#include "ui/indexes/index_diagram.h"
+#include "ui/look/row_table.h"
+#include "ui/look/words.h"
+#include "ui/partitions/partitions_view.h"
+#include "ui/timeline/timeline_canvas.h"
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kSegment = u"00000000000000004684"_s;
+
+class MarkedWindow : public test::Explorer {
+public:
+    static QString pictured(const char* logDir)
+    {
+        return QString::fromStdString(test::fixture("account/pictured") + "/pictured/" + logDir);
+    }
+    void openPictured(const char* logDir = "data")
+    {
+        open(pictured(logDir) + u"/orders-0"_s);
+        idle();
+    }
+    /// The intact replica, with these bits of one file flipped.
+    void openFlipped(const QString& file, std::size_t position, unsigned bits)
+    {
+        const std::string copy = demo().toStdString() + "-flipped";
+        test::copyTree(pictured("replica").toStdString(), copy);
+        const std::string path = copy + "/orders-0/" + file.toStdString();
+        test::ByteVector bytes = test::readFile(path);
+        bytes.at(position) ^= static_cast<std::byte>(bits);
+        test::writeFile(path, bytes);
+        open(QString::fromStdString(copy + "/orders-0"));
+        idle();
+    }
+    void showDocks()
+    {
+        window().layoutOfDocks().setShown(u"bytes"_s, true);
+        window().layoutOfDocks().setShown(u"fields"_s, true);
+        idle();
+    }
+    ui::HealthView& health() { return *child<ui::HealthView>(); }
+    const ui::PlacePicture& picture() { return health().detail().picture(); }
+    ui::FieldTreeModel& fields() { return *child<ui::FieldTreeModel>(); }
+    ui::TimelineCanvas& canvas() { return *child<ui::TimelineCanvas>(); }
+    const std::vector<ui::ByteSpan>& wrongBytes() { return child<ui::HexView>()->marks().wrong; }
+
+    QString readings()
+    {
+        QStringList all;
+        for (const ui::PlacePicture::Reading& each : picture().readings()) {
+            const QByteArray bytes(reinterpret_cast<const char*>(each.bytes.data()), std::ssize(each.bytes));
+            all << QStringList{each.label, QString::fromLatin1(bytes.toHex()), each.value}.join(u' ').trimmed();
+        }
+        return all.join(u'|');
+    }
+    /// The innermost fields that Fields blames.
+    QStringList blamedFields(const QModelIndex& parent = {})
+    {
+        QStringList names;
+        for (int row = 0; row < fields().rowCount(parent); ++row) {
+            const QModelIndex index = fields().index(row, 0, parent);
+            const core::Field& field = *fields().field(index);
+            names += field.children.empty() && (field.damaged || fields().lookOfField(field))
+                         ? QStringList{QString::fromLatin1(field.spec->name)}
+                         : blamedFields(index);
+        }
+        return names;
+    }
+    static QString labels(const QWidget& widget)
+    {
+        QString text;
+        for (const QLabel* const label : widget.findChildren<QLabel*>()) {
+            text += label->isVisible() ? label->text() + u'\n' : QString();
+        }
+        return text;
+    }
+};
+
+/// A finding of this kind at the second batch or entry of a file that it can be about.
+core::Finding findingOf(const core::CheckInfo& check, core::Severity severity)
+{
+    core::Finding finding;
+    finding.id = check.id;
+    finding.severity = severity;
+    finding.segment = core::Offset{4684};
+    finding.dir = "orders-0";
+    finding.sentence = core::sentence(check.title);
+    const auto at = [&finding](const char* suffix, std::uint64_t pos, std::uint64_t length) {
+        finding.file = kSegment.toStdString() + suffix;
+        finding.places = {{pos, length, core::Offset{5366}}};
+    };
+    finding.has(core::Trait::OffsetIndex) ? at(".index", 8, 8)
+    : finding.has(core::Trait::TimeIndex) ? at(".timeindex", 12, 12)
+    : finding.has(core::Trait::TxnIndex)  ? at(".txnindex", 0, 34)
+    : finding.has(core::Trait::Snapshot)  ? at(".snapshot", 10, 46)
+                                          : at(".log", 42'572, 1085);
+    return finding;
+}
+
+} // namespace
+
+class TestMarks : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void everyKindOfFindingHasOneMark()
+    {
+        MarkedWindow w;
+        const std::string copy = w.demo().toStdString() + "-marked";
+        test::copyTree(MarkedWindow::pictured("replica").toStdString(), copy);
+        test::ByteVector aborted(34);
+        test::patch64(aborted, 18, 5366);
+        test::writeFile(copy + "/orders-0/" + kSegment.toStdString() + ".txnindex", aborted);
+        w.open(QString::fromStdString(copy + "/orders-0"));
+        w.showDocks();
+        std::size_t number = 0;
+        std::size_t withField = 0;
+        for (const core::CheckInfo& check : core::allChecks()) {
+            const auto severity = static_cast<core::Severity>(number++ % 5);
+            const core::Finding finding = findingOf(check, severity);
+            const core::Mark mark = core::markOf(finding, 0);
+            ui::DocumentProbe::setFindings(w.document(), {finding});
+            w.workspace().navigator().goToFinding(finding);
+            QVERIFY(QTest::qWaitFor([&w] { return w.window().isLoaded(); }));
+
+            const ui::Look look = ui::lookOf(severity);
+            const core::MarkedPlace& place = w.picture().place();
+            QVERIFY2(w.health().list().currentIndex().data(ui::FindingModel::kLook) == static_cast<int>(look),
+                     check.id);
+            QVERIFY2(place.mark.pos == mark.pos && place.mark.length == mark.length && !place.cells.empty(), check.id);
+            const core::Field* const field = w.fields().field(w.fields().indexOf(mark.pos, mark.length));
+            QVERIFY2(field != nullptr && w.fields().lookOfField(*field) == look, check.id);
+            QVERIFY2(field->pos == mark.pos && field->length == mark.length, check.id);
+            const std::vector<ui::ByteSpan> exact{{mark.pos, mark.length}};
+            QVERIFY2(mark.isExact() ? w.wrongBytes() == exact : w.wrongBytes().empty(), check.id);
+            if (mark.field != nullptr) {
+                QVERIFY2(field->spec == mark.field && place.markedCell()->field.spec == mark.field, check.id);
+                QVERIFY2(w.blamedFields() == QStringList{QString::fromLatin1(mark.field->name)}, check.id);
+                ++withField;
+            }
+        }
+        QVERIFY(withField > 30);
+    }
+
+    // The batch at 42,572 has the offsets 5,366 to 5,382 and 1,085 bytes. Its third record is at 42,753.
+    void aFlippedBitIsFoundInItsField_data()
+    {
+        QTest::addColumn<QString>("suffix");
+        QTest::addColumn<int>("position");
+        QTest::addColumn<int>("bits");
+        QTest::addColumn<QString>("blamed");
+        QTest::addColumn<QString>("readings");
+        QTest::newRow("longer") << ".log" << 42'582 << 0x10 << "batchLength"
+                                << "is 14 5,169|should be 04 1,073";
+        QTest::newRow("shorter") << ".log" << 42'583 << 0x20 << "batchLength"
+                                 << "is 11 1,041|should be 31 1,073";
+        QTest::newRow("base offset") << ".log" << 42'578 << 0x04 << "baseOffset"
+                                     << "is 10 4,342|should be 14 5,366";
+        QTest::newRow("magic") << ".log" << 42'588 << 0x04 << "magic"
+                               << "is 06 6|should be 02 2";
+        QTest::newRow("value") << ".log" << 42'800 << 0x02 << "value"
+                               << "is 7b “{”|should be 79 “y”";
+        QTest::newRow("index") << ".index" << 23 << 0x04 << "position"
+                               << "is 38 16,440|should be 3c 16,444";
+    }
+
+    void aFlippedBitIsFoundInItsField()
+    {
+        QFETCH(QString, suffix);
+        QFETCH(int, position);
+        QFETCH(int, bits);
+        MarkedWindow w;
+        w.openFlipped(kSegment + suffix, static_cast<std::size_t>(position), static_cast<unsigned>(bits));
+        QTEST(w.readings(), "readings");
+        w.showDocks();
+        QStringList blamed = w.blamedFields();
+        if (std::string_view(QTest::currentDataTag()) == "value") {
+            blamed.removeAll(u"crc"_s); // which does not match
+        }
+        QTEST(blamed.join(u' '), "blamed");
+        QCOMPARE(w.wrongBytes().size(), 1U);
+        QVERIFY(static_cast<std::uint64_t>(position) - w.wrongBytes().front().from < w.wrongBytes().front().length);
+    }
+
+    void aMalformedLineIsShownAmongItsNeighbours()
+    {
+        MarkedWindow w;
+        w.openFlipped(u"leader-epoch-checkpoint"_s, 4, 0x40); // "0 3116" becomes "p 3116"
+        const core::MarkedPlace& place = w.picture().place();
+        QCOMPARE(ui::localized(place.title), u"Line 3"_s);
+        QVERIFY(place.mark.pos == 4 && place.mark.length == 6);
+        QCOMPARE(std::ranges::count(place.cells, true, &core::PlaceCell::startsRow), 3);
+    }
+
+    void healthHasOneRowForEachCause()
+    {
+        MarkedWindow w;
+        w.openPictured();
+        const ui::FindingModel& model = w.health().model();
+        QStringList rows;
+        for (int row = 0; row < 3; ++row) {
+            const ui::ProblemRow cells = model.cells(model.index(row, 0));
+            rows << QStringList{cells.problem, cells.offsets, cells.effect, cells.fix}.join(u'|');
+        }
+        QCOMPARE(rows, (QStringList{u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|The records can "
+                                    "be recovered without a replica."_s,
+                                    u"Segment 7,812 is missing|7,812 – 9,377|Consumers skip these offsets without an "
+                                    "error.|Up to 1,566 records need another replica."_s,
+                                    u"4.0 KiB of zeros in segment 10,942|11,710 – 11,810|Consumers stop here.|Up to "
+                                    "101 records need another replica."_s}));
+        QCOMPARE(model.index(3, 0).data().toString(), u"2 notes, nothing to do"_s);
+        QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 3"_s);
+
+        QVERIFY(!MarkedWindow::labels(w.health()).contains(u"batch-length-huge"));
+        w.click(w.child<QWidget>(u"health.details"_s));
+        QVERIFY(MarkedWindow::labels(w.health()).contains(u"batch-length-huge"));
+        w.click(w.child<QWidget>(u"health.details"_s));
+
+        w.health().list().showRow(model.index(1, 0));
+        w.idle();
+        for (const char* const witness : {"7812.snapshot is still here", "sequence 7,811 to 9,378", "12:13:46.908"}) {
+            QVERIFY2(MarkedWindow::labels(w.health()).contains(QLatin1String(witness)), witness);
+        }
+    }
+
+    void anAbsentOffsetIsExplainedInPlaceOfItsBytes()
+    {
+        MarkedWindow w;
+        w.openPictured();
+        const auto* const where = w.child<QWidget>(u"where"_s);
+        w.enter(Qt::Key_G, u"8500"_s);
+        const QRect list = w.records()->geometry();
+        QVERIFY(where->geometry().contains(w.window().layoutOfDocks().dock(u"bytes"_s)->geometry()));
+        QVERIFY(MarkedWindow::labels(*where).contains(u"Where is offset 8,500?"));
+        w.press(Qt::Key_Down);
+        QVERIFY(!where->isVisible() && w.child<ui::HexView>()->isEnabled());
+        QCOMPARE(w.records()->geometry(), list);
+        w.enter(Qt::Key_G, u"12"_s);
+        QVERIFY(MarkedWindow::labels(*where).contains(u"Deleted by retention."));
+    }
+
+    void aDoubleClickFliesToTheFlippedByte()
+    {
+        MarkedWindow w;
+        w.openFlipped(kSegment + u".log"_s, 42'800, 0x02);
+        ui::FindingList& list = w.health().list();
+        for (QWidget* const widget : std::initializer_list<QWidget*>{list.viewport(), &w.canvas()}) {
+            w.canvas().fit();
+            const QPointF damage(w.canvas().scene().pixelOf(5370), w.canvas().height() / 3.0);
+            QTest::mouseDClick(widget, Qt::LeftButton, {},
+                               widget == &w.canvas() ? damage.toPoint()
+                                                     : list.visualRect(list.currentIndex()).center());
+            w.idle();
+            const ui::TimelineScene scene = w.canvas().scene();
+            const double middle = (scene.scale.left() + scene.scale.right()) / 2;
+            QVERIFY(scene.level == ui::TimelineLevel::Batch && scene.brickAt(middle) != nullptr);
+            const ui::BrickPlace bytes = scene.placeOf(*scene.brickAt(middle));
+            QCOMPARE(bytes.posAt(middle), 42'800U);
+            QVERIFY(bytes.perByte() >= ui::TimelinePainter::kHexCell);
+        }
+    }
+
+    void f8FliesFromProblemToProblem()
+    {
+        MarkedWindow w;
+        w.openPictured();
+        for (const auto& [from, to] : {std::pair(7812, 9378), {11'710, 11'811}, {5366, 5383}}) {
+            w.press(Qt::Key_F8);
+            const ui::ValueRange shown = w.canvas().offsets();
+            QVERIFY(shown.from <= from && to <= shown.to && shown.to - shown.from <= 5 * (to - from));
+        }
+    }
+
+    void aGapBetweenSegmentsIsSelectedInsteadOfItsNeighbour()
+    {
+        MarkedWindow w;
+        w.open(
+            QString::fromStdString(test::fixture("account/deleted-segment") + "/deleted-segment/data/codec-snappy-0"));
+        w.idle();
+        QCOMPARE(w.offset(), 550);
+        QVERIFY(w.canvas().choice().offset == 550 && !w.canvas().choice().segment);
+    }
+
+    void theWheelKeepsHoldOfDamage()
+    {
+        ui::TimelineCanvas canvas(nullptr);
+        canvas.resize(1366, 70);
+        ui::TimelineData log;
+        log.segments = {{.base = 0, .end = 10'000'000}};
+        log.to = 10'000'000;
+        log.harms = {{core::Harm::Corrupt, 6'543'210, 6'543'220}};
+        canvas.setData(log);
+        const QPointF pointer(std::round(canvas.scene().pixelOf(6'543'210)) + 3, 40);
+        for (int step = 0; step < 32; ++step) {
+            QWheelEvent wheel(pointer, pointer, {}, {0, 120}, {}, {}, Qt::NoScrollPhase, false);
+            QCoreApplication::sendEvent(&canvas, &wheel);
+        }
+        QVERIFY(canvas.offsets().contains(6'543'215) && canvas.offsets().span() < 1000);
+    }
+
+    void theListTakesTheKeysOfTheTimelineAndSelectsItsRows()
+    {
+        MarkedWindow w;
+        w.openPictured("replica");
+        w.enter(Qt::Key_G, u"5000"_s);
+        QVERIFY(w.records()->hasFocus());
+        w.press(Qt::Key_4);
+        QVERIFY(w.canvas().level() == ui::TimelineLevel::Batch && w.canvas().offsets().contains(5000));
+        w.press(Qt::Key_1);
+        QVERIFY(!w.canvas().isZoomed());
+        w.press(Qt::Key_A, Qt::ControlModifier);
+        QVERIFY(w.records()->selectionModel()->selectedRows().size() > 50);
+        QVERIFY(w.workspace().selection().current().length < 100);
+    }
+
+    void aBookmarkIsMarkedEverywhere()
+    {
+        MarkedWindow w;
+        w.openPictured("replica");
+        w.enter(Qt::Key_G, u"5000"_s);
+        const QModelIndex key = w.records()->currentIndex().siblingAtColumn(ui::RecordListModel::Key);
+        QVERIFY(!key.data(Qt::DecorationRole).isValid());
+        w.press(Qt::Key_B, Qt::ControlModifier);
+        QVERIFY(key.data(Qt::DecorationRole).isValid());
+        QCOMPARE(w.canvas().bookmarks(), std::vector<std::int64_t>{5000});
+        const ui::HexMarks& marks = w.child<ui::HexView>()->marks();
+        QVERIFY(marks.bookmarked == std::vector{marks.selected});
+    }
+
+    void recentReturnsToWhereTheUserWas()
+    {
+        MarkedWindow w;
+        const QString logDir = MarkedWindow::pictured("replica");
+        w.open(logDir);
+        w.document().openPartition(u"orders-0"_s);
+        w.enter(Qt::Key_G, u"5000"_s);
+        w.enter(Qt::Key_F, u"offset >= 4000"_s);
+        w.canvas().showOffsets({4900, 5100});
+        w.window().open(w.orders());
+        w.idle();
+        w.window().reopen(logDir);
+        QTRY_COMPARE(w.workspace().page(), u"log"_s);
+        w.idle();
+        QCOMPARE(w.document().place(), u"orders-0"_s);
+        QCOMPARE(w.child<QLineEdit>(u"filter"_s)->text(), u"offset >= 4000"_s);
+        QCOMPARE(w.canvas().offsets(), (ui::ValueRange{4900, 5100}));
+        QCOMPARE(w.offset(), 5000);
+    }
+
+    void theIndexDiagramKnowsACorruptBatchAndTakesTheTabKey()
+    {
+        MarkedWindow w;
+        w.openFlipped(kSegment + u".log"_s, 42'800, 0x02);
+        w.press(Qt::Key_3, Qt::ControlModifier);
+        const auto* const diagram = w.child<ui::IndexDiagram>();
+        QVERIFY(ui::markAt(diagram->content().marks, 42'572, 1085) != nullptr);
+        w.canvas().setFocus();
+        QStringList stops;
+        while (stops.size() < 20 && !stops.contains(u"ui::RowTable"_s)) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+            stops << QString::fromLatin1(QApplication::focusWidget()->metaObject()->className());
+        }
+        QVERIFY2(stops.contains(u"ui::IndexDiagram"_s) && stops.join(u' ').contains(u"Plot"),
+                 qPrintable(stops.join(u' ')));
+    }
+
+    void theOverviewShowsWhatIsAbsent()
+    {
+        MarkedWindow w;
+        const auto tiles = [&w](const std::string& name) {
+            w.open(QString::fromStdString(test::fixture("account/" + name) + "/" + name));
+            const ui::PartitionsModel& model = w.child<ui::PartitionsView>()->model();
+            QStringList absent;
+            for (int row = 0; row < model.rowCount(); ++row) {
+                for (int column = 1; column < model.columnCount(); ++column) {
+                    if (model.index(row, column).data(ui::PartitionsModel::kAbsentRole).toBool()) {
+                        absent << model.index(row, 0).data().toString() + u' ' +
+                                      model.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+                    }
+                }
+            }
+            return absent;
+        };
+        // These had no other replica.
+        QCOMPARE(tiles("jbod-first-disk-replaced").first(2), (QStringList{u"solo-0 Broker 1"_s, u"solo-1 Broker 1"_s}));
+        QCOMPARE(tiles("disk-replaced-named-dirs").filter(u"Broker 2"_s).size(), 11);
+    }
+
+    void anIndexOnItsOwnShowsItsEntries()
+    {
+        MarkedWindow w;
+        const QString alone = w.demo() + u"-index/"_s + kSegment + u".index"_s;
+        QVERIFY(QDir().mkpath(QFileInfo(alone).path()));
+        QVERIFY(QFile::copy(MarkedWindow::pictured("replica") + u"/orders-0/"_s + kSegment + u".index"_s, alone));
+        w.open(alone);
+        w.idle();
+        const QAbstractItemModel* const entries = w.child<ui::RowTable>(u"indexes.entries"_s)->model();
+        QCOMPARE(entries->rowCount(), QFileInfo(alone).size() / 8);
+        QCOMPARE(entries->index(2, 3).data().toString(), u"16,444"_s);
+    }
+
+    void aRebuildIsOfferedBesideDamageInAnotherSegment()
+    {
+        MarkedWindow w;
+        const std::string copy = w.demo().toStdString() + "-three";
+        test::copyTree(test::fixture("account/three-faults") + "/three-faults/data", copy);
+        w.open(QString::fromStdString(copy + "/codec-snappy-0"));
+        w.health().list().showRow(w.health().model().index(2, 0));
+        w.idle();
+        w.click(w.child<QWidget>(u"health.rebuild"_s));
+        QTRY_VERIFY(w.document().hasWritten());
+        w.idle();
+        QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 2"_s);
+    }
+};
+
+QTEST_MAIN(TestMarks)
+#include "tst_marks.moc"

@@ -1,0 +1,284 @@
+#include "ui/details/absence_panel.h"
+
+#include <QAction>
+#include <QLabel>
+#include <QPushButton>
+
+#include <algorithm>
+
+#include "core/health/account/account_text.h"
+#include "ui/document/document.h"
+#include "ui/document/names.h"
+#include "ui/document/shown_account.h"
+#include "ui/look/fact_list.h"
+#include "ui/look/fonts.h"
+#include "ui/look/icons.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+namespace {
+
+using RangeSite = core::AccountRange::Site;
+
+class AbsenceText {
+    Q_DECLARE_TR_FUNCTIONS(ui::AbsencePanel)
+};
+
+struct Testimony {
+    QString claim;
+    QString proof;
+};
+
+Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& range)
+{
+    using Kind = core::Witness::Kind;
+    const QString at = formatOffset(witness.offset.value);
+    const QString file = shortenedName(decodedName(witness.fileName()));
+    const QString reached = AbsenceText::tr("The log had reached offset %1.").arg(at);
+    const QString uncompacted = AbsenceText::tr("Compaction did not remove them.");
+    switch (witness.kind) {
+    case Kind::NextBatch:
+        return {AbsenceText::tr("The log continues at %1.").arg(at),
+                AbsenceText::tr("Kafka assigns offsets without gaps.")};
+    case Kind::SegmentName:
+        return {AbsenceText::tr("The next segment begins at %1.").arg(at),
+                AbsenceText::tr("Kafka assigns offsets without gaps.")};
+    case Kind::Snapshot:
+        if (range.site == RangeSite::End) {
+            return {reached, AbsenceText::tr("%1 was written there.").arg(file)};
+        }
+        [[fallthrough]];
+    case Kind::OffsetIndex:
+    case Kind::TimeIndex:
+    case Kind::TxnIndex:
+        return {AbsenceText::tr("A segment began at %1.").arg(at),
+                AbsenceText::tr("%1 is still here, without its .log file.").arg(file)};
+    case Kind::EmptiedSegment:
+        return {AbsenceText::tr("Segment %1 had records.").arg(at),
+                AbsenceText::tr("Its .log file is empty, but its indexes are not.")};
+    case Kind::CutSegment:
+        return {AbsenceText::tr("Segment %1 was longer.").arg(at),
+                AbsenceText::tr("Its time index reaches beyond its .log file.")};
+    case Kind::HighWatermark:
+        return {AbsenceText::tr("The high watermark is %1.").arg(at), QStringLiteral("replication-offset-checkpoint")};
+    case Kind::RecoveryPoint:
+        return {AbsenceText::tr("The recovery point is %1.").arg(at),
+                QStringLiteral("recovery-point-offset-checkpoint")};
+    case Kind::LeaderEpochs:
+        return {AbsenceText::tr("A leader epoch begins at %1.").arg(at), QStringLiteral("leader-epoch-checkpoint")};
+    case Kind::LastUpload:
+        return {AbsenceText::tr("They are not in tiered storage."),
+                AbsenceText::tr("The last upload ends before offset %1.").arg(at)};
+    case Kind::OtherReplica:
+        return {AbsenceText::tr("The records were written."), AbsenceText::tr("Another replica has them.")};
+    case Kind::Journal:
+        return {AbsenceText::tr("A repair gave them up."), AbsenceText::tr("Its journal names these offsets.")};
+    case Kind::CleanupPolicy:
+        return {uncompacted, AbsenceText::tr("cleanup.policy does not include compact.")};
+    case Kind::NoOverride:
+        return {uncompacted, AbsenceText::tr("The cluster metadata sets no cleanup.policy for this topic.")};
+    case Kind::SequenceGap:
+        return {AbsenceText::tr("The records were written."),
+                AbsenceText::tr("A producer's sequence numbers jump here.")};
+    case Kind::NullKey:
+        return {uncompacted, AbsenceText::tr("Offset %1 has no key, which a compacted topic would reject.").arg(at)};
+    case Kind::RepeatedKey:
+        return {uncompacted,
+                AbsenceText::tr("The key of offset %1 occurs again, and both records are still here.").arg(at)};
+    case Kind::NotCleaned:
+        return {uncompacted, AbsenceText::tr("The cleaner has only come as far as offset %1.").arg(at)};
+    }
+    return {};
+}
+
+bool lacksSegment(const core::AccountRange& range)
+{
+    return range.site == RangeSite::BetweenSegments && std::ranges::any_of(range.witnesses, [&](const auto& each) {
+               return each.isOrphan() && each.offset == range.offsets.from;
+           });
+}
+
+QString fateHeadline(const core::AccountRange& range, bool byRetention)
+{
+    using State = core::OffsetState;
+    switch (range.state) {
+    case State::Deleted:
+        return byRetention ? AbsenceText::tr("Deleted by retention.") : AbsenceText::tr("Deleted.");
+    case State::Tiered:
+        return AbsenceText::tr("In tiered storage.");
+    case State::Compacted:
+        return AbsenceText::tr("Removed by compaction.");
+    case State::GivenUp:
+        return AbsenceText::tr("Given up in a repair.");
+    case State::NotSent:
+        return AbsenceText::tr("Not included in this copy.");
+    default:
+        return range.unless != core::AccountRange::Unless::Nothing ? AbsenceText::tr("Possibly missing.")
+               : lacksSegment(range)                               ? AbsenceText::tr("Missing, with the whole segment.")
+                                                                   : AbsenceText::tr("Missing.");
+    }
+}
+
+QString wayBack(const core::AccountRange& range)
+{
+    using State = core::OffsetState;
+    if (range.state == State::Tiered || range.uploaded) {
+        return AbsenceText::tr("Tiered storage has them. The broker fetches them from there when a consumer asks.");
+    }
+    if (range.state == State::NotSent || range.unless == core::AccountRange::Unless::NotCopied) {
+        return AbsenceText::tr("Ask for the other .log files of this partition.");
+    }
+    if (range.state == State::Deleted || range.state == State::Compacted) {
+        return AbsenceText::tr("Kafka removed them on purpose. Only an older backup can still have them.");
+    }
+    return range.onOtherReplica
+               ? AbsenceText::tr("Another replica has them intact, and the repair plan copies them from there.")
+               : AbsenceText::tr("Another replica may still have them. Replication never fills a gap, so they "
+                                 "must be copied.");
+}
+
+} // namespace
+
+QFont explainingFont(QFont font, int height)
+{
+    const int percent = height >= scaled(400) ? 125 : height >= scaled(280) ? 110 : 100;
+    font.setPixelSize(QFontInfo(font).pixelSize() * percent / 100);
+    return font;
+}
+
+AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent)
+    : QWidget(parent)
+    , context_(context)
+    , headline_(plainLabel({}, this))
+    , story_(plainLabel({}, this))
+    , times_(new FactList(this))
+    , knowsTitle_(new QLabel(this))
+    , witnesses_(plainLabel({}, this))
+    , backTitle_(new QLabel(this))
+    , back_(plainLabel({}, this))
+    , add_(newButton(this, "absence.add",
+                     [this] { context_.actions.action(QStringLiteral("file.addFolder"))->trigger(); }))
+{
+    setObjectName(QStringLiteral("absence"));
+    witnesses_->setTextFormat(Qt::RichText);
+    const auto column = [this](const std::vector<BoxItem>& items, Qt::Edges line) {
+        auto* const body = new QWidget;
+        layColumn(body, items, {scaled(22), scaled(12), scaled(16), scaled(6)}, scaled(8))->addStretch();
+        QScrollArea* const area = newScrollArea(this, body);
+        area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        body->setAutoFillBackground(false);
+        setGround(body, Tint::Base, line);
+        return area;
+    };
+    layRow(this, {{column({headline_, story_, times_}, {}), 30},
+                  {column({knowsTitle_, witnesses_}, Qt::LeftEdge), 38},
+                  {column({backTitle_, back_, {add_, 0, Qt::AlignLeading}}, Qt::LeftEdge), 32}});
+    connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &AbsencePanel::refresh);
+    onRestyle(this, [this] { refresh(); });
+    onEvent(this, {QEvent::Resize}, [this] { refresh(); });
+}
+
+void AbsencePanel::setOffset(core::Offset offset)
+{
+    offset_ = offset;
+    refresh();
+}
+
+void AbsencePanel::setAdvice(const QString& advice)
+{
+    advice_ = advice;
+    refresh();
+}
+
+void AbsencePanel::refresh()
+{
+    const std::shared_ptr<const core::Account> account = ShownAccount::of(context_.document).account();
+    const core::AccountRange* const range = account != nullptr ? account->at(offset_) : nullptr;
+    if (range == nullptr) {
+        return;
+    }
+    const QString first = formatOffset(range->offsets.from.value);
+    const QString last = formatOffset(range->offsets.to.value - 1);
+    const bool isLoss = Fate{range->state, range->unless}.isLoss();
+    const bool isDated = range->writtenAfter && range->writtenBefore && range->state >= core::OffsetState::GivenUp;
+    QStringList story;
+    if (!isLoss) { // the times have their own lines
+        core::Account undated{{*range}, account->byRetention};
+        undated.ranges.front().writtenAfter.reset();
+        story << localized(core::fateSentence(undated, offset_));
+    } else {
+        story << (lacksSegment(*range) ? tr("The .log file of segment %1 was deleted or lost.").arg(first) : QString())
+              << tr("Nothing explains why offsets %1 to %2 are gone.").arg(first, last)
+              << (range->inferred ? tr("The files suggest this, but do not prove it.") : QString());
+    }
+    story << (isDated ? tr("The records were written:") : QString());
+    story.removeAll(QString());
+    headline_->setFont(explainingFont(headlineFont(), height()));
+    for (QLabel* const label : {story_, witnesses_, back_}) {
+        label->setFont(explainingFont(bodyFont(), height()));
+    }
+    headline_->setText(fateHeadline(*range, account->byRetention));
+    story_->setText(story.join(u' '));
+    const auto time = [](core::TimestampMs at) { return formatTime(at.value) + u' ' + zoneName(); };
+    times_->setFacts(isDated ? FactList::Facts{{tr("after"), time(*range->writtenAfter)},
+                                               {tr("before"), time(*range->writtenBefore)}}
+                             : FactList::Facts());
+    for (const auto& [label, text] :
+         {std::pair(knowsTitle_, tr("How Seglens knows")), std::pair(backTitle_, tr("How to get them back"))}) {
+        label->setText(text);
+        setQuiet(label, bold(secondaryFont()));
+    }
+    showWitnesses(*range);
+    back_->setText(advice_.isEmpty() || isLoss ? wayBack(*range) : advice_);
+    add_->setText(tr("Add a replica…"));
+    add_->setIcon(icon(QStringLiteral("plus")));
+    add_->setVisible(range->state >= core::OffsetState::GivenUp && !range->onOtherReplica && !range->uploaded);
+}
+
+void AbsencePanel::showWitnesses(const core::AccountRange& range)
+{
+    std::vector<Testimony> all;
+    all.reserve(range.witnesses.size());
+    for (const core::Witness& witness : range.witnesses) {
+        all.push_back(testimonyOf(witness, range));
+    }
+    for (const core::Finding& finding : context_.document.findings()) {
+        const auto before = finding.evidence.find("sequenceBefore");
+        const auto after = finding.evidence.find("baseSequence");
+        const auto producer = finding.evidence.find("producerId");
+        if (before && after && producer && !finding.places.empty() &&
+            finding.places.front().offset == range.offsets.to) {
+            std::erase_if(all, [](const Testimony& each) { return each.claim == tr("The records were written."); });
+            all.push_back({tr("The records were written."),
+                           tr("Producer %1 jumps from sequence %2 to %3 here.")
+                               .arg(localized(*producer), formatCount(before->number), formatCount(after->number))});
+        }
+    }
+    const core::PartitionDir* const partition = context_.document.partition();
+    const auto older = partition == nullptr ? 0 : std::ranges::count_if(partition->segments, [&](const auto& each) {
+        return each.nextBase && each.base < range.offsets.from && each.log.size > 0;
+    });
+    if (range.state == core::OffsetState::Deleted) {
+        all.push_back({tr("The log starts at %1.").arg(formatOffset(range.offsets.to.value)),
+                       tr("Kafka serves nothing below the log start offset.")});
+    } else if (range.state == core::OffsetState::Missing && older > 0) {
+        all.push_back(
+            {tr("Retention did not remove them."),
+             tr("It deletes the oldest first, and %Ln older segment(s) remain.", nullptr, static_cast<int>(older))});
+    }
+    QString html;
+    for (auto each = all.begin(); each != all.end(); ++each) {
+        if (std::find_if(all.begin(), each, [&](const Testimony& other) { return other.claim == each->claim; }) ==
+            each) {
+            html += QStringLiteral("<p style='margin:0 0 8px 0'><b>%1</b><br><span style='color:%2'>%3</span></p>")
+                        .arg(each->claim.toHtmlEscaped(), Tints::current().color(Tint::Text2).name(),
+                             each->proof.toHtmlEscaped());
+        }
+    }
+    witnesses_->setText(html.isEmpty() ? tr("The topic's settings and the files around this range agree with it.")
+                                       : html);
+}
+
+} // namespace ui

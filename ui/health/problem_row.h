@@ -1,0 +1,24 @@
+#pragma once
+// A finding in the four columns of the health page: what is wrong, where, what it does, and what helps.
+
+#include <QString>
+
+#include "core/health/account/account.h"
+#include "core/health/catalogue/finding.h"
+
+namespace ui {
+
+struct ProblemRow {
+    QString problem = {};
+    QString offsets = {};
+    QString effect = {};
+    QString fix = {};
+    bool lossless = false; // the fix
+};
+
+/// `account` may be null.
+ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account);
+/// The corrupt or absent offsets at that place; null if the finding is about something else.
+const core::AccountRange* harmedRange(const core::Finding& finding, std::size_t place, const core::Account* account);
+
+} // namespace ui

@@ -1,0 +1,104 @@
+#include "ui/window/whereabouts.h"
+
+#include <QLineEdit>
+
+#include "ui/document/names.h"
+#include "ui/timeline/timeline_canvas.h"
+#include "ui/window/workspace.h"
+
+namespace ui {
+
+namespace {
+
+using namespace Qt::StringLiterals;
+
+/// The files may have been repaired since, which moves bytes but no offsets.
+Selection storedSelection(const Document& document, const QVariantMap& stored)
+{
+    Selection place{.dir = stored[u"dir"_s].toString(), .finding = stored[u"finding"_s].toString()};
+    if (stored.contains(u"offset"_s)) {
+        place.offset = core::Offset{stored[u"offset"_s].toLongLong()};
+    }
+    const QString file = stored[u"file"_s].toString();
+    const bool exists = std::ranges::count(document.partition()->files, encodedName(file),
+                                           [](const core::NamedFile& each) { return each.entry.name; }) > 0;
+    if (exists && (!place.offset || !place.finding.isEmpty())) {
+        place.file = file;
+        place.segment = core::parseFileName(encodedName(file)).base;
+        place.pos = stored[u"pos"_s].toULongLong();
+        place.length = stored[u"length"_s].toULongLong();
+    }
+    return place;
+}
+
+void arriveAt(Workspace& workspace, const QVariantMap& stored)
+{
+    if (const QString filter = stored[u"filter"_s].toString(); !filter.isEmpty()) {
+        workspace.pages().filterLog(filter);
+    }
+    workspace.showPage(stored[u"page"_s].toString());
+    if (workspace.document().partition() == nullptr) {
+        return;
+    }
+    if (stored.contains(u"dir"_s)) {
+        workspace.selection().replace(storedSelection(workspace.document(), stored));
+    }
+    if (stored.contains(u"from"_s)) {
+        emit workspace.selection().sightRequested(stored[u"from"_s].toLongLong(), stored[u"to"_s].toLongLong());
+    }
+}
+
+} // namespace
+
+QVariantMap whereaboutsOf(Workspace& workspace)
+{
+    if (!workspace.document().hasGlance()) {
+        return {};
+    }
+    // A plan is about the files as they were then.
+    QVariantMap stored{{u"place"_s, workspace.document().place()},
+                       {u"page"_s, workspace.page() == u"plan" ? QString() : workspace.page()}};
+    const View* const records = workspace.view(u"log"_s);
+    if (const auto* const filter = records != nullptr ? records->findChild<QLineEdit*>(u"filter"_s) : nullptr) {
+        stored[u"filter"_s] = filter->text();
+    }
+    if (const auto* const canvas = workspace.timeline()->findChild<TimelineCanvas*>(); canvas->isZoomed()) {
+        stored[u"from"_s] = qint64{canvas->offsets().from};
+        stored[u"to"_s] = qint64{canvas->offsets().to};
+    }
+    const Selection& place = workspace.selection().current();
+    if (place.offset) {
+        stored[u"offset"_s] = qint64{place.offset->value};
+    }
+    if (place != Selection{}) {
+        stored.insert({{u"dir"_s, place.dir},
+                       {u"file"_s, place.file},
+                       {u"pos"_s, quint64{place.pos}},
+                       {u"length"_s, quint64{place.length}},
+                       {u"finding"_s, place.finding}});
+    }
+    return stored;
+}
+
+void returnTo(Workspace& workspace, const QVariantMap& whereabouts)
+{
+    Document& document = workspace.document();
+    const auto onGlance = [&workspace, &document](const std::function<void()>& then) {
+        QObject::connect(&document, &Document::glanceReady, &workspace, then,
+                         static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+    };
+    if (whereabouts.isEmpty()) {
+        return;
+    }
+    onGlance([&workspace, &document, whereabouts, onGlance] {
+        const QString place = whereabouts[u"place"_s].toString();
+        if (place == document.place()) {
+            arriveAt(workspace, whereabouts);
+        } else if (document.caseMap().find(encodedName(place)) != nullptr) {
+            onGlance([&workspace, whereabouts] { arriveAt(workspace, whereabouts); });
+            document.openPartition(place);
+        }
+    });
+}
+
+} // namespace ui
