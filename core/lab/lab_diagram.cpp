@@ -84,6 +84,20 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header, bool judges)
     return cell;
 }
 
+/// Where intact batches go on after bytes that are none. The end of the log if they do not soon.
+std::uint64_t nextIntactBatch(Bytes log, std::uint64_t from)
+{
+    constexpr std::uint64_t kSearchedBytes = 4'096;
+    for (std::uint64_t pos = from + 1; pos < std::min<std::uint64_t>(log.size(), from + kSearchedBytes); ++pos) {
+        const auto header = batchAt(log, pos);
+        if (header && header->size <= kSearchedBytes &&
+            computeBatchCrc(log.subspan(pos, header->size), header->magic) == header->crc) {
+            return pos;
+        }
+    }
+    return log.size();
+}
+
 std::vector<DiagramCell> batchCells(Bytes log, bool judges)
 {
     const std::vector<BatchHeader> batches = framedBatches(log);
@@ -96,8 +110,17 @@ std::vector<DiagramCell> batchCells(Bytes log, bool judges)
     for (const BatchHeader& header : shown) {
         cells.push_back(batchCell(log, header, judges));
     }
-    if (const std::uint64_t end = batches.empty() ? 0 : batches.back().end(); end < log.size()) {
-        cells.push_back({end, log.size() - end, "?", sentence("%1", {arg::fileSize(log.size() - end)}),
+    for (std::uint64_t pos = batches.empty() ? 0 : batches.back().end(); pos < log.size(); pos += cells.back().length) {
+        const bool hasRoom = cells.size() < 2 * kDiagramBatches;
+        if (const auto header = batchAt(log, pos); header && hasRoom) {
+            cells.push_back(batchCell(log, *header, judges));
+            continue;
+        }
+        const std::uint64_t size = (hasRoom ? nextIntactBatch(log, pos) : log.size()) - pos;
+        // In an exercise, a question mark would answer where the fault is.
+        const bool hides = !judges && !cells.empty() && cells.back().batch;
+        cells.push_back({pos, size, hides ? std::to_string(cells.back().batch->nextOffset().value) : "?",
+                         sentence("%1", {arg::fileSize(size)}),
                          judges ? DiagramCell::Kind::Corrupt : DiagramCell::Kind::Plain});
     }
     return cells;
@@ -341,9 +364,11 @@ private:
                 continue;
             }
             for (DiagramCell& cell : cellsOf(before_, path, parseFileName(lastName(path)), judges_)) {
-                // Bytes that can no longer be read as a batch are corrupt, not gone.
-                const bool unreadable = !segment.log.cells.empty() && !segment.log.cells.back().batch &&
-                                        cell.pos - segment.log.cells.back().pos < segment.log.cells.back().length;
+                // Bytes that can no longer be read as a batch are corrupt, not gone, and so are those behind them.
+                const bool unreadable = std::ranges::any_of(segment.log.cells, [&](const DiagramCell& now) {
+                    return now.kind == DiagramCell::Kind::Corrupt && !now.batch && now.pos <= cell.pos &&
+                           cell.pos < after_.size(path);
+                });
                 if (!unreadable &&
                     (cell.batch ? !kept.contains({cell.batch->baseOffset, cell.batch->partitionLeaderEpoch})
                                 : cell.pos >= after_.size(path))) {

@@ -411,7 +411,9 @@ void TestLab::exercisesHaveTheirFault()
         for (const core::DiagramReplica& replica : puzzle.diagram.replicas) {
             for (const core::DiagramSegment& segment : replica.segments) {
                 QVERIFY(std::ranges::all_of(segment.log.cells, [](const core::DiagramCell& cell) {
-                    return cell.kind != core::DiagramCell::Kind::Corrupt && cell.mark == core::DiagramCell::Mark::None;
+                    return cell.kind != core::DiagramCell::Kind::Corrupt &&
+                           cell.mark == core::DiagramCell::Mark::None && cell.label != "?" &&
+                           cell.length <= 100; // no batch of an exercise is larger
                 }));
             }
         }
@@ -422,6 +424,8 @@ void TestLab::exercisesHaveTheirFault()
         const core::LabFrame repaired = core::playLessonStep(solved.lab, exercise, 4, {}).value().done;
         const bool isGone = exercise.steps[3].explanation.starts_with("All files");
         const bool isGivenUp = exercise.steps[3].explanation.starts_with("Zeros");
+        QVERIFY(!isGivenUp || std::ranges::all_of(solved.diagram.replicas.front().segments,
+                                                  [](const auto& segment) { return segment.removed.empty(); }));
         const std::string left = repaired.lab.state().results.at("finding");
         QVERIFY2(left == (isGone      ? "seg-gap"
                           : isGivenUp ? "batch-offset-gap"
