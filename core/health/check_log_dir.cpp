@@ -472,6 +472,17 @@ private:
         return *noneSent_;
     }
 
+    /// As in a second archive, which is checked on its own. So there is no need to ask for it.
+    bool isSentApart(const std::string& dir) const
+    {
+        return std::ranges::any_of(case_.logDirs(),
+                                   [&dir](const CaseLogDir& each) {
+                                       return !each.directory->hasRootFiles() && each.directory->names(dir) &&
+                                              each.viewOf(dir) != nullptr;
+                                   }) &&
+               std::ranges::count_if(case_.brokers(), &Broker::rootFiles) == 1;
+    }
+
     /// Without its segments, the usual checks and the prediction would take the partition for wiped.
     void checkSentPart(std::size_t logDir, const PartitionDir& partition, bool isListed)
     {
@@ -491,7 +502,12 @@ private:
             const Result<CheckScanned> scanned = checkPartialCopy(
                 partition, circumstancesIn(case_, partition, context_),
                 case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1), own, context_,
-                [&](Finding finding) { tell(events_.finding, logDir, std::move(finding)); }, one.account);
+                [&](Finding finding) {
+                    if (!(finding.has(Trait::Unsettled) && isSentApart(partition.dir))) {
+                        tell(events_.finding, logDir, std::move(finding));
+                    }
+                },
+                one.account);
             if (scanned) {
                 one.scanned = scanned.value();
                 checked_.scanned.bytes += one.scanned.bytes;

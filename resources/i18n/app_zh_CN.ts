@@ -24115,6 +24115,10 @@
         <source>the change is only partly undone: %1 continues the undo</source>
         <translation>更改只撤销了一部分：用 %1 继续撤销</translation>
     </message>
+    <message>
+        <source>Check again after the start.</source>
+        <translation>启动后再次检查。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

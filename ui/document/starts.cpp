@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/base/release_rules.h"
+#include "core/health/account/partial_copy.h"
 #include "core/input/frozen_dir.h"
 #include "ui/document/document.h"
 #include "ui/look/words.h"
@@ -174,7 +175,12 @@ void Starts::predictCurrent()
     const bool listed = document_.partition()->logBytes() > kListedBytes;
     document_.run<StartHandle>(
         this, QStringLiteral("start"), listed ? tr("Predicting the next startup") : QString(),
-        [predictor = predictorFor(key), partition = document_.sharedPartition()](const core::RunContext& context) {
+        [predictor = predictorFor(key), partition = document_.sharedPartition(),
+         subject = document_.subject()](const core::RunContext& context) -> core::Result<StartHandle> {
+            if (core::lacksSegments(*subject, subject->indexOf(), partition->dir)) {
+                return core::makeError(core::Errc::Unsupported, CORE_TEXT("core", "segments of %1 were not sent"),
+                                       {core::arg::path(partition->dir)});
+            }
             return predictor().ofLogDir(*partition, context);
         },
         [this, key, round = round_](const core::Result<StartHandle>& result) {
@@ -237,8 +243,11 @@ void Starts::predictAll()
     const bool listed = document_.partition()->logBytes() > kListedBytes;
     document_.run<core::Done>(
         this, QStringLiteral("starts"), listed ? tr("Predicting startup for all Kafka versions") : QString(),
-        [wanted = std::move(wanted), partition = document_.sharedPartition(),
+        [wanted = std::move(wanted), partition = document_.sharedPartition(), subject = document_.subject(),
          deliver](const core::RunContext& context) -> core::Status {
+            if (core::lacksSegments(*subject, subject->indexOf(), partition->dir)) {
+                return core::Done{};
+            }
             const core::RunContext inner = context.withoutProgress();
             for (std::size_t i = 0; i < wanted.size(); ++i) {
                 context.report(i, wanted.size());
