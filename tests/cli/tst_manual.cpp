@@ -207,7 +207,7 @@ private Q_SLOTS:
             QVERIFY2(inReadme.contains(folder + file), qPrintable(file));
             QStringList intoManual;
             for (const QString& target : captures(link, sourceText((folder + file).toStdString()))) {
-                QVERIFY2(forDevelopers.exists(target.section(u'#', 0, 0)) || target.startsWith(u'#'),
+                QVERIFY2(target.startsWith(u'#') || forDevelopers.exists(target.section(u'#', 0, 0)),
                          qPrintable(target));
                 intoManual += captures(u"^\\.\\./(.*)"_s, target);
             }

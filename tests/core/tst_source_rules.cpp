@@ -63,6 +63,7 @@ void TestSourceRules::theTopLevelHoldsNothingElse()
     const std::set<std::string> allowed = {"CMakeLists.txt",
                                            "CMakePresets.json",
                                            "README.md",
+                                           "README.zh_CN.md",
                                            "CONTRIBUTING.md",
                                            "CHANGELOG.md",
                                            "LICENSE",
