@@ -286,7 +286,13 @@ void LeaderEpochCheck::reportBackwards()
 
 void LeaderEpochCheck::reportLost()
 {
+    const PartitionDir& partition = context_.partition();
     if (!newest_) {
+        return;
+    }
+    // If the log starts at its end, so does its only epoch, and startup removes such an entry.
+    const std::optional<Offset> end = partition.leaderEpochs ? glanceLogEnd(partition) : std::nullopt;
+    if (end && partition.logStartCheckpoint >= end) {
         return;
     }
     FindingDraft finding = context_.draft("lepoch-missing-or-empty", Severity::Wrong, nullptr, kLeaderEpochFile);
@@ -294,7 +300,6 @@ void LeaderEpochCheck::reportLost()
     if (context_.partition().leaderEpochs) {
         finding.variant("empty");
     }
-    const PartitionDir& partition = context_.partition();
     // The broker creates the file with the partition and fills it in the background.
     if (partition.leaderEpochs && context_.start() == StartKind::Unclean &&
         context_.recovers(partition.segments.front()) == Tri::Yes) {
