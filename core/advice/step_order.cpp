@@ -5,7 +5,6 @@
 #include <functional>
 #include <map>
 #include <set>
-#include <tuple>
 
 #include "core/health/replicas/replica_findings.h"
 
@@ -27,7 +26,8 @@ bool isSameWork(const Step& a, const Step& b)
 {
     // The words may name what a command is for, but running it once on a broker serves all.
     const bool runsOnBroker = a.kind == StepSpec::Own && !a.brokers.empty() && !a.command.empty();
-    return std::tie(a.command, a.brokers) == std::tie(b.command, b.brokers) && (runsOnBroker || a.text == b.text);
+    const bool samePlace = a.command.empty() || a.brokers == b.brokers;
+    return a.command == b.command && samePlace && (runsOnBroker || a.text == b.text);
 }
 
 void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)
@@ -37,6 +37,11 @@ void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)
         same = steps.insert(same, step);
     } else if (same->partition != step.partition) {
         same->partition.clear();
+    }
+    for (const std::size_t broker : step.brokers) {
+        if (std::ranges::count(same->brokers, broker) == 0) {
+            same->brokers.push_back(broker);
+        }
     }
     addIncident(*same, incident);
 }
@@ -237,6 +242,11 @@ private:
             check_.text = isClusterDown(lastTurn) ? sentence(CORE_TEXT("core", "Check again, then start the brokers."))
                                                   : sentence(CORE_TEXT("core", "Check again, then start %1."),
                                                              {arg::text(namesOf(lastTurn))});
+        }
+        for (Step& later : of(Stage::Running)) {
+            if (later.kind == StepSpec::Check) {
+                later.text = sentence(CORE_TEXT("core", "Check again after the start."));
+            }
         }
         all.push_back(std::move(check_));
     }

@@ -6,6 +6,7 @@
 #include "core/payload/cluster_state.h"
 #include "core/report/text/readable.h"
 #include "tests/cli/cli_run.h"
+#include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
