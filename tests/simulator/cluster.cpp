@@ -22,6 +22,7 @@ struct Topic {
     bool compacted;
     bool transactional;
     std::size_t segmentBytes;
+    core::CodecId codec;
 };
 
 using Checkpoint = std::map<std::string, std::int64_t>; // by partition
@@ -268,6 +269,7 @@ private:
             return;
         }
         test::BuiltBatch batch{.records = std::move(records)};
+        batch.codec = topics_[index].codec;
         if (producer > 0) {
             batch.producerId = producerIdOf(index, producer);
             batch.producerEpoch = 0;
@@ -352,7 +354,8 @@ private:
     {
         const bool both = event.is("kind", "both");
         topics_.push_back({both || event.is("kind", "compacted"), both || event.is("kind", "transactional"),
-                           static_cast<std::size_t>(event.number("segment"))});
+                           static_cast<std::size_t>(event.number("segment")),
+                           static_cast<core::CodecId>(event.arguments.contains("codec") ? event.number("codec") : 0)});
         constexpr std::array kNames{"orders", "prices", "audit"};
         Partition partition{.topic = kNames.at(topics_.size() - 1), .unclean = event.is("unclean", "1")};
         for (int i = 0; i < event.number("replicas") && i < std::ssize(ids_); ++i) {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/checksum.h"
+#include "core/codec/codec.h"
 
 namespace sim {
 namespace {
@@ -406,10 +407,12 @@ std::optional<Batch> batchAt(const ByteVector& file, std::size_t pos)
         content.producerId = -1;
     } else if ((attributes & 7U) == 0) {
         readRecords(in, count, baseTimestamp, content);
-    } else { // only real brokers compress, and of their records the offsets are enough, with any that were cleaned
-        for (std::int32_t i = 0; count > 0 && i <= content.lastOffsetDelta; ++i) {
-            content.records.push_back({.offsetDelta = i});
-        }
+    } else {
+        content.codec = static_cast<core::CodecId>(attributes & 7U);
+        ByteVector plain;
+        core::decompress(content.codec, 2, bytes.subspan(kHeaderBytes), core::kDefaultMaxDecompressed, plain);
+        Reader records{plain};
+        readRecords(records, count, baseTimestamp, content);
     }
     return batch;
 }

@@ -18,7 +18,8 @@ struct Form {
 constexpr std::string_view kCluster = "cluster brokers=3|3|3|3|3|1 mode=elr|elr|kraft|zookeeper";
 constexpr std::string_view kTopic =
     "topic kind=plain|plain|compacted|compacted|transactional|transactional|both "
-    "replicas=3|3|3|2 first=1..3 min-isr=1|2|2 unclean=0|0|0|0|0|1 segment=1500|3000|9000";
+    "replicas=3|3|3|2 first=1..3 min-isr=1|2|2 unclean=0|0|0|0|0|1 segment=1500|3000|9000 "
+    "codec=0|0|0|0|1|2|3|4";
 
 // `$b` and `$t` stand for one broker and one topic throughout the lines of a form, and `*` for a few other events.
 constexpr Form kLife[] = {
