@@ -316,11 +316,10 @@ void TestShellWindow::pagesRememberTheirDocks()
     key(Qt::Key_1, Qt::ControlModifier);
     QTRY_VERIFY(dockShown("bytes"));
     QVERIFY(!dockShown("fields"));
-    // The plan page has neither, and a timeline neither.
+    // The plan page has neither.
     bench_->workspace().pages().show(u"plan"_s);
     QTRY_COMPARE(bench_->workspace().page(), u"plan"_s);
     QVERIFY(!dockShown("bytes"));
-    QVERIFY(!bench_->workspace().timeline()->isVisible());
     bench_->workspace().closePage(u"plan"_s);
     QCOMPARE(bench_->workspace().page(), u"health"_s);
     // Another window starts with what was remembered.

@@ -39,6 +39,19 @@ std::array<QRect, 4> columnsOf(const QRect& row, int width)
     return columns;
 }
 
+/// A range of long offsets takes two lines, because a number without its last digits is useless.
+void paintOffsets(QPainter* painter, const QRect& cell, const QString& offsets, const QColor& ink)
+{
+    const qsizetype space = offsets.indexOf(u' ');
+    if (QFontMetrics(bodyFont()).horizontalAdvance(offsets) <= cell.width() || space < 0) {
+        drawElided(painter, cell, offsets, bodyFont(), ink);
+        return;
+    }
+    const int half = QFontMetrics(smallFont()).height() / 2;
+    drawElided(painter, cell.translated(0, -half), offsets.left(space), smallFont(), ink);
+    drawElided(painter, cell.translated(0, half), offsets.mid(space + 1), smallFont(), ink);
+}
+
 } // namespace
 
 int FindingDelegate::rowHeight()
@@ -86,7 +99,7 @@ void FindingDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
                                         painter->device()->devicePixelRatioF()));
         const QColor ink = tints.color(Tint::Text);
         drawElided(painter, columns[0], cells.problem, leads ? bold(bodyFont()) : bodyFont(), ink);
-        drawElided(painter, columns[1], cells.offsets, bodyFont(), ink);
+        paintOffsets(painter, columns[1], cells.offsets, ink);
         drawElided(painter, cells.fix.isEmpty() ? columns[2] | columns[3] : columns[2], cells.effect, bodyFont(), ink);
         drawElided(painter, columns[3], cells.fix, bodyFont(), cells.lossless ? tints.foreground(Look::Ok) : ink);
         if (model->rowCount(index) > 0) {

@@ -60,9 +60,13 @@ std::pair<QLineF, double> TimelineCanvas::flightTarget() const
         return {between(offset, offset + 1), now.width() * kIndexedShare};
     }
     const BrickPlace place(*brick, axis_, now);
-    if (brick->damage || choice_.length == 0 || choice_.length > kFewBytes) {
-        return {QLineF(place.left, 0, place.right, 0),
-                now.width() * (choice_.length == 0 ? kIndexedShare : kRangeShare)};
+    if (choice_.length == 0) { // batches differ in size, so the usual one sets the scale
+        const double usual = between(all.front().from, all.back().to).dx() / static_cast<double>(all.size());
+        const double middle = (place.left + place.right) / 2;
+        return {QLineF(middle - usual / 2, 0, middle + usual / 2, 0), now.width() * kIndexedShare};
+    }
+    if (brick->damage || choice_.length > kFewBytes) {
+        return {QLineF(place.left, 0, place.right, 0), now.width() * kRangeShare};
     }
     return {QLineF(place.pixelOf(choice_.pos), 0, place.pixelOf(choice_.pos + choice_.length), 0),
             static_cast<double>(choice_.length) * scaled(TimelinePainter::kHexCell + 6)};

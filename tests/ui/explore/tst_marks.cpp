@@ -289,6 +289,14 @@ private Q_SLOTS:
         }
     }
 
+    void aWrongIndexEntryIsShownAmongItsBatches()
+    {
+        MarkedWindow w;
+        w.openFlipped(kSegment + u".index"_s, 23, 0x04);
+        w.press(Qt::Key_F8);
+        QVERIFY(w.canvas().level() == ui::TimelineLevel::Batches && w.canvas().offsets().contains(4983));
+    }
+
     void aGapBetweenSegmentsIsSelectedInsteadOfItsNeighbour()
     {
         MarkedWindow w;
