@@ -139,7 +139,8 @@ private:
         for (auto each = summary_.copies.begin(); each != summary_.copies.end() && lists(stage, all); ++each) {
             stage.lines.push_back(
                 lineAbout(each->partition, each->offsets,
-                          sentence(CORE_TEXT("core", "%1 from %2 to %3."),
+                          sentence(options_.hasCopies ? CORE_TEXT("core", "%1 copied from %2.")
+                                                      : CORE_TEXT("core", "%1 from %2 to %3."),
                                    {arg::fileSize(each->bytes), arg::text(each->source), arg::text(each->target)})));
         }
         for (auto range = elsewhere.begin(); range != elsewhere.end() && lists(stage, all); ++range) {
@@ -176,7 +177,8 @@ private:
                                               [](const PlanSummary::Replica& each) { return each.former.dir; }) == 1;
         const auto& unseen = summary_.unseenBrokers;
         if (unseen && unseen->empty() && !options_.hasCopies) {
-            stage.remark = sentence(CORE_TEXT("core", "No other broker has these records, but a backup may."));
+            stage.remark = sentence(CORE_TEXT("core", "No broker has %1, but a backup may."),
+                                    {arg::text(placeOf(partition, wanted.front().offsets))});
             return;
         }
         stage.remark = sentence(alone && !options_.hasCopies ? CORE_TEXT("core", "None was given.")

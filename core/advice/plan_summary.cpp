@@ -156,11 +156,11 @@ public:
         std::vector<ReplicaAccount> left;
         for (const auto& [key, replica] : before_) {
             const auto& [logDir, dir] = key;
+            const auto now = later.find({logDir, planOf.contains(logDir) ? dirAfter(*planOf[logDir], dir) : dir});
+            left.push_back(now != later.end() ? *now->second : *replica);
             if (damagedOffsets(replica->account).empty() && !lostBy_.contains(key) && copiedTo(*replica).empty()) {
                 continue;
             }
-            const auto now = later.find({logDir, planOf.contains(logDir) ? dirAfter(*planOf[logDir], dir) : dir});
-            left.push_back(now != later.end() ? *now->second : *replica);
             addReplica(*replica, withLostEnd(left.back().account, lostBy_[key]), before.problems,
                        joinPath(subject.logDirs()[logDir].directory->diskPath().value_or(""), dir));
         }
@@ -169,6 +169,10 @@ public:
         summary_.remaining = damagedRanges(left);
         std::erase_if(summary_.remaining,
                       [](const DamagedRecords& each) { return each.prospect == DamagedRecords::Prospect::GivenUp; });
+        const std::span<DamagedRecords> remaining = summary_.remaining;
+        for (DamagedRecords& range : remaining.first(std::min(remaining.size(), kMostTimedLosses))) {
+            readTimesInCase(range);
+        }
         explainRemaining(subject, before.problems);
         addOtherFixes();
     }
@@ -198,14 +202,19 @@ private:
             }
             end = std::min(end, span.to);
             DamagedRecords range = rangeIn(account, dir, {span.from, end}, DamagedRecords::Prospect::GivenUp);
-            const bool absent = range.state >= OffsetState::Corrupt && account.count(OffsetState::Readable) == 0;
-            if (summary_.lost.size() < kMostTimedLosses && range.state < OffsetState::Corrupt) {
+            if (summary_.lost.size() < kMostTimedLosses) {
                 readTimes(range, diskDirectory(plan.rootPath, false));
-            } else if (summary_.lost.size() < kMostTimedLosses && absent) {
-                std::ranges::for_each(logDirs_, [&range](const CaseLogDir& each) { readTimes(range, each.directory); });
+                readTimesInCase(range);
             }
             summary_.lost.push_back(std::move(range));
             span.from = end;
+        }
+    }
+
+    void readTimesInCase(DamagedRecords& range) const
+    {
+        for (const CaseLogDir& logDir : logDirs_) {
+            readTimes(range, logDir.directory);
         }
     }
 

@@ -23839,7 +23839,7 @@
     </message>
     <message>
         <source>The topic&apos;s cleanup.policy is unknown, but only compaction leaves this many gaps between intact batches.</source>
-        <translation>主题的 cleanup.policy 未知，但只有日志压实才会在完好的批次之间留下这么多缺口。</translation>
+        <translation>主题的 cleanup.policy 未知，但只有日志压实才会在完好的批次之间留下这么多空缺。</translation>
     </message>
     <message>
         <source>%1 recovered</source>
@@ -23914,10 +23914,6 @@
         </translation>
     </message>
     <message>
-        <source>These records are damaged on a replica, and can be restored.</source>
-        <translation>这些记录在某个副本上已损坏，但可以恢复。</translation>
-    </message>
-    <message>
         <source>Further damage to %1 can be repaired without loss.</source>
         <translation>另有 %1受损，可以无损修复。</translation>
     </message>
@@ -23946,12 +23942,6 @@
     <message>
         <source>All other records are readable.</source>
         <translation>其余记录均可读取。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The logs of %1 were damaged in %n places.</source>
-        <translation>
-            <numerusform>%1 的日志有 %n 处受损。</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 These are the first.</source>
@@ -24118,6 +24108,28 @@
     <message>
         <source>Check again after the start.</source>
         <translation>启动后再次检查。</translation>
+    </message>
+    <message>
+        <source>%1 copied from %2.</source>
+        <translation>从 %2 复制 %1。</translation>
+    </message>
+    <message>
+        <source>It was renamed: {canonicalName} is gone, and its indexes are not.</source>
+        <translation>它被改过名：{canonicalName} 不见了，而它的索引还在。</translation>
+    </message>
+    <message>
+        <source>Give the file its former name back.</source>
+        <translation>把文件改回原来的名字。</translation>
+    </message>
+    <message>
+        <source>These records are corrupt or missing on a replica, and can be restored.</source>
+        <translation>这些记录在某个副本上已损坏或缺失，但可以恢复。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The logs of %1 had damage in %n places.</source>
+        <translation>
+            <numerusform>%1 的日志有 %n 处受损。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -27723,6 +27735,10 @@ Uses Qt %1.</source>
     <message>
         <source>Timeline and &amp;Bytes</source>
         <translation>时间线和字节(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Other Repairs</source>
+        <translation>其他修复(&amp;O)</translation>
     </message>
 </context>
 <context>

@@ -8,9 +8,12 @@
 #include <QToolButton>
 
 #include "core/change/journal.h"
+#include "core/report/ticket/report_page.h"
 #include "tests/ui/repair_case.h"
 #include "ui/plan/account_bar.h"
 #include "ui/plan/replica_drop.h"
+#include "ui/report/report_pages.h"
+#include "ui/report/report_work.h"
 
 using namespace Qt::StringLiterals;
 using core::OffsetState;
@@ -98,6 +101,16 @@ private Q_SLOTS:
         QTRY_VERIFY(faults.isIn(State::Done));
         const auto journal = core::loadJournal(core::changesOf(faults.logDir, faults.backups).at(0).journal);
         QCOMPARE(journal.value().formerLogs.size(), 1U);
+
+        for (const QString& language : {u"en"_s, u"zh_CN"_s}) { // its report fits one page of the PDF
+            const ui::ReportSource source =
+                ui::reportSourceOf(faults.shown->document(), {.backupRoot = faults.backups});
+            std::vector<core::ReportBlock> blocks =
+                core::blocksOf(ui::reportOf(source, {}).value(), ui::reportLanguage(language));
+            blocks.erase(std::ranges::find(blocks, 1, &core::ReportBlock::level), blocks.end());
+            QVERIFY(blocks.at(1).loss.starts_with("1,667 "));
+            QCOMPARE(ui::ReportPages(blocks, ui::reportLanguage(language)).count(), 1U);
+        }
     }
 
     void aDroppedReplicaRestoresEverything()
@@ -109,6 +122,7 @@ private Q_SLOTS:
         faults.drop(faults.replica);
         QTRY_VERIFY(faults.isIn(State::Ready));
         QVERIFY(!plan.way().acceptLoss);
+        QVERIFY(!plan.ladder().giveUpBox().isVisible());
         QCOMPARE(plan.executeButton()->text(), u"Recover 1,684 records"_s);
         plan.executeButton()->click();
         QTRY_VERIFY(faults.isIn(State::Done));
@@ -129,9 +143,10 @@ private Q_SLOTS:
         dialog->close();
         QTRY_VERIFY(faults.isIn(State::Ready));
         QVERIFY2(plan.note().contains(u"codec-lz4-0"), qPrintable(plan.note()));
-        QVERIFY(!plan.executeButton()->isVisible());
+        QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
         plan.findChild<QToolButton*>(u"plan.removeReplica"_s)->click();
         QTRY_VERIFY(faults.isIn(State::Ready));
+        QVERIFY(plan.note().isEmpty());
         QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
     }
 };

@@ -50,10 +50,13 @@ public:
             }
         }
         for (const auto& [box, range] : painted) {
-            const QString text = localized(
-                core::partPhrase(account, {range->state, range->unless, range->offsets.size(), range->inferred}));
+            const std::int64_t size = range->offsets.size();
+            const QString text =
+                localized(range->state == core::OffsetState::GivenUp
+                              ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(size)})
+                              : core::partPhrase(account, {range->state, range->unless, size, range->inferred}));
             const QColor ink = inkOf({range->state, range->unless});
-            if (const QString count = formatCount(range->offsets.size()); widthOf(count) + 8 < box.width()) {
+            if (const QString count = formatCount(size); widthOf(count) + 8 < box.width()) {
                 drawElided(&painter_, box, widthOf(text) + 8 < box.width() ? text : count, font_, ink,
                            Qt::AlignHCenter);
             } else if (const QRectF beside(box.right() + 5, box.top(), widthOf(text), box.height()); take(beside)) {

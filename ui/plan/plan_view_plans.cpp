@@ -243,6 +243,7 @@ void PlanView::takeOutcome(const core::Result<PlanOutcome>& outcome)
 void PlanView::showPlan()
 {
     const Way& way = ways_[way_];
+    const bool isChoosing = summary_ != nullptr && ladder_->isAncestorOf(QApplication::focusWidget());
     if (!way.failure.isEmpty()) {
         failure_ = way.failure;
         summary_.reset();
@@ -266,13 +267,13 @@ void PlanView::showPlan()
     lookAhead();
     lookAfter();
     if (model_->rowCount() > 0) { // the bytes of a root file say least about the repair
-        const auto first =
-            std::ranges::find_if(plan()->steps, [](const core::PlanStep& step) { return step.segment.has_value(); });
-        const auto row = first != plan()->steps.end() ? first - plan()->steps.begin() : 0;
+        const auto rank = [](const core::PlanStep& step) {
+            return step.file.ends_with(".log") ? 2 : step.segment ? 1 : 0;
+        };
+        const auto row = std::ranges::max_element(plan()->steps, {}, rank) - plan()->steps.begin();
         table_->setCurrentIndex(model_->index(static_cast<int>(row), PlanStepsModel::kStep));
     }
-    if (const QWidget* const focus = QApplication::focusWidget();
-        !topicId_->isAncestorOf(focus) && !ladder_->isAncestorOf(focus)) {
+    if (!isChoosing && !topicId_->isAncestorOf(QApplication::focusWidget())) {
         focusNext();
     }
 }

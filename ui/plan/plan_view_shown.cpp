@@ -202,6 +202,10 @@ void PlanView::refreshAnswer()
             answer = tr("No step selected");
             break;
         }
+        if (count == 0 && !summary_->remaining.empty()) {
+            answer = tr("No plan without a loss for %1").arg(partitionName());
+            break;
+        }
         answer = !summary_->copies.empty() ? tr("Restore the replicas of %1").arg(partitionName())
                  : count > 0               ? wordReady(way(), partitionName(), count)
                  : isOfCase(way())         ? tr("No repair of files applies to %1").arg(partitionName())
@@ -403,7 +407,10 @@ void PlanView::refreshStages()
 {
     core::PlanStages stages;
     if (summary_ != nullptr) {
-        stages = core::stagesOf(*summary_, {.hasCopies = !replicas_.empty(), .otherLoss = advisedLoss_});
+        // The advice was given without the added replicas.
+        const bool hasCopies = !replicas_.empty();
+        stages =
+            core::stagesOf(*summary_, {.hasCopies = hasCopies, .otherLoss = hasCopies ? core::Text() : advisedLoss_});
     }
     ladder_->setStages(std::move(stages), {.replicas = replicas_,
                                            .takesReplicas = !context_.document.isLogDir() || !isOfCase(request_),
@@ -428,15 +435,15 @@ void PlanView::refreshTopicId()
 
 void PlanView::refreshBars()
 {
-    constexpr int kRoomBelowReplicas = 380;
+    constexpr int kRoomBelowReplicas = 340;
     constexpr int kRoomForBars = 620; // of the window
     const core::PartitionDir* const partition = context_.document.partition();
     const bool ahead = state_ == State::Planning || state_ == State::Ready || state_ == State::Executing;
     const bool fits = belowReplicas_ ? height() > scaled(kRoomBelowReplicas) : window()->height() >= kRoomForBars;
-    const std::span<const core::PlanSummary::Replica> replicas =
-        summary_ != nullptr && ahead && fits ? summary_->replicas : std::span<const core::PlanSummary::Replica>();
-    bars_->setVisible(!replicas.empty());
+    const bool shows = summary_ != nullptr && ahead && fits && !files_->isChecked();
+    const auto replicas = shows ? summary_->replicas : std::span<const core::PlanSummary::Replica>();
     if (replicas.empty()) {
+        bars_->hide();
         return;
     }
     const auto open = std::ranges::find(replicas, partition != nullptr ? path_ : "", &core::PlanSummary::Replica::path);
@@ -447,6 +454,8 @@ void PlanView::refreshBars()
     auto* const timeline = open != replicas.end() && !belowReplicas_ ? window()->findChild<TimelineCanvas*>() : nullptr;
     now_->setVisible(timeline == nullptr);
     now_->setContent({tr("Now"), before, {}, offsets, escapedName(shown.before.name)});
+    after_->setVisible(state_ != State::Ready || stepCount() > 0);
+    bars_->setVisible(!now_->isHidden() || !after_->isHidden());
     after_->follow(timeline);
     after_->setContent({tr("After"), shown.after, shown.recovered, offsets});
 }

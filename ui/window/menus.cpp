@@ -29,18 +29,20 @@ constexpr std::array<MenuSpec, 7> kMenus = {{
     {"help", QT_TRANSLATE_NOOP("ui::Menus", "&Help")},
 }};
 
-/// Submenus that keep the View menu within a small screen. The ids of their actions have no level of their own.
+/// Submenus that keep a menu within a small screen. The ids of their actions have no level of their own.
 struct MenuFold {
     const char* title;
     std::vector<std::string_view> prefixes;
 };
 
-const std::array<MenuFold, 2> kMenuFolds = {{
+const std::array<MenuFold, 3> kMenuFolds = {{
     {QT_TRANSLATE_NOOP("ui::Menus", "&Panels"),
      {"view.panel", "view.record", "view.inspector", "view.bookmarks", "view.nextPane", "view.previousPane",
       "view.enlarge", "view.resetLayout"}},
     {QT_TRANSLATE_NOOP("ui::Menus", "Timeline and &Bytes"),
      {"view.timeline", "view.axis", "view.decompressed", "view.fold", "view.tints"}},
+    {QT_TRANSLATE_NOOP("ui::Menus", "&Other Repairs"),
+     {"repair.other.recover", "repair.other.salvage", "repair.other.truncate"}},
 }};
 
 } // namespace
