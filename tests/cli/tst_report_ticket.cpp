@@ -273,8 +273,9 @@ private Q_SLOTS:
     void pageOneLeadsWithTheLoss()
     {
         const TicketCase copy(test::fixture("account/pictured") + "/pictured/data");
-        const std::vector<std::string> rows = {"| 1,566 | 7812 to 9377 | 2026-12-28 between 12:13 and 13:35 UTC |",
-                                               "| 101 | 11710 to 11810 | 2026-12-28 between 15:25 and 15:31 UTC |"};
+        const std::vector<std::string> rows = {
+            "1,566 · Offsets: 7812 to 9377 · Written: 2026-12-28 between 12:13 and 13:35 UTC",
+            "101 · Offsets: 11710 to 11810 · Written: 2026-12-28 between 15:25 and 15:31 UTC"};
         const auto verifySays = [&](const std::string& page, std::vector<std::string> parts) {
             parts.insert(parts.begin() + 1, rows.begin(), rows.end());
             std::size_t at = 0;

@@ -318,7 +318,7 @@ private:
     {
         const Cells& cells = block.rows.front();
         const Run scope(cells.at(1), {12.5, false, kPageQuiet});
-        const qreal split = width_ - std::min(scope.type.widthOf(scope.text), width_ * 0.6);
+        const qreal split = width_ - std::min(scope.type.widthOf(scope.text), width_ * 0.68);
         place({{{0, split - 12, {{block.text, {14.5, true}}, {"   " + cells.at(0), {14.5, false, kPageQuiet}}}},
                 {split, width_ - split, {{"", {14.5}}, scope}, Qt::AlignRight}},
                0,

@@ -78,9 +78,16 @@ std::string markdownVerdict(const ReportBlock& block)
     const std::string headline =
         "**" + markdownEscaped(block.text + (block.loss.empty() ? "" : " " + block.loss)) + "**";
     const std::string rest = markdownEscaped(sentencesOf(block)) + "\n";
-    return block.records.empty()
-               ? headline + " " + rest
-               : headline + "\n\n" + markdownTable({.rows = block.records}) + (block.rows.empty() ? "" : "\n" + rest);
+    std::string list; // not a table, which many ticket systems cannot show
+    for (std::size_t row = 1; row < block.records.size(); ++row) {
+        for (std::size_t i = 0; i < block.records[row].size(); ++i) {
+            if (const std::string& cell = block.records[row][i]; !cell.empty()) {
+                list += (i == 0 ? "- " : " · ") + markdownEscaped(block.records.front()[i] + ": " + cell);
+            }
+        }
+        list += '\n';
+    }
+    return list.empty() ? headline + " " + rest : headline + "\n\n" + list + (block.rows.empty() ? "" : "\n" + rest);
 }
 
 std::string markdownBlock(const ReportBlock& block)

@@ -185,8 +185,9 @@ private:
                           [](const DamagedRecords& each) { return std::tie(each.partition, each.offsets.from); });
         if (!restorable.empty() && (!lost.empty() || page_.outlook.empty())) {
             page_.outlook.push_back(sentence(
-                lost.empty() ? CORE_TEXT("core", "These records are damaged on a replica, and can be restored.")
-                             : CORE_TEXT("core", "Further damage to %1 can be repaired without loss."),
+                lost.empty()
+                    ? CORE_TEXT("core", "These records are corrupt or missing on a replica, and can be restored.")
+                    : CORE_TEXT("core", "Further damage to %1 can be repaired without loss."),
                 {records(restorable)}));
         }
         // The table above says more about them.
@@ -277,8 +278,8 @@ private:
             }
         }
         if (places > 0) {
-            page_.story = {{CORE_TEXT_N("core", "The logs of %1 were damaged in %n places."),
-                            "The log of %1 was damaged in %n place."},
+            page_.story = {{CORE_TEXT_N("core", "The logs of %1 had damage in %n places."),
+                            "The log of %1 had damage in %n place."},
                            {arg::text(brokersWhere(wasDamaged))},
                            static_cast<std::int64_t>(places)};
             if (places > kMostEvents) {
