@@ -533,8 +533,9 @@ void IndexesView::showEffect()
     for (const core::Text& text : texts) {
         sentences << localized(text);
     }
-    const bool intact = wrong && texts.front() == entry->effect && !shown.segment->logFault &&
-                        context_.document.coverage().isComplete() && !lacksRecords(context_.document.findings());
+    const bool intact = wrong && (entry->batch || entry->right) && texts.front() == entry->effect &&
+                        !shown.segment->logFault && context_.document.coverage().isComplete() &&
+                        !lacksRecords(context_.document.findings());
     aside_->setText(tr("The log is intact."));
     aside_->setVisible(intact && width() >= scaled(kNarrowWidth));
     const QString otherwise = shown.scene.file != IndexFile::TxnIndex

@@ -7,6 +7,7 @@
 #include "core/base/kafka_names.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/document/shown_account.h"
 #include "ui/look/words.h"
 #include "ui/plan/plan_work.h"
 
@@ -31,6 +32,16 @@ core::Result<ExecutedRepair> planAndExecute(const PlanSource& source, const Repa
                                CORE_TEXT("core", "a rebuild alone does not fix this; see the plan"));
     }
     return carryOut(planned.value(), source.backupRoot, context);
+}
+
+/// An entry about an offset without a readable record may be the only proof that the log has lost it.
+bool namesLostOffset(const core::Finding& finding, const core::Account* account)
+{
+    return std::ranges::any_of(finding.places, [account](const core::FindingPlace& place) {
+        const core::AccountRange* const range =
+            account != nullptr && place.offset ? account->at(*place.offset) : nullptr;
+        return place.offset && (range == nullptr || range->isUnexplained());
+    });
 }
 
 } // namespace
@@ -61,6 +72,9 @@ bool QuickRebuild::allows(const core::Finding& finding) const
     const core::PartitionDir* const partition = document.partition();
     if (partition == nullptr || partition->segments.empty() || document.stage() != Document::Stage::Ready ||
         document.isLive() || (pathOnDisk(document).empty() && !redirected_) || !hasLossless({&finding, 1})) {
+        return false;
+    }
+    if (namesLostOffset(finding, ShownAccount::of(context_.document).account().get())) {
         return false;
     }
     // An index that only follows other damage is fixed with that. The planner has the last word, in start().

@@ -425,6 +425,26 @@ private Q_SLOTS:
         QCOMPARE(entries->index(2, 3).data().toString(), u"16,444"_s);
     }
 
+    void noQuickRebuildErasesTheProofOfALoss()
+    {
+        MarkedWindow w;
+        const std::string copy = w.demo().toStdString() + "-cut";
+        test::copyTree(MarkedWindow::pictured("replica").toStdString(), copy);
+        const QString dir = QString::fromStdString(copy) + u"/orders-0/"_s;
+        QVERIFY(QFile::resize(dir + kSegment + u".log"_s, 42'572)); // at the start of a batch
+        w.open(dir);
+        w.idle();
+        int indexes = 0;
+        for (const core::Finding& finding : w.document().findings()) {
+            if (finding.file.ends_with("index") && core::isProblem(finding)) {
+                w.health().list().showRow(w.health().model().find(finding.id, finding.dir, finding.file));
+                QVERIFY2(!w.child<QWidget>(u"health.rebuild"_s)->isVisible(), finding.id.c_str());
+                ++indexes;
+            }
+        }
+        QVERIFY(indexes >= 2);
+    }
+
     void aRebuildIsOfferedBesideDamageInAnotherSegment()
     {
         MarkedWindow w;
