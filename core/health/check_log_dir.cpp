@@ -12,7 +12,7 @@
 #include "core/health/account/partial_copy.h"
 #include "core/health/cached_reads.h"
 #include "core/health/dirs/root_check.h"
-#include "core/health/earlier_reading.h"
+#include "core/health/replicas/earlier_reading.h"
 #include "core/health/first_minutes.h"
 #include "core/health/partial_check.h"
 #include "core/health/replicas/absence_findings.h"
@@ -64,7 +64,13 @@ void markCorrectable(Account& account, const std::vector<Finding>& findings)
             return (!finding.repair.patches.empty() || finding.evidence.find("flippedByte")) &&
                    (offset ? offset : finding.segment) == range.offsets.from;
         };
-        range.correctable = range.state == OffsetState::Corrupt && std::ranges::any_of(findings, corrects);
+        const auto renamesBack = [&range](const Finding& finding) {
+            return finding.repair.verb == RepairVerb::Names && finding.repair.automatic &&
+                   finding.segment == range.offsets.from;
+        };
+        range.correctable = range.state == OffsetState::Corrupt
+                                ? std::ranges::any_of(findings, corrects)
+                                : range.state == OffsetState::Missing && std::ranges::any_of(findings, renamesBack);
     }
 }
 

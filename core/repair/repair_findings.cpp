@@ -286,7 +286,10 @@ private:
     void names()
     {
         for (const Finding* finding : with(RepairVerb::Names)) {
-            attempt(*finding, [&] { fileNameStep(work_, finding->file); });
+            attempt(*finding, [&] {
+                finding->repair.automatic && finding->segment ? renameBackStep(work_, finding->file, *finding->segment)
+                                                              : fileNameStep(work_, finding->file);
+            });
         }
     }
 

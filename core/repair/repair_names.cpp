@@ -142,6 +142,15 @@ void renameSegmentStep(RepairWork& work, Offset segment)
     rebuildStep(work, {.segments = {own.first}, .settings = work.settings()});
 }
 
+void renameBackStep(RepairWork& work, const std::string& file, Offset base)
+{
+    requireNoSwap(work.partition());
+    makeRoom(work, base); // refuses a second file of this segment
+    const std::string name = segmentFileName(base, ".log");
+    work.rename(work.in(file), work.in(name), sentence(CORE_TEXT("core", "Rename it to %1"), {arg::name(name)}),
+                sentence(CORE_TEXT("core", "The segment starts at offset %1."), {arg::offset(base.value)}));
+}
+
 void fileNameStep(RepairWork& work, const std::string& file)
 {
     const FileName parsed = parseFileName(file);

@@ -50,6 +50,8 @@ void finishSwapStep(RepairWork& work);
 /// A segment file whose name is a number but not a full one gets its full name, with those of the same number; one
 /// whose name is none is moved out.
 void fileNameStep(RepairWork& work, const std::string& file);
+/// `file` was the .log file of this segment.
+void renameBackStep(RepairWork& work, const std::string& file, Offset base);
 /// Renames a segment after its first offset. Refused if its offsets overlap those of another segment.
 void renameSegmentStep(RepairWork& work, Offset segment);
 /// A directory is moved out of the log dir.

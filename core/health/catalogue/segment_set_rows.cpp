@@ -170,6 +170,7 @@ const CheckRow kSegmentSetRows[] = {
                                 "different number of digits, the broker ignores the data in the file."),
               "health checks 6"},
      .traits = Trait::Routine | Trait::TitleNamesSegment,
+     .explains = {{Explains::SameSegment, {Trait::OffsetGap | Trait::MissingRecords | Trait::DanglingEntry}}},
      .lesson = 4,
      .facts = {{"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
                {"canonicalName", FactKind::Name, CORE_TEXT("core", "Expected file name")}},
@@ -188,7 +189,10 @@ const CheckRow kSegmentSetRows[] = {
                    .message = {CORE_TEXT(
                        "core",
                        "{file} is not a valid segment file name: the broker cannot parse a base offset from it.")},
-                   .effect = BrokerEffect::WillNotStart}}},
+                   .effect = BrokerEffect::WillNotStart},
+                  {.variant = "renamed",
+                   .cause = CORE_TEXT("core", "It was renamed: {canonicalName} is gone, and its indexes are not."),
+                   .fix = {RepairVerb::Names, true, CORE_TEXT("core", "Give the file its former name back.")}}}},
     {.info =
          {"seg-duplicate-base-swap", Depth::Glance, CORE_TEXT("core", "Interrupted segment swap"),
           CORE_TEXT(

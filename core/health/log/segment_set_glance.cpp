@@ -6,6 +6,7 @@
 #include "core/health/account/witnesses.h"
 #include "core/health/log/gap_findings.h"
 #include "core/segment/emptied_log.h"
+#include "core/segment/lookup.h"
 
 namespace core {
 
@@ -141,6 +142,38 @@ std::set<Offset> basesOf(const PartitionDir& partition, FileState state)
     return bases;
 }
 
+/// The base offset of the segment whose .log file got this name, as in "…554-old.log" or "…554.log.bak". Its offset
+/// index is still there, which retention would have deleted too.
+std::optional<Offset> formerBaseOf(CheckContext& context, const NamedFile& file)
+{
+    constexpr std::size_t kDigits = 20;
+    const std::string& name = file.entry.name;
+    const bool unusable = file.name.breaksStart || file.name.kind == FileKind::Foreign;
+    const std::optional<Offset> base = unusable && name.find(".log") != std::string::npos
+                                           ? parseFileName(name.substr(0, kDigits) + ".log").base
+                                           : std::nullopt;
+    const PartitionDir& partition = context.partition();
+    if (!base || partition.segment(*base) != nullptr ||
+        std::ranges::count(orphansOf(partition), Witness{Witness::Kind::OffsetIndex, *base}) == 0) {
+        return std::nullopt;
+    }
+    const std::optional<FileContent> log = context.open(name);
+    const std::optional<BatchHeader> first = log ? batchAt(log->bytes(), 0) : std::nullopt;
+    return first && first->baseOffset >= *base ? base : std::nullopt;
+}
+
+void reportRenamed(CheckContext& context, const NamedFile& file, Offset base)
+{
+    const Severity severity = file.name.breaksStart ? Severity::Fatal : Severity::Loss;
+    FindingDraft finding = context.draft("seg-name-not-canonical", severity, nullptr, file.entry.name);
+    finding.segment = base;
+    finding.fact("fileSize", file.entry.size).fact("canonicalName", segmentFileName(base, ".log"));
+    if (file.name.breaksStart) {
+        finding.variant("not-numeric");
+    }
+    context.report(std::move(finding.variant("renamed")));
+}
+
 void reportBadName(CheckContext& context, const NamedFile& file)
 {
     const bool log = file.name.kind == FileKind::Log;
@@ -165,7 +198,9 @@ void reportNames(CheckContext& context)
     const std::set<Offset> logs = basesOf(partition, FileState::Live);
     for (const NamedFile& file : partition.files) {
         const bool snapshot = file.entry.name.ends_with(".snapshot"); // has a row of its own
-        if (file.name.breaksStart && !snapshot) {
+        if (const std::optional<Offset> base = formerBaseOf(context, file)) {
+            reportRenamed(context, file, *base);
+        } else if (file.name.breaksStart && !snapshot) {
             reportBadName(context, file);
         } else if (isSegmentFile(file.name.kind) && file.name.base && file.name.state == FileState::Live &&
                    !file.name.canonical && (file.name.kind == FileKind::Log || logs.contains(*file.name.base))) {
