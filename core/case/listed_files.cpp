@@ -52,6 +52,14 @@ bool isOutdatedFor(const Case& subject, std::size_t logDir, const std::string& d
                                [&dir](const KnownChange& change) { return std::ranges::count(change.dirs, dir) > 0; });
 }
 
+/// Then this is no copy, and whatever it lacks has gone since the list was made.
+bool isTheListedDir(const Directory& logDir, const std::string& dir, const PartitionOnBroker& listed)
+{
+    const std::optional<std::string> path = listed.inode ? logDir.diskPath() : std::nullopt;
+    const std::optional<PathStatus> status = path ? statusOf(joinPath(*path, dir)) : std::nullopt;
+    return status && status->inode == listed.inode;
+}
+
 } // namespace
 
 const PartitionOnBroker* listedPartition(const Case& subject, std::size_t logDir, const std::string& dir)
@@ -76,7 +84,9 @@ const PartitionOnBroker* listedPartition(const Case& subject, std::size_t logDir
             bestFit = fit;
         }
     }
-    return best != nullptr && !isOutdatedFor(subject, logDir, dir) ? best : nullptr;
+    const bool holds =
+        best != nullptr && !isOutdatedFor(subject, logDir, dir) && !isTheListedDir(directory, dir, *best);
+    return holds ? best : nullptr;
 }
 
 void addFileListAbove(CaseEvidence& evidence, const Directory& logDir, const RunContext& context)

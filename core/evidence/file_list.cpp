@@ -89,6 +89,10 @@ void FileListReader::takeLine(std::string_view line)
     const std::string& shown = *std::prev(end);
     const std::string path = shown.find('/') == std::string::npos ? joinPath(heading_, shown) : shown;
     if (mode->front() == 'd') {
+        // Only `find` begins a line with the inode.
+        if (PartitionOnBroker* const partition = mode - words.begin() == 2 ? partitionAt(path) : nullptr) {
+            partition->inode = exactSize(words.front());
+        }
         return;
     }
     if (PartitionOnBroker* const partition = partitionAt(path.substr(0, std::min(path.rfind('/'), path.size())))) {

@@ -15,7 +15,8 @@ struct PartitionOnBroker {
     /// The size of each .log file by its base offset; nothing if the list rounds it.
     std::map<Offset, std::optional<std::uint64_t>> logs = {};
     std::size_t otherFiles = 0;
-    bool hasOddLogs = false; // such as 5-old.log, .log.swap or .log.gz, which may hold a segment
+    bool hasOddLogs = false;                 // such as 5-old.log, .log.swap or .log.gz, which may hold a segment
+    std::optional<std::uint64_t> inode = {}; // of its directory
     friend bool operator==(const PartitionOnBroker&, const PartitionOnBroker&) = default;
 };
 
