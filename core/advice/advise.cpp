@@ -349,7 +349,9 @@ private:
         if (!lacksRecordsWithoutRepair(fix)) {
             return {};
         }
-        if (isLostForGood(fix) && !fix.inferred) { // the comparison passes over a gap that compaction can explain
+        // The comparison passes over a gap that compaction can explain.
+        const ReplicaNeeds* const needs = needsAmongPeers(fix, assessment_.replicas);
+        if (isLostForGood(fix) && (!fix.inferred || (needs != nullptr && !needs->lost.empty()))) {
             return {{sentence(kNoOtherReplica)}};
         }
         if (unseenNodes(fix).empty() || !canBeChanged()) {

@@ -99,11 +99,6 @@ OffsetSet damagedOffsets(const Account& account)
     return offsetsWhere(account, isSurelyDamaged);
 }
 
-OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b)
-{
-    return a - (a - b);
-}
-
 Account withLostEnd(Account account, const OffsetSet& lost)
 {
     if (const OffsetSet behind = lost.from(account.end()); !behind.empty() && behind.first() == account.end()) {

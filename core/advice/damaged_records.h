@@ -28,7 +28,6 @@ struct DamagedRecords {
 OffsetSet offsetsIn(const Account& account, OffsetState state);
 /// Corrupt, or missing without a doubt.
 OffsetSet damagedOffsets(const Account& account);
-OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b);
 /// An account ends with its log. This one goes on with those of the `lost` offsets that lay behind it.
 Account withLostEnd(Account account, const OffsetSet& lost);
 

@@ -160,6 +160,7 @@ Status CaseRepair::apply(const RepairRequest& request)
     }
     if (hasCopies()) { // whoever names copies asks for those partitions, and is asked nothing
         request_.asksFirst = false;
+        request_.partitions.clear();
         for (const auto& each : *subject_.logDirs()[subject_.indexOf()].copies) {
             request_.partitions.insert(each.first);
         }
@@ -187,6 +188,14 @@ Status CaseRepair::apply(const RepairRequest& request)
     }
     if (request_.ids.empty() && !hasCopies()) {
         explainWhatStays();
+    }
+    for (const SurveyedPartition& surveyed : surveys_) { // a correction alone must not hide that mistake
+        const std::string& dir = surveyed.partition.name;
+        if (const std::optional<Error> wrong = hasCopies() ? wrongCopyAmong(surveyed) : std::nullopt;
+            wrong && !refusal(dir)) {
+            workOf(surveyed.partition.replicas.front().place)
+                .omit(dir, {{}, {}, sentence(CORE_TEXT("core", "%1."), {arg::error(*wrong)})});
+        }
     }
     return Done{};
 }
@@ -219,9 +228,16 @@ std::optional<Error> CaseRepair::unusedCopies() const
     if (!hasCopies() || changedLogs_ || correctedLogs_) {
         return std::nullopt;
     }
+    const SurveyedPartition& first = surveys_.front();
+    if (refusal()) {
+        return refusal();
+    }
     // An earlier step of a printed procedure may have done the work.
-    const bool doneBefore = request_.lossless && surveys_.size() == 1 && isAsCompleteAsCopies(surveys_.front());
-    return doneBefore ? std::nullopt : std::optional(refusal().value_or(nothingToRestore(surveys_.front())));
+    const bool doneBefore = request_.lossless && surveys_.size() == 1 && isAsCompleteAsCopies(first);
+    // A loss at the end of a log is accepted by changing other files.
+    const bool accepted = request_.acceptLoss && !work_.begin()->second.made().notes.empty() &&
+                          std::ranges::none_of(first.comparison.needs, &ReplicaNeeds::otherTopic);
+    return doneBefore || accepted ? std::nullopt : std::optional(nothingToRestore(first));
 }
 
 std::optional<Error> CaseRepair::refusal(const std::string& dir) const
@@ -574,6 +590,10 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
             continue;
         }
         const SurveyedPartition* const surveyed = surveyed_.find(replica);
+        // With copies it is the last resort: they have restored nothing, and are damaged in the same place.
+        if (hasCopies() && (changedLogs_ || surveyed == nullptr || !isLostInCopies(*surveyed))) {
+            continue;
+        }
         LogDirWork& work = workOf(replica.first);
         Result<RepairOutcome> outcome =
             salvageLog(work.stage(), replica.second,
@@ -597,12 +617,6 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
 
 void CaseRepair::explainWhatStays()
 {
-    for (const SurveyedPartition& surveyed : surveys_) { // a correction alone must not hide that mistake
-        if (const std::optional<Error> wrong = hasCopies() ? wrongCopyAmong(surveyed) : std::nullopt;
-            wrong && !refusal(surveyed.partition.name)) {
-            workOf(surveyed.partition.replicas.front().place).leaveOut(surveyed.partition.name, *wrong);
-        }
-    }
     std::set<Replica> explained;
     for (const Finding& finding : findings_) {
         const Replica replica{finding.logDir, finding.partition()};

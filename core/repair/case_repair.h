@@ -11,7 +11,7 @@
 // so a printed command plans what was rehearsed.
 
 #include "core/health/assessment.h"
-#include "core/health/earlier_reading.h"
+#include "core/health/replicas/earlier_reading.h"
 #include "core/repair/log_dir_work.h"
 #include "core/repair/plan_repair.h"
 #include "core/repair/repair_findings.h"

@@ -225,7 +225,7 @@ Status CaseRepair::guardRound(const Changed& changed, const Case& after, Assessm
     for (const Replica& replica : changed) {
         GuardedPlan& plan = plans[replica.first];
         plan.logDir = replica.first;
-        plan.salvages = way_ != Way::Lossless && !hasCopies();
+        plan.salvages = way_ == Way::Salvage || (way_ != Way::Lossless && !hasCopies());
         if (!repairsFindings(way_) && surveyed_.find(replica) != nullptr) {
             plan.dirs.insert(replica.second);
             compared.insert(replica);

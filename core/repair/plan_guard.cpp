@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/change/plan_after.h"
+#include "core/health/incident.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/segment/file_roles.h"
 #include "core/start/start_loss.h"

@@ -5,7 +5,7 @@
 #include "core/case/case.h"
 #include "core/change/plan.h"
 #include "core/health/catalogue/finding.h"
-#include "core/health/earlier_reading.h"
+#include "core/health/replicas/earlier_reading.h"
 
 namespace core {
 

@@ -66,7 +66,7 @@ public:
         }
         Status safe = checkMetadataLog();
         Result<RepairPlan> plan = safe ? work_.plan(commandName(request_.verb), commandLine(), context_) : safe.error();
-        safe = plan && !request_.isCopy() ? guard(plan.value()) : Done{};
+        safe = plan ? guard(plan.value()) : Done{};
         return safe ? resultOf(std::move(plan), work_.made().after) : safe.error();
     }
 
@@ -127,9 +127,14 @@ private:
 
     Status guard(RepairPlan& plan) const
     {
-        GuardedPlan guarded{logDir_, dirsWithChangedLogs(plan), plan.lost};
+        // A copy leaves the original as it is.
+        GuardedPlan guarded{logDir_, request_.isCopy() ? std::set<std::string>() : dirsWithChangedLogs(plan),
+                            plan.lost};
         if (request_.verb == Verb::Truncate && work_.mayForceRecovery()) {
             guarded.recovery = GuardedPlan::Recovery::MayDiscard;
+        }
+        if (guarded.dirs.empty() && guarded.recovery == GuardedPlan::Recovery::NotForced) {
+            return Done{};
         }
         const auto directory = directoryAfter(plan, target_.logDir);
         if (!directory) {
@@ -233,7 +238,7 @@ private:
         const Result<Case> inView =
             request_.replicas.empty()
                 ? case_.viewing({{logDir_, target_.dirs.empty() ? std::nullopt : std::optional(target_.dirs)}})
-                : caseWithCopies(case_, target_, request_.replicas, context_);
+                : caseWithCopies(case_, target_, request_, context_);
         Result<Assessment> found = inView ? Result<Assessment>(Assessment()) : inView.error();
         if (found && target_.findings) {
             found.value().findings = std::move(*target_.findings);

@@ -90,7 +90,7 @@ std::set<std::string> expectedDirs(const Case& subject, std::size_t logDir, cons
 
 } // namespace
 
-Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, const std::vector<std::string>& paths,
+Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, const RepairRequest& request,
                             const RunContext& context)
 {
     const std::size_t logDir = subject.indexOf(target.logDir.get());
@@ -100,7 +100,7 @@ Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, con
         return listing.error();
     }
     ReplicaCopies copies;
-    for (const std::string& path : paths) {
+    for (const std::string& path : request.replicas) {
         Result<std::vector<ReplicaCopy>> found = copiesAt(path, context.withoutProgress());
         if (!found) {
             return found.error();
@@ -115,7 +115,9 @@ Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, con
         wanted = expectedDirs(subject, logDir, *root.value(), copies);
         wanted.insert(listing.value().partitionDirs.begin(), listing.value().partitionDirs.end());
     }
-    std::erase_if(copies, [&wanted](const auto& each) { return !wanted.contains(each.first); });
+    std::erase_if(copies, [&](const auto& each) {
+        return !wanted.contains(each.first) || !(request.partitions.empty() || request.partitions.contains(each.first));
+    });
     if (copies.empty()) {
         const std::string path = target.logDir->displayPath(target.dirs.size() == 1 ? target.dirs.front() : "");
         return makeError(Errc::Refused, CORE_TEXT("core", "none of these replicas belongs to %1"), {arg::path(path)});
@@ -250,10 +252,16 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
                      {copy, arg::offset(lost.from.value), arg::offset(lost.to.value - 1)});
 }
 
+bool isLostInCopies(const SurveyedPartition& surveyed)
+{
+    const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+    return !needs.empty() && (!needs.front().lost.empty() || surveyed.partition.replicas.front().tail.bytes > 0);
+}
+
 std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
 {
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
-    if (needs.empty() || (needs.front().lost.empty() && surveyed.partition.replicas.front().tail.bytes == 0)) {
+    if (!isLostInCopies(surveyed)) {
         return std::nullopt;
     }
     for (std::size_t i = 1; i < needs.size(); ++i) {

@@ -7,15 +7,17 @@
 
 namespace core {
 
-/// `paths` are log dirs, partition dirs, archives or segment files. Only the partitions that have a copy stay in view,
-/// also if the target lacks them. Refused if no copy belongs to the target.
-Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, const std::vector<std::string>& paths,
+/// `request.replicas` are log dirs, partition dirs, archives or segment files. Only the partitions that have a copy
+/// stay in view, also if the target lacks them. Refused if no copy belongs to the target.
+Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, const RepairRequest& request,
                             const RunContext& context);
 
 /// The replica comes first, and then its copies.
 Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,
                                        const RepairRequest& request, const RunContext& context);
 
+/// The replica is damaged where no copy has the records either.
+bool isLostInCopies(const SurveyedPartition& surveyed);
 /// A copy of something else was probably named by mistake, and the right one may have the records.
 std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed);
 bool isAsCompleteAsCopies(const SurveyedPartition& surveyed);

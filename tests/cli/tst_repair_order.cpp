@@ -4,6 +4,8 @@
 #include <QTest>
 
 #include "core/advice/step_order.h"
+#include "core/base/checksum.h"
+#include "core/format/batch.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
 
@@ -87,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(lostBy("repair case/data --accept-loss"), "7812-9378 11710-11811 ");
         const std::string out = RecordedCase::run("repair case/data --accept-loss --dry-run").out;
         QVERIFY2(out.find("lost:") < out.find(".log:") && !mentions(out, "ok:"), out.c_str());
-        QVERIFY2(mentions(out, "between 2026-12-28 12:13") && mentions(out, "no other replica was given"), out.c_str());
+        QVERIFY2(mentions(out, "2026-12-28 between 12:13") && mentions(out, "None was given"), out.c_str());
         QVERIFY(mentions(RecordedCase::run("repair case/data --accept-loss --dry-run --verbose").out, "ok:"));
 
         for (const char* const base : {"00000000000000004684", "00000000000000010942"}) {
@@ -133,6 +135,30 @@ private Q_SLOTS:
         QVERIFY2(run.exitCode == 4 && mentions(run.err, "another topic ID"), (run.out + run.err).c_str());
     }
 
+    void aPartitionWithoutACopyIsRefused()
+    {
+        const RecordedCase bench("pictured");
+        const CliRun run = RecordedCase::run("repair case/data --replica case/replica/orders-0 --partition other-0 -n");
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "none of these replicas belongs"), run.err.c_str());
+    }
+
+    void anUndecodableBatchIsNotGivenUpForACopyOfAnotherTopic()
+    {
+        const DemoCase bench;
+        test::copyTree(test::fixture("account/pictured") + "/pictured/replica", "other");
+        std::vector<std::byte> log = test::readFile(kDemoLog);
+        const std::size_t size = core::readBatchHeader(log, 0)->size;
+        log.at(60) ^= std::byte{64}; // the record count, under a CRC that matches
+        const std::uint32_t crc = core::crc32c(core::Bytes(log).subspan(21, size - 21));
+        for (std::size_t i = 0; i < 4; ++i) {
+            log[20 - i] = static_cast<std::byte>(crc >> (8 * i));
+        }
+        test::writeFile(kDemoLog, log);
+        const CliRun run = DemoCase::run("repair case/orders-0 --replica other/orders-0 --accept-loss --yes");
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "has another topic ID"), run.err.c_str());
+        QVERIFY(test::readFile(kDemoLog) == log);
+    }
+
     void anUnknownPartitionIsRefused()
     {
         const DemoCase bench;
@@ -157,6 +183,20 @@ private Q_SLOTS:
         QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
         QCOMPARE(DemoCase::run("repair case --lossless --yes").exitCode, 0);
         QVERIFY(fs::exists(first) && DemoCase::problems("case").empty());
+    }
+
+    void aRenamedLogIsNoLoss()
+    {
+        for (const char* const ending : {"-old.log", ".log.bak"}) {
+            const DemoCase bench;
+            const std::string bytes = RecordedCase::text(kDemoLog);
+            fs::rename(kDemoLog, std::string("case/orders-0/00000000000000000554") + ending);
+            const std::string out = DemoCase::run("check case").out;
+            QVERIFY2(!mentions(out, "Lost for good") && !mentions(out, "only a backup"), out.c_str());
+            QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
+            QCOMPARE(DemoCase::run("repair case --lossless --yes").exitCode, 0);
+            QVERIFY(RecordedCase::text(kDemoLog) == bytes && DemoCase::problems("case").empty());
+        }
     }
 
     void aLoweredHighWatermarkIsALoss()

@@ -279,7 +279,8 @@ private Q_SLOTS:
         for (const char* const suffix : {".log", ".index", ".timeindex"}) {
             fs::remove(copy.node(2) + "/orders-0/00000000000000000000" + suffix);
         }
-        QVERIFY(mentions(mergedResultsOf(copy).at("causes").dump(), "kafka-2/orders-0 from-host1-"));
+        const std::string causes = mergedResultsOf(copy).at("causes").dump();
+        QVERIFY2(mentions(causes, "seglens check " + copy.node(2) + " from-host1-"), causes.c_str());
     }
 
     void mergedStepsCoverEveryPartition()
@@ -289,8 +290,8 @@ private Q_SLOTS:
             flipByte(segmentsIn(copy.node(2) + dir).front(), 100);
         }
         const std::string steps = mergedResultsOf(copy).at("causes").at(0).at("steps").dump();
-        QVERIFY2(mentions(steps, "check " + copy.node(2) + "/orders-0 " + copy.node(2) + "/orders-1 from-host1-"),
-                 steps.c_str());
+        const std::string check = steps.substr(steps.find("seglens check " + copy.node(2)));
+        QVERIFY2(mentions(check, "/orders-0 from-host1-") && mentions(check, "/orders-1 from-host3-"), steps.c_str());
     }
 
     void onlyAReplicaThatCanBeElectedIsALoss()

@@ -124,7 +124,8 @@ void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject
         session_.print(CORE_TEXT("core", "%1 %2"), {core::arg::text(core::fileChangesSentence(files)),
                                                     core::arg::text(core::backupSentence(files))});
     }
-    const bool brief = repairs && !session_.arguments().verbose;
+    // Whoever asked to restore bits must learn why that failed.
+    const bool brief = repairs && !session_.arguments().verbose && !session_.arguments().restoreBits;
     for (core::RepairPlan& plan : plans) {
         show(std::move(plan), {}, brief ? summary.explainedFiles : std::set<std::string>());
     }

@@ -57,4 +57,9 @@ OffsetSet operator-(const OffsetSet& a, const OffsetSet& b)
     return OffsetSet(std::move(rest));
 }
 
+OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b)
+{
+    return a - (a - b);
+}
+
 } // namespace core

@@ -38,4 +38,6 @@ private:
     std::vector<OffsetSpan> spans_;
 };
 
+OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b);
+
 } // namespace core

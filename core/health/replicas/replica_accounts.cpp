@@ -28,11 +28,6 @@ OffsetSet owedOffsets(const ReplicaState& state, bool withBytes)
     return OffsetSet(std::move(spans));
 }
 
-OffsetSet commonOffsets(const OffsetSet& a, const OffsetSet& b)
-{
-    return a - (a - b);
-}
-
 OffsetSet explainedOffsets(const ReplicaFiles& replica, const Case& subject, const RunContext& context)
 {
     OffsetTally tally;

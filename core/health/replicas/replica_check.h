@@ -3,7 +3,7 @@
 
 #include "core/health/account/expected_replicas.h"
 #include "core/health/dirs/root_check.h"
-#include "core/health/earlier_reading.h"
+#include "core/health/replicas/earlier_reading.h"
 #include "core/health/replicas/replica_survey.h"
 
 namespace core {
