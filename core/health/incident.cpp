@@ -215,6 +215,14 @@ private:
                    : Incident::Kind::Notice;
     }
 
+    /// A gap is reported at the segment behind it. If that one is whole, the one before has lost its end.
+    static std::optional<Offset> affectedSegment(const Finding& finding)
+    {
+        const auto previous = finding.has(Trait::OffsetGap) ? finding.evidence.find("previous") : std::nullopt;
+        const auto last = previous ? finding.evidence.find("lastMissing") : std::nullopt;
+        return last && Offset{last->number} + 1 == finding.segment ? Offset{previous->number} : finding.segment;
+    }
+
     Location locationOf(std::size_t i, Explains::Scope scope) const
     {
         const Finding& finding = findings_[i];
@@ -224,7 +232,7 @@ private:
             return {0, partition.substr(partition.rfind('/') + 1), Offset{gap ? gap->number : -1}, {}};
         }
         return {finding.logDir, scope <= Explains::SamePartition ? partition : std::string_view(),
-                scope <= Explains::SameSegment ? finding.segment : std::nullopt,
+                scope <= Explains::SameSegment ? affectedSegment(finding) : std::nullopt,
                 scope == Explains::SameFile ? std::string_view(finding.file) : std::string_view()};
     }
 

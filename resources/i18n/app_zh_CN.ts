@@ -24131,6 +24131,10 @@
             <numerusform>%1 的日志有 %n 处受损。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Previous segment</source>
+        <translation>上一个日志段</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>

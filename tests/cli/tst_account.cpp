@@ -260,6 +260,17 @@ private Q_SLOTS:
         QCOMPARE(problems("case/orders-0").size(), std::size_t{1});
     }
 
+    void theIndexesOfACutSegmentAreItsWitnesses()
+    {
+        take(original("pictured") + "/replica");
+        const std::string log = "case/orders-0/" + segmentName(4684, ".log");
+        ByteVector bytes = readFile(log);
+        bytes.resize(core::readBatchHeader(bytes, 0)->size);
+        writeFile(log, bytes);
+        QCOMPARE(problems("case/orders-0").size(), std::size_t{1});
+        VERIFY_HAS(headline("case/orders-0"), "to 6248 of orders-0 are missing");
+    }
+
     void theHeadlineCountsAllSegmentsWithBadIndexes()
     {
         const std::string text = run("check " + fixture("account/index-faults")).out;

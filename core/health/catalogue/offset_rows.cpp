@@ -40,8 +40,9 @@ constexpr FindingText kGapAfterRepeatedKey{
     .confirm = kConfirmNoCompaction};
 constexpr FindingText kGapUnlessCompacted{
     .variant = "unless",
-    .fix = {.how = CORE_TEXT("core", "Add the topic's cleanup.policy with --config, or the output of kafka-configs.sh "
-                                     "--describe, and check again. If a repair left the gap, add its --backup folder.")},
+    .fix = {.how =
+                CORE_TEXT("core", "Add the topic's cleanup.policy with --config, or the output of kafka-configs.sh "
+                                  "--describe, and check again. If a repair left the gap, add its --backup folder.")},
     .traits = Trait::Unsettled};
 constexpr FactSpec kGapWitness{"witness", FactKind::LogOffset};
 
@@ -206,7 +207,12 @@ const CheckRow kOffsetRows[] = {
      .explains = {{Explains::SameSegment, {Trait::DanglingEntry}},
                   {Explains::SamePartition, {.ids = "pid-sequence-gap"}},
                   {Explains::SameGap, {.ids = "batch-offset-gap"}}},
-     .facts = {kGapRange, kGapFirst, kGapLast, kGapSize, kGapWitness, {"previous", FactKind::LogOffset}},
+     .facts = {kGapRange,
+               kGapFirst,
+               kGapLast,
+               kGapSize,
+               kGapWitness,
+               {"previous", FactKind::LogOffset, CORE_TEXT("core", "Previous segment")}},
      .text = {.message = {CORE_TEXT("core", "Offset gap {range} between segments {previous} and "
                                             "{segment}. Unless the topic has ever been compacted, records are lost.")},
               .cause = CORE_TEXT("core", "A segment was deleted manually, lost its directory entry, or was truncated "
