@@ -181,8 +181,9 @@ private:
                                     {arg::text(placeOf(partition, wanted.front().offsets))});
             return;
         }
-        stage.remark = sentence(alone && !options_.hasCopies ? CORE_TEXT("core", "None was given.")
-                                                             : CORE_TEXT("core", "The given ones do not supply all records."));
+        stage.remark =
+            sentence(alone && !options_.hasCopies ? CORE_TEXT("core", "None was given.")
+                                                  : CORE_TEXT("core", "The given ones do not supply all records."));
         const auto home = std::ranges::find(summary_.replicas, partition,
                                             [](const PlanSummary::Replica& each) { return each.former.dir; });
         if (home != summary_.replicas.end()) {

@@ -28,10 +28,10 @@ struct LessonStep {
     std::vector<std::string> choices = {};
     std::optional<std::size_t> answer = {};
     std::vector<LessonCommand> commands = {};
-    std::string explanation = {}; // shown after the commands have run
-    std::size_t prepared = 0;     // so many of the commands run before the question is asked
-    std::string kafka = {};       // the same with Kafka's tools
-    std::string notes = {};       // for the speaker
+    std::string explanation = {};             // shown after the commands have run
+    std::size_t prepared = 0;                 // so many of the commands run before the question is asked
+    std::string kafka = {};                   // the same with Kafka's tools
+    std::string notes = {};                   // for the speaker
     std::vector<std::string> objections = {}; // of an exercise: why each choice would be wrong
 
     bool isOnlyText() const { return commands.empty() && choices.empty(); }

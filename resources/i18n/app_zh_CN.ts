@@ -23582,10 +23582,6 @@
         <translation>需要索取的日志段</translation>
     </message>
     <message>
-        <source>These segments were not sent, and the files that were sent raise a question that only they can answer.</source>
-        <translation>这些日志段未发送，而已发送的文件中有只有它们才能解答的疑点。</translation>
-    </message>
-    <message>
         <source>Ask for {files} next.</source>
         <translation>接下来请索取 {files}。</translation>
     </message>
@@ -24058,10 +24054,6 @@
         <translation>broker 上缺少日志段</translation>
     </message>
     <message>
-        <source>Indexes or checkpoints show that these offsets were written, and the broker&apos;s own file list has no .log file for them.</source>
-        <translation>索引或检查点表明这些偏移量曾被写入，而 broker 自己的文件清单中没有对应的 .log 文件。</translation>
-    </message>
-    <message>
         <source>Another replica or tiered storage may still have the records. Ask for the whole partition from all its brokers, and check them together.</source>
         <translation>其他副本或分层存储中可能还有这些记录。请向该分区的所有 broker 索取整个分区，并一起检查。</translation>
     </message>
@@ -24134,6 +24126,14 @@
     <message>
         <source>Previous segment</source>
         <translation>上一个日志段</translation>
+    </message>
+    <message>
+        <source>Indexes or checkpoints show that these offsets were written. The broker&apos;s own file list has no .log file for them.</source>
+        <translation>索引或检查点表明这些偏移量曾被写入。broker 自己的文件列表中没有对应的 .log 文件。</translation>
+    </message>
+    <message>
+        <source>These segments were not sent. The files that were sent raise a question that only they can answer.</source>
+        <translation>这些日志段没有发来。已发来的文件引出了一个只有它们才能回答的问题。</translation>
     </message>
 </context>
 <context>

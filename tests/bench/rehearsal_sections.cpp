@@ -46,6 +46,11 @@ std::function<void()> checkOfCluster(const Options& options, const std::string& 
 void measureLargeReplicas(const Options& options, const std::string& dir)
 {
     const Workload log = writeSegments(dir + "/source", "orders", 8, 2 * options.bytes);
+    std::ofstream(log.dir + "/leader-epoch-checkpoint") << "0\n1\n0 0\n";
+    std::ofstream(log.dir + "/partition.metadata") << "version: 0\ntopic_id: 3kF0bWx1T9mZr2cVd8sHqA";
+    for (const char* const file : {"recovery-point-offset-checkpoint", "replication-offset-checkpoint"}) {
+        std::ofstream(dir + "/source/" + file) << "0\n1\norders 0 " << log.records << '\n';
+    }
     linkBrokers(dir + "/source", dir + "/healthy");
     linkBrokers(dir + "/source", dir + "/corrupt");
     corruptCopyOf(dir + "/corrupt/1" + log.logs.at(3).substr((dir + "/source").size()));

@@ -140,7 +140,7 @@ private Q_SLOTS:
             QTest::newRow(cluster) << QString::fromLatin1(partitions).split(u' ');
         };
         add("clusters/compacted-from-snapshot", "comp-0");
-        add("clusters/elected-idle", "idle-0 lower-0 upper-0");
+        add("clusters/elected-idle", "idle-0 lower-0 upper-0 back-0");
         add("clusters/foreign-page-same-offsets", "zs-0");
         add("clusters/lossless-step-loses", "plain-0 rf2-2");
         add("clusters/marker-lost", "tx-1 tx-2");

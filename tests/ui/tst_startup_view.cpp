@@ -492,7 +492,7 @@ void TestStartupView::largeText()
     QVERIFY(inside(bench.view->table()));
     QVERIFY(bench.view->table()->viewport()->height() >= 2 * bench.view->table()->rowHeight(0));
     QVERIFY(inside(bench.window->startSelectors()));
-    bench.window->showPage(u"health"_s);
+    bench.window->showPage(u"records"_s);
     bench.settle();
     auto* const bytes = bench.window->findChild<QDockWidget*>(u"dock.bytes"_s);
     auto* const fields = bench.window->findChild<QDockWidget*>(u"dock.fields"_s);

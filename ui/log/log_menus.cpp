@@ -7,8 +7,8 @@
 
 #include "ui/log/log_view.h"
 #include "ui/log/record_actions.h"
-#include "ui/log/record_table.h"
 #include "ui/log/record_saving.h"
+#include "ui/log/record_table.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
 

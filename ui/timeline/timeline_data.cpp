@@ -232,7 +232,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
                 const core::FindingPlace& where = finding.places[place];
                 mark.placed = true;
                 if (named && place == 0) {
-                    mark.offset = named->value;
+                    mark.offset = elsewhere;
                 } else if (where.offset) {
                     mark.offset = where.offset->value;
                 } else if (segment != nullptr && finding.file.ends_with(".log")) {

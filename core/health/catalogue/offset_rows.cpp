@@ -281,9 +281,8 @@ const CheckRow kOffsetRows[] = {
               .inService = kGapSkipped,
               .fix = kGapRestore}},
     {.info = {"seg-not-listed", Depth::Glance, CORE_TEXT("core", "Segment missing on the broker"),
-              CORE_TEXT("core",
-                        "Indexes or checkpoints show that these offsets were written, and the broker's own file "
-                        "list has no .log file for them."),
+              CORE_TEXT("core", "Indexes or checkpoints show that these offsets were written. The broker's own file "
+                                "list has no .log file for them."),
               "health checks 6"},
      .traits = Trait::OtherFiles | Trait::BeyondPrediction,
      .facts = {kGapFirst, kGapLast, kGapSize, {"sum", FactKind::Words}},
@@ -296,8 +295,9 @@ const CheckRow kOffsetRows[] = {
               .consequence = {CORE_TEXT("core",
                                         "This replica of {dir} lacks offsets {firstMissing} to {lastMissing}.")}}},
     {.info = {"segments-needed", Depth::Glance, CORE_TEXT("core", "Segments to ask for"),
-              CORE_TEXT("core", "These segments were not sent, and the files that were sent raise a question that only "
-                                "they can answer."),
+              CORE_TEXT(
+                  "core",
+                  "These segments were not sent. The files that were sent raise a question that only they can answer."),
               "health checks 6"},
      .traits = Trait::Unsettled,
      .facts = {{"files", FactKind::Name, CORE_TEXT("core", "Files")}},

@@ -192,7 +192,7 @@ Offset LeaderEpochCheck::startOfFile() const
     const bool snapshots = std::ranges::any_of(
         partition.files, [](const NamedFile& file) { return file.name.kind == FileKind::KraftSnapshot; });
     const Offset first = entries_.front().startOffset;
-    const bool killed = context_.start() == StartKind::Unclean && partition.segment(first) != nullptr;
+    const bool killed = context_.start() == StartKind::Unclean;
     return snapshots || killed || partition.frozen != nullptr ? std::max(start, first) : start;
 }
 

@@ -5,8 +5,10 @@
 
 #include "core/health/account/witnesses.h"
 #include "core/health/log/gap_findings.h"
+#include "core/io/content_parts.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/lookup.h"
+#include "core/segment/walk.h"
 
 namespace core {
 
@@ -159,7 +161,11 @@ std::optional<Offset> formerBaseOf(CheckContext& context, const NamedFile& file)
     }
     const std::optional<FileContent> log = context.open(name);
     const std::optional<BatchHeader> first = log ? batchAt(log->bytes(), 0) : std::nullopt;
-    return first && first->baseOffset >= *base ? base : std::nullopt;
+    if (!first || first->baseOffset < *base || first->end() > log->size()) {
+        return std::nullopt;
+    }
+    const bool isValid = findNextBatch(partOf(*log, 0, first->size), 0, {}) == 0; // not so in a .log.gz file
+    return isValid ? base : std::nullopt;
 }
 
 void reportRenamed(CheckContext& context, const NamedFile& file, Offset base)

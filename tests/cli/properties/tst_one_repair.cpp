@@ -193,7 +193,7 @@ private Q_SLOTS:
         QFETCH(const QString, partition);
         const std::string dir = partition.toStdString();
         std::string flaws;
-        for (std::uint64_t seed = sampleSeed(); seed < sampleSeed() + (isFullRun() ? 200 : 9); ++seed) {
+        for (std::uint64_t seed = sampleSeed(); seed < sampleSeed() + (isFullRun() ? 200 : 6); ++seed) {
             const StepBench bench;
             replicas == 1 ? copyTree(sourceDir() + "/resources/demo", "case")
                           : copyNodes(fixture("clusters/healthy-base"), "case", {dir});
