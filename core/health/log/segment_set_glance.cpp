@@ -1,6 +1,7 @@
 #include "core/health/log/segment_set_glance.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "core/health/account/witnesses.h"
@@ -150,7 +151,10 @@ std::optional<Offset> formerBaseOf(CheckContext& context, const NamedFile& file)
 {
     constexpr std::size_t kDigits = 20;
     const std::string& name = file.entry.name;
-    const bool unusable = file.name.breaksStart || file.name.kind == FileKind::Foreign;
+    // Other endings can be those of a compressed file, which has a finding of its own.
+    constexpr std::array kSetAside{".bak", ".backup", ".old", ".orig", ".save", ".corrupt", "~"};
+    const bool unusable = file.name.breaksStart ||
+                          std::ranges::any_of(kSetAside, [&name](const char* each) { return name.ends_with(each); });
     const std::optional<Offset> base = unusable && name.find(".log") != std::string::npos
                                            ? parseFileName(name.substr(0, kDigits) + ".log").base
                                            : std::nullopt;
@@ -164,7 +168,7 @@ std::optional<Offset> formerBaseOf(CheckContext& context, const NamedFile& file)
     if (!first || first->baseOffset < *base || first->end() > log->size()) {
         return std::nullopt;
     }
-    const bool isValid = findNextBatch(partOf(*log, 0, first->size), 0, {}) == 0; // not so in a .log.gz file
+    const bool isValid = findNextBatch(partOf(*log, 0, first->size), 0, {}) == 0;
     return isValid ? base : std::nullopt;
 }
 
