@@ -195,7 +195,7 @@ private:
         while (span.size() > 0) {
             const AccountRange* part = account.at(span.from);
             Offset end = part != nullptr ? part->offsets.to : span.to;
-            for (const AccountRange* next = part; part != nullptr && end < span.to; end = next->offsets.to) {
+            for (const AccountRange* next = nullptr; part != nullptr && end < span.to; end = next->offsets.to) {
                 if (next = account.at(end); next == nullptr || next->state != part->state) {
                     break;
                 }

@@ -181,7 +181,7 @@ Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const Circu
     const bool epochsAreMalformed = partition.leaderEpochs && partition.leaderEpochs->fault;
     PartitionDir bare = partition;
     bare.segments.clear();
-    const Result<CheckScanned> ofSmallFiles = checkPartition(bare, options, context, [&](Finding finding) {
+    Result<CheckScanned> ofSmallFiles = checkPartition(bare, options, context, [&](Finding finding) {
         const FileKind kind = parseFileName(finding.file).kind;
         if (kind == FileKind::PartitionMetadata || (kind == FileKind::LeaderEpochCheckpoint && epochsAreMalformed)) {
             sink(withoutRepair(std::move(finding)));
@@ -195,7 +195,7 @@ Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const Circu
         if (std::ranges::binary_search(known.unsent, segment.base, {}, &Segment::base)) {
             continue;
         }
-        const Result<CheckScanned> scanned =
+        Result<CheckScanned> scanned =
             checkPartition(withOnlySegment(partition, segment), options, context, [&](Finding finding) {
                 if (parseFileName(finding.file).base == segment.base && !finding.has(Trait::OtherFiles) &&
                     !finding.has(Trait::OpenTransaction) && !finding.harmless) {

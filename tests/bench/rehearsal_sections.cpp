@@ -1,10 +1,12 @@
 // What it costs that `check` rehearses its repairs, for large replicas and for many.
 
+#include <algorithm>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
 
 #include "tests/bench/measure.h"
+#include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
 
 namespace bench {
@@ -73,9 +75,10 @@ void measureManyReplicas(const Options& options, const std::string& dir)
         }
         return cluster;
     };
-    printHeading("check of 2,000 partitions with a corrupt replica each, over 200");
-    compare({"ten times as many", 12, 0, checkOfCluster(options, clusterOf(2000), 1),
-             checkOfCluster(options, clusterOf(200), 1)},
+    const std::uint64_t fewer = std::clamp<std::uint64_t>(200 * options.bytes / Options().bytes, 3, 200);
+    printHeading(fmt::format("check of {} partitions with a corrupt replica each, over {}", 10 * fewer, fewer));
+    compare({"ten times as many", 12, 0, checkOfCluster(options, clusterOf(10 * fewer), 1),
+             checkOfCluster(options, clusterOf(fewer), 1)},
             options.repeats);
 }
 

@@ -17,7 +17,7 @@ void verifyInOrder(const std::string& out, const std::vector<std::string>& parts
     std::size_t at = 0;
     for (const std::string& part : parts) {
         at = out.find(part, at);
-        QVERIFY2(at != std::string::npos, (part + " in\n" + out).c_str());
+        QVERIFY2(at != std::string::npos, std::string(part).append(" in\n").append(out).c_str());
     }
 }
 

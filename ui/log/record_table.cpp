@@ -109,7 +109,8 @@ void RecordTable::syncScrollBar()
     if (bar_->isSliderDown() || model_.isSeeking()) {
         return;
     }
-    if (holdsAll() || model_.rowCount() == 0) {
+    const int rows = model_.rowCount();
+    if (holdsAll() || rows == 0) {
         bar_->setRange(0, own->maximum());
         bar_->setPageStep(own->pageStep());
         bar_->setSingleStep(1);
@@ -119,7 +120,7 @@ void RecordTable::syncScrollBar()
     const auto stepOf = [this](int row) {
         return static_cast<int>(std::lround(model_.at(std::clamp(row, 0, model_.rowCount() - 1)).share * kScrollSteps));
     };
-    const int perRow = std::max((stepOf(model_.rowCount()) - stepOf(0)) / model_.rowCount(), 1);
+    const int perRow = std::max((stepOf(rows) - stepOf(0)) / rows, 1);
     bar_->setRange(0, kScrollSteps);
     bar_->setSingleStep(perRow);
     bar_->setPageStep(perRow * std::min(own->pageStep(), model_.rowCount()));

@@ -24,6 +24,8 @@ AbsenceCover::AbsenceCover(const ViewContext& context, std::array<QDockWidget*, 
                       [this] { context_.actions.action(QStringLiteral("edit.copyPicture"))->trigger(); }))
     , panel_(new AbsencePanel(context, this))
 {
+    afterLayout_.setSingleShot(true);
+    connect(&afterLayout_, &QTimer::timeout, this, &AbsenceCover::refresh);
     setObjectName(QStringLiteral("where"));
     header_->addStretch();
     header_->add(copy_);
@@ -49,7 +51,7 @@ bool AbsenceCover::eventFilter(QObject*, QEvent* event)
 {
     const QEvent::Type type = event->type();
     if (type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show || type == QEvent::Hide) {
-        QMetaObject::invokeMethod(this, &AbsenceCover::refresh, Qt::QueuedConnection);
+        afterLayout_.start(0);
     }
     return false;
 }

@@ -2,6 +2,7 @@
 // An absent offset has no fields and no bytes. On the Records page this lies over their docks and says where the offset
 // is, so that nothing moves when the selection passes through a gap.
 
+#include <QTimer>
 #include <QWidget>
 
 #include <array>
@@ -33,6 +34,7 @@ private:
     PanelHeader* header_;
     QPushButton* copy_;
     AbsencePanel* panel_;
+    QTimer afterLayout_;
 };
 
 } // namespace ui

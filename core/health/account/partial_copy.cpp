@@ -63,6 +63,7 @@ std::vector<Segment> unsentSegments(const Case& subject, std::size_t logDir, con
         }
     }
     std::vector<Segment> unsent;
+    unsent.reserve(logs.size());
     for (const auto& [base, size] : logs) {
         unsent.push_back(listedSegment(partition, base, size));
     }

@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include <bit>
+#include <fmt/format.h>
 #include <map>
 #include <random>
 
@@ -148,7 +149,8 @@ std::string flawOfRepairs(const Files& healthy, const std::string& partition)
         std::erase_if(left, [&found](const std::string& each) { return !found.contains(each); });
         for (const std::string& problem : left) {
             if (!leftByWeaker.contains(problem)) {
-                return "repair " + option + " leaves what a weaker option repairs: " + problem + '\n' + repair.err;
+                return fmt::format("repair {} leaves what a weaker option repairs: {}\n{}", option, problem,
+                                   repair.err);
             }
         }
         leftByWeaker = std::move(left);

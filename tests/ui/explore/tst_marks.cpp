@@ -285,7 +285,7 @@ private Q_SLOTS:
         for (const auto& [from, to] : {std::pair(7812, 9378), {11'710, 11'811}, {5366, 5383}}) {
             w.press(Qt::Key_F8);
             const ui::ValueRange shown = w.canvas().offsets();
-            QVERIFY(shown.from <= from && to <= shown.to && shown.to - shown.from <= 5 * (to - from));
+            QVERIFY(shown.from <= from && to <= shown.to && shown.to - shown.from <= std::int64_t{5} * (to - from));
         }
     }
 
