@@ -12,6 +12,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/fixtures.h"
+#include "tests/support/paths.h"
 #include "ui/look/banner.h"
 #include "ui/look/row_table.h"
 #include "ui/look/state_page.h"
@@ -492,7 +493,7 @@ void TestStartupView::largeText()
     QVERIFY(inside(bench.view->table()));
     QVERIFY(bench.view->table()->viewport()->height() >= 2 * bench.view->table()->rowHeight(0));
     QVERIFY(inside(bench.window->startSelectors()));
-    bench.window->showPage(u"records"_s);
+    bench.window->showPage(u"log"_s);
     bench.settle();
     auto* const bytes = bench.window->findChild<QDockWidget*>(u"dock.bytes"_s);
     auto* const fields = bench.window->findChild<QDockWidget*>(u"dock.fields"_s);
