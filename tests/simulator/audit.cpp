@@ -48,8 +48,13 @@ public:
         const auto deleted = damaged.deletedBelow.find(partition.topicId);
         start_ = deleted == damaged.deletedBelow.end() ? 0 : deleted->second;
         findExpected();
+        for (const Segment& segment : partition.remote ? *partition.remote : std::vector<Segment>()) {
+            for (const BatchPtr& batch : segment.batches) {
+                findSurvivors(batch->bytes);
+            }
+        }
         for (const int broker : damaged.brokers) {
-            const std::string dir = logDirOf(broker) + partition.dir() + "/";
+            const std::string dir = partition.logDir(broker) + partition.dir() + "/";
             const std::vector<std::string> logs = pathsOf(damaged.files, dir, ".log");
             for (const std::string& path : logs) {
                 findSurvivors(damaged.files.at(path).bytes);
@@ -61,11 +66,11 @@ public:
             if (logs == pathsOf(healthy.files, dir, ".log") && std::ranges::all_of(logs, [&](const std::string& path) {
                     return damaged.files.at(path) == healthy.files.at(path);
                 })) {
-                cleanedTo_ =
-                    std::max(cleanedTo_, checkpointOf(healthy.files, logDirOf(broker) + "cleaner-offset-checkpoint",
-                                                      partition.dir()));
+                cleanedTo_ = std::max(cleanedTo_, checkpointOf(healthy.files,
+                                                               partition.logDir(broker) + "cleaner-offset-checkpoint",
+                                                               partition.dir()));
             }
-            const std::string checkpoint = logDirOf(broker) + "replication-offset-checkpoint";
+            const std::string checkpoint = partition.logDir(broker) + "replication-offset-checkpoint";
             if (!damaged.files.contains(dir) &&
                 textAt(damaged.files, checkpoint) == textAt(healthy.files, checkpoint)) {
                 vanishedBelow_ = std::max(vanishedBelow_, checkpointOf(damaged.files, checkpoint, partition.dir()));
@@ -325,7 +330,7 @@ Files logsOf(const Files& files, const Partition& partition)
 {
     Files logs;
     for (const int broker : partition.replicas) {
-        for (const std::string& path : pathsOf(files, logDirOf(broker) + partition.dir() + "/", ".log")) {
+        for (const std::string& path : pathsOf(files, partition.logDir(broker) + partition.dir() + "/", ".log")) {
             logs[path] = files.at(path);
         }
     }
@@ -439,7 +444,7 @@ private:
         std::set<std::tuple<std::string, std::int64_t, std::int32_t>> ends;
         bool hasOpenTransaction = false;
         for (const int broker : partition.replicas) {
-            const Log log = loadLog(damaged_.files, logDirOf(broker), partition.dir()).log;
+            const Log log = loadLog(damaged_.files, broker, partition).log;
             ends.emplace(log.topicId, log.end, log.epochAt(log.end - 1));
             hasOpenTransaction = hasOpenTransaction || std::ranges::any_of(log.producers, [](const auto& each) {
                                      return each.second.openSince >= 0;

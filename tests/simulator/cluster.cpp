@@ -17,12 +17,14 @@ constexpr std::int64_t kRetentionMs = 2 * kHourMs;
 constexpr std::int64_t kDeleteRetentionMs = kHourMs;
 constexpr std::size_t kIndexInterval = 400;
 constexpr std::size_t kIndexBytes = 1200;
+constexpr const char* kUploadsTopic = "__remote_log_metadata";
 
 struct Topic {
     bool compacted;
     bool transactional;
     std::size_t segmentBytes;
-    core::CodecId codec;
+    core::CodecId codec = {};
+    bool tiered = false;
 };
 
 using Checkpoint = std::map<std::string, std::int64_t>; // by partition
@@ -57,15 +59,16 @@ struct Broker {
         logStarts.clear();
         for (const auto& [dir, log] : logs) {
             recoveryPoints[dir] = log.flushed;
-            if (log.start > log.segments[0].base) {
+            if (log.remote || log.start > log.segments[0].base) {
                 logStarts[dir] = log.start;
             }
         }
     }
 };
 
-ByteVector checkpointFile(const Checkpoint& checkpoint)
+ByteVector checkpointFile(Checkpoint checkpoint, const std::set<std::string>& onDisk)
 {
+    std::erase_if(checkpoint, [&](const auto& line) { return !onDisk.contains(line.first); });
     std::string text = fmt::format("0\n{}\n", checkpoint.size());
     for (const auto& [dir, offset] : checkpoint) {
         text += fmt::format("{} 0 {}\n", dir.substr(0, dir.rfind('-')), offset);
@@ -80,7 +83,7 @@ public:
         , controller_(event.is("mode", "elr")     ? Mode::Elr
                       : event.is("mode", "kraft") ? Mode::Kraft
                                                   : Mode::ZooKeeper,
-                      ids_, now_)
+                      event.number("disks"), ids_, now_)
     {
         for (const int id : ids_) {
             brokers_.push_back({id});
@@ -90,19 +93,30 @@ public:
     void happen(const Event& event)
     {
         using Handler = void (Cluster::*)(const Event&);
-        static const std::map<std::string, Handler> handlers{
-            {"topic", &Cluster::addTopic},    {"recreate", &Cluster::recreate},
-            {"reassign", &Cluster::reassign}, {"write", &Cluster::write},
-            {"delete", &Cluster::deleteKey},  {"end", &Cluster::endTransaction},
-            {"roll", &Cluster::roll},         {"clean", &Cluster::clean},
-            {"retain", &Cluster::retain},     {"wait", &Cluster::wait},
-            {"backup", &Cluster::backup},     {"delete-records", &Cluster::deleteRecords},
-            {"stop", &Cluster::takeDown},     {"kill", &Cluster::takeDown},
-            {"crash", &Cluster::crash},       {"start", &Cluster::start},
-            {"lag", &Cluster::lag},           {"catch-up", &Cluster::lag},
-            {"elect", &Cluster::elect},       {"elect-unclean", &Cluster::elect},
-            {"make-room", &Cluster::makeRoom}};
-        if (!event.arguments.contains("topic") || event.number("topic") < std::ssize(topics_)) {
+        static const std::map<std::string, Handler> handlers{{"topic", &Cluster::addTopic},
+                                                             {"recreate", &Cluster::recreate},
+                                                             {"reassign", &Cluster::reassign},
+                                                             {"write", &Cluster::write},
+                                                             {"delete", &Cluster::deleteKey},
+                                                             {"end", &Cluster::endTransaction},
+                                                             {"roll", &Cluster::roll},
+                                                             {"clean", &Cluster::clean},
+                                                             {"retain", &Cluster::retain},
+                                                             {"wait", &Cluster::wait},
+                                                             {"backup", &Cluster::backup},
+                                                             {"delete-records", &Cluster::deleteRecords},
+                                                             {"stop", &Cluster::takeDown},
+                                                             {"kill", &Cluster::takeDown},
+                                                             {"crash", &Cluster::crash},
+                                                             {"start", &Cluster::start},
+                                                             {"lag", &Cluster::lag},
+                                                             {"catch-up", &Cluster::lag},
+                                                             {"elect", &Cluster::elect},
+                                                             {"elect-unclean", &Cluster::elect},
+                                                             {"make-room", &Cluster::makeRoom},
+                                                             {"upload", &Cluster::upload}};
+        if (!event.arguments.contains("topic") ||
+            (indexOf(event) < topics_.size() && !metadata().partitions[indexOf(event)].isInternal())) {
             (this->*handlers.at(event.verb))(event);
             replicate();
             tick();
@@ -185,7 +199,9 @@ private:
                     each.saveRecoveryPoints();
                 }
                 if (each.runs() && assigned &&
-                    each.logs.try_emplace(partition.dir(), Log{partition.topicId, topics_[i].segmentBytes}).second) {
+                    each.logs
+                        .try_emplace(partition.dir(), Log{partition.topicId, topics_[i].segmentBytes, partition.remote})
+                        .second) {
                     each.createdAt[partition.dir()] = now_ + 1;
                 }
             }
@@ -346,6 +362,14 @@ private:
                               {"segment.index.bytes", std::to_string(kIndexBytes)},
                               {"min.insync.replicas", std::to_string(partition.minIsr)},
                               {"unclean.leader.election.enable", partition.unclean ? "true" : "false"}};
+        if (topic.tiered || partition.isInternal()) {
+            partition.settings["retention.ms"] = "-1";
+        }
+        if (topic.tiered) {
+            partition.settings.insert(
+                {{"remote.storage.enable", "true"}, {"local.retention.ms", std::to_string(kRetentionMs)}});
+            partition.remote = std::make_shared<std::vector<Segment>>();
+        }
         controller_.createTopic(std::move(partition));
         applyMetadata();
     }
@@ -353,11 +377,15 @@ private:
     void addTopic(const Event& event)
     {
         const bool both = event.is("kind", "both");
-        topics_.push_back({both || event.is("kind", "compacted"), both || event.is("kind", "transactional"),
+        const bool compacted = both || event.is("kind", "compacted");
+        const bool tiered = event.is("tiered", "1") && !compacted;
+        topics_.push_back({compacted, both || event.is("kind", "transactional"),
                            static_cast<std::size_t>(event.number("segment")),
-                           static_cast<core::CodecId>(event.arguments.contains("codec") ? event.number("codec") : 0)});
+                           static_cast<core::CodecId>(event.number("codec")), tiered});
         constexpr std::array kNames{"orders", "prices", "audit"};
-        Partition partition{.topic = kNames.at(topics_.size() - 1), .unclean = event.is("unclean", "1")};
+        Partition partition{.topic = kNames.at(topics_.size() - 1), .unclean = event.is("unclean", "1") && !tiered};
+        std::ranges::copy_if(ids_, std::back_inserter(partition.onSecondDisk),
+                             [&](int id) { return metadata().disks > 1 && event.names("second-disk", id); });
         for (int i = 0; i < event.number("replicas") && i < std::ssize(ids_); ++i) {
             partition.replicas.push_back(broker(event.number("first") + i).id);
         }
@@ -371,8 +399,11 @@ private:
         const Partition& old = metadata().partitions[indexOf(event)];
         // With ZooKeeper, a deletion waits for all brokers.
         if (old.adding.empty() && (metadata().mode != Mode::ZooKeeper || runningCount() == std::ssize(ids_))) {
-            createTopic(indexOf(event),
-                        {.topic = old.topic, .minIsr = old.minIsr, .unclean = old.unclean, .replicas = old.replicas});
+            createTopic(indexOf(event), {.topic = old.topic,
+                                         .minIsr = old.minIsr,
+                                         .unclean = old.unclean,
+                                         .replicas = old.replicas,
+                                         .onSecondDisk = old.onSecondDisk});
         }
     }
 
@@ -406,10 +437,53 @@ private:
     {
         for (std::size_t i = 0; i < topics_.size(); ++i) {
             for (const int id : ids_) {
-                if (Log* log = logOf(i, id); log != nullptr && event.names("brokers", id) && !topics_[i].compacted) {
+                if (Log* log = logOf(i, id); log != nullptr && event.names("brokers", id) && !topics_[i].compacted &&
+                                             !metadata().partitions[i].isInternal()) {
                     log->retain(now_ - kRetentionMs);
                     noteStart(*log);
                 }
+            }
+        }
+    }
+
+    /// Of __remote_log_metadata, which is created when it is needed, after all other topics.
+    std::size_t uploadsIndex()
+    {
+        if (!metadata().partitions.back().isInternal()) {
+            topics_.push_back({false, false, Log().segmentBytes});
+            createTopic(topics_.size() - 1, {.topic = kUploadsTopic, .replicas = ids_});
+        }
+        return topics_.size() - 1;
+    }
+
+    /// Each leader copies its closed segments to tiered storage.
+    void upload(const Event&)
+    {
+        for (std::size_t i = 0; i < topics_.size(); ++i) {
+            const Log* log = topics_[i].tiered ? logOf(i, metadata().partitions[i].leader) : nullptr;
+            for (std::size_t next = 1; log != nullptr && next < log->segments.size(); ++next) {
+                const std::int64_t end = log->segments[next].base;
+                if (end > std::max(log->start, log->uploadedEnd()) && end <= log->stableEnd()) {
+                    uploadSegment(i, *log, log->segments[next - 1]);
+                }
+            }
+        }
+    }
+
+    void uploadSegment(std::size_t index, const Log& leader, const Segment& segment)
+    {
+        const std::size_t uploads = uploadsIndex();
+        if (writableLog(uploads) == nullptr) {
+            return;
+        }
+        for (const std::string& value : controller_.uploadRecords(index, leader, segment, now_)) {
+            produce(uploads, 0, {{.value = value}});
+        }
+        leader.remote->push_back(segment);
+        replicate();
+        for (const int id : ids_) { // a remote segment whose records are lost everywhere is not simulated
+            if (Log* log = logOf(uploads, id)) {
+                log->flushed = log->end;
             }
         }
     }
@@ -428,7 +502,7 @@ private:
     {
         Broker& stopped = broker(event.number("broker"));
         const auto log = stopped.logs.find(metadata().partitions[indexOf(event)].dir());
-        if (stopped.runs() || log == stopped.logs.end() || topics_[indexOf(event)].compacted) {
+        if (stopped.runs() || log == stopped.logs.end() || topics_[indexOf(event)].compacted || log->second.remote) {
             return;
         }
         std::vector<Segment>& segments = log->second.segments;
@@ -441,13 +515,14 @@ private:
 
     void noteStart(const Log& log) { deletedBelow_[log.topicId] = std::max(deletedBelow_[log.topicId], log.start); }
 
-    void wait(const Event&)
+    void wait(const Event& event)
     {
         for (std::size_t i = 0; i < topics_.size(); ++i) { // the coordinator aborts what has timed out
             closeTransaction(i, 1, false);
             closeTransaction(i, 2, false);
         }
         replicate();
+        upload(event);
         now_ += 2 * kHourMs / 3;
         controller_.commit(now_);
         for (Broker& each : brokers_) {
@@ -462,13 +537,16 @@ private:
     {
         controller_.commit(now_);
         backups_.push_back({files(), metadata()});
+        for (Partition& partition : backups_.back().metadata.partitions) { // without later uploads
+            partition.remote = partition.remote ? std::make_shared<std::vector<Segment>>(*partition.remote) : nullptr;
+        }
     }
 
     void elect(const Event& event)
     {
         if (event.verb == "elect") {
             controller_.electNext(indexOf(event));
-        } else {
+        } else if (!topics_[indexOf(event)].tiered) { // remote segments of two histories are not simulated
             controller_.electUncleanly(indexOf(event));
         }
         applyMetadata();
@@ -534,7 +612,9 @@ private:
             writeBroker(own, each);
             for (auto& [dir, log] : each.logs) {
                 const std::size_t segmentBytes = log.segmentBytes;
-                log = loadLog(own, logDirOf(each.id), dir).log;
+                Partition partition = *std::ranges::find(metadata().partitions, dir, &Partition::dir);
+                partition.remote = log.remote; // the topic may have been created again
+                log = loadLog(own, each.id, partition).log;
                 log.segmentBytes = segmentBytes;
                 std::erase_if(log.snapshots, [&log = log](const auto& snapshot) {
                     return snapshot.first != log.end &&
@@ -550,35 +630,51 @@ private:
         }
     }
 
-    void writeBroker(Files& files, const Broker& source) const
+    void writeDisk(Files& files, const Broker& source, int disk, std::int64_t time) const
     {
-        const std::string root = logDirOf(source.id);
-        const std::int64_t time = source.runs() ? now_ : source.downAt;
+        const std::string root = logDirOf(source.id, disk);
         const bool stopped = source.state == Broker::State::Stopped;
-        formatLogDir(files, source.id, metadata().mode, directoryIdOf(source.id), kBeginning);
+        formatLogDir(files, root, source.id, metadata().mode, directoryIdOf(source.id, disk), kBeginning);
+        std::set<std::string> onDisk;
+        for (const Partition& partition : metadata().partitions) {
+            if (partition.diskOf(source.id) == disk) {
+                onDisk.insert(partition.dir());
+            }
+        }
         Checkpoint cleaned;
         for (const auto& [dir, log] : source.logs) {
+            if (!onDisk.contains(dir)) {
+                continue;
+            }
             writeLog(files, root + dir + "/", log, {kIndexInterval, stopped ? 0 : kIndexBytes}, time);
-            if (source.runs()) {
+            if (!stopped) {
                 files.at(root + dir + "/partition.metadata").modifiedMs = source.createdAt.at(dir);
             }
             if (log.cleanedTo > 0) {
                 cleaned[dir] = log.cleanedTo;
             }
         }
-        files[root + "cleaner-offset-checkpoint"] = {checkpointFile(cleaned), time};
-        files[root + "replication-offset-checkpoint"] = {checkpointFile(source.highWatermarks),
-                                                         source.runs() ? std::max(source.highWatermarksAt, kBeginning)
-                                                                       : time};
-        files[root + "recovery-point-offset-checkpoint"] = {checkpointFile(source.recoveryPoints), time};
-        files[root + "log-start-offset-checkpoint"] = {checkpointFile(source.logStarts), time};
+        files[root + "cleaner-offset-checkpoint"] = {checkpointFile(cleaned, onDisk), time};
+        files[root + "replication-offset-checkpoint"] = {checkpointFile(source.highWatermarks, onDisk),
+                                                         stopped ? time
+                                                                 : std::max(source.highWatermarksAt, kBeginning)};
+        files[root + "recovery-point-offset-checkpoint"] = {checkpointFile(source.recoveryPoints, onDisk), time};
+        files[root + "log-start-offset-checkpoint"] = {checkpointFile(source.logStarts, onDisk), time};
         if (stopped) {
             files[root + ".kafka_cleanshutdown"] = {
                 bytesOf(fmt::format(R"({{"version":0,"brokerEpoch":{}}})", metadata().brokerEpochs.at(source.id))),
                 time};
         }
+    }
+
+    void writeBroker(Files& files, const Broker& source) const
+    {
+        const std::int64_t time = source.runs() ? now_ : source.downAt;
+        for (int disk = 0; disk < metadata().disks; ++disk) {
+            writeDisk(files, source, disk, time);
+        }
         if (metadata().mode != Mode::ZooKeeper) {
-            const std::string dir = root + "__cluster_metadata-0/";
+            const std::string dir = logDirOf(source.id, 0) + "__cluster_metadata-0/";
             writeLog(files, dir, source.runs() ? controller_.log() : source.metadataLog, {}, time);
             files[dir + "quorum-state"] = {
                 bytesOf(fmt::format(R"({{"clusterId":"","leaderId":1,"leaderEpoch":1,"votedId":1,"appliedOffset":0,)"
@@ -630,8 +726,10 @@ private:
             if (each.runs()) {
                 halted.running.push_back(each.id);
             }
-            for (const auto& [dir, log] : each.logs) {
-                halted.flushed[logDirOf(each.id) + dir + "/"] = log.flushed;
+            for (const Partition& partition : metadata().partitions) {
+                if (const auto log = each.logs.find(partition.dir()); log != each.logs.end()) {
+                    halted.flushed[partition.logDir(each.id) + partition.dir() + "/"] = log->second.flushed;
+                }
             }
         }
         if (metadata().mode == Mode::ZooKeeper) {
@@ -663,17 +761,17 @@ Halted live(const Script& script)
     return cluster.halt(script[next]);
 }
 
-void formatLogDir(Files& files, int broker, Mode mode, const std::string& directoryId, std::int64_t now)
+void formatLogDir(Files& files, const std::string& logDir, int broker, Mode mode, const std::string& directoryId,
+                  std::int64_t now)
 {
-    const std::string root = logDirOf(broker);
     const bool kraft = mode != Mode::ZooKeeper;
-    files[root];
-    files[root + "meta.properties"] = {
+    files[logDir];
+    files[logDir + "meta.properties"] = {
         bytesOf(fmt::format("#\n#Thu Jan 01 00:00:00 UTC 2026\n{}.id={}\ndirectory.id={}\nversion={}\ncluster.id={}\n",
                             kraft ? "node" : "broker", broker, directoryId, kraft ? 1 : 0, uuidOf(999))),
         now};
     if (kraft) {
-        files[root + "bootstrap.checkpoint"] = {bootstrapCheckpoint(mode), now};
+        files[logDir + "bootstrap.checkpoint"] = {bootstrapCheckpoint(mode), now};
     }
 }
 

@@ -48,6 +48,7 @@ struct Halted {
 Halted live(const Script& script);
 
 /// What `kafka-storage.sh format` writes, or a ZooKeeper broker at its first start.
-void formatLogDir(Files& files, int broker, Mode mode, const std::string& directoryId, std::int64_t now);
+void formatLogDir(Files& files, const std::string& logDir, int broker, Mode mode, const std::string& directoryId,
+                  std::int64_t now);
 
 } // namespace sim

@@ -51,9 +51,11 @@ public:
         }
         for (const int broker : down) {
             for (std::size_t i = 0; i < cluster_.metadata.partitions.size(); ++i) {
-                const std::string dir = logDirOf(broker) + cluster_.metadata.partitions[i].dir() + "/";
+                const Partition& partition = cluster_.metadata.partitions[i];
+                const std::string dir = partition.logDir(broker) + partition.dir() + "/";
                 if ((down.size() == 1 || fault_.names("brokers", broker)) && files_.contains(dir) &&
-                    (!fault_.arguments.contains("topic") || fault_.is("topic", std::to_string(i)))) {
+                    (!fault_.arguments.contains("topic") ||
+                     (fault_.is("topic", std::to_string(i)) && !partition.isInternal()))) {
                     (this->*handlers.at(fault_.verb))(dir);
                 }
             }
@@ -174,9 +176,16 @@ private:
         }
     }
 
+    /// `disk` is first, second or all. A broker with one disk has only that to lose.
+    std::vector<std::string> disksOf(int broker) const
+    {
+        const std::vector<std::string> all = logDirsOf(files_, broker);
+        return fault_.is("disk", "all") ? all : std::vector{fault_.is("disk", "first") ? all.front() : all.back()};
+    }
+
     void hitCheckpoint(int broker)
     {
-        const auto file = files_.find(logDirOf(broker) + fault_.arguments.at("file") + "-offset-checkpoint");
+        const auto file = files_.find(disksOf(broker)[0] + fault_.arguments.at("file") + "-offset-checkpoint");
         if (file != files_.end() && fault_.is("how", "delete")) {
             files_.erase(file);
         } else if (file != files_.end()) {
@@ -235,25 +244,21 @@ private:
     /// Only one node loses its disk, because the simulated quorum never goes back to older metadata.
     void replaceDisk(int broker)
     {
-        const std::string root = logDirOf(broker);
-        const bool alone = cluster_.brokers.size() == 1;
-        if (fault_.verb == "empty-disk" ? alone : backup() == nullptr) {
+        const std::vector<std::string> disks = disksOf(broker);
+        const bool hasOnlyMetadata = cluster_.brokers.size() == 1 && disks[0] == logDirOf(broker, 0);
+        const bool restores = fault_.verb == "old-broker";
+        if ((restores ? backup() == nullptr : hasOnlyMetadata) || std::exchange(cluster_.diskReplaced, true)) {
             return;
         }
-        if (std::exchange(cluster_.diskReplaced, true)) {
-            return;
-        }
-        if (fault_.verb == "old-broker") {
-            replaceBelow(files_, root, backup()->files);
-            if (alone && cluster_.metadata.mode != Mode::ZooKeeper) {
-                cluster_.metadata = backup()->metadata;
+        for (const std::string& logDir : disks) {
+            replaceBelow(files_, logDir, restores ? backup()->files : Files{{logDir, {}}});
+            if (!restores && fault_.is("formatted", "1")) {
+                formatLogDir(files_, logDir, broker, cluster_.metadata.mode, uuidOf(logDir == disks[0] ? 500 : 510),
+                             cluster_.now);
             }
-            return;
         }
-        replaceBelow(files_, root, {});
-        files_[root];
-        if (fault_.is("formatted", "1")) {
-            formatLogDir(files_, broker, cluster_.metadata.mode, uuidOf(500), cluster_.now);
+        if (hasOnlyMetadata && cluster_.metadata.mode != Mode::ZooKeeper) {
+            cluster_.metadata = backup()->metadata;
         }
     }
 

@@ -81,9 +81,18 @@ Files readTree(const fs::path& root)
     return files;
 }
 
-std::string logDirOf(int broker)
+std::string logDirOf(int broker, int disk)
 {
-    return fmt::format("kafka-{}/", broker);
+    return fmt::format("kafka-{}{}/", broker, disk == 0 ? "" : "b");
+}
+
+std::vector<std::string> logDirsOf(const Files& files, int broker)
+{
+    std::vector<std::string> logDirs{logDirOf(broker, 0)};
+    if (files.contains(logDirOf(broker, 1))) {
+        logDirs.push_back(logDirOf(broker, 1));
+    }
+    return logDirs;
 }
 
 std::string numberedName(std::int64_t offset, std::string_view suffix)

@@ -30,8 +30,10 @@ void writeTree(const std::filesystem::path& root, const Files& files);
 /// Leaves out `.lock`, because closing that file would release its lock.
 Files readTree(const std::filesystem::path& root);
 
-/// "kafka-2/"
-std::string logDirOf(int broker);
+/// "kafka-2/", and "kafka-2b/" for its second disk.
+std::string logDirOf(int broker, int disk);
+/// Those of its disks that are in the tree.
+std::vector<std::string> logDirsOf(const Files& files, int broker);
 /// 20 digits and the suffix.
 std::string numberedName(std::int64_t offset, std::string_view suffix);
 std::int64_t numberOf(const std::string& path);

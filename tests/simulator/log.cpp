@@ -36,6 +36,26 @@ void truncateToLeader(Log& log, const Log& leader)
     log.truncateTo(leader.end);
 }
 
+/// A follower whose next offset is only in tiered storage begins anew at the leader's first local one. False if the
+/// remote segment before that can't be found, because the leader epochs and the producer state come from there.
+bool skipRemotePart(Log& log, const Log& leader)
+{
+    const std::int64_t localStart = leader.segments[0].base;
+    const std::vector<BatchPtr> remote = leader.remoteBatches();
+    if (remote.empty() || remote.back()->last() + 1 < localStart) {
+        return false;
+    }
+    log.restartAt(localStart);
+    log.start = leader.start;
+    log.epochs = leader.epochs;
+    std::erase_if(log.epochs, [&](const auto& entry) { return entry.second >= localStart; });
+    for (const BatchPtr& batch : remote) {
+        replay(log.producers, *batch);
+    }
+    log.snapshots[localStart] = log.producers;
+    return true;
+}
+
 /// Which batches one pass of the cleaner finds aborted, and which markers have no records left.
 class CleanedTransactions {
 public:
@@ -209,6 +229,38 @@ std::vector<BatchPtr> Log::batches() const
     return all;
 }
 
+std::vector<BatchPtr> Log::remoteBatches() const
+{
+    std::map<std::int64_t, BatchPtr> found; // the segments of different leaders overlap
+    for (const Segment& segment : remote ? *remote : std::vector<Segment>()) {
+        for (const BatchPtr& batch : segment.batches) {
+            if (batch->last() < segments[0].base && epochAt(batch->last()) == batch->content.leaderEpoch) {
+                found[batch->first()] = batch;
+            }
+        }
+    }
+    std::vector<BatchPtr> all;
+    all.reserve(found.size());
+    for (const auto& [first, batch] : found) {
+        all.push_back(batch);
+    }
+    return all;
+}
+
+std::int64_t Log::uploadedEnd() const
+{
+    return remote && !remote->empty() ? remote->back().batches.back()->last() + 1 : 0;
+}
+
+std::int64_t Log::stableEnd() const
+{
+    std::int64_t stable = highWatermark;
+    for (const auto& [id, producer] : producers) {
+        stable = producer.openSince < 0 ? stable : std::min(stable, producer.openSince);
+    }
+    return stable;
+}
+
 std::int32_t Log::epochAt(std::int64_t offset) const
 {
     std::int32_t found = -1;
@@ -294,6 +346,7 @@ void Log::restartAt(std::int64_t offset)
 {
     *this = Log{.topicId = topicId,
                 .segmentBytes = segmentBytes,
+                .remote = remote,
                 .segments = {Segment{offset}},
                 .start = offset,
                 .end = offset,
@@ -317,24 +370,22 @@ void Log::advanceStart(std::int64_t offset)
 
 void Log::retain(std::int64_t oldestKept)
 {
-    if (end <= highWatermark &&
+    if (!remote && end <= highWatermark &&
         std::ranges::all_of(segments, [&](const Segment& each) { return each.newestTime() < oldestKept; })) {
         roll(end);
     }
     while (segments.size() > 1 && segments[1].base <= highWatermark &&
-           (segments[1].base <= start || segments[0].newestTime() < oldestKept)) {
+           (segments[1].base <= start ||
+            (remote ? segments[1].base <= uploadedEnd() : segments[0].newestTime() < oldestKept))) {
         snapshots.erase(segments[0].base);
         segments.erase(segments.begin());
     }
-    advanceStart(segments[0].base);
+    advanceStart(remote ? start : segments[0].base);
 }
 
 void Log::compact(std::int64_t now, std::int64_t deleteRetentionMs)
 {
-    std::int64_t stable = highWatermark;
-    for (const auto& [id, producer] : producers) {
-        stable = producer.openSince < 0 ? stable : std::min(stable, producer.openSince);
-    }
+    const std::int64_t stable = stableEnd();
     std::size_t count = 0;
     while (count + 1 < segments.size() && segments[count + 1].base <= stable) {
         ++count;
@@ -366,6 +417,9 @@ bool Log::follow(const Log& leader)
     truncateToLeader(*this, leader);
     if (end < leader.start) {
         restartAt(leader.start);
+    }
+    if (remote && end < leader.segments[0].base && !skipRemotePart(*this, leader)) {
+        return false;
     }
     for (const BatchPtr& batch : leader.batches()) {
         if (batch->last() < end) {

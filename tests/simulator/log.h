@@ -49,9 +49,13 @@ using Producers = std::map<std::int64_t, test::ProducerState>;
 /// Returns the transaction that the batch aborts.
 std::optional<AbortedTransaction> replay(Producers& producers, const Batch& batch);
 
+/// What the leaders of a partition have uploaded to tiered storage, in that order. Null if it is not tiered.
+using RemoteSegments = std::shared_ptr<std::vector<Segment>>;
+
 struct Log {
     std::string topicId = {};
     std::size_t segmentBytes = 1U << 30U;
+    RemoteSegments remote = {};
     std::vector<Segment> segments = {Segment{}};
     std::map<std::int32_t, std::int64_t> epochs = {};
     std::map<std::int64_t, Producers> snapshots = {};
@@ -63,6 +67,12 @@ struct Log {
     std::int64_t cleanedTo = 0;
 
     std::vector<BatchPtr> batches() const;
+    /// The batches below the first local segment that it can read from tiered storage. It finds them by leader epoch.
+    std::vector<BatchPtr> remoteBatches() const;
+    /// The offset after the last uploaded one.
+    std::int64_t uploadedEnd() const;
+    /// The last stable offset.
+    std::int64_t stableEnd() const;
     /// -1 if it is unknown.
     std::int32_t epochAt(std::int64_t offset) const;
     /// From the newest snapshot up to the offset and the batches after it. Drops the later snapshots.
@@ -74,7 +84,8 @@ struct Log {
     void truncateTo(std::int64_t offset);
     void restartAt(std::int64_t offset);
     void advanceStart(std::int64_t offset);
-    /// Deletes the segments below the log start, and those whose records are all older than `oldestKept`.
+    /// Deletes the segments below the log start, and those whose records are all older than `oldestKept`. A tiered log
+    /// deletes the uploaded ones instead, and keeps its start.
     void retain(std::int64_t oldestKept);
     /// One pass of the cleaner.
     void compact(std::int64_t now, std::int64_t deleteRetentionMs);

@@ -203,11 +203,12 @@ std::optional<Producers> readSnapshot(const ByteVector& file)
 
 class Loader {
 public:
-    Loader(const Files& files, const std::string& logDir, const std::string& partition)
+    Loader(const Files& files, const std::string& logDir, const Partition& partition)
         : files_(files)
         , logDir_(logDir)
-        , partition_(partition)
-        , dir_(logDir + partition + "/")
+        , partition_(partition.dir())
+        , dir_(logDir + partition_ + "/")
+        , log_{.remote = partition.remote}
     {
     }
 
@@ -244,7 +245,7 @@ public:
         log_.producers =
             clean_ && pathsOf(files_, dir_, ".snapshot").empty() ? Producers() : log_.producersAt(log_.end);
         log_.snapshots[log_.end] = log_.producers;
-        const std::int64_t start = std::max(std::exchange(log_.start, 0), log_.segments[0].base);
+        const std::int64_t start = std::max(std::exchange(log_.start, 0), log_.remote ? 0 : log_.segments[0].base);
         log_.advanceStart(start);
         log_.flushed = clean_ ? log_.end : std::min(log_.flushed, log_.end);
         log_.highWatermark = std::max(log_.start, std::min(checkpoint("replication"), log_.end));
@@ -426,9 +427,15 @@ std::int64_t checkpointOf(const Files& files, const std::string& path, const std
     return found == std::string::npos ? 0 : std::stoll(text.substr(found + line.size()));
 }
 
-LoadedLog loadLog(const Files& files, const std::string& logDir, const std::string& partition)
+LoadedLog loadLog(const Files& files, int broker, const Partition& partition)
 {
-    return Loader(files, logDir, partition).load();
+    std::vector<std::string> holders = logDirsOf(files, broker);
+    std::erase_if(holders, [&](const std::string& logDir) { return !files.contains(logDir + partition.dir() + "/"); });
+    LoadedLog loaded = Loader(files, holders.empty() ? partition.logDir(broker) : holders[0], partition).load();
+    if (holders.size() > 1) {
+        loaded.failure = "two log dirs have it";
+    }
+    return loaded;
 }
 
 } // namespace sim

@@ -2,7 +2,7 @@
 // The files of a replica: how a broker leaves them, and what it makes of them when it starts.
 
 #include "tests/simulator/files.h"
-#include "tests/simulator/log.h"
+#include "tests/simulator/metadata.h"
 
 namespace sim {
 
@@ -25,7 +25,7 @@ struct LoadedLog {
     std::string failure = {}; // why the broker stops, or takes the log dir offline
 };
 
-/// As Kafka 3.9 and 4 load it. `logDir` ends in "/".
-LoadedLog loadLog(const Files& files, const std::string& logDir, const std::string& partition);
+/// As Kafka 3.9 and 4 load it, from whichever log dir of the broker has it.
+LoadedLog loadLog(const Files& files, int broker, const Partition& partition);
 
 } // namespace sim

@@ -9,7 +9,10 @@
 namespace sim {
 namespace {
 
-constexpr std::uint64_t kFirstDirectory = 1000;
+std::uint64_t directoryNumberOf(int broker, int disk)
+{
+    return 1000 + 10 * static_cast<std::uint64_t>(disk) + static_cast<std::uint64_t>(broker);
+}
 
 std::string uuidBytes(std::uint64_t number)
 {
@@ -47,11 +50,11 @@ struct Message {
         }
         return *this;
     }
-    Message& directories(const Brokers& brokers)
+    Message& directories(const Partition& partition)
     {
-        small(brokers.size() + 1);
-        for (const int broker : brokers) {
-            raw(uuidBytes(kFirstDirectory + static_cast<std::uint64_t>(broker)));
+        small(partition.replicas.size() + 1);
+        for (const int broker : partition.replicas) {
+            raw(uuidBytes(directoryNumberOf(broker, partition.diskOf(broker))));
         }
         return *this;
     }
@@ -146,7 +149,7 @@ std::map<std::size_t, Message> differenceOf(const Partition& before, const Parti
         fields[1].number(after.leader, 4);
     }
     if (before.replicas != after.replicas) {
-        fields[8].directories(after.replicas);
+        fields[8].directories(after);
     }
     return fields;
 }
@@ -164,9 +167,9 @@ std::string uuidOf(std::uint64_t number)
     return core::uuidText(std::as_bytes(std::span(bytes)));
 }
 
-std::string directoryIdOf(int broker)
+std::string directoryIdOf(int broker, int disk)
 {
-    return uuidOf(kFirstDirectory + static_cast<std::uint64_t>(broker));
+    return uuidOf(directoryNumberOf(broker, disk));
 }
 
 ByteVector bootstrapCheckpoint(Mode mode)
@@ -182,8 +185,8 @@ ByteVector bootstrapCheckpoint(Mode mode)
     return file;
 }
 
-Controller::Controller(Mode mode, const Brokers& voters, std::int64_t now)
-    : metadata_{mode}
+Controller::Controller(Mode mode, int disks, const Brokers& voters, std::int64_t now)
+    : metadata_{mode, disks}
     , log_{.topicId = "AAAAAAAAAAAAAAAAAAAAAQ"}
     , records_(featureRecords(mode))
 {
@@ -208,6 +211,27 @@ void Controller::commit(std::int64_t now)
     log_.append(makeBatch(batchOf(log_.end, 1, std::exchange(records_, {}), now)));
 }
 
+std::vector<std::string> Controller::uploadRecords(std::size_t index, const Log& leader, const Segment& segment,
+                                                   std::int64_t now) const
+{
+    const Partition& partition = metadata_.partitions[index];
+    const std::int64_t last = segment.batches.back()->last();
+    Message id = Message().text(partition.topic).raw(uuidBytes(topicNumbers_.at(partition.topic))).number(0, 4).tags();
+    id.raw(uuidBytes(100'000 + 1000 * topicNumbers_.at(partition.topic) + leader.remote->size())).tags();
+    std::map<std::int32_t, std::int64_t> epochs;
+    for (std::int64_t at = std::max(segment.base, leader.start); at <= last; ++at) {
+        epochs.try_emplace(leader.epochAt(at), at);
+    }
+    Message started = Message().small(1).small(0).small(0).raw(id.bytes).number(segment.base, 8).number(last, 8);
+    started.number(partition.leader, 4).number(segment.newestTime(), 8).number(now, 8).small(epochs.size() + 1);
+    for (const auto& [epoch, from] : epochs) {
+        started.number(epoch, 4).number(from, 8).tags();
+    }
+    started.number(static_cast<std::int64_t>(segment.bytes()), 4).small(0).small(0).tags();
+    Message finished = Message().small(1).small(1).small(0).raw(id.bytes).number(partition.leader, 4).number(now, 8);
+    return {started.bytes, finished.small(0).small(1).tags().bytes};
+}
+
 void Controller::admit(int broker, bool stoppedCleanly)
 {
     for (std::size_t i = 0; !stoppedCleanly && i < metadata_.partitions.size(); ++i) {
@@ -221,7 +245,11 @@ void Controller::admit(int broker, bool stoppedCleanly)
     registration.number(broker, 4).small(0).raw(uuidBytes(2000 + static_cast<std::uint64_t>(epoch))).number(epoch, 8);
     registration.small(2).text("PLAINTEXT").text("kafka-" + std::to_string(broker)).number(9092, 2).number(0, 2).tags();
     registration.small(2).text("metadata.version").number(7, 2).number(levelOf(metadata_.mode), 2).tags();
-    registration.small(0).small(1).small(0).tags({{0, Message().directories({broker})}});
+    Message directories = Message().small(static_cast<std::size_t>(metadata_.disks) + 1);
+    for (int disk = 0; disk < metadata_.disks; ++disk) {
+        directories.raw(uuidBytes(directoryNumberOf(broker, disk)));
+    }
+    registration.small(0).small(1).small(0).tags({{0, directories}});
     records_.push_back(registration.bytes);
     records_.push_back(fencing(broker, epoch, false));
     metadata_.active.insert(broker);
@@ -259,7 +287,7 @@ void Controller::createTopic(Partition partition)
     }
     Message created = record(Api::Partition, metadata_.mode == Mode::Elr ? 2 : 1);
     created.number(0, 4).raw(id).ids(partition.replicas).ids(partition.isr).ids({}).ids({}).number(partition.leader, 4);
-    records_.push_back(created.number(0, 4).number(0, 4).directories(partition.replicas).tags().bytes);
+    records_.push_back(created.number(0, 4).number(0, 4).directories(partition).tags().bytes);
     *place = std::move(partition);
 }
 

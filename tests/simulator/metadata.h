@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "tests/simulator/files.h"
 #include "tests/simulator/log.h"
 
 namespace sim {
@@ -28,13 +29,19 @@ struct Partition {
     Brokers removing = {};
     int leader = -1;
     int leaderEpoch = 0;
+    Brokers onSecondDisk = {};
+    RemoteSegments remote = {};
 
+    int diskOf(int broker) const { return has(onSecondDisk, broker) ? 1 : 0; }
+    std::string logDir(int broker) const { return logDirOf(broker, diskOf(broker)); }
+    bool isInternal() const { return topic.starts_with("__"); }
     std::string dir() const { return topic + "-" + std::to_string(number); }
     int effectiveMinIsr() const { return std::min(minIsr, static_cast<int>(replicas.size())); }
 };
 
 struct Metadata {
     Mode mode = Mode::Elr;
+    int disks = 1; // of each broker
     std::vector<Partition> partitions = {};
     std::map<int, std::int64_t> brokerEpochs = {};
     std::set<int> active = {};
@@ -42,18 +49,22 @@ struct Metadata {
 
 /// A UUID that depends on nothing but the number.
 std::string uuidOf(std::uint64_t number);
-std::string directoryIdOf(int broker);
+std::string directoryIdOf(int broker, int disk);
 ByteVector bootstrapCheckpoint(Mode mode);
 
 class Controller {
 public:
-    Controller(Mode mode, const Brokers& voters, std::int64_t now);
+    Controller(Mode mode, int disks, const Brokers& voters, std::int64_t now);
 
     const Metadata& metadata() const { return metadata_; }
     const Log& log() const { return log_; }
 
     /// Writes the changes since the last call as one batch.
     void commit(std::int64_t now);
+
+    /// The values in __remote_log_metadata that begin and finish the upload of a segment by the leader.
+    std::vector<std::string> uploadRecords(std::size_t index, const Log& leader, const Segment& segment,
+                                           std::int64_t now) const;
 
     void admit(int broker, bool stoppedCleanly);
     void fence(int broker);

@@ -168,7 +168,9 @@ public:
         fs::current_path(workplace.dir);
         ::setenv("XDG_STATE_HOME", (workplace.dir / "state").c_str(), 1);
         for (const int broker : cluster.running) {
-            locks_.try_emplace(broker, case_ / logDirOf(broker));
+            for (const std::string& logDir : logDirsOf(cluster.files, broker)) {
+                locks_.emplace(broker, case_ / logDir);
+            }
         }
     }
 
@@ -242,36 +244,47 @@ private:
         }
     }
 
-    Words checkOf(const std::string& path) const
+    Words checkOf(Words paths) const
     {
-        Words words{"check", path, "--threads", "1", "--now", std::to_string(cluster_.now)};
-        if (path != "case" && cluster_.files.contains("topics.txt")) {
-            words.push_back(case_ / "topics.txt");
+        paths.insert(paths.begin(), "check");
+        paths.insert(paths.end(), {"--threads", "1", "--now", std::to_string(cluster_.now)});
+        return paths;
+    }
+
+    Words checkOfHost(int broker) const
+    {
+        Words paths;
+        for (const std::string& logDir : logDirsOf(cluster_.files, broker)) {
+            paths.push_back((case_ / logDir).parent_path());
         }
-        return words;
+        if (cluster_.files.contains("topics.txt")) {
+            paths.push_back(case_ / "topics.txt");
+        }
+        return checkOf(paths);
     }
 
     Json check()
     {
-        Words words = checkOf("case");
+        Words words = checkOf({"case"});
         if (view_ == "merged") {
             words = {"report", "--from"};
             if (std::exchange(fetched_, false)) {
                 runInShell("rm -r from-*");
             }
             for (const int broker : cluster_.brokers) {
-                Words own = checkOf(case_ / fmt::format("kafka-{}", broker));
+                Words own = checkOfHost(broker);
                 own.emplace_back("--jsonl");
                 words.push_back(fmt::format("kafka-{}.jsonl", broker));
                 std::ofstream(words.back()) << seglens(own).out;
             }
         } else if (view_ == "host" && !cluster_.running.empty()) {
-            words = checkOf(case_ / fmt::format("kafka-{}", 6 - cluster_.running[0] - cluster_.running[1]));
+            words = checkOfHost(6 - cluster_.running[0] - cluster_.running[1]);
+            session_.sawOneReplica = seglens(words).out.find("Other replicas were not compared") != std::string::npos;
         }
         show(words);
         words.emplace_back("--json");
         // A host with an empty disk has nothing to check, and the error says so.
-        if (const fs::path host = words[1]; host.is_absolute() && !hasSegments(host) && seglens(words).code == 3) {
+        if (words[1].starts_with('/') && std::ranges::none_of(words, hasSegments) && seglens(words).code == 3) {
             return {{"findings", {{{"id", "nothing to check"}, {"severity", "fatal"}}}}};
         }
         return Json::parse(run(words));
@@ -279,7 +292,8 @@ private:
 
     static bool hasSegments(const fs::path& dir)
     {
-        return std::any_of(fs::recursive_directory_iterator(dir), {},
+        return fs::is_directory(dir) &&
+               std::any_of(fs::recursive_directory_iterator(dir), {},
                            [](const fs::directory_entry& entry) { return entry.path().extension() == ".log"; });
     }
 
@@ -412,7 +426,7 @@ private:
             Brokers sources = partition.replicas;
             sources.insert(sources.begin(), partition.leader);
             for (const int broker : text.find(partition.dir()) == std::string::npos ? Brokers() : sources) {
-                const fs::path source = case_ / logDirOf(broker) / partition.dir();
+                const fs::path source = case_ / partition.logDir(broker) / partition.dir();
                 if (command.find(fmt::format("kafka-{}", broker)) == std::string::npos && fs::exists(source)) {
                     const fs::path copy = fs::path(fmt::format("copy-{}", ++copies_)) / partition.dir();
                     fs::create_directories(copy);
@@ -443,7 +457,7 @@ private:
     void type(Words words, bool saysLoss)
     {
         if (words[0] == "kafka-storage.sh") {
-            formatEmptyDirs();
+            formatEmptyDirs(words);
         } else if (words[0] != "seglens") {
             if (words[0] == "scp") { // all hosts are this one
                 words[0] = "cp";
@@ -469,15 +483,22 @@ private:
         }
     }
 
-    void formatEmptyDirs()
+    void formatEmptyDirs(const Words& command)
     {
         for (const int broker : cluster_.brokers) {
-            if (!fs::exists(case_ / logDirOf(broker) / "meta.properties")) {
-                Files files;
-                formatLogDir(files, broker, cluster_.metadata.mode, uuidOf(501), cluster_.now);
-                writeTree(case_, files);
+            Words empty = logDirsOf(cluster_.files, broker);
+            const std::size_t formatted = std::erase_if(
+                empty, [this](const std::string& logDir) { return fs::exists(case_ / logDir / "meta.properties"); });
+            if (formatted > 0 && !empty.empty() && std::ranges::count(command, "--ignore-formatted") == 0) {
+                throw Failed("kafka-storage.sh fails: a log dir is already formatted");
+            }
+            Files files;
+            for (const std::string& logDir : empty) {
+                formatLogDir(files, logDir, broker, cluster_.metadata.mode, uuidOf(logDir == empty[0] ? 501 : 511),
+                             cluster_.now);
                 undoable_ = false;
             }
+            writeTree(case_, files);
         }
     }
 
@@ -578,7 +599,7 @@ private:
     std::string view_;
     const Workplace& workplace_;
     fs::path case_;
-    std::map<int, Lock> locks_;
+    std::multimap<int, Lock> locks_;
     std::set<std::string> followed_;
     std::set<std::string> refused_;
     std::vector<Json> journals_; // of each command that changed something

@@ -70,6 +70,9 @@ constexpr Form kFaults[] = {
 };
 constexpr std::string_view kVictims = "1|2|3|1|2|3|1|2|3|12|13|23|123|123";
 
+// For the arguments that a saved script may leave out.
+constexpr std::string_view kDefaults = "any codec=0 disks=1 second-disk=0 tiered=0 disk=all";
+
 std::vector<std::string> piecesOf(std::string_view text, char separator)
 {
     std::vector<std::string> pieces;
@@ -193,11 +196,13 @@ private:
 
 const std::string& argumentOf(const Event& event, std::string_view name)
 {
-    const auto found = event.arguments.find(name);
-    if (found == event.arguments.end()) {
-        throw std::runtime_error(event.verb + " needs " + std::string(name));
+    static const Event defaults = eventOf(kDefaults);
+    for (const Event* source : {&event, &defaults}) {
+        if (const auto found = source->arguments.find(name); found != source->arguments.end()) {
+            return found->second;
+        }
     }
-    return found->second;
+    throw std::runtime_error(event.verb + " needs " + std::string(name));
 }
 
 } // namespace

@@ -17,10 +17,10 @@ Brokers where(Brokers brokers, const std::function<bool(int)>& holds)
 
 StartedReplica loadReplica(const Files& files, Mode mode, const Partition& partition, int broker)
 {
-    LoadedLog loaded = loadLog(files, logDirOf(broker), partition.dir());
+    LoadedLog loaded = loadLog(files, broker, partition);
     if (loaded.failure.empty() && loaded.log.topicId != partition.topicId) {
         if (mode != Mode::ZooKeeper) {
-            loaded.log = Log{}; // the directory is set aside as stray
+            loaded.log = Log{.remote = partition.remote}; // the directory is set aside as stray
         } else if (!loaded.log.topicId.empty()) {
             loaded.failure = "it has another topic ID";
         }
@@ -43,8 +43,10 @@ Brokers possibleLeaders(const Files& files, const Metadata& metadata, const Part
         return partition.isr;
     }
     const auto isClean = [&](int broker) {
-        const std::string marker = textAt(files, logDirOf(broker) + ".kafka_cleanshutdown");
-        return marker.find(fmt::format(R"("brokerEpoch":{}}})", metadata.brokerEpochs.at(broker))) != std::string::npos;
+        const std::string epoch = fmt::format(R"("brokerEpoch":{}}})", metadata.brokerEpochs.at(broker));
+        return std::ranges::all_of(logDirsOf(files, broker), [&](const std::string& logDir) {
+            return textAt(files, logDir + ".kafka_cleanshutdown").find(epoch) != std::string::npos;
+        });
     };
     const Brokers eligible =
         where(partition.replicas, [&](int id) { return has(partition.isr, id) || has(partition.elr, id); });
@@ -66,6 +68,9 @@ std::vector<StartedReplica> start(const Files& files, Mode mode, const Partition
     }
     replicas[0].log.beginEpoch(partition.leaderEpoch + 1, replicas[0].log.end);
     replicas[0].log.highWatermark = replicas[0].log.end;
+    // A new leader starts its log at the first remote offset that its epochs lead to.
+    const std::vector<BatchPtr> remote = replicas[0].log.remoteBatches();
+    replicas[0].log.advanceStart(remote.empty() ? replicas[0].log.segments[0].base : remote[0]->first());
     for (const int broker : partition.replicas) {
         if (broker != leader) {
             StartedReplica follower = loadReplica(files, mode, partition, broker);
@@ -80,6 +85,10 @@ Reading consume(const Log& log)
 {
     Reading reading;
     std::vector<AbortedTransaction> aborted;
+    for (const Segment& segment : log.remote ? *log.remote : std::vector<Segment>()) {
+        std::ranges::copy_if(segment.aborted, std::back_inserter(aborted),
+                             [&](const AbortedTransaction& each) { return each.last < log.segments[0].base; });
+    }
     for (const Segment& segment : log.segments) {
         aborted.insert(aborted.end(), segment.aborted.begin(), segment.aborted.end());
         if (!reading.failsAt && segment.misleadsAt >= log.start) {
@@ -89,7 +98,9 @@ Reading consume(const Log& log)
     std::erase_if(aborted, [&](const AbortedTransaction& each) { return each.last < log.start; });
     std::set<std::int64_t> skipped; // producers, as the consumer keeps them
     std::int64_t position = log.start;
-    for (const BatchPtr& batch : log.batches()) {
+    std::vector<BatchPtr> batches = log.remoteBatches();
+    std::ranges::copy(log.batches(), std::back_inserter(batches));
+    for (const BatchPtr& batch : batches) {
         if (!batch->intact) {
             if (batch->last() >= log.start || batch->content.magic < 0) {
                 reading.failsAt = reading.failsAt.value_or(position);
@@ -129,7 +140,7 @@ Metadata readMetadata(const std::filesystem::path& root, const Brokers& brokers)
 {
     core::ClusterState newest;
     for (const int broker : brokers) {
-        const auto state = core::readClusterState(*core::diskDirectory(root / logDirOf(broker), true), {});
+        const auto state = core::readClusterState(*core::diskDirectory(root / logDirOf(broker, 0), true), {});
         const core::ClusterState read = state ? state.value().value_or(newest) : newest;
         if (read.isWhole() &&
             std::pair(read.lastEpoch, read.asOf.value) > std::pair(newest.lastEpoch, newest.asOf.value)) {
