@@ -1,8 +1,9 @@
 #include "tests/support/bytes.h"
 
+#include <cstring>
 #include <fmt/format.h>
 #include <fstream>
-#include <iterator>
+#include <sstream>
 #include <stdexcept>
 
 namespace test {
@@ -45,14 +46,20 @@ std::vector<std::byte> ofText(std::string_view text)
 
 std::string asText(core::Bytes bytes) { return {reinterpret_cast<const char*>(bytes.data()), bytes.size()}; }
 
+bool sameBytes(core::Bytes a, core::Bytes b)
+{
+    return a.size() == b.size() && (a.empty() || std::memcmp(a.data(), b.data(), a.size()) == 0);
+}
+
 std::vector<std::byte> readFile(const std::string& path)
 {
     std::ifstream in(path, std::ios::binary);
     if (!in) {
         throw std::runtime_error("cannot read " + path);
     }
-    const std::string text{std::istreambuf_iterator<char>(in), {}};
-    return ofText(text);
+    std::ostringstream text;
+    text << in.rdbuf();
+    return ofText(text.view());
 }
 
 void writeFile(const std::string& path, core::Bytes bytes)

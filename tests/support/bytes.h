@@ -14,6 +14,8 @@ std::vector<std::byte> fromHex(std::string_view hex);
 std::string toHex(core::Bytes bytes);
 std::vector<std::byte> ofText(std::string_view text);
 std::string asText(core::Bytes bytes);
+/// Tests are not optimized, so std::ranges::equal() takes seconds for a large file.
+bool sameBytes(core::Bytes a, core::Bytes b);
 std::vector<std::byte> readFile(const std::string& path);
 void writeFile(const std::string& path, core::Bytes bytes);
 

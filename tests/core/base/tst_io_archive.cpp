@@ -96,7 +96,7 @@ std::string contentIn(const ArchiveTree& tree, const std::string& path)
 
 bool isPrefix(core::Bytes part, core::Bytes whole)
 {
-    return part.size() <= whole.size() && std::ranges::equal(part, whole.first(part.size()));
+    return part.size() <= whole.size() && test::sameBytes(part, whole.first(part.size()));
 }
 
 /// Every file of the tree begins as the member of that name does; with `whole` none is shorter, and none is missing.
@@ -272,7 +272,7 @@ void TestIoArchive::sparseMembersKeepTheirHoles()
         for (const char* const name : {"middle", "front", "back", "nothing", "plain"}) {
             const auto content = tree.value().open(name);
             QVERIFY2(content, name);
-            QVERIFY2(std::ranges::equal(content.value().bytes(), test::readFile(root + "/" + name)), name);
+            QVERIFY2(test::sameBytes(content.value().bytes(), test::readFile(root + "/" + name)), name);
             const auto entry = entryIn(tree.value(), "", name);
             QVERIFY2(entry->allocated <= 16384, name);
         }
@@ -403,7 +403,7 @@ void TestIoArchive::archivesInArchivesAreOpened()
         QVERIFY(opened);
         QCOMPARE(opened.value(), std::size_t{1});
         const std::string log = "data/orders-0/00000000000000000000.log";
-        QVERIFY(std::ranges::equal(tree.value().open("mail/inner.tar.gz/" + log).value().bytes(), inner[0].bytes));
+        QVERIFY(test::sameBytes(tree.value().open("mail/inner.tar.gz/" + log).value().bytes(), inner[0].bytes));
         QCOMPARE(contentIn(tree.value(), "mail/letter.txt"), std::string("see there"));
         QVERIFY(tree.value().open("mail/inner.tar.gz/data/link/00000000000000000000.index"));
         QCOMPARE(core::openInnerArchives(tree.value(), {}).value(), std::size_t{0});
@@ -421,7 +421,7 @@ void TestIoArchive::aSinglePackedFileIsThatFile()
     const auto tree = core::readArchive(core::FileContent::ofMemory(test::readFile(path + ".gz")), path + ".gz", {});
     QVERIFY(tree);
     QVERIFY(!tree.value().damage());
-    QVERIFY(std::ranges::equal(tree.value().open("00000000000000000042.log").value().bytes(), bytes));
+    QVERIFY(test::sameBytes(tree.value().open("00000000000000000042.log").value().bytes(), bytes));
     QCOMPARE(namesIn(tree.value(), ""), std::string("00000000000000000042.log "));
 }
 

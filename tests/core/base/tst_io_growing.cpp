@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/io/growing_content.h"
+#include "tests/support/bytes.h"
 
 namespace {
 
@@ -48,7 +49,7 @@ private Q_SLOTS:
         const core::Result<core::FileContent> content = growing.finish();
         QVERIFY(bool(content));
         QCOMPARE(content.value().size(), size);
-        QVERIFY(std::ranges::equal(content.value().bytes(), bytes));
+        QVERIFY(test::sameBytes(content.value().bytes(), bytes));
     }
 
     static void takesPartsOfAnother()
@@ -61,8 +62,8 @@ private Q_SLOTS:
         const core::Result<core::FileContent> content = growing.finish();
         QVERIFY(bool(content));
         QCOMPARE(content.value().size(), std::uint64_t{30'000'000});
-        QVERIFY(std::ranges::equal(content.value().bytes(0, 20'000'000), core::Bytes(bytes).subspan(10, 20'000'000)));
-        QVERIFY(std::ranges::equal(content.value().bytes(20'000'000, 10'000'000), core::Bytes(bytes).last(10'000'000)));
+        QVERIFY(test::sameBytes(content.value().bytes(0, 20'000'000), core::Bytes(bytes).subspan(10, 20'000'000)));
+        QVERIFY(test::sameBytes(content.value().bytes(20'000'000, 10'000'000), core::Bytes(bytes).last(10'000'000)));
     }
 };
 

@@ -292,7 +292,7 @@ void TestLab::replicationEqualsARealCluster()
             const std::string dir = std::to_string(step) + "/broker-" + std::to_string(broker->node());
             const auto real = core::diskDirectory(test::fixture("lab/cluster") + "/" + dir, true);
             for (const char* const file : {"log-0/00000000000000000000.log", "log-0/leader-epoch-checkpoint"}) {
-                QVERIFY2(std::ranges::equal(broker->files.read(file).bytes(), real->open(file).value().bytes()),
+                QVERIFY2(test::sameBytes(broker->files.read(file).bytes(), real->open(file).value().bytes()),
                          core::joinPath(dir, file).c_str());
             }
             QVERIFY2(test::checkpointLines(lab, *broker->files.directory(), core::kHighWatermarkFile) ==

@@ -119,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(step != plan.steps.end());
         QCOMPARE(step->content.size(), 16U); // an entry for each batch but the first
         index.resize(10'485'760);
-        QVERIFY(std::ranges::equal(step->wholeContent().bytes(), index));
+        QVERIFY(test::sameBytes(step->wholeContent().bytes(), index));
     }
 
     void renamesNeverOverwriteAFile()

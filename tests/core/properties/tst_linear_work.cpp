@@ -153,8 +153,7 @@ private Q_SLOTS:
                             {.verb = core::RepairRequest::Verb::Findings, .ids = {"batch-magic-invalid"}}, {});
         for (const std::string& path : {builder.path(0, ".log"), builder.path(12, ".log"),
                                         builder.path(0, ".timeindex"), builder.path(12, ".timeindex")}) {
-            QVERIFY2(std::ranges::equal(planned.value().after->open(path).value().bytes(), intact.at(path)),
-                     path.c_str());
+            QVERIFY2(test::sameBytes(planned.value().after->open(path).value().bytes(), intact.at(path)), path.c_str());
         }
     }
 
@@ -167,8 +166,8 @@ private Q_SLOTS:
         QVERIFY(stage.setCheckpointLine(file, {"t", 2}, core::Offset{12345}));
         QVERIFY(stage.setCheckpointLine(file, {"u", 0}, core::Offset{9}));
         QVERIFY(!stage.setCheckpointLine(file, {"u", 0}, core::Offset{9}));
-        QVERIFY(std::ranges::equal(stage.overlay()->open(file).value().bytes(),
-                                   test::ofText("0\n3\nt 0 1\nt 2 12345\nu 0 9\n")));
+        QVERIFY(test::sameBytes(stage.overlay()->open(file).value().bytes(),
+                                test::ofText("0\n3\nt 0 1\nt 2 12345\nu 0 9\n")));
         QVERIFY(stage.root()->recoveryPoints.find("t", 2) == core::Offset{12345});
         QVERIFY(!stage.root()->recoveryPoints.find("t", 1));
     }

@@ -186,7 +186,7 @@ private Q_SLOTS:
         const core::RepairOutcome outcome = fine(core::salvageLog(logDirAt(bench_->root), kDir, {}, {}));
         const std::string checkpoint = kDir + "/leader-epoch-checkpoint";
         QVERIFY(outcome.after->open(k24 + ".log").value().size() < fs::file_size(path(k24 + ".log")));
-        QVERIFY(std::ranges::equal(outcome.after->open(checkpoint).value().bytes(), test::readFile(path(checkpoint))));
+        QVERIFY(test::sameBytes(outcome.after->open(checkpoint).value().bytes(), test::readFile(path(checkpoint))));
     }
 
     void aCorruptFirstEpochDoesNotStopAHeaderPatch()
@@ -198,7 +198,7 @@ private Q_SLOTS:
         test::writeFile(path(kDir + "/leader-epoch-checkpoint"), test::ofText("0\n2\n0 0\n512 30\n"));
         const core::RepairOutcome outcome = repair("batch-header-outside-crc-damaged");
         QVERIFY(core::english(outcome.omissions.at(0).why).find("leader epoch decreases") != std::string::npos);
-        QVERIFY(std::ranges::equal(outcome.after->open(k24 + ".log").value().bytes(), intact));
+        QVERIFY(test::sameBytes(outcome.after->open(k24 + ".log").value().bytes(), intact));
         QVERIFY(outcome.logChanged); // so that the next startup verifies it
     }
 

@@ -1,7 +1,8 @@
 #include <QtTest>
 #undef slots // IndexView has a function of that name
 
-#include <ctime>
+#include <atomic>
+#include <dlfcn.h>
 #include <fmt/format.h>
 #include <random>
 
@@ -12,6 +13,23 @@
 #include "tests/support/walked.h"
 
 using namespace core;
+
+// The work of a search for batches is the bytes that it checksums. These two count them on their way to ISA-L.
+std::atomic<std::uint64_t> checksummedBytes = 0;
+
+extern "C" unsigned int crc32_iscsi(unsigned char* bytes, int size, unsigned int crc)
+{
+    static const auto real = reinterpret_cast<decltype(&crc32_iscsi)>(dlsym(RTLD_NEXT, "crc32_iscsi"));
+    checksummedBytes += static_cast<std::uint64_t>(size);
+    return real(bytes, size, crc);
+}
+
+extern "C" std::uint32_t crc32_gzip_refl(std::uint32_t crc, const unsigned char* bytes, std::uint64_t size)
+{
+    static const auto real = reinterpret_cast<decltype(&crc32_gzip_refl)>(dlsym(RTLD_NEXT, "crc32_gzip_refl"));
+    checksummedBytes += size;
+    return real(crc, bytes, size);
+}
 
 namespace {
 
@@ -51,14 +69,16 @@ BigLog bigLog(std::size_t bytes, std::size_t valueBytes)
     return log;
 }
 
-// Processor time, so that a busy machine does not matter: what is linear takes well under a second.
-class Stopwatch {
-public:
-    bool tookLong() const { return (std::clock() - start_) / CLOCKS_PER_SEC >= 8; }
-
-private:
-    std::clock_t start_ = std::clock();
-};
+/// Walks the log, and fails if that checksums more than a fixed multiple of it. A header of 61 bytes may cost the bytes
+/// up to two stored checksums; with quadratic work, these logs would cost tens of thousands of times their size.
+test::Walked walkInLinearWork(const test::ByteVector& log)
+{
+    const std::uint64_t before = checksummedBytes;
+    test::Walked walked = test::walkBytes(log);
+    const std::uint64_t work = checksummedBytes - before;
+    [&] { QVERIFY2(work > 0 && work <= 1000 * log.size(), std::to_string(work / log.size()).c_str()); }();
+    return walked;
+}
 
 // The same output for every number of threads and every index, also for indexes that lie.
 void compareAll(const test::ByteVector& log, const test::ByteVector& index, const std::string& what)
@@ -391,9 +411,7 @@ void TestSegmentSplit::fillPatternsDoNotHang()
             log.push_back(static_cast<std::byte>(c));
         }
     }
-    const Stopwatch watch;
-    const test::Walked walked = test::walkBytes(log);
-    QVERIFY(!watch.tookLong());
+    const test::Walked walked = walkInLinearWork(log);
     QCOMPARE(walked.summary.goodPrefix, good);
     QVERIFY(test::difference(walked, test::walkBytes(log, 3)).empty());
 }
@@ -414,9 +432,7 @@ void TestSegmentSplit::headersThatClaimTheRestDoNotHang()
     for (const std::size_t claim : claims) {
         test::patch32(log, claim + 8, static_cast<std::int64_t>(log.size() - claim - 12));
     }
-    const Stopwatch watch;
-    const test::Walked walked = test::walkBytes(log);
-    QVERIFY(!watch.tookLong());
+    const test::Walked walked = walkInLinearWork(log);
     // Each claim ends exactly at the end of the file, so the first one is a batch with a wrong checksum.
     QCOMPARE(walked.batches.size(), std::size_t{2});
     QVERIFY(test::difference(walked, test::walkBytes(log, 3)).empty());
@@ -424,9 +440,7 @@ void TestSegmentSplit::headersThatClaimTheRestDoNotHang()
     for (const std::size_t claim : claims) { // one byte less: no claim leads to anything
         test::patch32(log, claim + 8, static_cast<std::int64_t>(log.size() - claim - 13));
     }
-    const Stopwatch second;
-    const test::Walked again = test::walkBytes(log);
-    QVERIFY(!second.tookLong());
+    const test::Walked again = walkInLinearWork(log);
     QCOMPARE(again.batches.size(), claims.size());
     QCOMPARE(again.damage.size(), claims.size());
     QVERIFY(test::difference(again, test::walkBytes(log, 3)).empty());
@@ -446,9 +460,7 @@ void TestSegmentSplit::chainsThatBreakDoNotHang()
         log.insert(log.end(), one.log().begin(), one.log().end());
     }
     log.push_back(std::byte{1});
-    const Stopwatch watch;
-    const test::Walked walked = test::walkBytes(log);
-    QVERIFY(!watch.tookLong());
+    const test::Walked walked = walkInLinearWork(log);
     QVERIFY(walked.summary.damagedBytes > 0);
     QVERIFY(test::difference(walked, test::walkBytes(log, 3)).empty());
 }
