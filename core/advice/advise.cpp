@@ -33,14 +33,6 @@ bool givesUpRecords(const Finding& fix)
     return fix.repair.verb == RepairVerb::Salvage || fix.cost.acknowledged;
 }
 
-/// The start itself gives up records: by log recovery, or by electing a replica that lacks them.
-bool costsRecordsAtStartup(const Finding& finding)
-{
-    const bool byElection = finding.has(Trait::Replicas) && finding.severity <= Severity::Loss;
-    const bool byRecovery = finding.cost.records > 0 || finding.cost.acknowledged;
-    return isProblem(finding) && (byElection || byRecovery);
-}
-
 /// Only another replica or a backup has the records. With "files" they are still here, but the broker does not read
 /// them.
 bool lacksRecordsWithoutRepair(const Finding& fix)
@@ -217,6 +209,17 @@ private:
     /// records that no step of the incident saves or names.
     void holdIfStartLoses(std::size_t incident, std::vector<Step>& steps) const
     {
+        for (const RepairCandidate& candidate : candidates_) {
+            if (candidate.incident == incident && !candidate.startLoses.empty()) {
+                steps.insert(std::ranges::find(steps, StepSpec::Check, &Step::kind),
+                             {.text = sentence(CORE_TEXT("core", "Do not start a broker yet. In a rehearsal, a start "
+                                                                 "after these repairs still lost records: %1"),
+                                               {arg::text(candidate.startLoses)}),
+                              .kind = StepSpec::Hold,
+                              .rehearsed = true});
+                return;
+            }
+        }
         const auto costs = [this](const Incident* each) {
             const auto costly = [this](std::size_t i) { return costsRecordsAtStartup(findings_[i]); };
             const auto isEnded = [each](const RepairCandidate& one) { return one.findings == each && one.resolved; };
@@ -351,7 +354,8 @@ private:
         }
         // The comparison passes over a gap that compaction can explain.
         const ReplicaNeeds* const needs = needsAmongPeers(fix, assessment_.replicas);
-        if (isLostForGood(fix) && (!fix.inferred || (needs != nullptr && !needs->lost.empty()))) {
+        const bool proven = !fix.inferred || (needs != nullptr && !needs->lost.empty());
+        if (proven && isLostForGood(fix)) {
             return {{sentence(kNoOtherReplica)}};
         }
         if (unseenNodes(fix).empty() || !canBeChanged()) {

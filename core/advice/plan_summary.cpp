@@ -9,6 +9,7 @@
 #include "core/health/catalogue/marks.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/insight/record_range.h"
+#include "core/repair/repair_findings.h"
 #include "core/repair/restore_pieces.h"
 
 namespace core {
@@ -91,7 +92,7 @@ Text correctionBy(const Finding& finding)
             CORE_TEXT("core", "%1 is %2 and becomes %3."),
             {arg::name(std::string(mark.field->name)), arg::offset(*mark.stored), arg::offset(*mark.right)});
     }
-    return finding.repair.verb == RepairVerb::Salvage ? Text() : finding.repair.how;
+    return isCorrection(finding) ? finding.repair.how : Text();
 }
 
 class Summarizer {
@@ -238,8 +239,11 @@ private:
         const OffsetSet recovered = commonOffsets(offsetsIn(replica.account, OffsetState::Corrupt) |
                                                       offsetsIn(replica.account, OffsetState::Missing),
                                                   offsetsIn(after, OffsetState::Readable));
-        const OffsetSet corrected = recovered - copiedTo(replica);
-        const OffsetSet copied = recovered - corrected;
+        const OffsetSet copied = commonOffsets(recovered, copiedTo(replica));
+        OffsetSet corrected = recovered - copied;
+        for (const DamagedRecords& lost : summary_.lost) { // a transaction marker may take the offset of a lost record
+            corrected = lost.partition == dir ? corrected - OffsetSet({lost.offsets}) : corrected;
+        }
         OffsetSet& listed = recovered_[dir];
         const auto rangeOf = [&](OffsetSpan span) {
             DamagedRecords range = rangeIn(replica.account, dir, span);

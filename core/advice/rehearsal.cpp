@@ -187,13 +187,55 @@ private:
         for (RepairCandidate& candidate : candidates_) {
             candidate.resolved = countDecisive(candidate) == 0;
         }
+        if (state_ && !steps_.empty()) {
+            rehearseStart();
+        }
+    }
+
+    /// The findings after the last repair say what the start that follows does. A problem that the case already had
+    /// keeps its own advice.
+    void rehearseStart()
+    {
+        const auto placeOf = [](const Finding& each) { return std::pair(each.logDir, lastName(each.partition())); };
+        std::set<std::pair<std::size_t, std::string>> advised;
+        for (const Finding& finding : assessment_.findings) {
+            if (costsRecordsAtStartup(finding) && remaining_.contains(keyOf(finding))) {
+                advised.insert(placeOf(finding));
+            }
+        }
+        for (RepairCandidate& candidate : candidates_) {
+            const auto place = placeOf(fixOf(candidate));
+            const auto costly = std::ranges::find_if(state_->findings(), [&](const Finding& each) {
+                return costsRecordsAtStartup(each) && placeOf(each) == place;
+            });
+            if (candidate.resolved && costly != state_->findings().end() && advised.insert(place).second) {
+                candidate.startLoses = costly->sentence;
+            }
+        }
     }
 
     /// Without a rehearsal, only the catalogue says what a restore loses.
     bool mayBeLossless(const Finding& finding) const
     {
-        const bool restores = finding.repair.verb == RepairVerb::Restore && (state_ || finding.repair.loses.empty());
-        return restores || hasOneFlippedBit(finding) || (state_ && finding.has(Trait::LostMarker));
+        if (finding.repair.verb == RepairVerb::Restore) {
+            return state_ || finding.repair.loses.empty();
+        }
+        return hasOneFlippedBit(finding) || (state_ && finding.has(Trait::LostMarker));
+    }
+
+    bool fitsLosslessRepair(const RepairCandidate& candidate) const
+    {
+        const auto savesBatches = [this](const Finding& each) {
+            return mayBeLossless(each) || each.repair.verb == RepairVerb::PatchHeader;
+        };
+        if (candidate.mustLose) {
+            return false;
+        }
+        const Finding& fix = fixOf(candidate);
+        if (isAutomatic(fix) || mayBeLossless(fix)) {
+            return true;
+        }
+        return state_ && hasOpen(candidate, savesBatches);
     }
 
     void offerLossless()
@@ -204,11 +246,7 @@ private:
         for (RepairCandidate& candidate : candidates_) {
             const Finding& fix = fixOf(candidate);
             const bool restores = fix.repair.verb == RepairVerb::Restore;
-            const auto savesBatches = [this](const Finding& each) {
-                return mayBeLossless(each) || each.repair.verb == RepairVerb::PatchHeader;
-            };
-            const bool fits = isAutomatic(fix) || mayBeLossless(fix) || (state_ && hasOpen(candidate, savesBatches));
-            if (candidate.mustLose || !fits) {
+            if (!fitsLosslessRepair(candidate)) {
                 continue;
             }
             group.push_back(&candidate);
@@ -224,8 +262,8 @@ private:
         const bool sweepsNotes = std::ranges::any_of(assessment_.findings, [](const Finding& each) {
             return !isProblem(each) && !each.harmless && each.repair.automatic;
         });
-        if (options_.only.empty() && !assessment_.coverage.singleFiles &&
-            (restoresFromReplicas(request) || !sweepsNotes)) {
+        const bool checkedAll = options_.only.empty() && !assessment_.coverage.singleFiles;
+        if (checkedAll && (restoresFromReplicas(request) || !sweepsNotes)) {
             request.ids.clear();
         }
         offer(request, group);
@@ -239,8 +277,8 @@ private:
             const std::vector<const Finding*> open = openProblems(candidate);
             const bool loses = hasOpen(candidate, [](const Finding& each) { return !each.repair.loses.empty(); });
             const bool byHand = hasOpen(candidate, [](const Finding& each) { return !isAutomatic(each); });
-            if (byHand && !hasOpen(candidate, concernsBatches) && loses != lossless &&
-                (lossless ? !candidate.mustLose : candidate.mayLose)) {
+            const bool fits = lossless ? !loses && !candidate.mustLose : loses && candidate.mayLose;
+            if (byHand && fits && !hasOpen(candidate, concernsBatches)) {
                 groups[open.front()->id].push_back(&candidate);
             }
         }
@@ -303,12 +341,12 @@ private:
             return;
         }
         std::set<std::size_t> brokers;
-        std::vector<std::pair<std::size_t, std::size_t>> before;
-        std::vector<Text> ways;
+        std::vector<std::size_t> decisiveBefore;
+        std::vector<std::vector<const Finding*>> open;
         for (const RepairCandidate* const candidate : group) {
-            before.emplace_back(countDecisive(*candidate), openProblems(*candidate).size());
-            ways.push_back(wayFor(*candidate, request));
-            for (const Finding* const finding : openProblems(*candidate)) {
+            open.push_back(openProblems(*candidate));
+            decisiveBefore.push_back(countDecisive(*candidate));
+            for (const Finding* const finding : open.back()) {
                 brokers.insert(case_.logDirs()[finding->logDir].broker);
             }
         }
@@ -323,9 +361,9 @@ private:
         std::vector<const Finding*> fixes;
         for (std::size_t i = 0; i < group.size(); ++i) {
             const std::size_t decisive = countDecisive(*group[i]);
-            if (decisive < before[i].first || (decisive == 0 && openProblems(*group[i]).size() < before[i].second)) {
+            if (decisive < decisiveBefore[i] || (decisive == 0 && openProblems(*group[i]).size() < open[i].size())) {
                 step.incidents.push_back(group[i]->incident);
-                usedWays.push_back(ways[i]);
+                usedWays.push_back(wayFor(fixOf(*group[i]), open[i], request, next && next->onlyCorrectedLogs()));
                 fixes.push_back(&fixOf(*group[i]));
             }
         }
@@ -416,19 +454,27 @@ private:
         return std::nullopt;
     }
 
-    Text wayFor(const RepairCandidate& candidate, const RepairRequest& request) const
+    /// `open` are the problems of the incident before the step.
+    static Text wayFor(const Finding& fix, const std::vector<const Finding*>& open, const RepairRequest& request,
+                       bool corrected)
     {
-        const Finding& fix = fixOf(candidate);
-        if (request.restoreBits && hasOpen(candidate, hasOneFlippedBit)) {
+        if (request.restoreBits &&
+            std::ranges::any_of(open, [](const Finding* each) { return hasOneFlippedBit(*each); })) {
             return sentence(CORE_TEXT("core", "Restore the flipped bit that explains the CRC mismatch."));
+        }
+        if (corrected && fix.repair.verb == RepairVerb::Restore) { // nothing had to be copied
+            return sentence(CORE_TEXT("core", "Correct the log from the partition's own files."));
         }
         if (fix.repair.verb == RepairVerb::Salvage) {
             return sentence(request.lossless
                                 ? CORE_TEXT("core", "Write the lost transaction marker again.")
                                 : CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."));
         }
-        const std::vector<const Finding*> open = openProblems(candidate);
-        return open.empty() || std::ranges::count(open, &fix) > 0 ? fix.repair.how : open.front()->repair.how;
+        if (open.empty() || std::ranges::count(open, &fix) > 0) {
+            return fix.repair.how;
+        }
+        return request.acceptLoss ? sentence(CORE_TEXT("core", "Give up the records that no replica has."))
+                                  : open.front()->repair.how;
     }
 
     void describe(Step& step, const std::vector<Text>& ways, const std::vector<const Finding*>& fixes) const
@@ -495,6 +541,13 @@ bool hasRepair(const Finding& finding)
     default:
         return !finding.has(Trait::SkippedByRecovery);
     }
+}
+
+bool costsRecordsAtStartup(const Finding& finding)
+{
+    const bool byElection = finding.has(Trait::Replicas) && finding.severity <= Severity::Loss;
+    const bool byRecovery = finding.cost.records > 0 || finding.cost.acknowledged;
+    return isProblem(finding) && (byElection || byRecovery);
 }
 
 std::vector<Step> rehearseRepairs(const Case& subject, const Assessment& assessment, const AssessOptions& options,

@@ -19,12 +19,16 @@ struct RepairCandidate {
 
     bool resolved = false;
     std::optional<Error> refusal = {}; // if it is not
+    Text startLoses = {};              // if it is, but the start after the repairs would still give up records
 };
 
 /// `seglens repair` has a way for this finding that needs no further input.
 bool hasRepair(const Finding& finding);
 
-/// In order. The onlookers must be the last candidates. Sets `resolved` and `refusal` of the candidates.
+/// The start itself gives up records: by log recovery, or by electing a replica that lacks them.
+bool costsRecordsAtStartup(const Finding& finding);
+
+/// In order. The onlookers must be the last candidates. Sets the results in the candidates.
 std::vector<Step> rehearseRepairs(const Case& subject, const Assessment& assessment, const AssessOptions& options,
                                   std::span<RepairCandidate> candidates, const RunContext& context);
 

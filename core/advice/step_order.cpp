@@ -24,10 +24,12 @@ void addIncident(Step& step, std::size_t incident)
 
 bool isSameWork(const Step& a, const Step& b)
 {
+    if (a.command.empty()) {
+        return b.command.empty() && a.text == b.text;
+    }
     // The words may name what a command is for, but running it once on a broker serves all.
-    const bool runsOnBroker = a.kind == StepSpec::Own && !a.brokers.empty() && !a.command.empty();
-    const bool samePlace = a.command.empty() || a.brokers == b.brokers;
-    return a.command == b.command && samePlace && (runsOnBroker || a.text == b.text);
+    const bool runsOnBroker = a.kind == StepSpec::Own && !a.brokers.empty();
+    return std::tie(a.command, a.brokers) == std::tie(b.command, b.brokers) && (runsOnBroker || a.text == b.text);
 }
 
 void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)

@@ -9,6 +9,7 @@
 #include "core/format/file_name.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/incident.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -253,8 +254,7 @@ std::optional<PartitionActions::Deed> PartitionActions::deedOn(const Finding& fi
             return deed;
         }
     }
-    if (name.state == FileState::Live &&
-        (name.kind == FileKind::OffsetIndex || name.kind == FileKind::TimeIndex || name.kind == FileKind::TxnIndex)) {
+    if (name.state == FileState::Live && isIndexKind(name.kind)) {
         if (std::optional<Deed> deed = onIndex(finding)) {
             return deed;
         }
@@ -325,6 +325,11 @@ void accountForLoss(std::vector<Finding>& findings, const PartitionStart& start,
     }
     if (carrier != nullptr) {
         carrier->severity = loses ? std::min(carrier->severity, Severity::Loss) : carrier->severity;
+        // Only the high watermark can show that the end which recovery removes was never acknowledged.
+        const bool onlyUnacknowledged = !loses && carrier->evidence.find("highWatermark") && carrier->has(Trait::CorruptTail);
+        if (onlyUnacknowledged && carrier->effect == BrokerEffect::Repairs) {
+            carrier->severity = Severity::Degraded;
+        }
         carrier->cost = {outlook.lostBytes > 0, outlook.intactRecords > 0, outlook.belowHighWatermark,
                          outlook.lostRecords};
     }

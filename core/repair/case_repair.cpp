@@ -14,8 +14,8 @@ namespace core {
 
 namespace {
 
-/// Each round but the last changes files, which takes at most: restore, corrections, restore, derived files, loss,
-/// restore, derived files, the rest. A compacted partition takes a round for each replica.
+/// Each round but the last changes files, which takes at most: corrections, restore, bits, restore, derived files,
+/// loss, restore, derived files, the rest. A compacted partition takes a round for each replica.
 constexpr int kMostRounds = 24;
 
 constexpr Traits kOfDerivedFiles =
@@ -34,9 +34,13 @@ bool isMisdirected(const Finding& finding)
 /// Until it is corrected, it makes valid indexes, snapshots and checkpoints look wrong, or intact records corrupt.
 bool misleadsOthers(const Finding& finding)
 {
-    const RepairVerb verb = finding.repair.verb;
-    return isCorrection(finding) &&
-           (verb == RepairVerb::PatchHeader || verb == RepairVerb::Names || lastUploadedOffset(finding));
+    switch (finding.repair.verb) {
+    case RepairVerb::PatchHeader:
+    case RepairVerb::Names:
+        return isCorrection(finding);
+    default:
+        return isCorrection(finding) && lastUploadedOffset(finding);
+    }
 }
 
 /// Its repair may lose what a checkpoint said, but no record.
@@ -92,6 +96,15 @@ std::map<ReplicaKey, std::set<std::optional<Offset>>> suspectSegments(std::span<
     return suspect;
 }
 
+/// A restore or a salvage takes care of it, and not a repair of its own.
+bool isLeftToBatches(const Finding& finding, bool mayRemove)
+{
+    if (needsRemoving(finding) && (mayRemove || finding.has(Trait::LostMarker))) {
+        return true;
+    }
+    return finding.repair.verb == RepairVerb::Restore || finding.has(Trait::Replicas);
+}
+
 void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& wanted, bool mayRemove,
                  const std::function<void(const Error&)>& unmet)
 {
@@ -101,9 +114,8 @@ void reportUnmet(std::span<const Finding> findings, const FindingRepairRequest& 
         bool repaired = false;
         for (const Finding& finding : findings) {
             if (finding.id == id) {
-                const bool elsewhere = finding.repair.verb == RepairVerb::Restore || finding.has(Trait::Replicas) ||
-                                       (needsRemoving(finding) && (mayRemove || finding.has(Trait::LostMarker)));
-                const std::optional<Text> refusal = elsewhere ? std::nullopt : whyNotRepaired(finding, wanted);
+                const std::optional<Text> refusal =
+                    isLeftToBatches(finding, mayRemove) ? std::nullopt : whyNotRepaired(finding, wanted);
                 why = why ? why : refusal;
                 repaired = repaired || !refusal;
                 any = true;
@@ -148,9 +160,24 @@ CaseRepair::CaseRepair(const Case& subject, std::vector<Finding> findings, std::
     }
 }
 
-Status CaseRepair::apply(const RepairRequest& request)
+Status CaseRepair::takeRequest(const RepairRequest& request)
 {
+    const auto& copies = subject_.logDirs()[subject_.indexOf()].copies;
     request_ = request;
+    if (copies) { // whoever names copies asks for those partitions, and is asked nothing
+        request_.asksFirst = false;
+        request_.partitions.clear();
+        for (const auto& each : *copies) {
+            request_.partitions.insert(each.first);
+        }
+    }
+    const bool byName = !request.ids.empty();
+    rules_.withCopies = copies != nullptr;
+    rules_.aimed = byName || copies;
+    rules_.restores = !byName || restoresFromReplicas(request);
+    rules_.takesManual = !request.acceptLoss && (copies ? byName : byName || scope_ == Scope::OneDirectory);
+    rules_.takesNotes = !request.acceptLoss && !copies;
+    rules_.mayLose = !request.lossless && (request.acceptLoss || request_.asksFirst);
     tried_.clear();
     mayForceRecovery_.clear();
     changedLogs_ = correctedLogs_ = false;
@@ -158,15 +185,13 @@ Status CaseRepair::apply(const RepairRequest& request)
     if (events_.unmet) {
         reportUnmet(findings_, findingRequest(), request.acceptLoss, events_.unmet);
     }
-    if (hasCopies()) { // whoever names copies asks for those partitions, and is asked nothing
-        request_.asksFirst = false;
-        request_.partitions.clear();
-        for (const auto& each : *subject_.logDirs()[subject_.indexOf()].copies) {
-            request_.partitions.insert(each.first);
-        }
-        if (Status read = surveyWithCopies(now_, request_.partitions, surveys_); !read) {
-            return read;
-        }
+    return copies ? surveyWithCopies(now_, request_.partitions, surveys_) : Done{};
+}
+
+Status CaseRepair::apply(const RepairRequest& request)
+{
+    if (Status read = takeRequest(request); !read) {
+        return read;
     }
     for (int round = 0; round < kMostRounds; ++round) {
         const Result<Changed> changed = nextRound();
@@ -186,12 +211,12 @@ Status CaseRepair::apply(const RepairRequest& request)
     if (context_.stopRequested()) {
         return Error{Errc::Cancelled, "planning was cancelled"};
     }
-    if (request_.ids.empty() && !hasCopies()) {
+    if (!rules_.aimed) {
         explainWhatStays();
     }
     for (const SurveyedPartition& surveyed : surveys_) { // a correction alone must not hide that mistake
         const std::string& dir = surveyed.partition.name;
-        if (const std::optional<Error> wrong = hasCopies() ? wrongCopyAmong(surveyed) : std::nullopt;
+        if (const std::optional<Error> wrong = rules_.withCopies ? wrongCopyAmong(surveyed) : std::nullopt;
             wrong && !refusal(dir)) {
             workOf(surveyed.partition.replicas.front().place)
                 .omit(dir, {{}, {}, sentence(CORE_TEXT("core", "%1."), {arg::error(*wrong)})});
@@ -202,14 +227,15 @@ Status CaseRepair::apply(const RepairRequest& request)
 
 Result<CaseRepair::Changed> CaseRepair::nextRound()
 {
-    constexpr Way kAll[] = {Way::Lossless, Way::Corrections, Way::Findings, Way::Lossy, Way::Salvage, Way::Rest};
+    using enum Way;
+    constexpr Way kAll[] = {Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest};
     surveyed_ = SurveyIndex(surveys_);
     surveyLoneReplicas();
     for (const Way way : std::span(kAll).first(std::size(kAll) - (request_.acceptLoss ? 0 : 1))) {
         way_ = way;
-        Result<Changed> changed = repairsFindings(way)  ? repairFindings()
-                                  : way == Way::Salvage ? salvage()
-                                                        : restoreReplicas(way);
+        Result<Changed> changed = repairsFindings(way) ? repairFindings()
+                                  : way == Salvage     ? salvage()
+                                                       : restoreReplicas(way);
         if (!changed || !changed.value().empty()) {
             changedLogs_ = changedLogs_ || !repairsFindings(way);
             return changed;
@@ -218,14 +244,9 @@ Result<CaseRepair::Changed> CaseRepair::nextRound()
     return Changed();
 }
 
-bool CaseRepair::hasCopies() const
-{
-    return subject_.logDirs()[subject_.indexOf()].copies != nullptr;
-}
-
 std::optional<Error> CaseRepair::unusedCopies() const
 {
-    if (!hasCopies() || changedLogs_ || correctedLogs_) {
+    if (!rules_.withCopies || changedLogs_ || correctedLogs_) {
         return std::nullopt;
     }
     const SurveyedPartition& first = surveys_.front();
@@ -234,9 +255,10 @@ std::optional<Error> CaseRepair::unusedCopies() const
     }
     // An earlier step of a printed procedure may have done the work.
     const bool doneBefore = request_.lossless && surveys_.size() == 1 && isAsCompleteAsCopies(first);
-    // A loss at the end of a log is accepted by changing other files.
-    const bool accepted = request_.acceptLoss && !work_.begin()->second.made().notes.empty() &&
-                          std::ranges::none_of(first.comparison.needs, &ReplicaNeeds::otherTopic);
+    // A loss at the end of a log is accepted by changing other files, and a gap that is already there needs no change.
+    const bool hasLoss = !work_.begin()->second.made().notes.empty() || isLostInCopies(first);
+    const bool accepted =
+        request_.acceptLoss && hasLoss && std::ranges::none_of(first.comparison.needs, &ReplicaNeeds::otherTopic);
     return doneBefore || accepted ? std::nullopt : std::optional(nothingToRestore(first));
 }
 
@@ -247,13 +269,24 @@ std::optional<Error> CaseRepair::refusal(const std::string& dir) const
     return found == refusals_.end() ? std::nullopt : std::optional(found->second);
 }
 
+bool CaseRepair::isNamed(const Finding& finding) const
+{
+    return request_.ids.empty() || request_.ids.contains(finding.id);
+}
+
+/// Root files are only in reach of a request that names no partition.
+bool CaseRepair::isInReach(const std::string& dir) const
+{
+    return request_.partitions.empty() || (!dir.empty() && request_.partitions.contains(dir));
+}
+
 bool CaseRepair::isAsked(std::size_t logDir, const std::string& dir) const
 {
     const CaseLogDir& at = subject_.logDirs()[logDir];
-    return dir.empty()
-               ? !at.views.empty() && request_.partitions.empty()
-               : at.viewOf(dir) != nullptr && (request_.partitions.empty() || request_.partitions.contains(dir)) &&
-                     !lacksSegments(subject_, logDir, dir);
+    if (!isInReach(dir)) {
+        return false;
+    }
+    return dir.empty() ? !at.views.empty() : at.viewOf(dir) != nullptr && !lacksSegments(subject_, logDir, dir);
 }
 
 bool CaseRepair::mayChangeLog(const Replica& replica) const
@@ -289,16 +322,15 @@ bool CaseRepair::awaitsRestore(const Replica& replica) const
         return false;
     }
     return needsRestoring(surveyed->partition, surveyed->comparison, replicaIn(*surveyed, replica.first)) ||
-           (hasCopies() && wrongCopyAmong(*surveyed));
+           (rules_.withCopies && wrongCopyAmong(*surveyed));
 }
 
 bool CaseRepair::mayLoseAny(const Finding& finding) const
 {
-    if (request_.lossless || !(request_.ids.empty() || request_.ids.contains(finding.id))) {
+    if (!rules_.mayLose || !isNamed(finding)) {
         return false;
     }
-    return request_.acceptLoss ||
-           (request_.asksFirst && unseenReplicasOf(subject_, finding).value_or(std::vector<std::int32_t>()).empty());
+    return request_.acceptLoss || unseenReplicasOf(subject_, finding).value_or(std::vector<std::int32_t>()).empty();
 }
 
 /// A broker that is not here may have what these replicas lack, so giving that up must be asked for by name.
@@ -312,8 +344,7 @@ AllowedLoss CaseRepair::allowedLoss(const SurveyedPartition& surveyed) const
     if (request_.acceptLoss || (request_.asksFirst && allRead)) {
         return AllowedLoss::Any;
     }
-    const bool named = !request_.ids.empty() || hasCopies();
-    return surveyed.files.size() > 1 && (allRead || named) ? AllowedLoss::CorruptBytes : AllowedLoss::None;
+    return surveyed.files.size() > 1 && (allRead || rules_.aimed) ? AllowedLoss::CorruptBytes : AllowedLoss::None;
 }
 
 /// The assessment only compares partitions of which it has several replicas.
@@ -324,9 +355,9 @@ void CaseRepair::surveyLoneReplicas()
         const Replica replica{finding.logDir, finding.partition()};
         const bool lostItsEnd = request_.acceptLoss && isProblem(finding) &&
                                 finding.has(Trait::CorruptLog | Trait::MissingRecords | Trait::BeyondLogEnd);
-        const bool removes = needsRemoving(finding) && (finding.has(Trait::LostMarker) || mayLoseAny(finding));
-        const bool named = request_.ids.empty() || request_.ids.contains(finding.id);
-        if (named && (lostItsEnd || removes) && mayChangeLog(replica)) {
+        const bool removes =
+            needsRemoving(finding) && (finding.has(Trait::LostMarker) ? isNamed(finding) : mayLoseAny(finding));
+        if ((lostItsEnd ? isNamed(finding) : removes) && mayChangeLog(replica)) {
             wanted.insert(replica);
         }
     }
@@ -340,8 +371,8 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
     for (SurveyedPartition& surveyed : surveys_) {
         const AllowedLoss allowed = way == Way::Lossy ? allowedLoss(surveyed) : AllowedLoss::None;
         const bool alone = surveyed.files.size() == 1;
-        if ((way == Way::Lossy && allowed == AllowedLoss::None) ||
-            !(alone || request_.ids.empty() || restoresFromReplicas(request_))) {
+        const bool applies = way == Way::Lossless || allowed != AllowedLoss::None;
+        if (!applies || !(alone || rules_.restores)) {
             continue;
         }
         // A marker that other files prove needs no other replica either.
@@ -383,7 +414,7 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
 std::optional<Error> CaseRepair::obstacleToRestore(const SurveyedPartition& surveyed,
                                                    const std::vector<std::size_t>& toChange, AllowedLoss allowed) const
 {
-    if (hasCopies()) { // the plan's preconditions tell whether the broker is running
+    if (rules_.withCopies) { // the plan's preconditions tell whether the broker is running
         return request_.acceptLoss ? wrongCopyAmong(surveyed) : std::nullopt;
     }
     for (const std::size_t i : toChange) {
@@ -409,7 +440,7 @@ Result<bool> CaseRepair::restore(RestoreRequest request, Changed& changed)
     LogDirWork& work = workOf(at.first);
     // The brokers of copies are out of reach, so the plan only says how to lower their log start.
     const SpreadLogStart spread =
-        hasCopies() ? SpreadLogStart() : spreadLogStart(surveyed, replica).value_or(SpreadLogStart());
+        rules_.withCopies ? SpreadLogStart() : spreadLogStart(surveyed, replica).value_or(SpreadLogStart());
     std::vector<Replica> adopters;
     for (const std::size_t i : spread.adopters) {
         if (const std::size_t place = surveyed.partition.replicas[i].place; isAsked(place, at.second)) {
@@ -417,7 +448,7 @@ Result<bool> CaseRepair::restore(RestoreRequest request, Changed& changed)
         }
     }
     request.lowersLogStart =
-        !hasCopies() && adopters.size() == spread.adopters.size() && surveyed.partition.isComplete();
+        !rules_.withCopies && adopters.size() == spread.adopters.size() && surveyed.partition.isComplete();
     std::vector<std::size_t> toChange = spread.adopters;
     toChange.insert(toChange.begin(), replica);
     const std::optional<Error> obstacle = obstacleToRestore(surveyed, toChange, request.allowed);
@@ -450,34 +481,31 @@ Result<bool> CaseRepair::restore(RestoreRequest request, Changed& changed)
 
 FindingRepairRequest CaseRepair::findingRequest() const
 {
-    // Only a request for one directory, or for findings by name, makes repairs that are not automatic.
-    const bool named = (scope_ == Scope::OneDirectory && !hasCopies()) || !request_.ids.empty();
-    const bool takesAll = named && !changedLogs_ && !request_.acceptLoss;
-    const bool corrects = way_ == Way::Corrections;
-    // A bit that is very likely right is better than a lost batch.
-    const bool mayLose = !request_.lossless && (request_.acceptLoss || request_.asksFirst);
-    return {.ids = request_.ids,
-            .lossless = corrects || request_.lossless || !(takesAll || way_ == Way::Rest),
-            .topicId = request_.topicId.empty() ? std::nullopt : std::optional(request_.topicId),
-            .restoreBits = request_.restoreBits || (corrects && mayLose),
-            .downgrade = request_.downgrade && way_ == Way::Findings};
+    const bool takesAll = way_ == Way::Rest || (rules_.takesManual && !changedLogs_);
+    FindingRepairRequest wanted{.ids = request_.ids, .lossless = corrects(way_) || request_.lossless || !takesAll};
+    wanted.topicId = request_.topicId.empty() ? std::nullopt : std::optional(request_.topicId);
+    // A bit that is very likely right is better than a lost batch, but a batch from another replica is certain.
+    wanted.restoreBits = request_.restoreBits || (way_ == Way::Bits && rules_.mayLose);
+    wanted.downgrade = request_.downgrade && way_ == Way::Findings;
+    return wanted;
 }
 
 /// Whether the way in hand is for this finding.
 bool CaseRepair::isTaken(const Finding& finding) const
 {
-    const bool onlyProblems = changedLogs_ || request_.acceptLoss || hasCopies();
-    const bool counts = request_.ids.contains(finding.id) || (onlyProblems ? isProblem(finding) : !finding.harmless);
-    const bool inView = !subject_.logDirs()[finding.logDir].views.empty();
-    const bool asked =
-        isAsked(finding.logDir, finding.partition()) || (finding.dir.empty() && request_.partitions.empty());
-    if (!counts || !inView || !asked) {
+    const bool takesNotes = rules_.takesNotes && !changedLogs_;
+    const bool counts = request_.ids.contains(finding.id) || (takesNotes ? !finding.harmless : isProblem(finding));
+    if (!counts || subject_.logDirs()[finding.logDir].views.empty()) {
+        return false;
+    }
+    if (!isAsked(finding.logDir, finding.partition()) && !(finding.dir.empty() && isInReach({}))) {
         return false;
     }
     switch (way_) {
     case Way::Corrections:
-        return misleadsOthers(finding) || isMisdirected(finding) ||
-               (mayHaveFlippedBits(finding) && findingRequest().restoreBits);
+        return mayHaveFlippedBits(finding) ? request_.restoreBits : misleadsOthers(finding) || isMisdirected(finding);
+    case Way::Bits:
+        return isMisdirected(finding) || (mayHaveFlippedBits(finding) && rules_.mayLose);
     case Way::Rest:
         return costsNoRecord(finding) && finding.repair.verb != RepairVerb::Restore;
     default:
@@ -545,31 +573,41 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
             std::erase_if(findings, [this](const Finding& each) {
                 // Rebuilt from a log with a gap, these files would be false witnesses of its transactions.
                 const bool named = request_.ids.contains(each.id) && !each.has(Trait::TxnIndex | Trait::Snapshot);
-                const bool provenByCrc = way_ == Way::Corrections && each.has(Trait::CorruptLog | Trait::WrongCrc);
+                const bool provenByCrc = corrects(way_) && each.has(Trait::CorruptLog | Trait::WrongCrc);
                 return !provenByCrc && !named;
             });
         }
         FindingRepairRequest wanted = findingRequest();
         wanted.settings = settingsOf(replica);
         sortFindings(findings);
-        LogDirWork& work = workOf(logDir);
-        Result<RepairOutcome> outcome = core::repairFindings(work.stage(), dir, findings, wanted, context_);
-        if (outcome && wanted.lossless && !request_.acceptLoss && !outcome.value().transactions.empty()) {
+        Result<RepairOutcome> outcome = core::repairFindings(workOf(logDir).stage(), dir, findings, wanted, context_);
+        const bool mustKeepAll = wanted.lossless && !request_.acceptLoss;
+        if (outcome && mustKeepAll && !outcome.value().transactions.empty()) {
             return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
                              {arg::text(outcome.value().transactions.front().consequence)});
         }
-        if (!outcome && outcome.error().code != Errc::Refused) {
-            return outcome.error();
+        if (Status kept = keep(replica, std::move(outcome), changed); !kept) {
+            return kept;
         }
-        if (!outcome) {
-            work.leaveOut(dir, outcome.error());
-            refusals_.insert_or_assign(replica, outcome.error());
-        } else if (work.add(dir, std::move(outcome).value(), true)) {
-            changed.insert(replica);
-            mayForceRecovery_.insert(logDir);
-            if (way_ == Way::Corrections) { // the restore may no longer be needed, and is tried again if it is
-                refusals_.erase(replica);
-            }
+    }
+    return Done{};
+}
+
+/// Adds a repair to the plan, or notes why it was refused.
+Status CaseRepair::keep(const Replica& replica, Result<RepairOutcome> outcome, Changed& changed)
+{
+    LogDirWork& work = workOf(replica.first);
+    if (!outcome && outcome.error().code != Errc::Refused) {
+        return outcome.error();
+    }
+    if (!outcome) {
+        work.leaveOut(replica.second, outcome.error());
+        refusals_.insert_or_assign(replica, outcome.error());
+    } else if (work.add(replica.second, std::move(outcome).value(), repairsFindings(way_))) {
+        changed.insert(replica);
+        mayForceRecovery_.insert(replica.first);
+        if (changesLogs(way_)) { // a refused restore may no longer be needed, and is tried again if it is
+            refusals_.erase(replica);
         }
     }
     return Done{};
@@ -591,25 +629,17 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
         }
         const SurveyedPartition* const surveyed = surveyed_.find(replica);
         // With copies it is the last resort: they have restored nothing, and are damaged in the same place.
-        if (hasCopies() && (changedLogs_ || surveyed == nullptr || !isLostInCopies(*surveyed))) {
+        const auto isLastResort = [&] { return !changedLogs_ && surveyed != nullptr && isLostInCopies(*surveyed); };
+        if (rules_.withCopies && !isLastResort()) {
             continue;
         }
-        LogDirWork& work = workOf(replica.first);
         Result<RepairOutcome> outcome =
-            salvageLog(work.stage(), replica.second,
+            salvageLog(workOf(replica.first).stage(), replica.second,
                        {.settings = settingsOf(replica),
                         .witnesses = surveyed != nullptr ? witnessesOf(*surveyed) : MarkerWitnesses()},
                        context_);
-        if (!outcome && outcome.error().code != Errc::Refused) {
-            return outcome.error();
-        }
-        if (!outcome) {
-            work.leaveOut(replica.second, outcome.error());
-            refusals_.insert_or_assign(replica, outcome.error());
-        } else if (work.add(replica.second, std::move(outcome).value())) {
-            refusals_.erase(replica);
-            changed.insert(replica);
-            mayForceRecovery_.insert(replica.first);
+        if (const Status kept = keep(replica, std::move(outcome), changed); !kept) {
+            return kept.error();
         }
     }
     return changed;

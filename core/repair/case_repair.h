@@ -1,12 +1,13 @@
 #pragma once
 // The one `repair`, rehearsed on overlays. Each round takes the first of these ways that changes anything, and then
 // assesses the result. The request only says where that order ends, so a stronger option never repairs less.
-//   1. Replicas are restored from each other or from the copies of the case, where that loses nothing. Other findings
+//   1. Logs and names are corrected from the partition's own files.
+//   2. Replicas are restored from each other or from the copies of the case, where that loses nothing. Other findings
 //      can result from that damage.
-//   2. Logs and names are corrected from the partition's own files.
-//   3. Each other finding gets its own repair.
-//   4. Only then, and only if the request allows it, corrupt bytes and diverged records are given up,
-//   5. and files that cost no record are replaced although some of their content is lost.
+//   3. A flipped bit is restored although nobody asked for that, if the alternative is to lose its batch.
+//   4. Each other finding gets its own repair.
+//   5. Only then, and only if the request allows it, corrupt bytes and diverged records are given up,
+//   6. and files that cost no record are replaced although some of their content is lost.
 // A round whose result is worse than it announces fails the whole request. `check` rehearses its steps with this class,
 // so a printed command plans what was rehearsed.
 
@@ -40,6 +41,8 @@ public:
     std::optional<Error> refusal(const std::string& dir = {}) const;
     /// The last request restored or gave up batches. With --accept-loss, correcting them counts too.
     bool mendedLogs() const { return changedLogs_ || (correctedLogs_ && request_.acceptLoss); }
+    /// The last request changed logs only by correcting them from their own files.
+    bool onlyCorrectedLogs() const { return correctedLogs_ && !changedLogs_; }
     /// Why the last request has had no use for the copies of the case; nothing if it has, or there are none.
     std::optional<Error> unusedCopies() const;
     /// By log dir.
@@ -48,11 +51,25 @@ public:
 private:
     using Replica = ReplicaKey; // an empty partition dir is the root
     using Changed = std::set<Replica>;
-    enum class Way : std::uint8_t { Lossless, Corrections, Findings, Lossy, Salvage, Rest };
+    enum class Way : std::uint8_t { Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest };
 
-    static bool repairsFindings(Way way) { return way == Way::Corrections || way == Way::Findings || way == Way::Rest; }
-    bool hasCopies() const;
+    /// What the request in hand allows, with its scope and the copies of the case.
+    struct Rules {
+        bool withCopies = false;
+        bool aimed = false;       // it names findings or copies, so it is not told about all that stays
+        bool restores = false;    // from other replicas
+        bool takesManual = false; // repairs that are not automatic, as long as no batch was restored or given up
+        bool takesNotes = false;  // findings that are no problems, likewise
+        bool mayLose = false;     // at once, or after a question
+    };
 
+    static bool corrects(Way way) { return way == Way::Corrections || way == Way::Bits; }
+    static bool changesLogs(Way way) { return way != Way::Findings && way != Way::Rest; }
+    static bool repairsFindings(Way way) { return corrects(way) || !changesLogs(way); }
+
+    Status takeRequest(const RepairRequest& request);
+    bool isNamed(const Finding& finding) const;
+    bool isInReach(const std::string& dir) const;
     bool isAsked(std::size_t logDir, const std::string& dir) const;
     bool mayChangeLog(const Replica& replica) const;
     bool isFirstTry(const Replica& replica, Way way);
@@ -75,10 +92,13 @@ private:
     Result<Changed> repairFindings();
     Status repairFindingsOf(std::size_t logDir, std::map<std::string, std::vector<Finding>>& byDir, Changed& changed);
     Result<Changed> salvage();
+    Status keep(const Replica& replica, Result<RepairOutcome> outcome, Changed& changed);
     Result<Changed> nextRound();
 
     Status assessAgain(const Changed& changed);
-    EarlierReading readingBefore(const Changed& changed);
+    void takeChangedSegments(EarlierReading& earlier);
+    void chooseCheckedSegments(EarlierReading& earlier, const Changed& changed) const;
+    void forgetTries(const std::set<std::string>& dirs);
     void forgetLossesThatOthersHave(const Changed& changed, const SurveyIndex& after);
     Status guardRound(const Changed& changed, const Case& after, Assessment& result, const EarlierReading& earlier);
     Status guardRecoveries();
@@ -98,6 +118,7 @@ private:
 
     // Of the request in hand.
     RepairRequest request_;
+    Rules rules_;
     std::set<std::pair<Replica, Way>> tried_; // since the partition's logs last changed
     Way way_ = Way::Lossless;                 // of the last round
     bool changedLogs_ = false;

@@ -72,7 +72,11 @@ Status CaseRepair::assessAgain(const Changed& changed)
     std::map<std::size_t, std::shared_ptr<const Directory>> directories;
     std::map<std::size_t, std::optional<std::vector<std::string>>> view;
     AssessOptions options = AssessOptions::atDepth(request_.depth);
-    const EarlierReading earlier = readingBefore(changed);
+    EarlierReading earlier{surveyed_, way_ == Way::Lossless};
+    takeChangedSegments(earlier);
+    if (scope_ == Scope::Rehearsal) {
+        chooseCheckedSegments(earlier, changed);
+    }
     options.earlier = &earlier;
     bool metadataChanged = false;
     for (const auto& [logDir, work] : work_) {
@@ -109,14 +113,18 @@ Status CaseRepair::assessAgain(const Changed& changed)
         return *result.error;
     }
     useNamesOfLogDirs(result.findings, after);
-    Status safe = hasCopies() ? surveyWithCopies(after, options.followed, result.replicas) : Done{};
+    Status safe = rules_.withCopies ? surveyWithCopies(after, options.followed, result.replicas) : Done{};
     if (safe = safe ? guardRound(changed, after, result, earlier) : safe; !safe) {
         return safe;
     }
     const auto isFresh = [&](const Finding& finding) {
         const auto seen = view.find(finding.logDir);
-        return (seen != view.end() && !seen->second) || changed.contains({finding.logDir, finding.partition()}) ||
-               (finding.has(Trait::Replicas) && !finding.dir.empty() && options.followed.contains(finding.dir));
+        if (seen != view.end() && !seen->second) {
+            return true;
+        }
+        const bool comparesReplicas = finding.has(Trait::Replicas) && !finding.dir.empty();
+        return changed.contains({finding.logDir, finding.partition()}) ||
+               (comparesReplicas && options.followed.contains(finding.dir));
     };
     // Other partitions are not read again, but what was found about a removed root file holds for none of them.
     const auto isOfRemovedFile = [&](const Finding& finding) {
@@ -124,7 +132,8 @@ Status CaseRepair::assessAgain(const Changed& changed)
             const auto entry = files.logDirs()[finding.logDir].directory->find(finding.file);
             return entry && entry.value();
         };
-        return finding.dir.empty() && !finding.lineOf.empty() && isIn(subject_) && !isIn(after);
+        const bool ofLine = finding.dir.empty() && !finding.lineOf.empty();
+        return ofLine && isIn(subject_) && !isIn(after);
     };
     std::erase_if(findings_, [&](const Finding& finding) { return isFresh(finding) || isOfRemovedFile(finding); });
     std::ranges::copy_if(result.findings, std::back_inserter(findings_), isFresh);
@@ -135,25 +144,31 @@ Status CaseRepair::assessAgain(const Changed& changed)
             surveys_.push_back(std::move(surveyed));
         }
     }
-    // One replica's repair can make that of another possible. A finding's own repair is tried again only on a new log.
-    const bool newLogs = way_ != Way::Findings && way_ != Way::Rest;
-    std::erase_if(tried_, [&](const auto& each) {
-        const Way way = each.second;
-        if (way_ == Way::Rest && way == Way::Findings) {
-            return true; // a checkpoint that was emptied can ask for a repair in every partition
-        }
-        return options.followed.contains(each.first.second) && way != Way::Salvage &&
-               (newLogs || !repairsFindings(way));
-    });
+    forgetTries(options.followed);
     now_ = std::move(after);
     surveyed_ = SurveyIndex(surveys_);
     return Done{};
 }
 
-/// Also notes whether the round has corrected a log.
-EarlierReading CaseRepair::readingBefore(const Changed& changed)
+/// One replica's repair can make that of another possible. A finding's own repair is tried again only on a new log.
+void CaseRepair::forgetTries(const std::set<std::string>& dirs)
 {
-    EarlierReading earlier{surveyed_, way_ == Way::Lossless};
+    std::erase_if(tried_, [&](const auto& each) {
+        switch (const Way way = each.second) {
+        case Way::Salvage:
+            return false;
+        case Way::Lossless:
+        case Way::Lossy:
+            return dirs.contains(each.first.second);
+        default: // a checkpoint that was recreated can ask for a repair in every partition
+            return changesLogs(way_) ? dirs.contains(each.first.second) : way_ == Way::Rest && way == Way::Findings;
+        }
+    });
+}
+
+/// Goes through the changes since the last round.
+void CaseRepair::takeChangedSegments(EarlierReading& earlier)
+{
     for (const auto& [logDir, work] : work_) {
         const std::vector<RepairNote>& notes = work.made().notes;
         for (const RepairNote& note : std::span(notes).subspan(std::exchange(assessedNotes_[logDir], notes.size()))) {
@@ -163,9 +178,10 @@ EarlierReading CaseRepair::readingBefore(const Changed& changed)
             }
         }
     }
-    if (scope_ != Scope::Rehearsal) {
-        return earlier;
-    }
+}
+
+void CaseRepair::chooseCheckedSegments(EarlierReading& earlier, const Changed& changed) const
+{
     for (const Replica& replica : changed) {
         const auto files = now_.logDirs()[replica.first].directory->list(replica.second);
         const auto add = [](std::uint64_t bytes, const DirEntry& file) { return bytes + file.size; };
@@ -186,7 +202,6 @@ EarlierReading CaseRepair::readingBefore(const Changed& changed)
             earlier.checked.erase(checked);
         }
     }
-    return earlier;
 }
 
 /// What one replica gives up is no loss while another has it.
@@ -225,7 +240,7 @@ Status CaseRepair::guardRound(const Changed& changed, const Case& after, Assessm
     for (const Replica& replica : changed) {
         GuardedPlan& plan = plans[replica.first];
         plan.logDir = replica.first;
-        plan.salvages = way_ == Way::Salvage || (way_ != Way::Lossless && !hasCopies());
+        plan.salvages = way_ == Way::Salvage || (way_ != Way::Lossless && !rules_.withCopies);
         if (!repairsFindings(way_) && surveyed_.find(replica) != nullptr) {
             plan.dirs.insert(replica.second);
             compared.insert(replica);

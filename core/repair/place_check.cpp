@@ -26,19 +26,22 @@ bool isInService(const std::string& dir)
 
 bool isLossForOriginal(RangeState state)
 {
-    return state == RangeState::OnlyInA || state == RangeState::FewerInB || state == RangeState::FewerInBoth ||
-           state == RangeState::Records || state == RangeState::DamagedInB;
+    using enum RangeState;
+    constexpr RangeState kLosses[] = {OnlyInA, FewerInB, FewerInBoth, Records, DamagedInB};
+    return std::ranges::count(kLosses, state) > 0;
 }
 
 /// Replicas that diverge differ in the leader epoch, and unrelated logs in sizes and times.
 bool differsOnlyInContent(const CompareDifference& difference)
 {
     const auto& [a, b] = difference.at;
-    const auto shape = [](const BatchHeader& batch) {
-        return std::tuple(batch.lastOffset, batch.size, batch.maxTimestamp, batch.partitionLeaderEpoch);
+    const auto shape = [](const auto& side) {
+        const BatchHeader* const batch = side && side->batch ? &*side->batch : nullptr;
+        return batch != nullptr ? std::optional(std::tuple(batch->lastOffset, batch->size, batch->maxTimestamp,
+                                                           batch->partitionLeaderEpoch))
+                                : std::nullopt;
     };
-    return difference.state == RangeState::Records && a && a->batch && b && b->batch &&
-           shape(*a->batch) == shape(*b->batch);
+    return difference.state == RangeState::Records && shape(a) && shape(a) == shape(b);
 }
 
 /// The offsets between the intact batches that have corrupt bytes between them.
@@ -265,8 +268,9 @@ private:
                                      where));
         }
         // A repair that corrects a base offset moves records too.
-        const bool related = writtenFromOriginal_ || batches(RangeState::Equal) > 0 ||
-                             batches(RangeState::SameRecords) > 0 || batches(RangeState::Epoch) > 0;
+        const bool related =
+            writtenFromOriginal_ ||
+            batches(RangeState::Equal) + batches(RangeState::SameRecords) + batches(RangeState::Epoch) > 0;
         return related
                    ? Status(Done{})
                    : notACopy(sentence(

@@ -137,8 +137,7 @@ private:
     void lookAtOrphan(const NamedFile& file)
     {
         const FileKind kind = file.name.kind;
-        const bool index = kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex || kind == FileKind::TxnIndex;
-        if (!index || !file.name.base || partition_.segment(*file.name.base) != nullptr) {
+        if (!isIndexKind(kind) || !file.name.base || partition_.segment(*file.name.base) != nullptr) {
             return;
         }
         const Offset base = *file.name.base;

@@ -93,10 +93,13 @@ private:
         if (!request_.ids.empty() && !request_.ids.contains(finding.id)) {
             return false;
         }
+        if (!request_.lossless || isCorrection(finding)) {
+            return true;
+        }
         const bool givenId = request_.topicId && finding.repair.verb == RepairVerb::PartitionMetadata &&
                              !finding.has(Trait::ForeignTopicId);
         const bool named = (givenId || !request_.ids.empty()) && finding.repair.loses.empty();
-        return !request_.lossless || restoresBits(finding, request_) || isCorrection(finding) || named;
+        return named || restoresBits(finding, request_);
     }
 
     /// Those of the partition dir, or of what root files say about it.
@@ -130,7 +133,7 @@ private:
     {
         switch (finding.repair.verb) {
         case RepairVerb::Checkpoint:
-            emptyCheckpointStep(work_, finding.file);
+            recreateCheckpointStep(work_, finding.file);
             break;
         case RepairVerb::Clean:
             cleanRootStep(work_, finding.file);
@@ -407,9 +410,9 @@ private:
     /// wrong, nothing else that the marker vouches for is to be believed.
     void distrustMarker(const PartitionDir& partition, const Finding& finding)
     {
-        const bool wasTrusted = finding.has(Trait::MisplacesLogEnd);
-        if (wasTrusted && finding.segment && partition.root->cleanMarker && !partition.segments.empty() &&
-            partition.segments.back().base == *finding.segment) {
+        const Segment* const segment = finding.segment ? partition.segment(*finding.segment) : nullptr;
+        const bool wasTrusted = finding.has(Trait::MisplacesLogEnd) && partition.root->cleanMarker;
+        if (wasTrusted && segment != nullptr && segment->isActive()) {
             handOverFrom(*finding.segment);
         }
     }

@@ -10,6 +10,7 @@
 #include "core/repair/repair_steps.h"
 #include "core/repair/segment_indexes.h"
 #include "core/segment/emptied_log.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -195,10 +196,10 @@ private:
             return true;
         }
         return std::ranges::any_of(partition_.files, [&](const NamedFile& file) {
-            const bool wanted = (file.name.kind == FileKind::TxnIndex && wants(IndexKind::TxnIndex)) ||
-                                (file.name.kind == FileKind::ProducerSnapshot && wants(IndexKind::Snapshot));
-            if (!wanted || file.name.state != FileState::Live ||
-                (recovered.obstacle && file.name.base > recovered.obstacle)) {
+            const bool wanted = liveBase(file.name, FileKind::TxnIndex)
+                                    ? wants(IndexKind::TxnIndex)
+                                    : liveBase(file.name, FileKind::ProducerSnapshot) && wants(IndexKind::Snapshot);
+            if (!wanted || (recovered.obstacle && file.name.base > recovered.obstacle)) {
                 return false;
             }
             const Result<FileContent> now = openFile(partition_, file.entry.name);
@@ -216,9 +217,11 @@ private:
     void writeTxnIndexes(const RecoveredAlone& recovered)
     {
         for (const Segment& segment : partition_.segments) {
+            if (recovered.obstacle && segment.base >= *recovered.obstacle) {
+                break;
+            }
             const bool replayed = !segment.nextBase || segment.nextBase > from_;
-            if (!wants(segment.base) || !replayed || provesLoss(segment) ||
-                (recovered.obstacle && segment.base >= *recovered.obstacle)) {
+            if (!wants(segment.base) || !replayed || provesLoss(segment)) {
                 continue;
             }
             const std::string file = segmentFileName(segment.base, ".txnindex");
@@ -259,9 +262,10 @@ private:
         if (recovered.obstacle) {
             return;
         }
+        // One that retention has left before the first segment has nothing to do with a repair of the log.
+        const Offset first = from_ ? partition_.segments.front().base : Offset{INT64_MIN};
         for (const NamedFile& file : partition_.files) {
-            if (file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live &&
-                !kept.contains(file.entry.name)) {
+            if (liveBase(file.name, FileKind::ProducerSnapshot) >= first && !kept.contains(file.entry.name)) {
                 work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the producer snapshot")}},
                              {{CORE_TEXT("core", "Log recovery keeps no snapshot at this offset.")}});
             }

@@ -54,8 +54,10 @@ Result<std::vector<ReplicaCopy>> copiesAt(const std::string& path, const RunCont
 bool mayBelongIn(const std::string& dir, const RootState& root, const Broker& broker)
 {
     const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-    if (!root.meta || !name || name->state != PartitionDirState::Live ||
-        !(root.highWatermarks.entries.empty() || root.highWatermarks.find(name->topic, name->partition))) {
+    if (!root.meta || !name || name->state != PartitionDirState::Live) {
+        return false;
+    }
+    if (!root.highWatermarks.entries.empty() && !root.highWatermarks.find(name->topic, name->partition)) {
         return false;
     }
     if (broker.cluster == nullptr || broker.cluster->topics.empty()) {
@@ -86,6 +88,25 @@ std::set<std::string> expectedDirs(const Case& subject, std::size_t logDir, cons
         }
     }
     return dirs;
+}
+
+/// Whether a copy starts where its partition does.
+enum class CopyStart : std::uint8_t { Unknown, LogStart, Later };
+
+/// Retention also removes the leader epochs of what it deletes.
+CopyStart copyStartOf(const ReplicaState& copy, const ReplicaFiles& files)
+{
+    if (copy.epochs.empty()) {
+        return CopyStart::Unknown;
+    }
+    return copy.epochs.front().startOffset < copy.start ? CopyStart::Later
+           : files.files.leaderEpochs                   ? CopyStart::LogStart
+                                                        : CopyStart::Unknown;
+}
+
+bool hasDamage(const ReplicaState& replica)
+{
+    return !replica.holes.empty() || replica.lostItsEnd();
 }
 
 } // namespace
@@ -194,26 +215,21 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
     surveyed.partition.followsCopies = request.acceptLoss;
     // A marker that other files prove needs no other replica either, and --lossless refuses to give up anything else.
     const std::vector<ReplicaState>& states = surveyed.partition.replicas;
-    const bool damaged = !states.front().holes.empty() || states.front().lostItsEnd();
-    surveyed.partition.noOtherCopies =
-        request.acceptLoss ||
-        (request.lossless && damaged && std::ranges::any_of(states, &ReplicaState::transactional));
+    const bool mayLackMarker = hasDamage(states.front()) && std::ranges::any_of(states, &ReplicaState::transactional);
+    surveyed.partition.noOtherCopies = request.acceptLoss || (request.lossless && mayLackMarker);
     const auto first = std::ranges::min_element(states.begin() + 1, states.end(), {}, &ReplicaState::start);
-    const bool hasEpochs = first != states.end() && !first->epochs.empty();
+    const CopyStart start = first == states.end()
+                                ? CopyStart::Unknown
+                                : copyStartOf(*first, files[static_cast<std::size_t>(first - states.begin())]);
     // As leader, it would make the other replicas delete what they have before its start.
-    if (files.front().runs.empty() && hasEpochs && first->epochs.front().startOffset < first->start &&
-        !surveyed.partition.noOtherCopies) {
+    if (files.front().runs.empty() && start == CopyStart::Later && !surveyed.partition.noOtherCopies) {
         return makeError(Errc::Refused,
                          CORE_TEXT("core", "an empty replica needs a copy of the whole partition, and this one lacks "
                                            "the offsets before %1. If no replica has them, add "
                                            "--accept-loss"),
                          {arg::offset(first->start.value)});
     }
-    // Retention also removes the leader epochs of what it deletes. So this copy starts where its partition does.
-    const bool expired = hasEpochs && states.front().end < first->start &&
-                         first->epochs.front().startOffset >= first->start &&
-                         files[static_cast<std::size_t>(first - states.begin())].files.leaderEpochs;
-    surveyed.partition.partialCopies = !expired;
+    surveyed.partition.partialCopies = start != CopyStart::LogStart || states.front().end >= first->start;
     surveyed.files = std::move(files);
     compareContents(surveyed, options, context);
     explainHoles(surveyed, subject, context);
@@ -224,8 +240,8 @@ bool isAsCompleteAsCopies(const SurveyedPartition& surveyed)
 {
     const ReplicaState& own = surveyed.partition.replicas.front();
     const auto agrees = [](const ReplicaNeeds& needs) { return !needs.otherTopic && !needs.divergedAt; };
-    return !surveyed.comparison.needs.empty() && std::ranges::all_of(surveyed.comparison.needs, agrees) &&
-           own.holes.empty() && !own.lostItsEnd() && own.end >= surveyed.comparison.end;
+    const bool compared = !surveyed.comparison.needs.empty() && std::ranges::all_of(surveyed.comparison.needs, agrees);
+    return compared && !hasDamage(own) && own.end >= surveyed.comparison.end;
 }
 
 Error nothingToRestore(const SurveyedPartition& surveyed)

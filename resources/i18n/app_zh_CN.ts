@@ -1817,10 +1817,6 @@
         <source>Normal: the local log starts at offset {firstBase}. Earlier records, from offset {logStart}, are in tiered storage.</source>
         <translation>正常：本地日志从偏移量 {firstBase} 开始，从偏移量 {logStart} 起的更早记录位于分层存储中。</translation>
     </message>
-    <message>
-        <source>A checkpoint or producer snapshot refers to offsets beyond the log end offset. If this replica becomes leader, its followers truncate to match, and acknowledged records are lost on all replicas.</source>
-        <translation>检查点或生产者快照引用了超出日志末端偏移量的偏移量。若此副本成为 leader，follower 会随之截断，已确认的记录将在所有副本上丢失。</translation>
-    </message>
     <message numerus="yes">
         <source>%n acknowledged records are missing: the log end offset is {logEnd}, but the high watermark is {expected}.</source>
         <translation>
@@ -5118,12 +5114,6 @@
     <message>
         <source>Old data, or records replayed with their original timestamps.</source>
         <translation>旧数据，或按原始时间戳重放的记录。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Records in %n partitions (%1) were not decoded, because the limit is %2. Use --depth decode to decode all.</source>
-        <translation>
-            <numerusform>%n 个分区（%1）中的记录未解码，因为上限为 %2。使用 --depth decode 可全部解码。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Not checked.</source>
@@ -18811,7 +18801,7 @@
     </message>
     <message>
         <source>Corrupt bytes</source>
-        <translation>损坏的字节数</translation>
+        <translation>损坏的字节</translation>
     </message>
     <message>
         <source>Expected offset</source>
@@ -19110,10 +19100,6 @@
     <message>
         <source>Batches of another log</source>
         <translation>来自其他日志的批次</translation>
-    </message>
-    <message>
-        <source>Valid batches next to corrupt bytes are an exact copy of batches in another segment of the log dir. Log recovery can keep them, and consumers then read them.</source>
-        <translation>损坏字节旁边的有效批次与该日志目录中另一个日志段里的批次完全相同。日志恢复可能保留它们，消费者随后会读到它们。</translation>
     </message>
     <message>
         <source>Segment with the same batches</source>
@@ -24135,6 +24121,88 @@
         <source>These segments were not sent. The files that were sent raise a question that only they can answer.</source>
         <translation>这些日志段没有发来。已发来的文件引出了一个只有它们才能回答的问题。</translation>
     </message>
+    <message>
+        <source>Do not start a broker yet. In a rehearsal, a start after these repairs still lost records: %1</source>
+        <translation>暂时不要启动任何 broker。在演练中，完成这些修复后启动仍然丢失了记录：%1</translation>
+    </message>
+    <message>
+        <source>Correct the log from the partition&apos;s own files.</source>
+        <translation>根据分区自身的文件更正日志。</translation>
+    </message>
+    <message>
+        <source>Give up the records that no replica has.</source>
+        <translation>放弃所有副本都没有的记录。</translation>
+    </message>
+    <message>
+        <source>Write the log end offsets</source>
+        <translation>写入日志末端偏移量</translation>
+    </message>
+    <message>
+        <source>The broker cannot read it. After a clean shutdown, they are the recovery points.</source>
+        <translation>broker 无法读取该文件。正常关闭之后，这些偏移量就是恢复点。</translation>
+    </message>
+    <message>
+        <source>Retention or a request deleted all records, and the broker has not checkpointed the new log start offset.</source>
+        <translation>保留策略或删除请求删除了所有记录，而 broker 尚未把新的日志起始偏移量写入检查点。</translation>
+    </message>
+    <message>
+        <source>Corrupt size</source>
+        <translation>损坏的字节数</translation>
+    </message>
+    <message>
+        <source>Valid batches next to corrupt bytes are an exact copy of batches in another segment of the log dir, or leap beyond the offset at which the log was closed. Log recovery can keep them, and consumers then read them.</source>
+        <translation>紧邻损坏字节的有效批次与日志目录中另一个日志段的批次完全相同，或者跳到了日志关闭时的偏移量之后。日志恢复可能保留它们，消费者随后就会读到。</translation>
+    </message>
+    <message>
+        <source>The valid batches at position {position} of segment {segment} are not from this log: they follow an offset gap, and the broker closed the log before them, at offset {logEnd}.</source>
+        <translation>日志段 {segment} 中位置 {position} 处的有效批次不属于此日志：它们前面有偏移量空缺，而 broker 在它们之前的偏移量 {logEnd} 处就已关闭日志。</translation>
+    </message>
+    <message>
+        <source>A checkpoint, a producer snapshot or the indexes refer to offsets beyond the log end offset. If this replica becomes leader, its followers truncate to match, and acknowledged records are lost on all replicas.</source>
+        <translation>检查点、生产者快照或索引引用了超出日志末端偏移量的偏移量。如果此副本成为 leader，follower 会随之截断，已确认的记录将在所有副本上丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>At least %n records are missing: the log end offset is {logEnd}, but the indexes of the active segment show that it had reached {expected}.</source>
+        <translation>
+            <numerusform>至少缺少 %n 条记录：日志末端偏移量为 {logEnd}，但活跃段的索引表明它曾达到 {expected}。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Confirm that the broker was stopped when these files were copied, and that the copy is complete.</source>
+        <translation>请确认复制这些文件时 broker 已停止，并且复制是完整的。</translation>
+    </message>
+    <message>
+        <source>With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The next retention check deletes it, unless the topic&apos;s cleanup.policy is compact.</source>
+        <translation>按 retention.ms = {retention}，日志段 {segment} 已于 {deletableFrom} 过期。除非该主题的 cleanup.policy 为 compact，否则下一次保留检查会删除它。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged records at the end of %1 are corrupt.</source>
+        <translation>
+            <numerusform>%1 末尾有 %n 条已确认的记录已损坏。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Restoring a flipped bit brings back %2.</source>
+        <translation>%1恢复翻转位即可找回%2。</translation>
+    </message>
+    <message>
+        <source>%1 No other replica was in sync, so later records and transaction markers may be lost.</source>
+        <translation>%1其他副本都不在同步状态，因此之后的记录和事务标记可能已丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Records in %n partitions (%1) were not decoded, because the limit is %2.</source>
+        <translation>
+            <numerusform>%n 个分区（%1）中的记录未解码，因为上限为 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Use --depth decode to decode all records.</source>
+        <translation>使用 --depth decode 可解码全部记录。</translation>
+    </message>
+    <message>
+        <source>It may have the records that seem to be missing.</source>
+        <translation>其他副本可能还有这些疑似缺失的记录。</translation>
+    </message>
 </context>
 <context>
     <name>ui::AbsenceCover</name>
@@ -25952,10 +26020,6 @@
         <translation>检查结果</translation>
     </message>
     <message>
-        <source>%1 is %2, should be %3.</source>
-        <translation>%1 是 %2，应为 %3。</translation>
-    </message>
-    <message>
         <source>Show records</source>
         <translation>显示记录</translation>
     </message>
@@ -25990,6 +26054,12 @@
     <message>
         <source>Restoring this bit makes the CRC match, and nothing is lost.</source>
         <translation>恢复这一位后 CRC 即可匹配，不会丢失任何数据。</translation>
+    </message>
+    <message>
+        <source>%1 is %2,
+should be %3.</source>
+        <translation>%1 是 %2，
+应为 %3。</translation>
     </message>
 </context>
 <context>
@@ -28596,6 +28666,14 @@ Uses Qt %1.</source>
         <source>No plan without a loss for %1</source>
         <translation>%1 没有无损的方案</translation>
     </message>
+    <message>
+        <source>These files alone cannot recover the records.</source>
+        <translation>仅凭这些文件无法恢复这些记录。</translation>
+    </message>
+    <message>
+        <source>Repair of %1</source>
+        <translation>修复 %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ProblemRow</name>
@@ -28682,6 +28760,18 @@ Uses Qt %1.</source>
     <message>
         <source>The broker serves the wrong value.</source>
         <translation>broker 会返回错误的值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) can be recovered without a replica.</source>
+        <translation>
+            <numerusform>无需其他副本即可恢复 %Ln 条记录。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) need another replica.</source>
+        <translation>
+            <numerusform>%Ln 条记录需要另一个副本。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -28999,6 +29089,22 @@ Uses Qt %1.</source>
     <message>
         <source>unverified</source>
         <translation>未经校验</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) are missing.</source>
+        <translation>
+            <numerusform>缺失 %Ln 条记录。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln offset(s) are missing.</source>
+        <translation>
+            <numerusform>缺失 %Ln 个偏移量。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Offset %1 is one of them.</source>
+        <translation>偏移量 %1 是其中之一。</translation>
     </message>
 </context>
 <context>
@@ -30233,16 +30339,24 @@ Uses Qt %1.</source>
         <translation>立即检查</translation>
     </message>
     <message>
-        <source>Add the copy…</source>
-        <translation>添加该拷贝…</translation>
-    </message>
-    <message>
         <source>Show groups</source>
         <translation>查看消费者组</translation>
     </message>
     <message>
         <source>Show records</source>
         <translation>显示记录</translation>
+    </message>
+    <message>
+        <source>Add a replica…</source>
+        <translation>添加副本…</translation>
+    </message>
+    <message>
+        <source>If another broker or a backup has %1, add a copy of it to the plan.</source>
+        <translation>如果其他 broker 或备份中有 %1，请把它的一份拷贝添加到修复方案。</translation>
+    </message>
+    <message>
+        <source>Review the loss…</source>
+        <translation>查看损失…</translation>
     </message>
 </context>
 <context>
@@ -30716,6 +30830,10 @@ Uses Qt %1.</source>
     <message>
         <source>The segments were not sent.</source>
         <translation>日志段未发送。</translation>
+    </message>
+    <message>
+        <source>active</source>
+        <translation>活跃</translation>
     </message>
 </context>
 <context>

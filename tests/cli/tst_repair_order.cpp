@@ -83,6 +83,55 @@ private Q_SLOTS:
         QVERIFY(fs::exists("case/data/.kafka_cleanshutdown"));
     }
 
+    void aLengthIsCorrectedAlthoughACopyIsAtHand()
+    {
+        const RecordedCase bench("pictured");
+        const std::string out = RecordedCase::run("repair case/data/orders-0 --replica case/replica/orders-0 -n").out;
+        QVERIFY2(mentions(out, "own files. Recovers 17 records") && !mentions(out, "4684.log: Restore"), out.c_str());
+    }
+
+    void aRepairOfTheLogLeavesAnOldSnapshot()
+    {
+        const DemoCase bench;
+        for (const std::string base : {"0000", "0554"}) { // as retention does, which leaves the snapshots for later
+            for (const char* const suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
+                fs::remove("case/orders-0/0000000000000000" + base + suffix);
+            }
+        }
+        test::copyTree("case/orders-0", "copy");
+        fs::remove("case/orders-0/00000000000000002295.log");
+        QCOMPARE(DemoCase::run("repair case/orders-0 --replica copy --yes").exitCode, 0);
+        QVERIFY(fs::exists("case/orders-0/00000000000000002295.log"));
+        QVERIFY(fs::exists("case/orders-0/00000000000000000554.snapshot"));
+    }
+
+    void theRecoveryPointsOfACleanShutdownAreWrittenAgain()
+    {
+        const DemoCase bench;
+        const std::string file = "case/recovery-point-offset-checkpoint";
+        const auto lines = [&file] {
+            const QStringList all = QString::fromStdString(RecordedCase::text(file)).split(u'\n');
+            return std::multiset<QString>(all.begin(), all.end());
+        };
+        const auto written = lines();
+        const auto problems = DemoCase::problems("case");
+        zeroFile(file);
+        QCOMPARE(DemoCase::run("repair case --finding ck-malformed --yes").exitCode, 0);
+        QVERIFY(lines() == written);
+        QVERIFY(DemoCase::problems("case") == problems);
+    }
+
+    void anUnacknowledgedTornTailIsNoDataLoss()
+    {
+        const RecordedCase bench("disk-full");
+        QVERIFY(mentions(RecordedCase::run("check case/kafka-1").out, "DEGRADED  The last write to orders-0"));
+        // The torn batch starts at offset 4615.
+        const std::string file = "case/kafka-1/replication-offset-checkpoint";
+        std::string text = RecordedCase::text(file);
+        test::writeFile(file, test::ofText(text.replace(text.find("orders 0 4525"), 13, "orders 0 4700")));
+        QVERIFY(mentions(RecordedCase::run("check case/kafka-1").out, "DATA LOSS"));
+    }
+
     void nothingIsGivenUpThatCanBeCorrected()
     {
         const RecordedCase bench("pictured");

@@ -47,7 +47,9 @@ void printAccounts(Session& session, const core::PlanSummary& summary)
     const std::size_t all = summary.replicas.size();
     const std::size_t listed = session.arguments().verbose ? all : std::min(all, kMostReplicas);
     for (const core::PlanSummary::Replica& replica : std::span(summary.replicas).first(listed)) {
-        session.print("%1", {core::arg::path(replica.before.name)}, core::Tone::Strong);
+        const auto isNamesake = [&replica](const auto& each) { return each.before.name == replica.before.name; };
+        const bool ambiguous = std::ranges::count_if(summary.replicas, isNamesake) > 1;
+        session.print("%1", {core::arg::path(ambiguous ? replica.path : replica.before.name)}, core::Tone::Strong);
         for (const auto& [words, account] : {std::pair(CORE_TEXT("core", "Now:    %1"), &replica.before.account),
                                              std::pair(CORE_TEXT("core", "After:  %1"), &replica.after)}) {
             session.document().line("  " + say(core::sentence(words, {core::arg::text(core::sumPhrase(*account))})));

@@ -5,6 +5,7 @@
 #include "core/base/escape.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/disk_file.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/open_input.h"
 
 namespace app {
@@ -45,7 +46,7 @@ std::vector<core::Segment> segmentsOfFile(const core::PartitionDir& partition, c
 
 const char* whyNoBatches(FileKind kind)
 {
-    if (kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex || kind == FileKind::TxnIndex) {
+    if (core::isIndexKind(kind)) {
         return CORE_TEXT("core", "%1 is not a .log or .checkpoint file. An index holds no records: seglens index lists "
                                  "its entries, and the .log file of the same name has the records");
     }

@@ -34,6 +34,10 @@ constexpr StepSpec kMigrateOrAdopt{
 constexpr StepSpec kHoldAllNodes{.text = CORE_TEXT("core", "Do not start any node, and back up all log dirs."),
                                  .kind = StepSpec::Hold};
 
+constexpr const char* kOtherVotersFirst =
+    CORE_TEXT("core", "Start the other voters first, and node {node} when they have elected a leader. If it ends all "
+                      "the same, start it again.");
+
 const CheckRow kStartupRows[] = {
     {.info = {"kraft-metadata-version", Depth::Glance, CORE_TEXT("core", "Unsupported metadata.version"),
               CORE_TEXT("core", "Each Kafka version supports a range of metadata.version levels. Once the level has "
@@ -374,10 +378,9 @@ const CheckRow kStartupRows[] = {
                   "core", "Node {node} was the last leader of the metadata quorum, but has no quorum-state file.")},
               .cause = CORE_TEXT("core", "The metadata log was restored from another node, or the file was removed."),
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "Start the other voters first, and node {node} when they have elected a "
-                                               "leader. If it ends all the same, start it again.")},
-              .consequence = {CORE_TEXT("core",
-                                        "Node {node} can fail to start if it starts before the other voters.")}}},
+              .fix = {.how = kOtherVotersFirst},
+              .consequence = {CORE_TEXT("core", "Node {node} can fail to start if it starts before the other voters.")},
+              .steps = {{.text = kOtherVotersFirst, .kind = StepSpec::Start}}}},
     {.info = {"kraft-voter-replaced", Depth::Glance, CORE_TEXT("core", "Controller is no longer a voter"),
               CORE_TEXT("core", "A dynamic quorum identifies a voter by node ID and directory ID. With another "
                                 "directory ID the controller is only an observer."),

@@ -8,18 +8,13 @@
 #include "core/health/log/gap_findings.h"
 #include "core/io/content_parts.h"
 #include "core/segment/emptied_log.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/lookup.h"
 #include "core/segment/walk.h"
 
 namespace core {
 
 namespace {
-
-bool isSegmentFile(FileKind kind)
-{
-    return kind == FileKind::Log || kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex ||
-           kind == FileKind::TxnIndex;
-}
 
 void reportStart(CheckContext& context)
 {
@@ -212,7 +207,7 @@ void reportNames(CheckContext& context)
             reportRenamed(context, file, *base);
         } else if (file.name.breaksStart && !snapshot) {
             reportBadName(context, file);
-        } else if (isSegmentFile(file.name.kind) && file.name.base && file.name.state == FileState::Live &&
+        } else if (isSegmentKind(file.name.kind) && file.name.base && file.name.state == FileState::Live &&
                    !file.name.canonical && (file.name.kind == FileKind::Log || logs.contains(*file.name.base))) {
             reportBadName(context, file);
         }
