@@ -79,10 +79,23 @@ final class Cluster implements AutoCloseable {
 
     void format() {
         String id = Uuid.randomUuid().toString();
-        for (int node : NODES) {
-            String[] arguments = {"format", "--cluster-id=" + id, "--config", settings(node).toString()};
-            int code = StorageTool.execute(arguments, new PrintStream(OutputStream.nullOutputStream()));
-            Support.require(code == 0, "cannot format node %d", node);
+        NODES.forEach(node -> format(node, id));
+    }
+
+    private void format(int node, String clusterId) {
+        String[] arguments = {"format", "--cluster-id=" + clusterId, "--config", settings(node).toString()};
+        int code = StorageTool.execute(arguments, new PrintStream(OutputStream.nullOutputStream()));
+        Support.require(code == 0, "cannot format node %d", node);
+    }
+
+    void replaceDisk(int node, boolean formatted) throws Exception {
+        Support.say("node %d has a new disk, which is %s", node, formatted ? "formatted" : "empty");
+        Properties identity = new Properties();
+        identity.load(new StringReader(Files.readString(logDir(node).resolve("meta.properties"))));
+        Support.remove(logDir(node));
+        Files.createDirectory(logDir(node));
+        if (formatted) {
+            format(node, identity.getProperty("cluster.id"));
         }
     }
 

@@ -98,7 +98,12 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home)
 
     /** Without the steps, where the replicas differ most, only the simulator says what to expect. */
     private void damageAndStart(Cluster cluster, int seed) throws Exception {
-        damageFiles(cluster, begin(cluster, seed), 1);
+        Random random = begin(cluster, seed);
+        if (seed % 7 == 0) {
+            cluster.replaceDisk(anyNode(random), true); // a node does not start on an empty one
+        } else {
+            damageFiles(cluster, random, 1);
+        }
         Prediction prediction = Prediction.of(simulator, cluster);
         if (!prediction.failingNodes().isEmpty()) {
             cluster.startInVain(prediction.failingNodes());
@@ -164,11 +169,13 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home)
         return new Damage(random, home.resolve("backup"));
     }
 
+    private static int anyNode(Random random) {
+        return Cluster.NODES.get(random.nextInt(Cluster.NODES.size()));
+    }
+
     private Map<TopicPartition, Set<Long>> replaceDisk(Cluster cluster, Operator operator, Random random) throws Exception {
-        int node = Cluster.NODES.get(random.nextInt(Cluster.NODES.size()));
-        Support.say("node %d has a new disk", node);
-        Support.remove(cluster.logDir(node));
-        Files.createDirectory(cluster.logDir(node));
+        int node = anyNode(random);
+        cluster.replaceDisk(node, random.nextBoolean());
         operator.install("kafka-storage.sh", cluster.toolCommand("kafka.tools.StorageTool"));
         Files.copy(cluster.settings(node), cluster.home.resolve("SERVER_PROPERTIES"));
         return Map.of();

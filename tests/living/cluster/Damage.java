@@ -8,11 +8,12 @@ import java.util.stream.*;
 record Damage(Random random, Path backup) {
     private enum Kind {
         FLIPPED_BIT, FLIPPED_HEADER_BIT, ZEROED_RANGE, TORN_TAIL, CUT_TAIL, MISSING_SEGMENT, ABSENT_REPLICA, LOST_MARKER,
-        MISDIRECTED_PAGE, POWER_LOSS, EMPTIED_LOG, OLD_BACKUP, STALE_TOPIC_ID
+        MISDIRECTED_PAGE, POWER_LOSS, EMPTIED_LOG, OLD_BACKUP, STALE_TOPIC_ID, OLDEST_SEGMENTS, ROOT_CHECKPOINT
     }
 
     private static final int PAGE_BYTES = 4096;
     private static final String OTHER_TOPIC_ID = "c3RhbGUtdG9waWMtaWQtMQ";
+    private static final List<String> CHECKPOINTS = List.of("recovery-point", "replication", "log-start", "cleaner");
 
     /** Damages `least` to `most` replicas. Returns the offsets whose batch is untouched in none. */
     Set<Long> apply(Path files, String partition, int least, int most) throws Exception {
@@ -47,6 +48,11 @@ record Damage(Random random, Path backup) {
         double within = random.nextDouble();
         int bit = random.nextInt(Byte.SIZE);
         Batch batch = batches.get((int) (where * batches.size()));
+        if (kind == Kind.ROOT_CHECKPOINT) {
+            String name = CHECKPOINTS.get((int) (where * CHECKPOINTS.size())) + "-offset-checkpoint";
+            strikeCheckpoint(files, batch.segment().getParent().resolveSibling(name), (int) (within * 3));
+            return;
+        }
         List<Batch> markers = batches.stream().filter(Batch::isMarker).toList();
         if (kind == Kind.LOST_MARKER && !markers.isEmpty()) {
             batch = markers.get((int) (where * markers.size()));
@@ -69,15 +75,34 @@ record Damage(Random random, Path backup) {
         Support.say("%s: %s, position %d, offset %d", kind, files.relativize(segment), position, batch.first());
         switch (kind) {
             case ABSENT_REPLICA -> Support.remove(segment.getParent());
-            case MISSING_SEGMENT -> {
-                for (String suffix : List.of(".log", ".index", ".timeindex", ".txnindex")) {
-                    Files.deleteIfExists(Path.of(segment.toString().replaceFirst("\\.log$", suffix)));
+            case MISSING_SEGMENT -> delete(segment, ".log", ".index", ".timeindex", ".txnindex");
+            case OLDEST_SEGMENTS -> {
+                for (Path older : batches.stream().map(Batch::segment).filter(each -> each.compareTo(segment) < 0).toList()) {
+                    delete(older, ".log", ".index", ".timeindex", ".txnindex", ".snapshot");
                 }
             }
             case OLD_BACKUP -> Support.copy(backup.resolve(files.relativize(segment.getParent())), segment.getParent());
             case STALE_TOPIC_ID ->
                 Files.writeString(segment.resolveSibling("partition.metadata"), "version: 0\ntopic_id: " + OTHER_TOPIC_ID);
             default -> change(segment, kind, position, bit);
+        }
+    }
+
+    private static void delete(Path segment, String... suffixes) throws IOException {
+        for (String suffix : suffixes) {
+            Files.deleteIfExists(Path.of(segment.toString().replaceFirst("\\.log$", suffix)));
+        }
+    }
+
+    private static void strikeCheckpoint(Path files, Path checkpoint, int how) throws IOException {
+        if (!Files.exists(checkpoint)) {
+            return;
+        }
+        Support.say("%s: %s, %s", Kind.ROOT_CHECKPOINT, files.relativize(checkpoint), List.of("deleted", "emptied", "zeroed").get(how));
+        if (how == 0) {
+            Files.delete(checkpoint);
+        } else {
+            Files.write(checkpoint, new byte[how == 1 ? 0 : (int) Files.size(checkpoint)]);
         }
     }
 
