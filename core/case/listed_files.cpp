@@ -24,6 +24,7 @@ struct ListFit {
     std::size_t nearness = 0;    // the depth of the list's folder, which is above the log dir
     std::size_t commonNames = 0; // at the end of both paths
     bool exact = false;          // the log dir is where tar puts that path beside the list
+    bool samePath = false;       // the log dir is on this disk, at that very path
     // NOLINTNEXTLINE(modernize-use-nullptr)
     friend auto operator<=>(const ListFit&, const ListFit&) = default;
 };
@@ -42,7 +43,8 @@ std::optional<ListFit> fitOfList(const std::string& folder, const std::string& l
     }
     const auto common = static_cast<std::size_t>(
         std::mismatch(listed.rbegin(), listed.rend(), own.rbegin(), own.rend()).first - listed.rbegin());
-    return ListFit{above.size(), common, common == listed.size() && above.size() + common == own.size()};
+    return ListFit{above.size(), common, common == listed.size() && above.size() + common == own.size(),
+                   logDir.diskPath() && listedPath.starts_with('/') && listed == own};
 }
 
 bool isOutdatedFor(const Case& subject, std::size_t logDir, const std::string& dir)
@@ -53,9 +55,12 @@ bool isOutdatedFor(const Case& subject, std::size_t logDir, const std::string& d
 }
 
 /// Then this is no copy, and whatever it lacks has gone since the list was made.
-bool isTheListedDir(const Directory& logDir, const std::string& dir, const PartitionOnBroker& listed)
+bool isTheListedDir(const Directory& logDir, const std::string& dir, const PartitionOnBroker& listed, ListFit fit)
 {
-    const std::optional<std::string> path = listed.inode ? logDir.diskPath() : std::nullopt;
+    if (!listed.inode) { // `ls -lR` prints none
+        return fit.samePath;
+    }
+    const std::optional<std::string> path = logDir.diskPath();
     const std::optional<PathStatus> status = path ? statusOf(joinPath(*path, dir)) : std::nullopt;
     return status && status->inode == listed.inode;
 }
@@ -85,7 +90,7 @@ const PartitionOnBroker* listedPartition(const Case& subject, std::size_t logDir
         }
     }
     const bool holds =
-        best != nullptr && !isOutdatedFor(subject, logDir, dir) && !isTheListedDir(directory, dir, *best);
+        best != nullptr && !isOutdatedFor(subject, logDir, dir) && !isTheListedDir(directory, dir, *best, *bestFit);
     return holds ? best : nullptr;
 }
 

@@ -45,7 +45,7 @@ public:
         if (context.depth() == Depth::Decode) {
             checks_.push_back(makeRecordsCheck(context, run));
         }
-        checks_.push_back(makeOffsetLedgerCheck(context));
+        checks_.push_back(makeOffsetLedgerCheck(context, run));
         checks_.push_back(makeBatchShapeCheck(context));
         checks_.push_back(makeTimestampCheck(context));
         checks_.push_back(makeSegmentSetCheck(context));

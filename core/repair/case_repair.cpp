@@ -569,6 +569,11 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
                        !isMisdirected(each);
             });
         }
+        if (std::ranges::any_of(findings, [](const Finding& each) { return each.has(Trait::ShownByIndexes); })) {
+            std::erase_if(findings, [this](const Finding& each) {
+                return each.has(Trait::OffsetIndex | Trait::TimeIndex) && !request_.ids.contains(each.id);
+            });
+        }
         if (awaitsRestore(replica)) {
             std::erase_if(findings, [this](const Finding& each) {
                 // Rebuilt from a log with a gap, these files would be false witnesses of its transactions.

@@ -47,6 +47,20 @@ void loseUpTo(RepairWork& work, const LostMarker& lost, Offset end)
     }
 }
 
+void regainMarkers(RepairWork& work, const std::vector<LostMarker>& markers)
+{
+    std::vector<OffsetSpan> lost;
+    for (const LostRange& range : work.outcome().lost) {
+        lost.push_back({range.from, range.to});
+    }
+    for (const OffsetSet all = regainedOffsets(markers, OffsetSet(std::move(lost)));
+         const OffsetSpan span : all.spans()) {
+        for (Offset offset = span.from; offset < span.to; offset = offset + 1) {
+            work.regain(offset, kMarkerBytes);
+        }
+    }
+}
+
 Text describeMarker(const LostMarker& lost)
 {
     return sentence(
@@ -115,9 +129,9 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
             loseUpTo(work, lost, end);
             end = std::max(end, lost.marker->offset + 1);
         }
-        work.regain(lost.marker->offset, kMarkerBytes);
         bySegment[partition.segmentOf(lost.marker->offset)->base].push_back(&lost);
     }
+    regainMarkers(work, found);
     std::set<Offset> written;
     for (const auto& [base, markers] : bySegment) {
         insertMarkers(work, *partition.segment(base), markers);

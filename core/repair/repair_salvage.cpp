@@ -397,7 +397,7 @@ private:
     RepairWork& work_;
     const SalvageRequest& request_;
     const PartitionDir partition_;
-    MisdirectedFinder finder_{partition_, work_.run()};
+    MisdirectedFinder finder_{partition_, checkpointedEnd(partition_), work_.run()};
     std::vector<MisdirectedBatches> misdirected_; // in this segment
     BatchDecoder decoder_;
     const FileContent* log_ = nullptr;

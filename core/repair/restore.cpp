@@ -96,7 +96,9 @@ private:
             work_.lose({lost.from, lost.to, hole != state_.holes.end() ? hole->bytes : 0});
         }
         if (!needs_.lost.empty() && std::ranges::any_of(surveyed_.partition.replicas, &ReplicaState::transactional)) {
-            rewritten_.merge(restoreMarkersStep(work_, witnessesOf(surveyed_)));
+            // The rebuild that follows removes the last traces of markers beyond the end.
+            const bool beyondEnd = surveyed_.partition.isComplete() && !needs_.divergedAt;
+            rewritten_.merge(restoreMarkersStep(work_, witnessesOf(surveyed_), beyondEnd));
         }
         if (needs_.dropsTail) {
             const OffsetSpan tail{*needs_.divergedAt, state_.end};

@@ -1,6 +1,7 @@
 #include "core/segment/misdirected.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "core/base/kafka_names.h"
@@ -47,19 +48,40 @@ bool areDifferentTopics(const PartitionDir& a, const PartitionDir& b)
            a.metadata->topicId != b.metadata->topicId;
 }
 
+/// A single wrong bit is a damaged header. An old message that is compressed has its last offset in that field.
+bool leapsFrom(Offset expected, const BatchHeader& batch)
+{
+    return batch.baseOffset > expected && !batch.isLegacy() &&
+           std::popcount(static_cast<std::uint64_t>(batch.baseOffset.value ^ expected.value)) > 1;
+}
+
 } // namespace
 
-MisdirectedFinder::MisdirectedFinder(const PartitionDir& partition, const RunContext& context)
+MisdirectedFinder::MisdirectedFinder(const PartitionDir& partition, Offset knownEnd, const RunContext& context)
     : partition_(partition)
+    , knownEnd_(knownEnd)
     , context_(context.withoutProgress())
 {
 }
 
 void MisdirectedFinder::take(const WalkedBatch& batch)
 {
-    if (!batch.crcValid() && corrupt_.size() < kMostCorruptSpans) {
-        corrupt_.emplace_back(batch.header.pos.value, batch.header.end());
+    const BatchHeader& header = batch.header;
+    const auto pos = static_cast<std::uint64_t>(header.pos.value);
+    if (!batch.crcValid()) {
+        if (corrupt_.size() < kMostCorruptSpans) {
+            corrupt_.emplace_back(pos, header.end());
+        }
+        return;
     }
+    const Offset expected = pos == 0 ? partition_.segments.back().base : expected_;
+    if (header.baseOffset < knownEnd_) {
+        leap_.reset();
+    } else if (!leap_ && pos == validEnd_ && leapsFrom(expected, header)) {
+        leap_ = pos;
+    }
+    validEnd_ = header.end();
+    expected_ = header.nextOffset();
 }
 
 void MisdirectedFinder::take(const DamagedRange& range)
@@ -172,9 +194,28 @@ std::optional<MisdirectedBatches> MisdirectedFinder::judge(const Segment& segmen
     return std::nullopt;
 }
 
+/// A page that begins with a batch leaves no corrupt bytes between the log's own batches and the foreign ones.
+std::optional<MisdirectedBatches> MisdirectedFinder::judgeLeap(const Segment& segment, const FileContent& log,
+                                                               Span island, std::uint64_t leap)
+{
+    if (island.second == log.size() || island.second - leap > kMostIslandBytes) {
+        return std::nullopt;
+    }
+    if (leap > island.first) {
+        if (auto found = judge(segment, log, {leap, island.second}, validBatchAt(log.bytes(), island.first))) {
+            return found;
+        }
+    }
+    const bool closed = partition_.root->cleanMarker && partition_.recoveryPoint;
+    return closed ? std::optional(MisdirectedBatches{leap, island.second}) : std::nullopt;
+}
+
 std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& segment)
 {
     std::vector<Span> corrupt = std::exchange(corrupt_, {});
+    const std::uint64_t leap = segment.isActive() ? leap_.value_or(UINT64_MAX) : UINT64_MAX;
+    leap_.reset();
+    validEnd_ = 0;
     const bool growing = segment.isActive() && partition_.root->lock == LockState::Held;
     const Result<FileContent> log = corrupt.empty() || growing || partition_.dir == kClusterMetadataDir
                                         ? Error{}
@@ -195,9 +236,13 @@ std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& seg
     std::vector<MisdirectedBatches> all;
     for (const Span& island : islands) {
         const Span& another = &island == islands.data() ? islands.back() : islands.front();
-        if (std::optional<MisdirectedBatches> found =
-                judge(segment, log.value(), island,
-                      &another == &island ? std::nullopt : validBatchAt(log.value().bytes(), another.first))) {
+        std::optional<MisdirectedBatches> found =
+            judge(segment, log.value(), island,
+                  &another == &island ? std::nullopt : validBatchAt(log.value().bytes(), another.first));
+        if (!found && island.first <= leap && leap < island.second) {
+            found = judgeLeap(segment, log.value(), island, leap);
+        }
+        if (found) {
             all.push_back(std::move(*found));
         }
     }

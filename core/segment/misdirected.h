@@ -1,7 +1,7 @@
 #pragma once
 // A disk that writes a page to the wrong place leaves a few valid batches of another log between corrupt bytes. Their
 // offsets can fit by chance, most of all if they come from another partition of the same topic. What proves them
-// foreign is their original in the same log dir.
+// foreign is their original in the same log dir, or a leap beyond the offset at which the broker closed the log.
 
 #include "core/segment/walk.h"
 
@@ -10,13 +10,14 @@ namespace core {
 struct MisdirectedBatches {
     std::uint64_t pos = 0;
     std::uint64_t end = 0;
-    std::string original = {}; // the path of its segment in the log dir
+    std::string original = {}; // the path of its segment in the log dir; empty: they lie beyond the closed log
 };
 
 /// Follows the walk of one partition.
 class MisdirectedFinder {
 public:
-    MisdirectedFinder(const PartitionDir& partition, const RunContext& context);
+    /// `knownEnd` is the highest log end offset that the partition's other files name.
+    MisdirectedFinder(const PartitionDir& partition, Offset knownEnd, const RunContext& context);
 
     void take(const WalkedBatch& batch);
     void take(const DamagedRange& range);
@@ -32,10 +33,16 @@ private:
                                           const BatchHeader& first) const;
     std::optional<MisdirectedBatches> judge(const Segment& segment, const FileContent& log, Span island,
                                             const std::optional<BatchHeader>& own);
+    std::optional<MisdirectedBatches> judgeLeap(const Segment& segment, const FileContent& log, Span island,
+                                                std::uint64_t leap);
 
     const PartitionDir& partition_;
+    Offset knownEnd_;
     RunContext context_;
     std::vector<Span> corrupt_;
+    std::uint64_t validEnd_ = 0;        // the position after the last valid batch
+    Offset expected_;                   // and the offset
+    std::optional<std::uint64_t> leap_; // of the batch that skips `knownEnd_`, if none after it is below that
     int judged_ = 0;
 };
 

@@ -167,7 +167,18 @@ Result<std::vector<DirEntry>> listOrFreeze(PartitionDir& partition)
     return partition.frozen->entries();
 }
 
-/// A checkpoint from before a running broker created the partition is about a deleted topic of the same name.
+/// The broker has not written its recovery points since it created the partition, and has not shut down.
+bool isNewlyCreated(const PartitionDir& partition)
+{
+    const auto isRecoveryPoints = [](const NamedFile& file) {
+        return file.name.kind == FileKind::RecoveryPointCheckpoint && file.entry.size > 0;
+    };
+    const RootState& root = *partition.root;
+    const bool readable = !root.recoveryPoints.fault && std::ranges::any_of(root.files, isRecoveryPoints);
+    return readable && !partition.recoveryPoint && !root.cleanMarker;
+}
+
+/// A checkpoint from before the broker created the partition is about a deleted topic of the same name.
 void dropOlderCheckpoints(PartitionDir& partition)
 {
     const auto writtenAt = [](const std::vector<NamedFile>& files, FileKind kind) {
@@ -326,7 +337,8 @@ Result<PartitionDir> glancePartition(std::shared_ptr<const Directory> directory,
         partition.highWatermark = partition.root->highWatermarks.find(topic, number);
         partition.cleanerPoint = partition.root->cleanerPoints.find(topic, number);
     }
-    if (partition.frozen != nullptr) {
+    // Copying changes file times, so they need a second witness unless the broker is running here.
+    if (partition.frozen != nullptr || (partition.highWatermark && isNewlyCreated(partition))) {
         dropOlderCheckpoints(partition);
     }
     return partition;

@@ -28671,7 +28671,7 @@ Uses Qt %1.</source>
         <translation>仅凭这些文件无法恢复这些记录。</translation>
     </message>
     <message>
-        <source>Repair of %1</source>
+        <source>Repair %1</source>
         <translation>修复 %1</translation>
     </message>
 </context>

@@ -86,7 +86,7 @@ public:
             QString command = QString::fromStdString(step.at("command").is_null() ? "" : step.at("command"));
             if (step.at("kind") == "hold" && command.startsWith(u"seglens check")) {
                 failures += followRepairs(run(command.section(u' ', 1).toStdString() + " --json").json().at("steps"));
-            } else if (step.at("kind") == "fetch" || step.at("kind") == "repair") {
+            } else if ((step.at("kind") == "fetch" || step.at("kind") == "repair") && !command.endsWith(u" COPY")) {
                 command.replace(QStringLiteral(" scp "), QStringLiteral(" cp "))
                     .remove(QRegularExpression(QStringLiteral("host\\d:|'")));
                 failures += follow({{"steps", Json::array({{{"command", command.toStdString()}}})}});

@@ -271,6 +271,27 @@ private Q_SLOTS:
         VERIFY_HAS(headline("case/orders-0"), "to 6248 of orders-0 are missing");
     }
 
+    void theIndexesOfTheActiveSegmentShowALostEnd()
+    {
+        take(original("pictured") + "/replica");
+        const std::string log = "case/orders-0/" + segmentName(14044, ".log");
+        ByteVector bytes = readFile(log);
+        const core::BatchHeader first = *core::readBatchHeader(bytes, 0);
+        bytes.resize(first.size);
+        writeFile(log, bytes);
+        fs::remove("case/orders-0/" + segmentName(14717, ".snapshot"));
+        const ByteVector index = readFile("case/orders-0/" + segmentName(14044, ".index"));
+        const std::int64_t last = 14044 + core::loadBe<std::int32_t>(&index.at(index.size() - 8));
+        const std::string lost = fmt::format("missing {}-{}", first.nextOffset().value, last);
+        VERIFY_HAS(ranges("case/orders-0").toStdString(), lost);
+        QCOMPARE(problems("case/orders-0").size(), std::size_t{1});
+        VERIFY_HAS(run("repair case/orders-0 --accept-loss --dry-run").out,
+                   fmt::format("lost: offsets {} to {}", first.nextOffset().value, last));
+
+        fs::remove("case/orders-0/" + segmentName(14044, ".timeindex")); // one index alone may be corrupt
+        QVERIFY(!ranges("case/orders-0").contains(u"missing"));
+    }
+
     void theHeadlineCountsAllSegmentsWithBadIndexes()
     {
         const std::string text = run("check " + fixture("account/index-faults")).out;

@@ -106,13 +106,16 @@ class TestSentFiles : public QObject {
 private Q_SLOTS:
     void aListOfTheseVeryFilesExcusesNoLoss()
     {
-        const QTemporaryDir top;
-        const std::string folder = top.path().toStdString();
-        test::copyTree(test::sourceDir() + "/resources/demo", folder + "/data");
-        QCOMPARE(std::system(("cd '" + folder + "' && find data -ls > files.txt").c_str()), 0);
-        std::filesystem::remove(folder + "/data/orders-0/00000000000000000554.log");
-        const std::string out = test::runCli({"check", folder + "/data"}).out;
-        QVERIFY2(test::mentions(out, "Offsets 554 to 1177 of orders-0 are missing"), out.c_str());
+        for (const char* const lists : {"find data -ls", "ls -lR \"$(pwd -P)/data\""}) {
+            const QTemporaryDir top;
+            const std::string folder = top.path().toStdString();
+            test::copyTree(test::sourceDir() + "/resources/demo", folder + "/data");
+            QCOMPARE(std::system(("cd '" + folder + "' && " + lists + " > files.txt").c_str()), 0);
+            std::filesystem::remove(folder + "/data/orders-0/00000000000000000554.log");
+            const std::string out = test::runCli({"check", folder + "/data", folder + "/files.txt"}).out;
+            QVERIFY2(test::mentions(out, "Offsets 554 to 1177 of orders-0 are missing"), out.c_str());
+            QVERIFY(test::mentions(test::runCli({"check", folder + "/data"}).out, "Offsets 554 to 1177"));
+        }
     }
 
     void init() { demo_ = std::make_unique<test::ScratchCopy>(test::sourceDir() + "/resources/demo"); }

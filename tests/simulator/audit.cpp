@@ -159,6 +159,19 @@ public:
         return harm.kind == kForeignRecord || (compacted_ && harm.cause >= 0 && !harm.outcome);
     }
 
+    /// Only the log of the replica that an unclean election chose shows it.
+    bool needsOtherReplicas(const Harm& harm) const { return harm.cause >= 0 && !entry(harm.cause).current; }
+
+    /// Whether the record at this offset is still there after a start, whoever leads.
+    bool outlivesStart(const Files& files, std::int64_t offset) const
+    {
+        const auto keepsIt = [&](int leader) {
+            const Reading reading = consume(start(files, cluster_.metadata.mode, partition_, leader).front().log);
+            return std::ranges::count(reading.records, offset, &ReadRecord::offset) > 0;
+        };
+        return std::ranges::all_of(possibleLeaders(files, cluster_.metadata, partition_, cluster_.running), keepsIt);
+    }
+
     /// The first offset of the range that is not what the account says.
     std::optional<std::int64_t> contradictionOf(const Accounted& range, const Files& healthy) const
     {
@@ -443,16 +456,21 @@ private:
     {
         std::set<std::tuple<std::string, std::int64_t, std::int32_t>> ends;
         bool hasOpenTransaction = false;
+        bool hasLostItsRecords = false; // one of those
         for (const int broker : partition.replicas) {
             const Log log = loadLog(damaged_.files, broker, partition).log;
             ends.emplace(log.topicId, log.end, log.epochAt(log.end - 1));
             hasOpenTransaction = hasOpenTransaction || std::ranges::any_of(log.producers, [](const auto& each) {
                                      return each.second.openSince >= 0;
                                  });
+            hasLostItsRecords = hasLostItsRecords || std::ranges::any_of(log.producers, [&log](const auto& each) {
+                                    return each.second.openSince >= 0 && each.second.openSince < log.start;
+                                });
         }
         const bool lacksReplicas = partition.leader < 0 || partition.isr.size() < partition.replicas.size();
         const std::pair<const char*, bool> truths[] = {{"replica-", ends.size() > 1},
                                                        {"txn-open-", hasOpenTransaction},
+                                                       {"psnap-open-txn-stale", hasLostItsRecords},
                                                        {"described-", lacksReplicas},
                                                        {"cluster-", lacksReplicas}};
         return std::ranges::any_of(truths,
@@ -486,6 +504,19 @@ private:
         }
     }
 
+    /// The steps saved a record that a plain start would have erased. Its marker is gone, and the user was told so.
+    bool isPriceOfRescue(const Harm& harm, const Truth& truth, const Partition& partition) const
+    {
+        const auto warnsOfMarkers = [&partition](const Problem& problem) {
+            return problem.partition == partition.dir() &&
+                   problem.sentence.find("transaction markers may be lost") != std::string::npos;
+        };
+        if (!harm.outcome || truth.survived(harm.cause) || truth.outlivesStart(damaged_.files, harm.offset)) {
+            return false;
+        }
+        return isAnnounced(harm, truth, partition, session_) || std::ranges::any_of(session_.reported, warnsOfMarkers);
+    }
+
     void audit(const Partition& partition)
     {
         const Truth truth(healthy_, damaged_, partition);
@@ -502,9 +533,13 @@ private:
         const bool repaired = logsOf(session_.files, partition) != logsOf(damaged_.files, partition);
         const bool stillWarned = warningAbout(session_.after, partition) != nullptr && !(recoverable && repaired);
         verdict_.recoverable = verdict_.recoverable && recoverable;
-        const auto isOutOfSight = [&](const Harm& harm) { return session_.uncompared && truth.needsContents(harm); };
+        const auto isOutOfSight = [&](const Harm& harm) {
+            return (session_.uncompared && truth.needsContents(harm)) ||
+                   (session_.sawOneReplica && truth.needsOtherReplicas(harm));
+        };
         for (const Harm& harm : harms) {
-            if (isDoneBySteps(harm, untreated) && (harm.outcome || truth.survived(harm.cause))) {
+            if (isDoneBySteps(harm, untreated) && (harm.outcome || truth.survived(harm.cause)) &&
+                !isPriceOfRescue(harm, truth, partition)) {
                 violate("only after the steps, ", harm, partition);
             }
             if (!harm.outcome && session_.exported.contains(harm.cause)) {

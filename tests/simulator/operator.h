@@ -44,6 +44,7 @@ struct Session {
     std::map<std::string, std::int64_t> headlined = {}; // by partition, the records that the first title calls lost
     std::vector<Accounted> accounted = {};
     bool uncompared = false;              // the last answer says that it has not compared the contents of the replicas
+    bool sawOneReplica = false;           // its all-clear says that it has not compared other replicas at all
     std::set<std::int64_t> exported = {}; // the timestamps of those records
     Brokers startsLast = {};              // once every partition has a leader
     Files files = {};                     // after the steps

@@ -4,6 +4,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/case/listed_files.h"
+#include "core/evidence/case_evidence.h"
 #include "core/health/account/partial_copy.h"
 #include "core/insight/remote_uploads.h"
 #include "core/payload/cluster_state.h"
@@ -35,7 +36,7 @@ Circumstances::Run lastRunOf(const PartitionDir& partition, std::optional<bool> 
 bool GivenUp::covers(OffsetSpan gap) const
 {
     return std::ranges::any_of(offsets.spans(), [&](const OffsetSpan& each) {
-        return fresh ? each.from <= gap.from && gap.to <= each.to : each == gap;
+        return each.from <= gap.from && (fresh ? gap.to <= each.to : gap.to == each.to);
     });
 }
 
@@ -105,6 +106,22 @@ Circumstances circumstancesOf(const PartitionDir& partition, const Settings& set
     return known;
 }
 
+std::shared_ptr<RemoteUploads> uploadsIn(const Case& subject, const Broker& broker)
+{
+    std::vector<std::size_t> ofCluster = broker.logDirs;
+    ofCluster.insert(ofCluster.end(), broker.peerLogDirs.begin(), broker.peerLogDirs.end());
+    // A description lists the partitions of a topic from 0 on.
+    std::size_t described = 0;
+    while (subject.evidence().partitions.contains(std::string(kRemoteLogMetadataTopic) + '-' +
+                                                  std::to_string(described))) {
+        ++described;
+    }
+    const ClusterTopic* const topic =
+        broker.cluster ? broker.cluster->topicNamed(std::string(kRemoteLogMetadataTopic)) : nullptr;
+    return std::make_shared<RemoteUploads>(subject.directoriesOf(ofCluster),
+                                           topic != nullptr ? topic->partitions.size() : described);
+}
+
 void addUploads(Circumstances& circumstances, const PartitionDir& partition, RemoteUploads& uploads,
                 const RunContext& context)
 {
@@ -114,6 +131,8 @@ void addUploads(Circumstances& circumstances, const PartitionDir& partition, Rem
     if (const std::optional<Offset> last = uploads.uploadedOffset(partition, context)) {
         circumstances.tiered = Tri::Yes;
         circumstances.uploadedTo = *last + 1;
+    } else if (circumstances.tiered == Tri::Yes && partition.metadata && uploads.isComplete(context)) {
+        circumstances.uploadedTo = Offset{0};
     }
 }
 
@@ -122,10 +141,7 @@ Circumstances circumstancesIn(const Case& subject, const PartitionDir& partition
     const std::size_t logDir = subject.indexOf(partition.directory.get());
     const Broker& broker = subject.brokerOf(logDir);
     Circumstances known = circumstancesOf(partition, broker.settingsOf(partition), broker.cluster.get());
-    std::vector<std::size_t> ofCluster = broker.logDirs;
-    ofCluster.insert(ofCluster.end(), broker.peerLogDirs.begin(), broker.peerLogDirs.end());
-    RemoteUploads uploads(subject.directoriesOf(ofCluster));
-    addUploads(known, partition, uploads, context);
+    addUploads(known, partition, *uploadsIn(subject, broker), context);
     known.givenUp = givenUpIn(subject, logDir, partition.dir);
     known.unsent = unsentSegments(subject, logDir, partition);
     known.notSent = partition.segments.empty() && listedPartition(subject, logDir, partition.dir) == nullptr &&

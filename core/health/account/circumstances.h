@@ -8,6 +8,7 @@
 
 namespace core {
 
+struct Broker;
 class Case;
 struct ClusterState;
 class RemoteUploads;
@@ -19,7 +20,8 @@ struct GivenUp {
     OffsetSet offsets = {};
     bool fresh = false; // the replica's own broker has not run since it was changed
 
-    /// Once the broker has run, it may have written new records there, so only the same gap counts.
+    /// Once the broker has run, it may have written new records there, so only a gap with the same end counts. Its
+    /// first offsets may hold transaction markers that were written again.
     bool covers(OffsetSpan gap) const;
 };
 GivenUp givenUpIn(const Case& subject, std::size_t logDir, const std::string& dir);
@@ -50,6 +52,8 @@ Circumstances circumstancesOf(const PartitionDir& partition, const Settings& set
                               std::optional<bool> cleanShutdown = {});
 /// The same with what only the case knows. It reads __remote_log_metadata if the partition can be tiered.
 Circumstances circumstancesIn(const Case& subject, const PartitionDir& partition, const RunContext& context);
+/// From the log dirs of the broker and of its peers.
+std::shared_ptr<RemoteUploads> uploadsIn(const Case& subject, const Broker& broker);
 void addUploads(Circumstances& circumstances, const PartitionDir& partition, RemoteUploads& uploads,
                 const RunContext& context);
 

@@ -7,6 +7,7 @@
 #include "core/health/account/partial_copy.h"
 #include "core/health/account/witnesses.h"
 #include "core/segment/emptied_log.h"
+#include "core/segment/misdirected.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -340,6 +341,11 @@ private:
             range.offsets.to = isPlausible(reached) ? reached : end();
             range.witnesses.push_back({Kind::TimeIndex, *index->name.base});
         }
+        if (const std::optional<Offset> indexed = endOfCutLog(partition_, end())) {
+            range.offsets.to = std::max(range.offsets.to, *indexed);
+            range.witnesses.push_back({Kind::CutSegment, partition_.segments.back().base});
+            range.inferred = true;
+        }
         for (const Witness& witness : witnesses) {
             if (isPlausible(witness.offset) && range.witnesses.size() < kMostWitnesses &&
                 (witness.kind != Kind::Snapshot || isValidSnapshot(partition_, witness))) {
@@ -396,21 +402,31 @@ private:
     Account account_;
 };
 
-} // namespace
-
-void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segment& segment, const RunContext& context)
+/// Takes the batches in `foreign` for corrupt bytes. Returns the misdirected batches that it has seen.
+std::vector<MisdirectedBatches> tallyWithout(const std::vector<MisdirectedBatches>& foreign, OffsetTally& tally,
+                                             const PartitionDir& partition, const Segment& segment,
+                                             const RunContext& context)
 {
     tally.startSegment(segment);
+    MisdirectedFinder misdirected(partition, segment.isActive() ? checkpointedEnd(partition) : Offset{}, context);
     Offset reached = segment.base;
     std::uint64_t pos = 0;
+    const auto belongsHere = [&](const BatchHeader& header) {
+        const auto holdsIt = [&header](const MisdirectedBatches& each) {
+            return each.pos < header.end() && header.end() <= each.end;
+        };
+        const bool inOrder = header.baseOffset >= reached && header.lastOffset >= header.baseOffset;
+        return inOrder && header.lastOffset < segment.nextBase.value_or(reached + kMostMissingOffsets) &&
+               std::ranges::none_of(foreign, holdsIt);
+    };
     const Status walked = walkPartition(
         partition, std::span(&segment, 1), context.withoutProgress(),
         [&](const Segment&, const WalkBlock& block) {
+            misdirected.take(block);
             for (const WalkedBatch& batch : block.batches) {
                 const BatchHeader& header = batch.header;
                 const bool wraps = header.isLegacy() && header.codec() != CodecId::None;
-                if (!batch.crcValid() || header.baseOffset < reached || header.lastOffset < header.baseOffset ||
-                    header.lastOffset >= segment.nextBase.value_or(reached + kMostMissingOffsets)) {
+                if (!batch.crcValid() || !belongsHere(header)) {
                     continue;
                 }
                 if (std::exchange(pos, header.end()) != static_cast<std::uint64_t>(header.pos.value)) {
@@ -424,12 +440,24 @@ void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segme
         [](const Segment&, const Result<WalkSummary>& summary) { return static_cast<bool>(summary); });
     if (!walked || (pos == 0 && !openFile(partition, segment.log.name))) {
         tally.addUnread(segment, segment.nextBase.value_or(reached));
-        return;
+        return {};
     }
     if (pos < segment.log.size) {
         tally.addCorruptBytes();
     }
     tally.endSegment();
+    return misdirected.endSegment(segment);
+}
+
+} // namespace
+
+void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segment& segment, const RunContext& context)
+{
+    // Misdirected batches show only at the end of the segment, when their offsets have displaced the log's own.
+    if (const auto foreign = tallyWithout({}, tally, partition, segment, context); !foreign.empty()) {
+        tally.dropSegment();
+        tallyWithout(foreign, tally, partition, segment, context);
+    }
 }
 
 Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const Circumstances& known,

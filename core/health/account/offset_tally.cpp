@@ -47,13 +47,15 @@ void OffsetTally::addBatch(const BatchHeader& header, std::optional<Offset> firs
     hasTransactions_ = hasTransactions_ || header.isTransactional() || header.isControl();
     const bool broken = std::exchange(corruptTo_, std::nullopt).has_value();
     Stretch* stretch = intactStretch();
-    if (stretch == nullptr || (broken && inSegment_ < 2 * kMostPerSegment)) {
+    // A gap that passes the next base offset would hide the batches of the later segments.
+    const bool passesNext = nextBase_ && reached_ < *nextBase_ && from > *nextBase_;
+    if (stretch == nullptr || passesNext || (broken && inSegment_ < 2 * kMostPerSegment)) {
         // A gap that began in an earlier segment is no inner one.
-        const bool followsSegment = stretches_.empty() || stretches_.back().offsets.to >= segment_;
+        const bool followsSegment = !passesNext && (stretches_.empty() || stretches_.back().offsets.to >= segment_);
         const Offset covered = stretches_.empty() ? reached_ : std::max(reached_, stretches_.back().offsets.to);
         const TimestampMs before = stretches_.empty() ? TimestampMs{-1} : stretches_.back().lastTime;
         if (broken) {
-            stretches_.push_back({Stretch::Kind::Corrupt, segment_, {reached_, from}});
+            stretches_.push_back({Stretch::Kind::Corrupt, segment_, {reached_, passesNext ? *nextBase_ : from}});
         }
         reached_ = !broken && followsSegment ? std::min(covered, from) : from;
         stretch = &stretches_.emplace_back(
@@ -82,6 +84,13 @@ void OffsetTally::endSegment()
     if (corruptTo_) {
         stretches_.push_back({Stretch::Kind::Corrupt, segment_, {reached_, nextBase_.value_or(*corruptTo_)}});
         endsInCorruption_ = !nextBase_;
+    }
+}
+
+void OffsetTally::dropSegment()
+{
+    while (!stretches_.empty() && stretches_.back().segment == segment_) {
+        stretches_.pop_back();
     }
 }
 

@@ -44,6 +44,8 @@ public:
     /// `claimed` are the offsets that a header among these bytes names.
     void addCorruptBytes(OffsetSpan claimed = {});
     void endSegment();
+    /// Forgets the batches of the segment that was started last, so that it can be tallied again.
+    void dropSegment();
     /// Instead of the above: valid batches of a segment that were read before.
     void addIntact(Offset segment, OffsetSpan offsets);
     /// Instead of the above, or of their rest after a read error. Its batches end before `end`.

@@ -29,15 +29,6 @@ Segment listedSegment(const PartitionDir& partition, Offset base, std::optional<
             .snapshot = sent(".snapshot")};
 }
 
-template <class View>
-Offset endOfIndex(const PartitionDir& partition, const std::optional<DirEntry>& file, Offset base)
-{
-    const Result<FileContent> content = file ? openFile(partition, file->name) : Error{};
-    const View view = content ? View(content.value(), base) : View();
-    const std::size_t entries = view.entries();
-    return entries > 0 ? view.at(entries - 1).offset + 1 : base;
-}
-
 } // namespace
 
 std::vector<Segment> unsentSegments(const Case& subject, std::size_t logDir, const PartitionDir& partition)
@@ -89,12 +80,6 @@ PartitionDir withUnsent(PartitionDir partition, const std::vector<Segment>& unse
     }
     partition.segments = std::move(all);
     return partition;
-}
-
-Offset indexedEnd(const PartitionDir& partition, const Segment& segment)
-{
-    return std::max(endOfIndex<OffsetIndexView>(partition, segment.index, segment.base),
-                    endOfIndex<TimeIndexView>(partition, segment.timeIndex, segment.base));
 }
 
 Account accountOfPartialCopy(const PartitionDir& partition, Circumstances known, bool reads, const RunContext& context)

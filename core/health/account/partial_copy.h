@@ -16,7 +16,4 @@ PartitionDir withUnsent(PartitionDir partition, const std::vector<Segment>& unse
 /// For a partition with `known.unsent`. `reads`: the segments that were sent are read in full.
 Account accountOfPartialCopy(const PartitionDir& partition, Circumstances known, bool reads, const RunContext& context);
 
-/// After the last offset that the indexes of the segment name.
-Offset indexedEnd(const PartitionDir& partition, const Segment& segment);
-
 } // namespace core

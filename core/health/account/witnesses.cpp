@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <set>
+#include <utility>
 
 #include "core/base/byte_cursor.h"
 #include "core/insight/record_range.h"
@@ -63,6 +64,15 @@ bool hasOffsetIndexIn(const PartitionDir& partition, OffsetSpan gap)
     });
 }
 
+template <class View>
+Offset endOfIndex(const PartitionDir& partition, const std::optional<DirEntry>& file, Offset base)
+{
+    const Result<FileContent> content = file ? openFile(partition, file->name) : Error{};
+    const View view = content ? View(content.value(), base) : View();
+    const std::size_t entries = view.entries();
+    return entries > 0 ? view.at(entries - 1).offset + 1 : base;
+}
+
 } // namespace
 
 std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition)
@@ -105,6 +115,31 @@ Offset checkpointedEnd(const PartitionDir& partition)
         }
     }
     return end;
+}
+
+Offset indexedEnd(const PartitionDir& partition, const Segment& segment)
+{
+    return std::max(endOfIndex<OffsetIndexView>(partition, segment.index, segment.base),
+                    endOfIndex<TimeIndexView>(partition, segment.timeIndex, segment.base));
+}
+
+std::optional<Offset> endOfCutLog(const PartitionDir& partition, Offset end)
+{
+    const bool crashed = partition.root->known && !partition.root->cleanMarker;
+    if (partition.segments.empty() || partition.recoveryPoint || crashed) {
+        return std::nullopt;
+    }
+    const Segment& active = partition.segments.back();
+    const Result<FileContent> content = active.index ? openFile(partition, active.index->name) : Error{};
+    const OffsetIndexView index = content ? OffsetIndexView(content.value(), active.base) : OffsetIndexView();
+    const std::size_t entries = index.entries();
+    if (entries == 0 || std::cmp_less(index.at(entries - 1).position, active.log.size)) {
+        return std::nullopt;
+    }
+    // No checksum covers an entry, so one index alone proves nothing.
+    const Offset reached =
+        std::min(index.at(entries - 1).offset + 1, endOfIndex<TimeIndexView>(partition, active.timeIndex, active.base));
+    return reached > end ? std::optional(reached) : std::nullopt;
 }
 
 std::vector<Witness> orphansOf(const PartitionDir& partition)

@@ -17,6 +17,12 @@ std::vector<Witness> endWitnessesOf(const PartitionDir& partition);
 /// The highest offset that one of those, or the name of another file, shows the log to have reached.
 Offset checkpointedEnd(const PartitionDir& partition);
 
+/// After the last offset that the indexes of the segment name.
+Offset indexedEnd(const PartitionDir& partition, const Segment& segment);
+/// How far the log had reached, if both indexes of the active segment go on after its batches, which end at `end`.
+/// Nothing if a recovery point tells, or after a crash: log recovery then cuts indexes and unflushed records alike.
+std::optional<Offset> endOfCutLog(const PartitionDir& partition, Offset end);
+
 /// The indexes and snapshots that have no .log file, by base offset.
 std::vector<Witness> orphansOf(const PartitionDir& partition);
 

@@ -147,6 +147,9 @@ const CheckRow kLeaderEpochRows[] = {
           {.variant = "not-yet-written",
            .cause = CORE_TEXT("core", "The broker stopped, or the files were copied, before it had written the file."),
            .effect = BrokerEffect::Repairs},
+          {.variant = "all-deleted",
+           .cause = CORE_TEXT("core", "Retention or a request deleted all records, and the broker has not checkpointed "
+                                      "the new log start offset.")},
           {.variant = "not-copied", .cause = CORE_TEXT("core", "Only the segment files were copied.")}}},
     {.info = {"lepoch-mismatch-batches", Depth::Walk,
               CORE_TEXT("core", "leader-epoch-checkpoint does not match the log"),

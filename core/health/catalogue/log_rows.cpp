@@ -11,7 +11,7 @@ constexpr Explains kEffectsOfCorruption{
     {Trait::DanglingEntry | Trait::LostMarker | Trait::SkippedByRecovery | Trait::BeyondLogEnd,
      "group-blocked pid-sequence-gap"}};
 constexpr FactSpec kDamageFrom{"from", FactKind::Byte, CORE_TEXT("core", "First corrupt position")};
-constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt bytes")};
+constexpr FactSpec kDamageBytes{"bytes", FactKind::Size, CORE_TEXT("core", "Corrupt size")};
 constexpr FactSpec kDamageExpected{"expectedOffset", FactKind::LogOffset, CORE_TEXT("core", "Expected offset")};
 constexpr FactSpec kDamageNextPosition{"nextGoodPosition", FactKind::Byte,
                                        CORE_TEXT("core", "Position of the next valid batch")};
@@ -19,9 +19,8 @@ constexpr FactSpec kDamageNextOffset{"nextGoodOffset", FactKind::LogOffset,
                                      CORE_TEXT("core", "Base offset of the next valid batch")};
 constexpr FactSpec kDamageLost{"lostOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")};
 constexpr FactSpec kDamageWatermark{"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")};
-constexpr FactSpec kDamageLength{"lengthField", FactKind::Number, CORE_TEXT("core", "Stored batch length")};
-constexpr FactSpec kDamageRightLength{"rightLength", FactKind::Number,
-                                      CORE_TEXT("core", "Length that matches the CRC")};
+constexpr FactSpec kDamageLength{"lengthField", FactKind::Count, CORE_TEXT("core", "Stored batch length")};
+constexpr FactSpec kDamageRightLength{"rightLength", FactKind::Count, CORE_TEXT("core", "Length that matches the CRC")};
 constexpr FactSpec kLogFileSize{"logSize", FactKind::Size, CORE_TEXT("core", "Log size")};
 constexpr FixSpec kDamageTruncate{
     RepairVerb::Truncate, true,
@@ -316,7 +315,8 @@ const CheckRow kLogRows[] = {
                         "{leaderEpoch} between epochs {leaderEpochBefore} and {leaderEpochAfter}."}},
                   {.variant = "log-end",
                    .inService = CORE_TEXT("core", "The broker takes its log end offset from this batch."),
-                   .consequence = {CORE_TEXT("core", "The broker can lose records of {dir} and reuse their offsets.")}}}},
+                   .consequence = {CORE_TEXT("core",
+                                             "The broker can lose records of {dir} and reuse their offsets.")}}}},
     {.info = {"log-garbage-after-good", Depth::Walk, CORE_TEXT("core", "Segment ends in unreadable data"),
               CORE_TEXT("core", "The bytes after the last valid batch cannot be parsed. Any batches that were stored "
                                 "there are lost. Log recovery truncates the log at this position."),
@@ -337,7 +337,8 @@ const CheckRow kLogRows[] = {
                   kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows}},
     {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches of another log"),
               CORE_TEXT("core", "Valid batches next to corrupt bytes are an exact copy of batches in another segment "
-                                "of the log dir. Log recovery can keep them, and consumers then read them."),
+                                "of the log dir, or leap beyond the offset at which the log was closed. Log recovery "
+                                "can keep them, and consumers then read them."),
               "health checks 4"},
      .traits = Trait::CorruptLog | Trait::Misdirected,
      .explains = {{Explains::SameSegment,
@@ -346,7 +347,9 @@ const CheckRow kLogRows[] = {
                     "batch-offset-backwards batch-offset-below-base batch-overlaps-next-segment"}},
                   {Explains::SamePartition,
                    {Trait::LeaderEpochs | Trait::Snapshot | Trait::BeyondLogEnd | Trait::LostMarker}}},
-     .facts = {kLogPosition, {"original", FactKind::Name, CORE_TEXT("core", "Segment with the same batches")}},
+     .facts = {kLogPosition,
+               kLogEndOffset,
+               {"original", FactKind::Name, CORE_TEXT("core", "Segment with the same batches")}},
      .text = {.message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} are an "
                                             "exact copy of batches in {original}.")},
               .cause = CORE_TEXT("core", "The disk wrote a page to the wrong file."),
@@ -355,7 +358,11 @@ const CheckRow kLogRows[] = {
                       CORE_TEXT("core", "Copy the partition from an intact replica. If there is none, remove these "
                                         "batches and the corrupt bytes."),
                       CORE_TEXT("core", "The records that the page has overwritten. They leave an offset gap.")},
-              .consequence = {CORE_TEXT("core", "A page of another log has overwritten records of {dir}.")}}},
+              .consequence = {CORE_TEXT("core", "A page of another log has overwritten records of {dir}.")}},
+     .variants = {{.variant = "beyond-end",
+                   .message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} are "
+                                                 "not from this log: they follow an offset gap, and the broker closed "
+                                                 "the log before them, at offset {logEnd}.")}}}},
     {.info = {"log-size-limit", Depth::Glance, CORE_TEXT("core", "Segment larger than 2 GiB"),
               CORE_TEXT("core", "Positions in a segment are 32-bit integers. The broker cannot open a .log file larger "
                                 "than 2147483647 bytes and fails to start."),

@@ -8,8 +8,9 @@ namespace core {
 namespace {
 
 constexpr FactSpec kSegmentSetLogStart{"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")};
-constexpr Sentence kNotUploaded{CORE_TEXT("core", "The first local segment starts at offset {firstBase}, but "
-                                                  "__remote_log_metadata has no upload from offset {firstMissing} on.")};
+constexpr Sentence kNotUploaded{CORE_TEXT("core",
+                                          "The first local segment starts at offset {firstBase}, but "
+                                          "__remote_log_metadata has no upload from offset {firstMissing} on.")};
 constexpr Sentence kNeitherLocalNorRemote{CORE_TEXT(
     "core", "Offsets {firstMissing} to {lastMissing} of {dir} are neither on this replica nor in tiered storage.")};
 
@@ -19,7 +20,7 @@ const CheckRow kSegmentSetRows[] = {
                         "The first segment has a base offset above 0, which is normal once retention has deleted "
                         "segments. It indicates data loss if checkpoints still refer to earlier offsets."),
               "health checks 6"},
-     .traits = Trait::OtherFiles,
+     .traits = Trait::OtherFiles | Trait::MissingRecords,
      .explains = {{Explains::SamePartition, {.ids = "idx-orphan"}}},
      .facts = {{"firstBase", FactKind::LogOffset, CORE_TEXT("core", "Base offset of the first segment")},
                {"highWatermark", FactKind::LogOffset, CORE_TEXT("core", "High watermark")},
@@ -69,8 +70,9 @@ const CheckRow kSegmentSetRows[] = {
          {"seg-active-missing", Depth::Walk, CORE_TEXT("core", "End of the log is missing"),
           CORE_TEXT(
               "core",
-              "A checkpoint or producer snapshot refers to offsets beyond the log end offset. If this replica becomes "
-              "leader, its followers truncate to match, and acknowledged records are lost on all replicas."),
+              "A checkpoint, a producer snapshot or the indexes refer to offsets beyond the log end offset. If this "
+              "replica becomes leader, its followers truncate to match, and acknowledged records are lost on all "
+              "replicas."),
           "health checks 6"},
      .traits = Trait::OtherFiles,
      .explains = {{Explains::SameSegment, {Trait::DanglingEntry}},
@@ -107,7 +109,15 @@ const CheckRow kSegmentSetRows[] = {
            .message = {CORE_TEXT_N("core", "%n records are missing: the log end offset is {logEnd}, but a producer "
                                            "snapshot was taken at offset {expected}."),
                        "%n record is missing: the log end offset is {logEnd}, but a producer snapshot was taken at "
-                       "offset {expected}."}}}},
+                       "offset {expected}."}},
+          {.variant = "indexes",
+           .message = {CORE_TEXT_N("core", "At least %n records are missing: the log end offset is {logEnd}, but the "
+                                           "indexes of the active segment show that it had reached {expected}."),
+                       "At least %n record is missing: the log end offset is {logEnd}, but the indexes of the "
+                       "active segment show that it had reached {expected}."},
+           .traits = Trait::BeyondLogEnd | Trait::ShownByIndexes,
+           .confirm = {CORE_TEXT("core", "Confirm that the broker was stopped when these files were copied, and that "
+                                         "the copy is complete.")}}}},
     {.info = {"seg-empty-middle", Depth::Glance, CORE_TEXT("core", "Empty segment"),
               CORE_TEXT(
                   "core",
@@ -131,32 +141,35 @@ const CheckRow kSegmentSetRows[] = {
               .effect = BrokerEffect::Normal,
               .inService = CORE_TEXT(
                   "core", "Fetches skip empty segments, and log compaction can merge them with adjacent ones.")},
-     .variants =
-         {{.variant = "emptied",
-           .message = {CORE_TEXT("core", "{files}, although other files show that offsets {firstMissing} to "
-                                         "{lastMissing} were written.")},
-           .cause = CORE_TEXT("core", "Something that rotates or truncates *.log files, or an incomplete copy."),
-           .effect = BrokerEffect::DoesNotNotice,
-           .inService = CORE_TEXT("core", "Consumers skip the missing offsets without an error."),
-           .fix = {RepairVerb::Salvage, false,
-                   CORE_TEXT("core", "Restore the .log files from a backup, or copy the partition from a replica that "
+     .variants = {{.variant = "emptied",
+                   .message = {CORE_TEXT("core", "{files}, although other files show that offsets {firstMissing} to "
+                                                 "{lastMissing} were written.")},
+                   .cause =
+                       CORE_TEXT("core", "Something that rotates or truncates *.log files, or an incomplete copy."),
+                   .effect = BrokerEffect::DoesNotNotice,
+                   .inService = CORE_TEXT("core", "Consumers skip the missing offsets without an error."),
+                   .fix = {RepairVerb::Salvage, false,
+                           CORE_TEXT("core",
+                                     "Restore the .log files from a backup, or copy the partition from a replica that "
                                      "has these offsets. If there is none, remove the empty segments."),
-                   CORE_TEXT("core", "The missing records, unless another replica has them.")},
-           .traits = Trait::MissingRecords | Trait::OffsetGap,
-           .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from this replica."),
-                           "%n record of {dir} is missing from this replica."}},
-          {.variant = "emptied-compacted",
-           .consequence = {CORE_TEXT_N("core", "Up to %n records of {dir} are missing from this replica."),
-                           "Up to %n record of {dir} is missing from this replica."}},
-          {.variant = "uploaded",
-           .inService = CORE_TEXT("core", "The broker reads from tiered storage only below its first local segment."),
-           .fix = kServeFromTieredStorage,
-           .consequence = kSkipsUploaded},
-          {.variant = "restore-only",
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Restore the .log files from a backup, or copy the partition from a replica that "
+                           CORE_TEXT("core", "The missing records, unless another replica has them.")},
+                   .traits = Trait::MissingRecords | Trait::OffsetGap,
+                   .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from this replica."),
+                                   "%n record of {dir} is missing from this replica."}},
+                  {.variant = "emptied-compacted",
+                   .consequence = {CORE_TEXT_N("core", "Up to %n records of {dir} are missing from this replica."),
+                                   "Up to %n record of {dir} is missing from this replica."}},
+                  {.variant = "uploaded",
+                   .inService = CORE_TEXT("core",
+                                          "The broker reads from tiered storage only below its first local segment."),
+                   .fix = kServeFromTieredStorage,
+                   .consequence = kSkipsUploaded},
+                  {.variant = "restore-only",
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core",
+                                     "Restore the .log files from a backup, or copy the partition from a replica that "
                                      "has these offsets."),
-                   CORE_TEXT("core", "The missing records, unless another replica has them.")}}}},
+                           CORE_TEXT("core", "The missing records, unless another replica has them.")}}}},
     {.info = {"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
               CORE_TEXT("core", "The only segment of the partition is empty. Its base offset is the log end offset."),
               "health checks 6"},

@@ -67,6 +67,8 @@ enum class Trait : std::uint8_t {
 
     // What it means for the all-clear.
     Unsettled, // as information, it keeps the exit code but replaces the all-clear, because a fact is unknown
+
+    ShownByIndexes, // nothing else shows this loss, so they are rebuilt only by a repair that names it
 };
 
 class Traits {

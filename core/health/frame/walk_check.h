@@ -50,7 +50,8 @@ std::unique_ptr<WalkCheck> makeProducersCheck(CheckContext& context, const RunCo
 std::unique_ptr<WalkCheck> makeRecordsCheck(CheckContext& context, const RunContext& run);
 /// Decodes ahead of that check. The preview of a batch whose records are in order is its number of tombstones.
 WalkPreview recordsPreview(const RunContext& run);
-std::unique_ptr<WalkCheck> makeOffsetLedgerCheck(CheckContext& context); // behind those that judge headers and records
+/// Runs behind the checks that judge bytes, headers and records.
+std::unique_ptr<WalkCheck> makeOffsetLedgerCheck(CheckContext& context, const RunContext& run);
 std::unique_ptr<WalkCheck> makeBatchShapeCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeTimestampCheck(CheckContext& context);
 std::unique_ptr<WalkCheck> makeSegmentSetCheck(CheckContext& context);

@@ -18,6 +18,16 @@ namespace {
 
 constexpr std::int32_t kAbsurdStep = 1'000'000; // elections between two batches
 
+/// A log whose start has moved up to its end loses its last epoch, and the new start is checkpointed up to a minute
+/// later. The start never passes the high watermark, and the broker leaves a file that lists zero entries.
+bool mayHaveJustDeletedAll(const PartitionDir& partition, std::optional<Offset> end)
+{
+    const auto isWritten = [](const NamedFile& file) {
+        return file.entry.name == kLeaderEpochFile && file.entry.size > 0;
+    };
+    return end && partition.highWatermark == end && std::ranges::any_of(partition.files, isWritten);
+}
+
 class LeaderEpochCheck : public BatchCheck<LeaderEpochCheck> {
 public:
     explicit LeaderEpochCheck(CheckContext& context);
@@ -301,9 +311,11 @@ void LeaderEpochCheck::reportLost()
         finding.variant("empty");
     }
     // The broker creates the file with the partition and fills it in the background.
-    if (partition.leaderEpochs && context_.start() == StartKind::Unclean &&
-        context_.recovers(partition.segments.front()) == Tri::Yes) {
+    const bool killed = partition.leaderEpochs && context_.start() == StartKind::Unclean;
+    if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
         finding.variant("not-yet-written").severity = Severity::Info;
+    } else if (killed && mayHaveJustDeletedAll(partition, end)) {
+        finding.variant("all-deleted").severity = Severity::Info;
     } else if (!partition.leaderEpochs && !partition.metadata && !partition.root->known) {
         finding.variant("not-copied").severity = Severity::Info;
     }

@@ -6,6 +6,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/batch_layout.h"
+#include "core/health/account/witnesses.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/bit_flip.h"
 #include "core/health/log/log_damage.h"
@@ -62,7 +63,7 @@ class LogDamageCheck : public BatchCheck<LogDamageCheck> {
 public:
     LogDamageCheck(CheckContext& context, const RunContext& run)
         : context_(context)
-        , misdirected_(context.partition(), run)
+        , misdirected_(context.partition(), checkpointedEnd(context.partition()), run)
     {
     }
 
@@ -136,6 +137,7 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
     const BatchHeader& header = batch.header;
     const bool oddMagic = header.magic < 0 || header.magic > 2;
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
+    misdirected_.take(batch);
     if (batch.crcValid() && !oddMagic) {
         if (!at_.badCrc.places.empty() && !at_.badCrc.next) {
             at_.badCrc.next = header.baseOffset;
@@ -143,7 +145,6 @@ void LogDamageCheck::batch(const WalkedBatch& batch, bool)
         at_.lastGood = header.end();
         return;
     }
-    misdirected_.take(batch);
     // Without its magic byte a batch is taken for a message of another format, or its records are unreadable.
     if (batch.crcValid() || (header.magic != 2 && isV2ButMagic(log(), header))) {
         at_.badMagic.add(batch, pos + kMagicAt, 1);
@@ -355,7 +356,11 @@ void LogDamageCheck::reportMisdirected()
     }
     FindingDraft finding = draft("batch-misdirected", Severity::Loss);
     finding.fact("position", FilePos{static_cast<std::int64_t>(all.front().pos)});
-    finding.fact("original", escapeName(all.front().original));
+    if (all.front().original.empty()) {
+        finding.variant("beyond-end").fact("logEnd", checkpointedEnd(context_.partition()));
+    } else {
+        finding.fact("original", escapeName(all.front().original));
+    }
     addPlaces(finding, std::move(places));
     context_.report(std::move(finding));
 }

@@ -3,6 +3,7 @@
 
 #include <limits>
 
+#include "core/health/account/make_account.h"
 #include "core/health/account/witnesses.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/offset_ledger.h"
@@ -13,8 +14,9 @@ namespace {
 
 class OffsetLedgerCheck : public BatchCheck<OffsetLedgerCheck> {
 public:
-    explicit OffsetLedgerCheck(CheckContext& context)
+    OffsetLedgerCheck(CheckContext& context, const RunContext& run)
         : context_(context)
+        , run_(run)
     {
     }
 
@@ -102,6 +104,7 @@ private:
     void checkOverlap();
 
     CheckContext& context_;
+    const RunContext& run_;
     State at_;
     std::optional<Before> before_;
 };
@@ -237,6 +240,10 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
         reportOverflow(context_, *at_.segment, std::move(at_.overflow), at_.lastOverflows);
     }
     context_.tally().endSegment();
+    if (context_.isReported("batch-misdirected", at_.segment->log.name)) { // those were taken for the log's own
+        context_.tally().dropSegment();
+        tallyBatches(context_.tally(), context_.partition(), *at_.segment, run_);
+    }
     if (at_.last) {
         before_ = Before{at_.segment, *at_.last, at_.overlapping};
     }
@@ -244,9 +251,9 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
 
 } // namespace
 
-std::unique_ptr<WalkCheck> makeOffsetLedgerCheck(CheckContext& context)
+std::unique_ptr<WalkCheck> makeOffsetLedgerCheck(CheckContext& context, const RunContext& run)
 {
-    return std::make_unique<OffsetLedgerCheck>(context);
+    return std::make_unique<OffsetLedgerCheck>(context, run);
 }
 
 } // namespace core

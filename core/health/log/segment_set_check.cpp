@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/format/producer_snapshot.h"
+#include "core/health/account/witnesses.h"
 #include "core/health/frame/walk_check.h"
 
 namespace core {
@@ -134,7 +135,8 @@ std::optional<SegmentSetCheck::LaterEnd> SegmentSetCheck::laterEnd()
             return LaterEnd{*file->name.base, "snapshot"};
         }
     }
-    return std::nullopt;
+    const std::optional<Offset> indexed = endOfCutLog(partition, end_);
+    return indexed ? std::optional(LaterEnd{*indexed, "indexes"}) : std::nullopt;
 }
 
 void SegmentSetCheck::reportMissingEnd()

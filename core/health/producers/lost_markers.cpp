@@ -256,6 +256,28 @@ Result<std::vector<LostMarker>> findLostMarkers(const PartitionDir& log, const M
     }
 }
 
+OffsetSet regainedOffsets(std::span<const LostMarker> markers, const OffsetSet& lost)
+{
+    std::vector<OffsetSpan> exact;
+    std::vector<OffsetSpan> guessed;
+    for (const LostMarker& each : markers) {
+        if (each.marker) {
+            (each.exactOffset ? exact : guessed).push_back({each.marker->offset, each.marker->offset + 1});
+        }
+    }
+    const OffsetSet certain(std::move(exact));
+    const OffsetSet taken(std::move(guessed));
+    std::vector<OffsetSpan> stillLost;
+    for (const OffsetSet gaps = lost - certain; const OffsetSpan gap : gaps.spans()) {
+        // A later check recognises what is left of an announced gap only by its end (GivenUp::covers).
+        const OffsetSet rest = OffsetSet({gap}) - taken;
+        if (rest.spans().size() == 1 && rest.spans().front().to == gap.to) {
+            stillLost.push_back(gap);
+        }
+    }
+    return (certain | taken) - OffsetSet(std::move(stillLost));
+}
+
 Text lostMarkerText(const LostMarker& lost, const std::string& dir)
 {
     const Text records{{CORE_TEXT_N("core", "%n records at offsets %1 to %2"), "%n record at offset %1"},

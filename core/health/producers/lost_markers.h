@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/text.h"
+#include "core/health/account/offset_set.h"
 #include "core/segment/partition.h"
 #include "core/segment/txn_marker.h"
 #include "core/start/lost_range.h"
@@ -62,6 +63,10 @@ struct LostMarker {
 /// Errors: Io, Cancelled, and Unsupported for too many.
 Result<std::vector<LostMarker>> findLostMarkers(const PartitionDir& log, const MarkerSearch& search,
                                                 const RunContext& context);
+
+/// The offsets of `lost` that are no loss once these markers are written. A marker that merely takes the first free
+/// offset of a larger gap is not among them, because a record may have had that offset.
+OffsetSet regainedOffsets(std::span<const LostMarker> markers, const OffsetSet& lost);
 
 /// What is known of the marker, and what consumers of the partition `dir` get without it. Whole sentences.
 Text lostMarkerText(const LostMarker& lost, const std::string& dir);

@@ -4,6 +4,8 @@
 #include <span>
 
 #include "core/health/account/make_account.h"
+#include "core/health/account/witnesses.h"
+#include "core/health/replicas/partition_outcome.h"
 
 namespace core {
 
@@ -47,7 +49,98 @@ OffsetSet explainedOffsets(const ReplicaFiles& replica, const Case& subject, con
     return OffsetSet(std::move(spans));
 }
 
+/// The offsets between two segments that its own cleaner has not reached, and that are no hole yet.
+std::vector<OffsetSpan> uncleanedGaps(const ReplicaFiles& replica, const ReplicaState& state)
+{
+    std::vector<OffsetSpan> gaps;
+    auto run = replica.runs.begin();
+    for (const Segment& segment : replica.files.segments) {
+        OffsetSpan gap{segment.base, segment.nextBase.value_or(segment.base)};
+        for (; run != replica.runs.end() && run->segment == segment.base; ++run) {
+            gap.from = run->offsets.to;
+        }
+        if (gap.size() > 0 && replica.files.cleanerPoint <= gap.from && intactUntil(state, gap.from) >= gap.to) {
+            gaps.push_back(gap);
+        }
+    }
+    return gaps;
+}
+
+bool anyHasBatchIn(const SurveyedPartition& surveyed, OffsetSpan offsets)
+{
+    for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
+        if (!surveyed.comparison.needs[i].otherTopic && hasBatchIn(surveyed.files[i], offsets)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+Account accountOfCompacted(const PartitionDir& partition, const RunContext& context)
+{
+    OffsetTally tally;
+    for (const Segment& segment : partition.segments) {
+        tallyBatches(tally, partition, segment, context);
+    }
+    Circumstances known = circumstancesOf(partition, {}, nullptr);
+    known.cleanerSeen = true;
+    return accountOf(partition, tally, known, context);
+}
+
+/// Batches that other replicas have proven foreign have displaced the log's own in its account.
+void disownForeignBatches(Account& account, const ReplicaState& state, const ReplicaNeeds& needs)
+{
+    const Offset end = std::min(account.end(), std::max(state.end, state.formerEnd));
+    const auto beyond = static_cast<std::ptrdiff_t>(account.cutOut({end, account.end()}).size());
+    account.ranges.erase(account.ranges.end() - beyond, account.ranges.end());
+    const OffsetSet intact = intactOffsetsOf(state, needs).below(end);
+    for (const OffsetSpan& span : std::span(intact.spans()).first(std::min(intact.spans().size(), kMostCuts))) {
+        for (AccountRange* const range : account.cutOut(span)) {
+            if (range->state >= OffsetState::Corrupt) {
+                *range = {.offsets = range->offsets, .state = OffsetState::Readable};
+            }
+        }
+    }
+}
+
 } // namespace
+
+void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context)
+{
+    for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
+        ReplicaState& state = surveyed.partition.replicas[i];
+        std::vector<OffsetSpan> gaps = uncleanedGaps(surveyed.files[i], state);
+        std::erase_if(gaps, [&surveyed](OffsetSpan gap) { return !anyHasBatchIn(surveyed, gap); });
+        if (gaps.empty() || state.running || state.isCopy()) {
+            continue;
+        }
+        const Account account = accountOfCompacted(surveyed.files[i].files, context);
+        for (const OffsetSpan gap : gaps) {
+            const AccountRange* const range = account.at(gap.from);
+            if (range != nullptr && range->state == OffsetState::Missing) {
+                const auto before = [gap](const ReplicaHole& each) { return each.offsets.from < gap.to; };
+                state.holes.insert(std::ranges::find_if_not(state.holes, before), {gap});
+            }
+        }
+    }
+}
+
+void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, const Settings& settings,
+                       const RunContext& context)
+{
+    for (std::size_t i = 0; isTiered(settings) && i < surveyed.files.size(); ++i) {
+        const PartitionDir& files = surveyed.files[i].files;
+        ReplicaState& state = surveyed.partition.replicas[i];
+        Circumstances known = circumstancesOf(files, settings, nullptr);
+        addUploads(known, files, uploads, context);
+        for (const AccountRange& range : beginningOf(files, known).ranges) {
+            if (range.state == OffsetState::Missing && range.offsets.to == state.start) {
+                state.holes.insert(state.holes.begin(), {range.offsets});
+                state.start = range.offsets.from;
+            }
+        }
+    }
+}
 
 void explainHoles(SurveyedPartition& surveyed, const Case& subject, const RunContext& context)
 {
@@ -75,6 +168,9 @@ void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::
 {
     const ReplicaState& state = surveyed.partition.replicas[replica];
     const ReplicaNeeds& needs = surveyed.comparison.needs[replica];
+    if (!surveyed.files[replica].foreign.empty()) {
+        disownForeignBatches(account, state, needs);
+    }
     std::vector<OffsetSpan> fills;
     std::ranges::transform(needs.fills, std::back_inserter(fills), &ReplicaFill::offsets);
     const OffsetSet elsewhere = commonOffsets(OffsetSet(std::move(fills)), owedOffsets(state, false));

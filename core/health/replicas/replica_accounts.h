@@ -7,10 +7,20 @@
 
 namespace core {
 
+class RemoteUploads;
+
 /// Sets ReplicaState::explained of the replicas in `subject`, and compares them again if that changes anything.
 void explainHoles(SurveyedPartition& surveyed, const Case& subject, const RunContext& context);
 
 /// `replica` is an index in `surveyed`. The account of an absent one starts empty.
 void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::size_t replica);
+
+/// In a compacted log a survey takes a gap for the cleaner's work. It becomes a hole if the replica's own account
+/// calls it missing, and another replica has batches there.
+void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context);
+
+/// A survey takes all that precedes the first segment of a tiered log for uploaded. What `uploads` deny becomes a hole.
+void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, const Settings& settings,
+                       const RunContext& context);
 
 } // namespace core

@@ -5,6 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/evidence/case_evidence.h"
+#include "core/health/account/circumstances.h"
 #include "core/health/account/partial_copy.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/replicas/absence_findings.h"
@@ -49,6 +50,19 @@ std::optional<EarlierSurvey> earlierSurveyOf(const ReplicaKey& replica, const Su
     const auto changed = earlier->changed.find(replica);
     return EarlierSurvey{surveyed->files[static_cast<std::size_t>(state - states.begin())], *state,
                          changed != earlier->changed.end() ? changed->second : std::set<Offset>()};
+}
+
+/// Of the offsets that no replica has intact.
+OffsetSet correctableOffsets(const SurveyedPartition& surveyed)
+{
+    OffsetSet correctable;
+    for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+        const ReplicaNeeds& needs = surveyed.comparison.needs[i];
+        if (!needs.lost.empty() && !needs.otherTopic) {
+            correctable = correctable | commonOffsets(OffsetSet(needs.lost), offsetsWithFlippedBit(surveyed.files[i]));
+        }
+    }
+    return correctable;
 }
 
 struct ReplicaPlace {
@@ -240,6 +254,7 @@ private:
             }
         }
         confirmBeginnings(surveyed.partition.replicas);
+        addMissingUploads(surveyed, *uploads_, settings, context_);
         for (const ContentConflict& conflict : compareContents(surveyed, options, context_)) {
             FindingDraft draft = draftOfLogDir("replica-diverged", Severity::Wrong, dir, {});
             draft.fact("other", escapeName(surveyed.files[conflict.other].shown)).fact("offset", conflict.offset);
@@ -294,6 +309,7 @@ private:
         const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
         ReplicaWords words{[&](std::size_t i) { return escapeName(surveyed.files[i].shown); }};
         words.markers = lostMarkersOf(surveyed);
+        words.correctable = correctableOffsets(surveyed);
         words.showsKeys = options.showsKeys;
         if (surveyed.partition.name.starts_with(kOffsetsTopic) && !surveyed.comparison.needs.empty() &&
             std::ranges::any_of(replicas, [](const ReplicaState& each) { return !each.holes.empty(); })) {
@@ -313,6 +329,7 @@ private:
     const std::shared_ptr<const ClusterState>& cluster_ = all_.metadata;
     const Listings& listed_ = all_.listings;
     std::shared_ptr<const ElectionRules> rules_;
+    std::shared_ptr<RemoteUploads> uploads_ = uploadsIn(case_, *brokers_.front());
     mutable std::set<std::pair<std::size_t, std::string>> reported_;            // the replicas that have a finding
     mutable std::map<std::size_t, std::optional<std::int64_t>> cleanShutdowns_; // by log dir
     mutable std::set<std::size_t> scrubbed_;                                    // the log dirs that were named as such

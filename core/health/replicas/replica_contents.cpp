@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/compare/compare.h"
+#include "core/health/replicas/replica_accounts.h"
 #include "core/health/replicas/replica_vote.h"
 #include "core/segment/decode.h"
 #include "core/segment/log_cursor.h"
@@ -83,6 +84,7 @@ public:
             return {};
         }
         if (isCompacted()) {
+            addMissingSegments(surveyed_, context_);
             dropCommonGaps();
         }
         const bool damaged =

@@ -34,12 +34,11 @@ public:
             }
         }
         lost_ = lost_ - outcome_.intact;
-        for (const LostMarker& each : words.markers) {
-            if (each.marker) {
-                lost_ = lost_ - OffsetSet({{each.marker->offset, each.marker->offset + 1}});
-                markersProven_ = true;
-            }
-        }
+        const OffsetSet regained = regainedOffsets(words.markers, lost_);
+        markersProven_ = !regained.empty();
+        lost_ = lost_ - regained;
+        correctable_ = commonOffsets(lost_, words.correctable);
+        lost_ = lost_ - correctable_;
     }
 
     void run(const ReplicaSink& sink) const
@@ -153,13 +152,33 @@ private:
 
     Text whereIntact(const std::vector<std::size_t>& targets) const
     {
+        return correctable_.empty()
+                   ? onOtherReplicas(targets)
+                   : sentence(CORE_TEXT("core", "%1 Restoring a flipped bit brings back %2."),
+                              {arg::text(onOtherReplicas(targets)), arg::text(offsetsPhrase(correctable_))});
+    }
+
+    /// The log of an absent replica may have been longer than any other.
+    bool wasAloneInSync(std::size_t i) const
+    {
+        const auto isInSync = [this](const ReplicaState& each) {
+            const ClusterPartition& state = partition_.assignment->state;
+            return std::ranges::count(state.isr, each.node) + std::ranges::count(state.elr, each.node) > 0;
+        };
+        const auto vouches = [&](const ReplicaState& each) { return !each.absent && isInSync(each); };
+        const bool mayHaveLed = replicas_[i].absent && partition_.assignment && !partition_.isMetadataLog();
+        return mayHaveLed && partition_.isComplete() && std::ranges::none_of(replicas_, vouches);
+    }
+
+    Text onOtherReplicas(const std::vector<std::size_t>& targets) const
+    {
         if (std::ranges::all_of(targets, [this](std::size_t i) { return needs(i).fills.empty(); })) {
             return sentence(
-                markersProven_ && lost_.empty()
+                markersProven_ && (lost_ | correctable_).empty()
                     ? CORE_TEXT("core", "These are transaction markers, and other files show their outcome.")
                     : CORE_TEXT("core", "No other replica has them intact."));
         }
-        const OffsetSet lost = lost_.empty() && startsEmpty(targets.front()) ? outcome_.lost() : lost_;
+        const OffsetSet lost = lost_.empty() && startsEmpty(targets.front()) ? outcome_.lost() : lost_ | correctable_;
         if (!lost.empty()) {
             return sentence(CORE_TEXT("core", "Other replicas have them intact, except for %1."),
                             {arg::text(offsetsPhrase(lost))});
@@ -329,7 +348,12 @@ private:
             partition_.assignment && std::ranges::count(partition_.assignment->state.adding, replicas_[i].node) > 0;
         const bool minor = replicas_[i].running || isNew || !damaged_.empty();
         FindingDraft draft = draftOf("replica-absent", minor ? Severity::Info : Severity::Degraded, i);
-        draft.phrase("offsets", offsetsPhrase(lacked(i))).phrase("intact", whereIntact({i}));
+        draft.phrase("offsets", offsetsPhrase(lacked(i)));
+        draft.phrase("intact", wasAloneInSync(i)
+                                   ? sentence(CORE_TEXT("core", "%1 No other replica was in sync, so later records and "
+                                                                "transaction markers may be lost."),
+                                              {arg::text(whereIntact({i}))})
+                                   : whereIntact({i}));
         if (needs(i).otherTopic) {
             draft.severity = Severity::Info;
             draft.variant("old-topic").fact("topicId", escapeName(replicas_[i].topicId));
@@ -450,7 +474,8 @@ private:
     const ReplicaWords& words_;
     const PartitionOutcome outcome_;
     std::vector<std::size_t> damaged_;
-    OffsetSet lost_; // of those, without the transaction markers that can be written again
+    OffsetSet lost_; // of those, without what a repair can correct, and the markers that it can write again
+    OffsetSet correctable_;
     bool markersProven_ = false;
 };
 

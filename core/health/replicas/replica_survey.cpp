@@ -3,10 +3,13 @@
 #include <algorithm>
 
 #include "core/base/hash.h"
+#include "core/format/valid_batch.h"
 #include "core/health/frame/sequence.h"
+#include "core/health/log/bit_flip.h"
 #include "core/health/log/offset_jump.h"
 #include "core/io/pages_behind.h"
 #include "core/payload/cluster_settings.h"
+#include "core/segment/batch_finder.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/decode.h"
 #include "core/segment/file_roles.h"
@@ -22,8 +25,8 @@ constexpr std::size_t kMostRuns = 200'000;
 
 Offset formerEndOf(const PartitionDir& partition, const ReplicaState& state)
 {
-    return std::max(
-        {state.end, checkpointedEnd(partition), state.epochs.empty() ? Offset{} : state.epochs.back().startOffset});
+    return std::max({endOfCutLog(partition, state.end).value_or(state.end), checkpointedEnd(partition),
+                     state.epochs.empty() ? Offset{} : state.epochs.back().startOffset});
 }
 
 std::optional<Offset> claimedStartOf(const PartitionDir& partition, Tri tiered)
@@ -388,7 +391,7 @@ private:
     const RunContext& context_;
     ReplicaState state_;
     OffsetSequence sequence_;
-    MisdirectedFinder misdirected_{files_, context_};
+    MisdirectedFinder misdirected_{files_, checkpointedEnd(files_), context_};
     std::vector<SegmentSpan> found_; // by it
     const Offset checkpointedEnd_ = checkpointedEnd(files_);
     const std::vector<Offset> ends_{files_.highWatermark.value_or(Offset{}), files_.recoveryPoint.value_or(Offset{}),
@@ -420,6 +423,37 @@ bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets)
         }
     }
     return false;
+}
+
+OffsetSet offsetsWithFlippedBit(const ReplicaFiles& replica)
+{
+    constexpr std::size_t kMostTries = 100; // a search takes one step for each bit of the batch
+    std::vector<OffsetSpan> spans;
+    std::size_t tries = 0;
+    const auto search = [&](const Segment& segment, std::uint64_t pos, std::uint64_t end) {
+        const Result<FileContent> log = pos < end ? openFile(replica.files, segment.log.name) : Error{};
+        while (log && pos < end && tries++ < kMostTries) {
+            const std::optional<BatchHeader> header = wholeEntryAt(log.value().bytes(), pos);
+            if (!header || header->magic != 2) {
+                return;
+            }
+            if (const auto flip = findBitFlip({*header, computeBatchCrc(log.value().bytes(pos, header->size), 2)})) {
+                const bool inDelta = flip->byte - pos - v2::kLastOffsetDelta.at < sizeof(std::int32_t);
+                spans.push_back(
+                    {header->baseOffset, inDelta ? header->baseOffset + header->count : header->nextOffset()});
+            }
+            pos = header->end();
+        }
+    };
+    auto run = replica.runs.begin();
+    for (const Segment& segment : replica.files.segments) {
+        std::uint64_t pos = 0;
+        for (; run != replica.runs.end() && run->segment == segment.base; ++run) {
+            search(segment, std::exchange(pos, run->pos + run->bytes), run->pos);
+        }
+        search(segment, pos, segment.log.size);
+    }
+    return OffsetSet(std::move(spans));
 }
 
 PartitionDir absentPartition(std::shared_ptr<const Directory> logDir, const std::string& dir,

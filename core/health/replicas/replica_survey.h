@@ -78,6 +78,8 @@ PartitionDir absentPartition(std::shared_ptr<const Directory> logDir, const std:
 ReplicaState stateOfBroker(const RootState& root);
 /// A run also spans the gaps that compaction leaves. True if the file cannot be read.
 bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets);
+/// The offsets of its corrupt batches in which one flipped bit explains the CRC mismatch.
+OffsetSet offsetsWithFlippedBit(const ReplicaFiles& replica);
 /// ReplicaState::indexAhead of a log that ends at `end`.
 bool isIndexAhead(const PartitionDir& partition, Offset end);
 /// The state of a replica whose directory is gone. If its broker was in sync, its checkpoint is of the current topic.

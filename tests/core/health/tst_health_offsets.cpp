@@ -2,6 +2,7 @@
 
 #include <QtTest/QtTest>
 
+#include "core/base/kafka_names.h"
 #include "tests/support/bytes.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
@@ -102,6 +103,7 @@ private Q_SLOTS:
     void tieredStorageStartsLater();
     void lastSegmentIsMissing();
     void snapshotTellsOfMore();
+    void foreignBatchesBeforeATornEnd();
     void logStartBehindTheEnd();
     void logStartInsideABatch();
     void emptySegments();
@@ -386,6 +388,27 @@ void TestHealthOffsets::snapshotTellsOfMore()
     QCOMPARE(text(evidence(result.only("seg-active-missing"), "missingOffsets")), text("10"));
     flipBit(files.at(kDir + "/" + segmentName(20, ".snapshot")), 20);
     QVERIFY(!checked(files, kDir).has("seg-active-missing"));
+}
+
+void TestHealthOffsets::foreignBatchesBeforeATornEnd()
+{
+    for (const bool clean : {true, false}) {
+        PartitionBuilder other;
+        other.segment().gap(700).records(5, 30).records(5, 30).records(5, 30);
+        const ByteVector page = other.files().at(other.path(0, ".log"));
+        Logs logs(clean);
+        ByteVector& log = logs.log(40);
+        const auto pos = logs.places[2][2].pos;
+        cutTo(log, pos);
+        log.insert(log.end(), page.begin(), page.end() - 20);
+        // After a crash the log may have grown beyond its checkpoints, so only the original proves anything.
+        QCOMPARE(run(logs).has("batch-misdirected"), clean);
+        logs.files["users-0/" + segmentName(0, ".log")] = page;
+        logs.files.at("replication-offset-checkpoint") = ofText("0\n2\norders 0 60\nusers 0 715\n");
+        const Checked result = run(logs);
+        QCOMPARE(result.only("batch-misdirected").places.at(0).filePos, std::uint64_t{pos});
+        QVERIFY(!result.has("batch-offset-gap"));
+    }
 }
 
 void TestHealthOffsets::logStartBehindTheEnd()
