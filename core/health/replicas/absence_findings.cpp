@@ -224,7 +224,8 @@ private:
         });
     }
 
-    /// Brokers with replicas whose files are nowhere. As many empty folders may be theirs.
+    /// Brokers with replicas whose files are nowhere. The empty folders may be theirs, if there is one for each, or as
+    /// many for each as another broker has log dirs.
     void reportUnseenBrokers() const
     {
         const ClusterState* const metadata = cluster_.metadata.get();
@@ -238,11 +239,12 @@ private:
         const Broker& first = *cluster_.brokers.front();
         const std::size_t logDir = first.logDirs.front();
         const std::vector<std::string> empty = possibleLogDirs();
-        if (unseen.size() == empty.size()) {
+        const std::size_t disks = empty.size() == unseen.size() ? 1 : first.logDirs.size();
+        if (unseen.size() * disks == empty.size()) {
             for (std::size_t i = 0; i < unseen.size(); ++i) {
                 Finding finding =
-                    emptyLogDirFinding(unseen[i], escapeName(empty[i]), first.kraft ? escapeName(first.clusterId) : "",
-                                       counts.at(unseen[i]));
+                    emptyLogDirFinding(unseen[i], escapeName(empty[i * disks]),
+                                       first.kraft ? escapeName(first.clusterId) : "", counts.at(unseen[i]));
                 sink_(logDir, withEmptyStart(std::move(finding), unseen[i], metadata));
             }
             return;

@@ -118,7 +118,7 @@ private:
             SurveyedPartition surveyed = survey(dir, places, options.earlier);
             report(surveyed, options);
             const auto differs = [](const ReplicaNeeds& needs) {
-                return !needs.fills.empty() || !needs.lost.empty() || needs.divergedAt || needs.otherTopic;
+                return needs.lacksAny() || needs.divergedAt || needs.otherTopic;
             };
             if (std::ranges::any_of(surveyed.comparison.needs, differs) || options.kept.contains(dir) ||
                 std::ranges::any_of(surveyed.partition.replicas, &ReplicaState::hasDeletedKeys)) {
@@ -131,10 +131,11 @@ private:
     std::map<std::string, std::size_t> absentOf(const Broker& broker) const
     {
         std::map<std::string, std::size_t> absent = all_.absent.at(&broker).logDirs;
-        if (cluster_ != nullptr && broker.nodeId && cluster_->quorum.voters.contains(*broker.nodeId) &&
-            !hasPartition(broker, listed_, kClusterMetadataDir) && std::ranges::any_of(listed_, [](const auto& each) {
-                return each.second.dirs.size() > 1 && each.second.has(kClusterMetadataDir);
-            })) {
+        const bool votes = cluster_ != nullptr && broker.nodeId && cluster_->quorum.voters.contains(*broker.nodeId);
+        const auto mixesThem = [](const auto& each) {
+            return each.second.dirs.size() > 1 && each.second.has(kClusterMetadataDir);
+        };
+        if (votes && !hasPartition(broker, listed_, kClusterMetadataDir) && std::ranges::any_of(listed_, mixesThem)) {
             absent.emplace(kClusterMetadataDir, broker.logDirs.front());
         }
         return absent;
@@ -170,10 +171,11 @@ private:
         }
         std::erase_if(places, [this](const auto& each) {
             const std::optional<PartitionDirName> name = parsePartitionDirName(each.first);
-            return each.second.size() < 2 || !name || name->state != PartitionDirState::Live ||
-                   std::ranges::none_of(each.second, [&](const ReplicaPlace& place) {
-                       return case_.logDirs()[place.logDir].viewOf(each.first) != nullptr;
-                   });
+            const bool live = name && name->state == PartitionDirState::Live;
+            const auto isInView = [&](const ReplicaPlace& place) {
+                return case_.logDirs()[place.logDir].viewOf(each.first) != nullptr;
+            };
+            return each.second.size() < 2 || !live || std::ranges::none_of(each.second, isInView);
         });
         return places;
     }
@@ -347,7 +349,8 @@ SurveyedPartition surveyInCluster(const Case& subject, std::size_t logDir, const
     const Broker& own = subject.brokerOf(logDir);
     std::vector<const Broker*> brokers;
     for (const Broker& broker : subject.brokers()) {
-        if (&broker == &own || (!broker.successor && !own.successor && broker.clusterId == own.clusterId)) {
+        const bool isPeer = !broker.successor && !own.successor && broker.clusterId == own.clusterId;
+        if (&broker == &own || isPeer) {
             brokers.push_back(&broker);
         }
     }
@@ -400,8 +403,8 @@ ReplicaState brokerStateOf(const Case& subject, std::size_t logDir, const RootSt
         }
         // A metadata.log.dir has no checkpoints, and gets no clean shutdown file.
         const auto its = readRoot(directory);
-        if (its && (its.value()->cleanMarker || !its.value()->recoveryPoints.entries.empty()) &&
-            stateOfBroker(*its.value()).cleanShutdown != state.cleanShutdown) {
+        const bool holdsData = its && (its.value()->cleanMarker || !its.value()->recoveryPoints.entries.empty());
+        if (holdsData && stateOfBroker(*its.value()).cleanShutdown != state.cleanShutdown) {
             state.cleanShutdown = -1;
         }
     }
@@ -434,11 +437,15 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& subject, c
     };
     const bool alone = nodes.size() == 1; // even if the copy lacks meta.properties
     const auto isPartial = [&](std::size_t i) { return lacksSegments(subject, i, lastName(finding.partition())); };
+    const auto isComparable = [&](const Broker& each) {
+        if (&each == &broker) {
+            return true;
+        }
+        return (isScrubbed(broker) || !isScrubbed(each)) && std::ranges::none_of(each.logDirs, isPartial);
+    };
     std::erase_if(nodes, [&](std::int32_t node) {
         return alone || std::ranges::any_of(subject.brokers(), [&](const Broker& each) {
-                   return each.clusterId == broker.clusterId && each.nodeId == node &&
-                          (isScrubbed(broker) || !isScrubbed(each)) &&
-                          (&each == &broker || std::ranges::none_of(each.logDirs, isPartial));
+                   return each.clusterId == broker.clusterId && each.nodeId == node && isComparable(each);
                });
     });
     return nodes;

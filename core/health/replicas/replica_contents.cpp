@@ -86,6 +86,7 @@ public:
         if (isCompacted()) {
             addMissingSegments(surveyed_, context_);
             dropCommonGaps();
+            surveyed_.comparison = compareReplicas(surveyed_.partition);
         }
         const bool damaged =
             std::ranges::any_of(replicas_, [](const ReplicaState& each) { return !each.holes.empty(); });
@@ -118,6 +119,12 @@ private:
     /// Whether a gap counts as a hole depends on the segments around it. No replica can fill one that all have.
     void dropCommonGaps()
     {
+        const auto isCorrupt = [](const ReplicaState& each) {
+            return std::ranges::any_of(each.holes, &ReplicaHole::bytes);
+        };
+        if (std::ranges::any_of(replicas_, isCorrupt)) { // those bytes may have held the batches
+            return;
+        }
         for (ReplicaState& replica : replicas_) {
             std::vector<ReplicaHole> holes = replica.holes;
             std::erase_if(holes, [this](const ReplicaHole& hole) {
@@ -125,16 +132,11 @@ private:
                     return intactUntil(each, hole.offsets.from) >= hole.offsets.to;
                 };
                 const auto fills = [&](const ReplicaFiles& each) { return hasBatchIn(each, hole.offsets); };
-                const auto isCorrupt = [](const ReplicaState& each) {
-                    return std::ranges::any_of(each.holes, &ReplicaHole::bytes);
-                };
-                return hole.bytes == 0 && hole.offsets.from >= furthestCleaned(surveyed_) &&
-                       std::ranges::any_of(replicas_, spans) && std::ranges::none_of(surveyed_.files, fills) &&
-                       std::ranges::none_of(replicas_, isCorrupt);
+                return hole.offsets.from >= furthestCleaned(surveyed_) && std::ranges::any_of(replicas_, spans) &&
+                       std::ranges::none_of(surveyed_.files, fills);
             });
             replica.holes = std::move(holes);
         }
-        surveyed_.comparison = compareReplicas(surveyed_.partition);
     }
 
     bool digestsDiffer() const
@@ -327,13 +329,14 @@ bool RecordComparisons::isSeconded(std::size_t replica, std::size_t against, Off
         return false;
     }
     for (std::size_t third = 0; third < surveyed_.files.size(); ++third) {
-        if (third == replica || third == against || !canTestify(surveyed_, third, offset) ||
-            conflictOf(replica, third)) {
+        const bool isParty = third == replica || third == against;
+        if (isParty || !canTestify(surveyed_, third, offset) || conflictOf(replica, third)) {
             continue;
         }
         const Lack own = lackOf(replica, third);
         const Lack theirs = lackOf(third, replica);
-        if ((own.known || theirs.known) && !own.keys && !theirs.keys) {
+        const bool differ = own.keys || theirs.keys;
+        if (!differ && (own.known || theirs.known)) {
             return true;
         }
     }

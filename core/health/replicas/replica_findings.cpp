@@ -59,12 +59,14 @@ private:
     bool isDamaged(std::size_t i) const
     {
         const ReplicaState& replica = replicas_[i];
-        const bool lacksAny = !needs(i).fills.empty() || !needs(i).lost.empty();
-        if (startsEmpty(i) || needs(i).dropsTail || !lacksAny || !needsRestoring(partition_, comparison_, i)) {
+        if (startsEmpty(i) || needs(i).dropsTail) { // these have findings of their own
             return false;
         }
-        return replica.lostItsEnd() || partition_.isMetadataLog() ||
-               (!needs(i).outdated && firstLacked(i) < replica.end);
+        if (!needs(i).lacksAny() || !needsRestoring(partition_, comparison_, i)) {
+            return false;
+        }
+        const bool hasHole = !needs(i).outdated && firstLacked(i) < replica.end;
+        return hasHole || replica.lostItsEnd() || partition_.isMetadataLog();
     }
 
     /// Then records above the checkpointed high watermarks can be acknowledged and still be discarded.
@@ -93,8 +95,16 @@ private:
     bool keepsItsTail(std::size_t i) const
     {
         const ReplicaState& replica = replicas_[i];
-        return replica.tail.bytes > 0 &&
-               (replica.tail.survivesRecovery() || (!replica.recoveryCut && replica.cleanShutdown));
+        const bool skipsRecovery = !replica.recoveryCut && replica.cleanShutdown;
+        return replica.tail.bytes > 0 && (skipsRecovery || replica.tail.survivesRecovery());
+    }
+
+    /// Something wrong stays in it, however much it fetches.
+    bool keepsDamage(std::size_t i) const
+    {
+        const ReplicaState& replica = replicas_[i];
+        return replica.extraKeys || keepsItsTail(i) ||
+               std::ranges::any_of(replica.holes, &ReplicaHole::survivesRecovery);
     }
 
     /// It cannot be elected, and all that it lacks or truncates at startup is at its end, where it fetches.
@@ -102,8 +112,7 @@ private:
     {
         const ReplicaState& replica = replicas_[i];
         return firstLacked(i) >= replica.recoveryCut.value_or(replica.end) && needs(i).electable == false &&
-               !replica.extraKeys && !keepsItsTail(i) &&
-               std::ranges::none_of(replica.holes, &ReplicaHole::survivesRecovery);
+               !keepsDamage(i);
     }
 
     Text keysPhrase(const ExtraKeys& keys) const
@@ -328,7 +337,7 @@ private:
         } else {
             describeLoss(draft);
         }
-        if (!replica.cleanShutdown && !replica.running && replica.holes.empty() && replica.end > replica.start) {
+        if (replica.hasCrashed() && replica.holes.empty() && replica.end > replica.start) {
             draft.variant(needs(i).fills.empty() ? "copied-or-lost" : "unclean-end");
         }
         if (!lost_.empty() && !draft.evidence.find("lostOffsets")) {
@@ -376,6 +385,15 @@ private:
         return draft;
     }
 
+    bool mayHaveLostUnflushed(std::size_t i) const
+    {
+        const ReplicaState& replica = replicas_[i];
+        if (!replica.hasCrashed() || !replica.node || needs(i).outdated) {
+            return false;
+        }
+        return replica.end > replica.start || replica.end >= comparison_.committed;
+    }
+
     std::optional<FindingDraft> lag(std::size_t i) const
     {
         const ReplicaState& replica = replicas_[i];
@@ -395,8 +413,7 @@ private:
         } else if (replica.ledWithoutWriting() && replica.end < comparison_.committed) {
             warnOfDiscard(draft, i, replica.end);
             draft.variant("elected");
-        } else if (!replica.cleanShutdown && replica.node && !needs(i).outdated &&
-                   (replica.end > replica.start || replica.end >= comparison_.committed)) {
+        } else if (mayHaveLostUnflushed(i)) {
             warnOfDiscard(draft, i, replica.end);
             draft.variant("power-loss");
         } else if (replica.end >= comparison_.committed && !(electsUncleanly() && isOutOfSync(i))) {
@@ -440,8 +457,8 @@ private:
         const Offset acknowledged = std::min(replica.highWatermark.value_or(replica.end), replica.end);
         // A running broker may be about to truncate what is above its high watermark.
         const bool leads = partition_.assignment && reference.node == partition_.assignment->state.leader;
-        const bool settled = (!replica.running || at < acknowledged) &&
-                             (!reference.running || leads || at < reference.highWatermark.value_or(at));
+        const bool referenceStays = !reference.running || leads || at < reference.highWatermark.value_or(at);
+        const bool settled = referenceStays && (!replica.running || at < acknowledged);
         const bool knowsTopic = partition_.assignment && !partition_.assignment->topicId.empty();
         if (needs(i).otherTopic ? knowsTopic || !needs(i).fills.empty() : at >= replica.end || !settled) {
             return std::nullopt;
@@ -531,8 +548,10 @@ bool ReplicaOutcome::explains(const Finding& local) const
 
 void ReplicaOutcome::cap(Finding& local) const
 {
-    if (local.severity >= Severity::Loss && !local.has(Trait::Replicas | Trait::OutlivesFetching) &&
-        (refetched_ || (local.severity == Severity::Loss && local.cost.records == 0))) {
+    if (local.severity < Severity::Loss || local.has(Trait::Replicas | Trait::OutlivesFetching)) {
+        return;
+    }
+    if (refetched_ || (local.severity == Severity::Loss && local.cost.records == 0)) {
         local.severity = std::max(local.severity, severity_);
         local.cost = {};
     }

@@ -243,6 +243,24 @@ private:
         return first;
     }
 
+    /// From where the others have the log without a gap. A replica that ends before the newer ones start only holds
+    /// what retention or tiered storage has taken from those.
+    Offset sharedStartOfOthers(std::size_t target) const
+    {
+        std::vector<OffsetSpan> logs;
+        for (std::size_t i = 0; i < replicas_.size(); ++i) {
+            if (isDonor(i, target)) {
+                logs.push_back({replicas_[i].start, replicas_[i].end});
+            }
+        }
+        std::ranges::sort(logs, std::greater(), &OffsetSpan::to);
+        Offset first = logs.empty() ? result_.end : std::min(result_.end, logs.front().from);
+        for (const OffsetSpan& log : logs) {
+            first = log.to >= first ? std::min(first, log.from) : first;
+        }
+        return first;
+    }
+
     void findFills(std::size_t target)
     {
         const ReplicaState& replica = replicas_[target];
@@ -255,13 +273,14 @@ private:
         };
         const Offset others = firstOffsetOfOthers(target);
         const bool startsEmpty = replica.absent || needs.otherTopic;
-        needs.outdated = !startsEmpty && replica.end < others && !needs.divergedAt && !partition_.partialCopies;
+        const Offset anew = partition_.partialCopies ? others : sharedStartOfOthers(target);
+        needs.outdated = !startsEmpty && replica.end < anew && !needs.divergedAt && !partition_.partialCopies;
         const bool mustFollow = needs.electable.value_or(partition_.followsCopies && target == 0);
         needs.dropsTail = needs.divergedAt && mustFollow && !replica.running &&
                           *needs.divergedAt < std::min(result_.committed, result_.end);
         if (startsEmpty || needs.outdated) {
             const Offset end = replica.absent ? std::max(result_.end, replica.formerEnd) : result_.end;
-            lose(fill(target, {others, end}, replicas_[result_.reference]), {});
+            lose(fill(target, {anew, end}, replicas_[result_.reference]), {});
             return;
         }
         for (const ReplicaHole& hole : replica.holes) {

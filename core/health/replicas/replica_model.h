@@ -62,6 +62,7 @@ struct ReplicaState {
     OffsetSet explained = {};                // of its holes, what its account does not call corrupt or missing
 
     bool isCopy() const { return place == kCopy; }
+    bool hasCrashed() const { return !running && !cleanShutdown; }
     /// Its own files show that it was longer.
     bool lostItsEnd() const { return !running && (formerEnd > end || tail.bytes > 0); }
     /// It was elected at its log end, and nothing was written since.
@@ -115,6 +116,8 @@ struct ReplicaNeeds {
     bool manual = false;                   // a restore would drop valid batches that no other replica has
     std::vector<ReplicaFill> fills = {};   // in order
     std::vector<OffsetSpan> lost = {};     // no replica has these intact
+
+    bool lacksAny() const { return !fills.empty() || !lost.empty(); }
 };
 
 struct ReplicaComparison {

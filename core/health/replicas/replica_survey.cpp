@@ -172,6 +172,15 @@ private:
         return next != replica_.foreign.begin() && std::prev(next)->segment == segment && pos < std::prev(next)->end;
     }
 
+    bool endsLogWithWrongBit(const Segment& segment, const BatchHeader& header, Offset expected) const
+    {
+        if (!segment.isActive() || header.end() != segment.log.size) {
+            return false;
+        }
+        const bool followsValid = header.pos.value == 0 || afterValid_ == Place(segment.base, header.pos.value);
+        return followsValid && jumpsByOneBit(header, expected, files_, ends_, isCompacted());
+    }
+
     /// Batches that must not take part in the sequence of offsets, because they would displace the log's own.
     bool isStray(const Segment& segment, const WalkedBatch& batch)
     {
@@ -185,10 +194,8 @@ private:
         }
         const std::optional<Offset> end = segment.nextBase ? segment.nextBase : provenEnd(header);
         const Offset expected = std::max(expected_, segment.base);
-        const bool jumps = segment.isActive() && header.end() == segment.log.size &&
-                           (pos == 0 || afterValid_ == Place(segment.base, pos)) &&
-                           jumpsByOneBit(header, expected, files_, ends_, isCompacted());
-        if (((end && header.baseOffset >= *end && header.baseOffset != expected) || jumps) && !header.isLegacy()) {
+        const bool leapsOverEnd = end && header.baseOffset >= *end && header.baseOffset != expected;
+        if (!header.isLegacy() && (leapsOverEnd || endsLogWithWrongBit(segment, header, expected))) {
             misplaced_.emplace_back(segment.base, pos);
             return true;
         }
@@ -238,7 +245,8 @@ private:
             addDigest({segment.base, header.lastOffset.value / BlockDigest::kOffsets,
                        hashOf(static_cast<std::uint64_t>(header.lastOffset.value), content)});
         }
-        if (adjacent && runs_.back().epoch == header.partitionLeaderEpoch && (from == before || isCompacted())) {
+        const bool goesOn = from == before || isCompacted();
+        if (adjacent && goesOn && runs_.back().epoch == header.partitionLeaderEpoch) {
             runs_.back().bytes += header.size;
             runs_.back().offsets.to = header.nextOffset();
             runs_.back().single = false;
@@ -260,28 +268,45 @@ private:
 
     bool isCompacted() const { return options_.compacted || state_.cleanedTo > Offset{}; }
 
+    /// With the leader epoch checkpoint.
+    bool disagrees(const BatchRun& run) const
+    {
+        const auto differsAt = [&](Offset offset) { return state_.epochAt(offset).value_or(run.epoch) != run.epoch; };
+        return run.epoch >= 0 && (differsAt(run.offsets.from) || differsAt(run.offsets.to + -1));
+    }
+
+    /// A neighbour that agrees with the checkpoint has an epoch that cannot stand on that side of it.
+    bool breaksOrder(const BatchRun& run) const
+    {
+        const auto isLower = [&](const BatchRun& next) {
+            return next.epoch >= 0 && next.epoch < run.epoch && !disagrees(next);
+        };
+        const auto isHigher = [&](const BatchRun& previous) {
+            return previous.epoch > run.epoch && !disagrees(previous) && previous.offsets.to != run.offsets.from;
+        };
+        if (&run != &runs_.back() && isLower(*(&run + 1))) {
+            return true;
+        }
+        return &run != runs_.data() && isHigher(*(&run - 1));
+    }
+
+    bool isOutlier(const BatchRun& run) const
+    {
+        if (state_.running) {
+            return false;
+        }
+        if (!run.single) {
+            return disagrees(run) && breaksOrder(run);
+        }
+        const bool losesEpoch = run.epoch < 0 && &run != runs_.data() && (&run - 1)->epoch >= 0;
+        return disagrees(run) || losesEpoch;
+    }
+
     /// No checksum covers the epoch of a batch or the checkpoint. If the two agree except for single batches, or
     /// for batches that break the order of epochs, those do not belong. Otherwise the checkpoint is, and the batches
     /// alone tell the history.
     void settleEpochs()
     {
-        const auto disagrees = [this](const BatchRun& run) {
-            const auto differsAt = [&](Offset offset) {
-                return state_.epochAt(offset).value_or(run.epoch) != run.epoch;
-            };
-            return run.epoch >= 0 && (differsAt(run.offsets.from) || differsAt(run.offsets.to + -1));
-        };
-        const auto breaksOrder = [&](const BatchRun& run) {
-            const BatchRun* const next = &run == &runs_.back() ? nullptr : &run + 1;
-            const BatchRun* const previous = &run == runs_.data() ? nullptr : &run - 1;
-            return (next != nullptr && next->epoch >= 0 && next->epoch < run.epoch && !disagrees(*next)) ||
-                   (previous != nullptr && previous->epoch > run.epoch && !disagrees(*previous) &&
-                    previous->offsets.to != run.offsets.from);
-        };
-        const auto isOutlier = [&](const BatchRun& run) {
-            const bool losesEpoch = run.epoch < 0 && &run != runs_.data() && (&run - 1)->epoch >= 0;
-            return !state_.running && (run.single ? disagrees(run) || losesEpoch : disagrees(run) && breaksOrder(run));
-        };
         if (!state_.epochs.empty() &&
             std::ranges::all_of(runs_, [&](const BatchRun& run) { return !disagrees(run) || isOutlier(run); })) {
             std::vector<BatchRun> kept;
@@ -304,6 +329,19 @@ private:
         }
     }
 
+    /// Whether the next start truncates the whole log at corrupt bytes in this segment.
+    bool recoveryCutsLogIn(const Segment& segment) const
+    {
+        if (!files_.root->known || state_.running) {
+            return false;
+        }
+        if (!segment.index) { // it is recovered first, and on its own: the later ones stay
+            return segment.isActive();
+        }
+        return !files_.root->cleanMarker &&
+               segment.nextBase.value_or(Offset{INT64_MAX}) > files_.recoveryPoint.value_or(Offset{});
+    }
+
     /// What stands between two places. Sets where log recovery stops, if it reads those bytes.
     ReplicaHole holeBetween(const Place& from, const Place& to, OffsetSpan offsets)
     {
@@ -316,12 +354,7 @@ private:
              segment != files_.segments.end() && segment->base <= to.first; ++segment) {
             const std::uint64_t bytes = (segment->base == to.first ? to.second : segment->log.size) -
                                         (segment->base == from.first ? from.second : 0);
-            // A segment without an index is recovered first, and on its own: the later ones stay.
-            const bool recovered = !segment->index
-                                       ? segment->isActive()
-                                       : !files_.root->cleanMarker && segment->nextBase.value_or(Offset{INT64_MAX}) >
-                                                                          files_.recoveryPoint.value_or(Offset{});
-            if (bytes > 0 && recovered && files_.root->known && !state_.running && !state_.recoveryCut) {
+            if (bytes > 0 && !state_.recoveryCut && recoveryCutsLogIn(*segment)) {
                 state_.recoveryCut = std::max(offsets.from, segment->base);
             }
             hole.bytes += bytes;
@@ -332,8 +365,10 @@ private:
     /// Compaction leaves gaps, but keeps the first base offset.
     bool isGapMissing(OffsetSpan gap, Offset before, Offset after) const
     {
-        return !isCompacted() || gap.from < files_.segments.front().base ||
-               (!state_.running && isGapDoubtful(files_, gap, before, after, state_.cleanedTo));
+        if (!isCompacted() || gap.from < files_.segments.front().base) {
+            return true;
+        }
+        return !state_.running && isGapDoubtful(files_, gap, before, after, state_.cleanedTo);
     }
 
     /// A replica that has the earlier offsets is the second witness for a broker that has crashed.
@@ -560,7 +595,7 @@ SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Set
         }
         // Without root files, no cleaner checkpoint tells whether and how far the topic is compacted.
         const CleanupPolicy policy = cleanupPolicyOf(files, settings);
-        options.compacted = options.compacted || policy.everCompacted || (!anyRoot && !policy.known);
+        options.compacted |= policy.everCompacted || (!anyRoot && !policy.known);
         options.cleanedTo =
             std::max(options.cleanedTo, policy.everCompacted && !anyRoot ? files.segments.back().base
                                                                          : files.cleanerPoint.value_or(Offset{}));
