@@ -207,7 +207,33 @@ std::optional<MisdirectedBatches> MisdirectedFinder::judgeLeap(const Segment& se
         }
     }
     const bool closed = partition_.root->cleanMarker && partition_.recoveryPoint;
-    return closed ? std::optional(MisdirectedBatches{leap, island.second}) : std::nullopt;
+    return closed
+               ? std::optional(MisdirectedBatches{leap, island.second, {}, MisdirectedBatches::Proof::BeyondClosedLog})
+               : std::nullopt;
+}
+
+/// The last island leads exactly to where the segment must end, and all of this one is too high to stand before it.
+bool MisdirectedFinder::displacesEnd(const Segment& segment, const FileContent& log, Span island, Span last) const
+{
+    const bool anchored = last.second == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
+    if (!anchored || island == last || island.second - island.first > kMostIslandBytes) {
+        return false;
+    }
+    const std::optional<BatchHeader> following = validBatchAt(log.bytes(), last.first);
+    std::optional<BatchHeader> batch = validBatchAt(log.bytes(), island.first);
+    if (!following || !batch) {
+        return false;
+    }
+    // Otherwise a damaged header can explain it, here or there.
+    const std::optional<BatchHeader> second = validBatchAt(log.bytes(), following->end());
+    const bool goesOn = second && second->baseOffset == following->nextOffset();
+    if (!goesOn || (island.first == 0 && !leapsFrom(segment.base, *batch))) {
+        return false;
+    }
+    while (batch && batch->lastOffset >= following->baseOffset && batch->end() < island.second) {
+        batch = validBatchAt(log.bytes(), batch->end());
+    }
+    return batch && batch->lastOffset >= following->baseOffset;
 }
 
 std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& segment)
@@ -241,6 +267,9 @@ std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& seg
                   &another == &island ? std::nullopt : validBatchAt(log.value().bytes(), another.first));
         if (!found && island.first <= leap && leap < island.second) {
             found = judgeLeap(segment, log.value(), island, leap);
+        }
+        if (!found && displacesEnd(segment, log.value(), island, islands.back())) {
+            found = MisdirectedBatches{island.first, island.second, {}, MisdirectedBatches::Proof::LowerOffsetsFollow};
         }
         if (found) {
             all.push_back(std::move(*found));

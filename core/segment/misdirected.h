@@ -1,16 +1,19 @@
 #pragma once
 // A disk that writes a page to the wrong place leaves a few valid batches of another log between corrupt bytes. Their
 // offsets can fit by chance, most of all if they come from another partition of the same topic. What proves them
-// foreign is their original in the same log dir, or a leap beyond the offset at which the broker closed the log.
+// foreign is their original in the same log dir, or offsets that the end of the segment rules out.
 
 #include "core/segment/walk.h"
 
 namespace core {
 
 struct MisdirectedBatches {
+    enum class Proof : std::uint8_t { Original, BeyondClosedLog, LowerOffsetsFollow };
+
     std::uint64_t pos = 0;
     std::uint64_t end = 0;
-    std::string original = {}; // the path of its segment in the log dir; empty: they lie beyond the closed log
+    std::string original = {}; // the path of its segment in the log dir
+    Proof proof = Proof::Original;
 };
 
 /// Follows the walk of one partition.
@@ -35,6 +38,7 @@ private:
                                             const std::optional<BatchHeader>& own);
     std::optional<MisdirectedBatches> judgeLeap(const Segment& segment, const FileContent& log, Span island,
                                                 std::uint64_t leap);
+    bool displacesEnd(const Segment& segment, const FileContent& log, Span island, Span last) const;
 
     const PartitionDir& partition_;
     Offset knownEnd_;

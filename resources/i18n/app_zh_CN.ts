@@ -24150,10 +24150,6 @@
         <translation>损坏的字节数</translation>
     </message>
     <message>
-        <source>Valid batches next to corrupt bytes are an exact copy of batches in another segment of the log dir, or leap beyond the offset at which the log was closed. Log recovery can keep them, and consumers then read them.</source>
-        <translation>紧邻损坏字节的有效批次与日志目录中另一个日志段的批次完全相同，或者跳到了日志关闭时的偏移量之后。日志恢复可能保留它们，消费者随后就会读到。</translation>
-    </message>
-    <message>
         <source>The valid batches at position {position} of segment {segment} are not from this log: they follow an offset gap, and the broker closed the log before them, at offset {logEnd}.</source>
         <translation>日志段 {segment} 中位置 {position} 处的有效批次不属于此日志：它们前面有偏移量空缺，而 broker 在它们之前的偏移量 {logEnd} 处就已关闭日志。</translation>
     </message>
@@ -24182,10 +24178,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 Restoring a flipped bit brings back %2.</source>
-        <translation>%1恢复翻转位即可找回%2。</translation>
-    </message>
-    <message>
         <source>%1 No other replica was in sync, so later records and transaction markers may be lost.</source>
         <translation>%1其他副本都不在同步状态，因此之后的记录和事务标记可能已丢失。</translation>
     </message>
@@ -24202,6 +24194,18 @@
     <message>
         <source>It may have the records that seem to be missing.</source>
         <translation>其他副本可能还有这些疑似缺失的记录。</translation>
+    </message>
+    <message>
+        <source>Valid batches next to corrupt bytes are an exact copy of batches in another segment of the log dir, or have offsets that the end of the segment rules out. Log recovery can keep them, and consumers then read them.</source>
+        <translation>紧邻损坏字节的有效批次与日志目录中另一个日志段的批次完全相同，或者其偏移量与日志段的末尾相矛盾。日志恢复可能保留它们，消费者随后就会读到。</translation>
+    </message>
+    <message>
+        <source>The valid batches at position {position} of segment {segment} do not belong there: lower offsets follow them, and those lead exactly to the end of the segment.</source>
+        <translation>日志段 {segment} 中位置 {position} 处的有效批次不属于此处：它们后面是更低的偏移量，而这些偏移量恰好延续到日志段末尾。</translation>
+    </message>
+    <message>
+        <source>%1 A repair can correct %2.</source>
+        <translation>%1修复可以纠正%2。</translation>
     </message>
 </context>
 <context>
@@ -25302,6 +25306,10 @@
     <message>
         <source>Save These Bytes…</source>
         <translation>保存这些字节…</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
     </message>
 </context>
 <context>
@@ -29105,6 +29113,10 @@ Uses Qt %1.</source>
     <message>
         <source>Offset %1 is one of them.</source>
         <translation>偏移量 %1 是其中之一。</translation>
+    </message>
+    <message>
+        <source>wrong header</source>
+        <translation>批次头有误</translation>
     </message>
 </context>
 <context>

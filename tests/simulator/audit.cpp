@@ -533,6 +533,11 @@ private:
         const bool repaired = logsOf(session_.files, partition) != logsOf(damaged_.files, partition);
         const bool stillWarned = warningAbout(session_.after, partition) != nullptr && !(recoverable && repaired);
         verdict_.recoverable = verdict_.recoverable && recoverable;
+        // Of two replicas, one may have lost keys or the other their tombstones. The answer says just that.
+        const bool keysAreDisputed = std::ranges::any_of(session_.after, [&partition](const Problem& problem) {
+            return problem.id == "replica-diverged" && problem.partition == partition.dir() &&
+                   problem.sentence.ends_with(" lacks.");
+        });
         const auto isOutOfSight = [&](const Harm& harm) {
             return (session_.uncompared && truth.needsContents(harm)) ||
                    (session_.sawOneReplica && truth.needsOtherReplicas(harm));
@@ -552,7 +557,8 @@ private:
             const bool named =
                 isGone && warned && !givenUp.contains(harm.offset - 1) && !givenUp.contains(harm.offset + 1);
             const bool knowable = (harm.cause < 0 || truth.isKnowable(harm.cause)) && !isOutOfSight(harm);
-            const bool told = named || stillWarned || isAnnounced(harm, truth, partition, session_);
+            const bool undecidable = keysAreDisputed && partition.replicas.size() == 2 && truth.needsContents(harm);
+            const bool told = named || stillWarned || undecidable || isAnnounced(harm, truth, partition, session_);
             if (knowable && !told) {
                 violate("", harm, partition);
             }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/byte_cursor.h"
+#include "core/base/kafka_names.h"
 #include "core/insight/record_range.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/setting_value.h"
@@ -85,6 +86,13 @@ std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition)
                          std::ranges::is_sorted(entries, {}, &EpochEntry::epoch);
     return ordered && !entries.empty() && entries.front().startOffset >= Offset{0} ? entries
                                                                                    : std::vector<EpochEntry>();
+}
+
+bool hasEpochFileWithContent(const PartitionDir& partition)
+{
+    return std::ranges::any_of(partition.files, [](const NamedFile& file) {
+        return file.entry.name == kLeaderEpochFile && file.entry.size > 0;
+    });
 }
 
 std::vector<Witness> endWitnessesOf(const PartitionDir& partition)

@@ -12,6 +12,9 @@ inline constexpr std::int64_t kMostMissingOffsets = std::int64_t{1} << 40;
 /// Empty if the file is missing or cannot be a history.
 std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition);
 
+/// A broker writes the header of that file even if it has no entries.
+bool hasEpochFileWithContent(const PartitionDir& partition);
+
 /// The recovery point, the high watermark, and the producer snapshots above the last base offset.
 std::vector<Witness> endWitnessesOf(const PartitionDir& partition);
 /// The highest offset that one of those, or the name of another file, shows the log to have reached.

@@ -337,7 +337,7 @@ const CheckRow kLogRows[] = {
                   kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows}},
     {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches of another log"),
               CORE_TEXT("core", "Valid batches next to corrupt bytes are an exact copy of batches in another segment "
-                                "of the log dir, or leap beyond the offset at which the log was closed. Log recovery "
+                                "of the log dir, or have offsets that the end of the segment rules out. Log recovery "
                                 "can keep them, and consumers then read them."),
               "health checks 4"},
      .traits = Trait::CorruptLog | Trait::Misdirected,
@@ -362,7 +362,11 @@ const CheckRow kLogRows[] = {
      .variants = {{.variant = "beyond-end",
                    .message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} are "
                                                  "not from this log: they follow an offset gap, and the broker closed "
-                                                 "the log before them, at offset {logEnd}.")}}}},
+                                                 "the log before them, at offset {logEnd}.")}},
+                  {.variant = "too-high",
+                   .message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} do not "
+                                                 "belong there: lower offsets follow them, and those lead exactly to "
+                                                 "the end of the segment.")}}}},
     {.info = {"log-size-limit", Depth::Glance, CORE_TEXT("core", "Segment larger than 2 GiB"),
               CORE_TEXT("core", "Positions in a segment are 32-bit integers. The broker cannot open a .log file larger "
                                 "than 2147483647 bytes and fails to start."),

@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "core/format/batch_layout.h"
+#include "core/health/account/witnesses.h"
 #include "core/health/frame/batch_places.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/leader_epoch_glance.h"
@@ -22,10 +23,7 @@ constexpr std::int32_t kAbsurdStep = 1'000'000; // elections between two batches
 /// later. The start never passes the high watermark, and the broker leaves a file that lists zero entries.
 bool mayHaveJustDeletedAll(const PartitionDir& partition, std::optional<Offset> end)
 {
-    const auto isWritten = [](const NamedFile& file) {
-        return file.entry.name == kLeaderEpochFile && file.entry.size > 0;
-    };
-    return end && partition.highWatermark == end && std::ranges::any_of(partition.files, isWritten);
+    return end && partition.highWatermark == end && hasEpochFileWithContent(partition);
 }
 
 class LeaderEpochCheck : public BatchCheck<LeaderEpochCheck> {

@@ -356,10 +356,16 @@ void LogDamageCheck::reportMisdirected()
     }
     FindingDraft finding = draft("batch-misdirected", Severity::Loss);
     finding.fact("position", FilePos{static_cast<std::int64_t>(all.front().pos)});
-    if (all.front().original.empty()) {
-        finding.variant("beyond-end").fact("logEnd", checkpointedEnd(context_.partition()));
-    } else {
+    switch (all.front().proof) {
+    case MisdirectedBatches::Proof::Original:
         finding.fact("original", escapeName(all.front().original));
+        break;
+    case MisdirectedBatches::Proof::BeyondClosedLog:
+        finding.variant("beyond-end").fact("logEnd", checkpointedEnd(context_.partition()));
+        break;
+    case MisdirectedBatches::Proof::LowerOffsetsFollow:
+        finding.variant("too-high");
+        break;
     }
     addPlaces(finding, std::move(places));
     context_.report(std::move(finding));

@@ -164,9 +164,13 @@ void LogHeaderCheck::batch(const WalkedBatch& batch, bool inSequence)
     followMagic(header);
 }
 
-void LogHeaderCheck::damage(const DamagedRange&)
+void LogHeaderCheck::damage(const DamagedRange& range)
 {
     resolveSuspect(std::nullopt);
+    if (range.atEnd) { // the checks behind this one are about to take the last batch as it is
+        checkLastBatch();
+        last_.reset();
+    }
     broken_ = true;
 }
 

@@ -155,7 +155,8 @@ void OffsetLedgerCheck::batch(const WalkedBatch& batch, bool inSequence)
 {
     settle();
     const BatchHeader& header = batch.header;
-    if (!batch.crcValid() || header.lastOffset < header.baseOffset) { // told by other rows
+    const bool knownFormat = header.magic >= 0 && header.magic <= 2;
+    if (!batch.crcValid() || !knownFormat || header.lastOffset < header.baseOffset) { // told by other rows
         const bool plausible = header.count == std::int64_t{header.lastOffsetDelta} + 1;
         breakOff({header.baseOffset, plausible ? header.nextOffset() : header.baseOffset});
         return;

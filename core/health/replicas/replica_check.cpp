@@ -59,10 +59,25 @@ OffsetSet correctableOffsets(const SurveyedPartition& surveyed)
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
         const ReplicaNeeds& needs = surveyed.comparison.needs[i];
         if (!needs.lost.empty() && !needs.otherTopic) {
-            correctable = correctable | commonOffsets(OffsetSet(needs.lost), offsetsWithFlippedBit(surveyed.files[i]));
+            correctable = correctable | commonOffsets(OffsetSet(needs.lost), correctableOffsetsOf(surveyed.files[i]));
         }
     }
     return correctable;
+}
+
+/// Retention has deleted nothing since. Copying can only make the files of a stopped broker look newer.
+TimestampMs lastRunAmong(const std::vector<ReplicaFiles>& replicas, TimestampMs now)
+{
+    TimestampMs last{0};
+    for (const ReplicaFiles& replica : replicas) {
+        if (replica.files.root->lock == LockState::Held) {
+            return now;
+        }
+        for (const NamedFile& file : replica.files.root->files) {
+            last = std::max(last, TimestampMs{file.entry.mtimeMs});
+        }
+    }
+    return last;
 }
 
 struct ReplicaPlace {
@@ -228,8 +243,10 @@ private:
         SurveyOptions options = surveyOptionsFor(all, settings);
         const bool topicKnown = surveyed.partition.assignment.has_value();
         options.mayBeTiered = tieringOf(settings, topicKnown) != Tri::No;
-        const bool anyRunning =
-            std::ranges::any_of(all, [](const ReplicaFiles& each) { return each.files.root->lock == LockState::Held; });
+        const bool anyStartInDoubt = std::ranges::any_of(all, [](const ReplicaFiles& each) {
+            return each.files.root->lock == LockState::Held || hasLostItsEpochs(each.files);
+        });
+        const TimestampMs retainedUntil = anyStartInDoubt ? lastRunAmong(all, context_.clock()) : TimestampMs{};
         if (earlier != nullptr && earlier->onlyCopied && !options.compacted) { // copies need no comparison
             const SurveyedPartition* const before = earlier->surveys.find({places.front().logDir, dir});
             options.digested = before != nullptr && agreesInContent(*before) ? before->digested : options.digested;
@@ -248,8 +265,8 @@ private:
             if (state) {
                 state->place = read[i].logDir;
                 state->cleanShutdown = cleanShutdownOf(read[i].logDir);
-                if (anyRunning) {
-                    addBeginning(*state, all[i].files, settings, topicKnown, context_.clock());
+                if (anyStartInDoubt) {
+                    addBeginning(*state, all[i].files, settings, topicKnown, retainedUntil);
                 }
                 surveyed.partition.replicas.push_back(std::move(*state));
                 surveyed.files.push_back(std::move(all[i]));

@@ -163,7 +163,7 @@ private:
     {
         return correctable_.empty()
                    ? onOtherReplicas(targets)
-                   : sentence(CORE_TEXT("core", "%1 Restoring a flipped bit brings back %2."),
+                   : sentence(CORE_TEXT("core", "%1 A repair can correct %2."),
                               {arg::text(onOtherReplicas(targets)), arg::text(offsetsPhrase(correctable_))});
     }
 

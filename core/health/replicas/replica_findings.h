@@ -17,7 +17,7 @@ struct ReplicaWords {
     std::function<std::string(std::size_t replica)> path; // escaped
     std::vector<std::string> groups = {};                 // that a partition of __consumer_offsets holds; escaped
     std::vector<LostMarker> markers = {};                 // in the offsets that no replica has
-    OffsetSet correctable = {};                           // of those, a flipped bit can be restored
+    OffsetSet correctable = {};                           // of those, what a repair can correct
     bool showsKeys = true;
 };
 

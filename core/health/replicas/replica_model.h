@@ -57,7 +57,7 @@ struct ReplicaState {
     std::vector<ReplicaHole> holes = {}; // in order, below `end`
     std::vector<Offset> segments = {};
     std::optional<ExtraKeys> extraKeys = {};
-    std::optional<Offset> claimedStart = {}; // of a running replica: its leader epochs begin there, before its log
+    std::optional<Offset> claimedStart = {}; // its log may have begun there, which needs a second witness
     bool keepsItsStart = false;              // retention would not remove its first records
     OffsetSet explained = {};                // of its holes, what its account does not call corrupt or missing
 

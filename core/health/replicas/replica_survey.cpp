@@ -37,6 +37,32 @@ std::optional<Offset> claimedStartOf(const PartitionDir& partition, Tri tiered)
     return beginningOf(partition, {.run = Circumstances::Run::Running, .tiered = tiered}).claimedStart;
 }
 
+/// The corrupt batch at `pos`, as it will be if its length, its magic byte or one bit is all that is wrong. The next
+/// intact one begins at `end`.
+std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std::uint64_t end)
+{
+    const Bytes corrupt = log.subspan(pos, std::min<std::uint64_t>(end, log.size()) - pos);
+    if (corrupt.size() < kMinBatchBytesV2) {
+        return std::nullopt;
+    }
+    BatchHeader header;
+    readV2Fields(corrupt.data(), header);
+    header.pos = {static_cast<std::int64_t>(pos)};
+    header.magic = 2;
+    header.size = corrupt.size();
+    if (computeBatchCrc(corrupt, 2) == header.crc) {
+        return header;
+    }
+    header.size = kLogOverhead + static_cast<std::uint32_t>(load(corrupt.data(), v2::kBatchLength));
+    const bool fits = header.size >= kMinBatchBytesV2 && header.size <= corrupt.size();
+    const std::optional<BitFlip> flip =
+        fits ? findBitFlip({header, computeBatchCrc(corrupt.first(header.size), 2)}) : std::nullopt;
+    if (flip && flip->byte - pos - v2::kLastOffsetDelta.at < sizeof(std::int32_t)) {
+        header.lastOffset = header.baseOffset + (std::int64_t{header.count} - 1);
+    }
+    return flip ? std::optional(header) : std::nullopt;
+}
+
 class ReplicaSurveyor {
 public:
     ReplicaSurveyor(ReplicaFiles& replica, const SurveyOptions& options, const RunContext& context,
@@ -174,11 +200,15 @@ private:
 
     bool endsLogWithWrongBit(const Segment& segment, const BatchHeader& header, Offset expected) const
     {
-        if (!segment.isActive() || header.end() != segment.log.size) {
+        if (!segment.isActive() || header.baseOffset == expected) {
             return false;
         }
         const bool followsValid = header.pos.value == 0 || afterValid_ == Place(segment.base, header.pos.value);
-        return followsValid && jumpsByOneBit(header, expected, files_, ends_, isCompacted());
+        if (!followsValid || !jumpsByOneBit(header, expected, files_, ends_, isCompacted())) {
+            return false;
+        }
+        const Result<FileContent> log = openFile(files_, segment.log.name);
+        return log && !wholeEntryAt(log.value().bytes(), header.end()); // only a torn write may follow
     }
 
     /// Batches that must not take part in the sequence of offsets, because they would displace the log's own.
@@ -460,31 +490,33 @@ bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets)
     return false;
 }
 
-OffsetSet offsetsWithFlippedBit(const ReplicaFiles& replica)
+OffsetSet correctableOffsetsOf(const ReplicaFiles& replica)
 {
     constexpr std::size_t kMostTries = 100; // a search takes one step for each bit of the batch
     std::vector<OffsetSpan> spans;
     std::size_t tries = 0;
+    // Whether all those bytes can be corrected.
     const auto search = [&](const Segment& segment, std::uint64_t pos, std::uint64_t end) {
         const Result<FileContent> log = pos < end ? openFile(replica.files, segment.log.name) : Error{};
-        while (log && pos < end && tries++ < kMostTries) {
-            const std::optional<BatchHeader> header = wholeEntryAt(log.value().bytes(), pos);
-            if (!header || header->magic != 2) {
-                return;
+        while (log && pos < std::min(end, log.value().size()) && tries++ < kMostTries) {
+            const std::optional<BatchHeader> batch = correctableBatchAt(log.value().bytes(), pos, end);
+            if (!batch) {
+                return false;
             }
-            if (const auto flip = findBitFlip({*header, computeBatchCrc(log.value().bytes(pos, header->size), 2)})) {
-                const bool inDelta = flip->byte - pos - v2::kLastOffsetDelta.at < sizeof(std::int32_t);
-                spans.push_back(
-                    {header->baseOffset, inDelta ? header->baseOffset + header->count : header->nextOffset()});
-            }
-            pos = header->end();
+            spans.push_back({batch->baseOffset, batch->nextOffset()});
+            pos = batch->end();
         }
+        return log && pos == end;
     };
     auto run = replica.runs.begin();
     for (const Segment& segment : replica.files.segments) {
         std::uint64_t pos = 0;
-        for (; run != replica.runs.end() && run->segment == segment.base; ++run) {
-            search(segment, std::exchange(pos, run->pos + run->bytes), run->pos);
+        for (Offset from = segment.base; run != replica.runs.end() && run->segment == segment.base; ++run) {
+            if (search(segment, pos, run->pos)) { // with the gaps that the cleaner has left beside them
+                spans.push_back({from, run->offsets.from});
+            }
+            pos = run->pos + run->bytes;
+            from = run->offsets.to;
         }
         search(segment, pos, segment.log.size);
     }
@@ -540,11 +572,20 @@ ReplicaState absentReplica(const PartitionDir& partition, const std::optional<As
     return state;
 }
 
+bool hasLostItsEpochs(const PartitionDir& partition)
+{
+    const bool hasLog = partition.root->known && !partition.segments.empty();
+    return hasLog && partition.dir != kClusterMetadataDir && !hasEpochFileWithContent(partition);
+}
+
 void addBeginning(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
                   TimestampMs now)
 {
+    const Tri tiered = tieringOf(settings, topicKnown);
     if (state.running && !state.absent) {
-        state.claimedStart = claimedStartOf(partition, tieringOf(settings, topicKnown));
+        state.claimedStart = claimedStartOf(partition, tiered);
+    } else if (tiered == Tri::No && hasLostItsEpochs(partition)) {
+        state.claimedStart = partition.logStartCheckpoint.value_or(Offset{});
     }
     state.keepsItsStart = topicKnown && !state.absent && keepsFirstSegment(partition, settings, now);
 }

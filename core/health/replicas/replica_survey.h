@@ -78,13 +78,15 @@ PartitionDir absentPartition(std::shared_ptr<const Directory> logDir, const std:
 ReplicaState stateOfBroker(const RootState& root);
 /// A run also spans the gaps that compaction leaves. True if the file cannot be read.
 bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets);
-/// The offsets of its corrupt batches in which one flipped bit explains the CRC mismatch.
-OffsetSet offsetsWithFlippedBit(const ReplicaFiles& replica);
+/// The offsets of its corrupt batches in which only the length, the magic byte or one bit is wrong.
+OffsetSet correctableOffsetsOf(const ReplicaFiles& replica);
 /// ReplicaState::indexAhead of a log that ends at `end`.
 bool isIndexAhead(const PartitionDir& partition, Offset end);
 /// The state of a replica whose directory is gone. If its broker was in sync, its checkpoint is of the current topic.
 ReplicaState absentReplica(const PartitionDir& partition, const std::optional<Assignment>& assignment);
-/// Adds what a running broker's replica shows of its beginning (ReplicaState::claimedStart).
+/// Then only another replica can show that its first segments are missing.
+bool hasLostItsEpochs(const PartitionDir& partition);
+/// Adds what such a replica, or that of a running broker, shows of its beginning (ReplicaState::claimedStart).
 void addBeginning(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
                   TimestampMs now);
 /// Takes every batch for intact, and reads none.
