@@ -13,6 +13,7 @@ namespace {
 using Fate = ReadRecord::Fate;
 
 constexpr std::string_view kFetchFails = "a fetch fails";
+constexpr std::string_view kHangs = "a transaction hangs";
 constexpr std::string_view kForeignRecord = "a foreign record is served";
 
 struct Harm {
@@ -304,7 +305,7 @@ private:
             }
             if (isDecided(written) && record.offset >= start_ &&
                 record.fate != (aborted ? Fate::Aborted : Fate::Delivered)) {
-                harms.push_back({record.fate == Fate::Open ? "a transaction hangs"
+                harms.push_back({record.fate == Fate::Open ? kHangs
                                  : aborted                 ? "an aborted record is served"
                                                            : "a committed record is skipped",
                                  record.offset, written.decidedBy, true});
@@ -511,10 +512,19 @@ private:
             return problem.partition == partition.dir() &&
                    problem.sentence.find("transaction markers may be lost") != std::string::npos;
         };
+        const auto saysThatItHangs = [&](const Problem& problem) {
+            const std::string stops = "consumers stop at offset ";
+            const std::size_t at = problem.sentence.find(stops);
+            const bool hangs = problem.id == "txn-open-hanging" && problem.partition == partition.dir();
+            return hangs && at != std::string::npos &&
+                   std::stoll(problem.sentence.substr(at + stops.size())) <= harm.offset;
+        };
         if (!harm.outcome || truth.survived(harm.cause) || truth.outlivesStart(damaged_.files, harm.offset)) {
             return false;
         }
-        return isAnnounced(harm, truth, partition, session_) || std::ranges::any_of(session_.reported, warnsOfMarkers);
+        return isAnnounced(harm, truth, partition, session_) ||
+               std::ranges::any_of(session_.reported, warnsOfMarkers) ||
+               (harm.kind == kHangs && std::ranges::any_of(session_.first, saysThatItHangs));
     }
 
     void audit(const Partition& partition)
