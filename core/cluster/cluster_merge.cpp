@@ -89,7 +89,7 @@ bool isCheckpointed(const NamedReplica& replica)
 struct HostedCluster {
     std::vector<std::uint32_t> places;
     HostMetadata newest;
-    std::map<std::int32_t, std::size_t> placeOfNode;       // its first
+    std::map<std::int32_t, std::size_t> placeOfNode;       // its first, or a new one
     std::map<std::int32_t, std::int64_t> replicasOfUnseen; // by the nodes that have no result
 };
 
@@ -222,7 +222,8 @@ private:
                 cluster.newest = shared.metadata;
             }
             if (shared.broker.node) {
-                cluster.placeOfNode.emplace(*shared.broker.node, logDirs_.size());
+                std::size_t& place = cluster.placeOfNode.emplace(*shared.broker.node, logDirs_.size()).first->second;
+                place = shared.unused ? logDirs_.size() : place;
             }
             const std::int64_t node = shared.broker.node ? *shared.broker.node : -1 - static_cast<std::int64_t>(host);
             first = nodes_.emplace(std::pair(shared.clusterId, node), host).first->second;

@@ -4,6 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
+#include "core/case/broker_disks.h"
 #include "core/case/option_words.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/replicas/empty_log_dir.h"
@@ -287,6 +288,13 @@ std::vector<LogDirReplicas> ReplicaCollector::finish() &&
         const AbsentReplicas absent = absentReplicas(case_, broker, broker.cluster.get());
         if (LogDirReplicas* const first = absent.unused ? entryIn(broker.logDirs.front()) : nullptr) {
             first->unused = true;
+        }
+        // If the metadata log went with the old disk, only the other hosts can tell what else did.
+        const bool knowsReplicas = broker.cluster != nullptr && !broker.cluster->topics.empty();
+        for (const std::size_t i : disksOf(case_, broker, broker.cluster.get()).formatted) {
+            if (LogDirReplicas* const entry = knowsReplicas ? nullptr : entryIn(i)) {
+                entry->unused = true;
+            }
         }
         for (const auto& [dir, logDir] : absent.logDirs) {
             if (LogDirReplicas* const entry = entryIn(logDir)) {

@@ -35,7 +35,7 @@ struct LogDirReplicas {
     ReplicaState broker = {}; // what its replicas have in common
     HostMetadata metadata = {};
     std::vector<NamedReplica> replicas = {};
-    bool unused = false;          // its broker has never had a replica in any of its log dirs
+    bool unused = false;          // it is a new disk, and the replicas that its host lacks belong here
     bool empty = false;           // not even formatted
     std::string checkedWith = {}; // the evidence and settings of the check, as the end of a command line
 };

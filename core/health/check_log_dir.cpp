@@ -8,17 +8,17 @@
 #include "core/base/escape.h"
 #include "core/case/listed_files.h"
 #include "core/evidence/case_evidence.h"
+#include "core/health/account/circumstances.h"
 #include "core/health/account/make_account.h"
 #include "core/health/account/partial_copy.h"
 #include "core/health/cached_reads.h"
 #include "core/health/dirs/root_check.h"
-#include "core/health/replicas/earlier_reading.h"
 #include "core/health/first_minutes.h"
 #include "core/health/partial_check.h"
 #include "core/health/replicas/absence_findings.h"
+#include "core/health/replicas/earlier_reading.h"
 #include "core/health/topics/topic_checks.h"
 #include "core/input/frozen_dir.h"
-#include "core/insight/remote_uploads.h"
 #include "core/io/syscalls.h"
 #include "core/payload/transaction_log.h"
 #include "core/start/start_node.h"
@@ -58,19 +58,18 @@ void noteCopyWithoutLogs(const LogDirFacts& facts, Finding& finding)
 /// The corrupt ranges for which a finding knows the right bytes.
 void markCorrectable(Account& account, const std::vector<Finding>& findings)
 {
+    std::set<std::pair<OffsetState, std::optional<Offset>>> beginnings;
+    for (const Finding& finding : findings) {
+        const std::optional<Offset> offset = finding.places.empty() ? std::nullopt : finding.places.front().offset;
+        if (!finding.repair.patches.empty() || finding.evidence.find("flippedByte")) {
+            beginnings.emplace(OffsetState::Corrupt, offset ? offset : finding.segment);
+        }
+        if (finding.repair.verb == RepairVerb::Names && finding.repair.automatic) {
+            beginnings.emplace(OffsetState::Missing, finding.segment);
+        }
+    }
     for (AccountRange& range : account.ranges) {
-        const auto corrects = [&range](const Finding& finding) {
-            const std::optional<Offset> offset = finding.places.empty() ? std::nullopt : finding.places.front().offset;
-            return (!finding.repair.patches.empty() || finding.evidence.find("flippedByte")) &&
-                   (offset ? offset : finding.segment) == range.offsets.from;
-        };
-        const auto renamesBack = [&range](const Finding& finding) {
-            return finding.repair.verb == RepairVerb::Names && finding.repair.automatic &&
-                   finding.segment == range.offsets.from;
-        };
-        range.correctable = range.state == OffsetState::Corrupt
-                                ? std::ranges::any_of(findings, corrects)
-                                : range.state == OffsetState::Missing && std::ranges::any_of(findings, renamesBack);
+        range.correctable = beginnings.contains({range.state, range.offsets.from});
     }
 }
 
@@ -116,7 +115,7 @@ public:
             ofCluster_ = internalTopicsIn(directories);
             clusterReplicas_.emplace(directories, broker.cluster);
         }
-        options_.uploads = std::make_shared<RemoteUploads>(directories);
+        options_.uploads = uploadsIn(subject, broker);
     }
 
     BrokerChecked run()

@@ -118,6 +118,9 @@ void RemoteUploads::read(const std::shared_ptr<const Directory>& logDir, const R
 {
     for (const PartitionDir& partition : metadataPartitionsIn(logDir)) {
         if (UploadEvents events; readUploadEvents(partition, context, events)) {
+            if (!partition.segments.empty() && partition.segments.front().base == Offset{0}) {
+                read_.insert(partition.dir);
+            }
             for (const auto& [key, offset] : events.uploaded) {
                 Offset& known = uploaded_.try_emplace(key, offset).first->second;
                 known = std::max(known, offset);
@@ -126,15 +129,27 @@ void RemoteUploads::read(const std::shared_ptr<const Directory>& logDir, const R
     }
 }
 
+void RemoteUploads::readAll(const RunContext& context)
+{
+    for (const auto& logDir : std::exchange(unread_, {})) {
+        read(logDir, context.withoutProgress());
+    }
+}
+
+bool RemoteUploads::isComplete(const RunContext& context)
+{
+    const std::lock_guard lock(mutex_);
+    readAll(context);
+    return partitions_ > 0 && read_.size() >= partitions_;
+}
+
 std::optional<Offset> RemoteUploads::uploadedOffset(const PartitionDir& partition, const RunContext& context)
 {
     if (!partition.name || !partition.metadata) {
         return std::nullopt;
     }
     const std::lock_guard lock(mutex_);
-    for (const auto& logDir : std::exchange(unread_, {})) {
-        read(logDir, context.withoutProgress());
-    }
+    readAll(context);
     const auto found = uploaded_.find({partition.metadata->topicId, partition.name->partition});
     return found == uploaded_.end() ? std::nullopt : std::optional(found->second);
 }

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <mutex>
+#include <set>
 
 #include "core/segment/partition.h"
 
@@ -11,8 +12,10 @@ namespace core {
 /// Reads the topic once, on the first question. Thread-safe.
 class RemoteUploads {
 public:
-    explicit RemoteUploads(std::vector<std::shared_ptr<const Directory>> logDirs)
+    /// `partitions`: how many the topic has; 0 if that is unknown.
+    explicit RemoteUploads(std::vector<std::shared_ptr<const Directory>> logDirs, std::size_t partitions = 0)
         : unread_(std::move(logDirs))
+        , partitions_(partitions)
     {
     }
 
@@ -20,13 +23,19 @@ public:
     /// the partition's uploads.
     std::optional<Offset> uploadedOffset(const PartitionDir& partition, const RunContext& context);
 
+    /// Whether every partition of the topic was read, so that no record means no upload.
+    bool isComplete(const RunContext& context);
+
     using ByPartition = std::map<std::pair<std::string, std::int64_t>, Offset>; // by topic id and partition
 
 private:
     void read(const std::shared_ptr<const Directory>& logDir, const RunContext& context);
+    void readAll(const RunContext& context);
 
     std::mutex mutex_;
     std::vector<std::shared_ptr<const Directory>> unread_;
+    std::size_t partitions_;
+    std::set<std::string> read_; // the partitions of the topic
     ByPartition uploaded_;
 };
 

@@ -115,6 +115,9 @@ public:
                                                              {"elect-unclean", &Cluster::elect},
                                                              {"make-room", &Cluster::makeRoom},
                                                              {"upload", &Cluster::upload}};
+        if (event.verb != "topic") {
+            addUploadsTopic();
+        }
         if (!event.arguments.contains("topic") ||
             (indexOf(event) < topics_.size() && !metadata().partitions[indexOf(event)].isInternal())) {
             (this->*handlers.at(event.verb))(event);
@@ -446,14 +449,13 @@ private:
         }
     }
 
-    /// Of __remote_log_metadata, which is created when it is needed, after all other topics.
-    std::size_t uploadsIndex()
+    /// It comes after all other topics, because scripts count those.
+    void addUploadsTopic()
     {
-        if (!metadata().partitions.back().isInternal()) {
+        if (std::ranges::any_of(topics_, &Topic::tiered) && !metadata().partitions.back().isInternal()) {
             topics_.push_back({false, false, Log().segmentBytes});
             createTopic(topics_.size() - 1, {.topic = kUploadsTopic, .replicas = ids_});
         }
-        return topics_.size() - 1;
     }
 
     /// Each leader copies its closed segments to tiered storage.
@@ -472,7 +474,7 @@ private:
 
     void uploadSegment(std::size_t index, const Log& leader, const Segment& segment)
     {
-        const std::size_t uploads = uploadsIndex();
+        const std::size_t uploads = topics_.size() - 1;
         if (writableLog(uploads) == nullptr) {
             return;
         }
