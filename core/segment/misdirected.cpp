@@ -212,7 +212,7 @@ std::optional<MisdirectedBatches> MisdirectedFinder::judgeLeap(const Segment& se
                : std::nullopt;
 }
 
-/// The last island leads exactly to where the segment must end, and all of this one is too high to stand before it.
+/// The last island leads exactly to where the segment must end, and this one reaches too high to stand before it.
 bool MisdirectedFinder::displacesEnd(const Segment& segment, const FileContent& log, Span island, Span last) const
 {
     const bool anchored = last.second == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
@@ -226,12 +226,16 @@ bool MisdirectedFinder::displacesEnd(const Segment& segment, const FileContent& 
     }
     // Otherwise a damaged header can explain it, here or there.
     const std::optional<BatchHeader> second = validBatchAt(log.bytes(), following->end());
-    const bool goesOn = second && second->baseOffset == following->nextOffset();
+    const bool goesOn = !second || second->baseOffset == following->nextOffset();
     if (!goesOn || (island.first == 0 && !leapsFrom(segment.base, *batch))) {
         return false;
     }
-    while (batch && batch->lastOffset >= following->baseOffset && batch->end() < island.second) {
-        batch = validBatchAt(log.bytes(), batch->end());
+    while (batch && batch->end() < island.second) {
+        const std::optional<BatchHeader> next = validBatchAt(log.bytes(), batch->end());
+        if (next && batch->lastOffset < following->baseOffset && next->baseOffset != batch->nextOffset()) {
+            return false; // the foreign batches may begin only here
+        }
+        batch = next;
     }
     return batch && batch->lastOffset >= following->baseOffset;
 }

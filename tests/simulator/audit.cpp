@@ -13,7 +13,6 @@ namespace {
 using Fate = ReadRecord::Fate;
 
 constexpr std::string_view kFetchFails = "a fetch fails";
-constexpr std::string_view kHangs = "a transaction hangs";
 constexpr std::string_view kForeignRecord = "a foreign record is served";
 
 struct Harm {
@@ -163,6 +162,17 @@ public:
     /// Only the log of the replica that an unclean election chose shows it.
     bool needsOtherReplicas(const Harm& harm) const { return harm.cause >= 0 && !entry(harm.cause).current; }
 
+    /// Of a marker: the only replica is an older copy, in which no file reaches it.
+    bool leftNoTrace(std::int64_t time) const
+    {
+        if (partition_.replicas.size() > 1) {
+            return false;
+        }
+        const std::string dir = partition_.logDir(partition_.replicas[0]) + partition_.dir() + "/";
+        const auto predatesIt = [&](const std::string& path) { return cluster_.files.at(path).modifiedMs < time; };
+        return std::ranges::all_of(pathsOf(cluster_.files, dir + "0"), predatesIt);
+    }
+
     /// Whether the record at this offset is still there after a start, whoever leads.
     bool outlivesStart(const Files& files, std::int64_t offset) const
     {
@@ -305,7 +315,7 @@ private:
             }
             if (isDecided(written) && record.offset >= start_ &&
                 record.fate != (aborted ? Fate::Aborted : Fate::Delivered)) {
-                harms.push_back({record.fate == Fate::Open ? kHangs
+                harms.push_back({record.fate == Fate::Open ? "a transaction hangs"
                                  : aborted                 ? "an aborted record is served"
                                                            : "a committed record is skipped",
                                  record.offset, written.decidedBy, true});
@@ -505,26 +515,19 @@ private:
         }
     }
 
-    /// The steps saved a record that a plain start would have erased. Its marker is gone, and the user was told so.
+    /// The steps saved a record that a plain start would have erased. Its marker is gone, and the user was told so
+    /// if anything shows that.
     bool isPriceOfRescue(const Harm& harm, const Truth& truth, const Partition& partition) const
     {
         const auto warnsOfMarkers = [&partition](const Problem& problem) {
             return problem.partition == partition.dir() &&
                    problem.sentence.find("transaction markers may be lost") != std::string::npos;
         };
-        const auto saysThatItHangs = [&](const Problem& problem) {
-            const std::string stops = "consumers stop at offset ";
-            const std::size_t at = problem.sentence.find(stops);
-            const bool hangs = problem.id == "txn-open-hanging" && problem.partition == partition.dir();
-            return hangs && at != std::string::npos &&
-                   std::stoll(problem.sentence.substr(at + stops.size())) <= harm.offset;
-        };
         if (!harm.outcome || truth.survived(harm.cause) || truth.outlivesStart(damaged_.files, harm.offset)) {
             return false;
         }
         return isAnnounced(harm, truth, partition, session_) ||
-               std::ranges::any_of(session_.reported, warnsOfMarkers) ||
-               (harm.kind == kHangs && std::ranges::any_of(session_.first, saysThatItHangs));
+               std::ranges::any_of(session_.reported, warnsOfMarkers) || truth.leftNoTrace(harm.cause);
     }
 
     void audit(const Partition& partition)

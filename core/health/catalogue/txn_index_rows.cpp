@@ -141,6 +141,7 @@ const CheckRow kTxnIndexRows[] = {
               CORE_TEXT("core", "Consumers learn about aborted transactions only from the transaction index. They read "
                                 "a transaction that is missing there as committed, without any error."),
               kTxnIndexSection},
+     .traits = Trait::OutlivesFetching,
      .facts = {kXidxProducerId,
                kXidxFirstOffset,
                {"markerOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset of the transaction marker")},
