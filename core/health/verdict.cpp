@@ -65,12 +65,11 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
     add(done && coverage.depth == Depth::Walk,
         CORE_TEXT("core", "Only batch headers and checksums were read. Records were not decoded."));
     if (coverage.undecodedPartitions > 0) {
-        gaps.push_back({{CORE_TEXT_N("core", "Records in %n partitions (%1) were not decoded, because the limit is %2. "
-                                             "Use --depth decode to decode all."),
-                         "Records in %n partition (%1) were not decoded, because the limit is %2. Use --depth decode "
-                         "to decode all."},
-                        {arg::fileSize(coverage.undecodedBytes), arg::fileSize(coverage.decodeLimitBytes)},
-                        static_cast<std::int64_t>(coverage.undecodedPartitions)});
+        gaps.push_back(
+            {{CORE_TEXT_N("core", "Records in %n partitions (%1) were not decoded, because the limit is %2."),
+              "Records in %n partition (%1) were not decoded, because the limit is %2."},
+             {arg::fileSize(coverage.undecodedBytes), arg::fileSize(coverage.decodeLimitBytes)},
+             static_cast<std::int64_t>(coverage.undecodedPartitions)});
     }
     add(!coverage.rootFiles,
         CORE_TEXT(

@@ -80,7 +80,8 @@ public:
         }
         out_.sentence = success();
         // Reading more can add findings, but cannot change a prediction that is already made.
-        const bool predicted = outlook_.known && coverage_.unreadable.empty() && coverage_.depth != Depth::Glance;
+        const bool predicted = outlook_.known && found_.doubt == nullptr && coverage_.unreadable.empty() &&
+                               coverage_.depth != Depth::Glance;
         if (!loses() && !(predicted && leavesProblems())) {
             isCertain() ? starts() : unknown();
         }

@@ -116,8 +116,8 @@ void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, 
         {{CORE_TEXT_N("core", "The checksum does not cover them, and each has only one consistent value. The first is "
                               "at position %1: %2 becomes %3."),
           "The checksum does not cover it, and it has only one consistent value: at position %1, %2 becomes %3."},
-         {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::number(patches.front().from),
-          arg::number(patches.front().to)},
+         {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::count(patches.front().from),
+          arg::count(patches.front().to)},
          count});
 }
 

@@ -25,6 +25,10 @@ constexpr FindingText kAgeExpiredByDefault{
     .inService = CORE_TEXT("core", "With the default retention.ms ({retention}), segment {segment} expired at "
                                    "{deletableFrom}. The next retention check deletes it, unless the topic's "
                                    "cleanup.policy is compact.")};
+constexpr FindingText kAgeExpiredUnlessCompacted{
+    .variant = "expired-unless-compacted",
+    .inService = CORE_TEXT("core", "With retention.ms = {retention}, segment {segment} expired at {deletableFrom}. The "
+                                   "next retention check deletes it, unless the topic's cleanup.policy is compact.")};
 
 const CheckRow kTimestampRows[] = {
     {.info = {"ts-far-future", Depth::Walk, CORE_TEXT("core", "Timestamp in the future"),
@@ -112,6 +116,7 @@ const CheckRow kTimestampRows[] = {
      .variants = {kAgeLoss,
                   kAgeExpired,
                   kAgeExpiredByDefault,
+                  kAgeExpiredUnlessCompacted,
                   {.variant = "seconds",
                    .message =
                        {CORE_TEXT_N(
@@ -175,7 +180,7 @@ const CheckRow kTimestampRows[] = {
               .inService =
                   CORE_TEXT("core", "A copy with a new modification time is retained for another {retention}."),
               .fix = {.how = CORE_TEXT("core", "Preserve the modification time when you copy the file.")}},
-     .variants = {kAgeLoss, kAgeExpired, kAgeExpiredByDefault}},
+     .variants = {kAgeLoss, kAgeExpired, kAgeExpiredByDefault, kAgeExpiredUnlessCompacted}},
 };
 
 } // namespace

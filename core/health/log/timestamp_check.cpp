@@ -126,12 +126,19 @@ void TimestampCheck::addDeciding(FindingDraft& finding, const SegmentAge& age)
     finding.fact("now", context_.now());
 }
 
+bool surelyDeletes(const CleanupPolicy& policy)
+{
+    return policy.deletes && (policy.known || policy.byOwner);
+}
+
 void TimestampCheck::markExpired(FindingDraft& finding) const
 {
     if (finding.severity == Severity::Loss) {
         finding.variant("loss");
     }
-    finding.variant(context_.isRetentionGiven() ? "expired" : "expired-by-default");
+    finding.variant(!context_.isRetentionGiven()                     ? "expired-by-default"
+                    : surelyDeletes(context_.circumstances().policy) ? "expired"
+                                                                     : "expired-unless-compacted");
 }
 
 void TimestampCheck::reportFuture(const SegmentAge& age)
@@ -247,8 +254,12 @@ void TimestampCheck::endPartition()
         }
     }
     reportPast(seconds, true);
-    reportPast(past, false);
-    if (blocks != nullptr) {
+    // A cleaner has worked here, and nothing says that the topic deletes too. Old records are then what it keeps.
+    const bool keepsAll = context_.compacted() == Tri::Yes && !surelyDeletes(context_.circumstances().policy);
+    if (!keepsAll) {
+        reportPast(past, false);
+    }
+    if (blocks != nullptr && !keepsAll) {
         reportWaiting(waiting, *blocks);
         const bool keepsOld = blocks->oldest >= TimestampMs{0} && isExpired(blocks->oldest) && !isFuture(*blocks);
         if (timeRetention && context_.isRetentionGiven() && keepsOld) {

@@ -62,6 +62,9 @@ public:
         const BatchHeader& header = batch.header;
         if (!batch.crcValid() || !inSequence || header.magic < 0 || header.magic > 2) {
             misplaced_ = misplaced_ || batch.crcValid();
+            if (batch.crcValid() && header.lastOffset < segment_->base) {
+                snapshots_.skipTo(header.nextOffset()); // an older one would make this batch look lost
+            }
             lose();
             return;
         }

@@ -27,7 +27,7 @@ void addFault(IndexFileHealth& file, const Finding& finding, std::size_t entryBy
 {
     IndexFault fault{finding};
     std::uint64_t listed = 0;
-    if (numberOf(finding, "entry")) {
+    if (numberOf(finding, "entry") || numberOf(finding, "indexedOffset")) { // the latter's entry starts too late
         fault.kind = numberOf(finding, "stretchBytes") ? IndexFault::Kind::Gap : IndexFault::Kind::Entries;
         fault.runs = finding.moreEntries;
         for (const FindingPlace& place : finding.places) {

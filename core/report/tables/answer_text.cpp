@@ -278,13 +278,23 @@ private:
         }
         const bool asksForFiles = assessment_.coverage.onlyEvidence && assessment_.further;
         if (!verdict_.notChecked.empty()) {
-            out.push_back({joinedSentences(verdict_.notChecked), verdict_.complete ? Tone::Dim : Tone::Warning});
+            out.push_back({joinedSentences(notChecked()), verdict_.complete ? Tone::Dim : Tone::Warning});
             out.back().spare = asksForFiles && verdict_.notChecked.size() == 1 ? Spare::Aside : Spare::Never;
         }
         if (asksForFiles) {
             out.push_back({say(assessment_.further->text)});
             out.push_back({commandOf(*assessment_.further), Tone::Strong, "  ", 0, false});
         }
+    }
+
+    /// With the option that reads more. The window has a button for that.
+    std::vector<Text> notChecked() const
+    {
+        std::vector<Text> gaps = verdict_.notChecked;
+        if (assessment_.coverage.undecodedPartitions > 0) {
+            gaps.push_back(sentence(CORE_TEXT("core", "Use --depth decode to decode all records.")));
+        }
+        return gaps;
     }
 
     std::string scopedTitle() const
@@ -318,8 +328,8 @@ private:
     Paragraph shortestAllClear() const
     {
         std::string text = scopedTitle();
-        for (const std::vector<Text>* const caveats : {&verdict_.startup.notes, &verdict_.notChecked}) {
-            text = caveats->empty() ? text : spacedAfter(text, joinedSentences(*caveats));
+        for (const std::vector<Text>& caveats : {verdict_.startup.notes, notChecked()}) {
+            text = caveats.empty() ? text : spacedAfter(text, joinedSentences(caveats));
         }
         return {notesCount().empty() ? text : spacedAfter(text, say(CORE_TEXT("core", "See --verbose."))),
                 Tone::Strong};
@@ -330,7 +340,7 @@ private:
     {
         Paragraphs out = whatWasRead();
         out.insert(out.end(), {{}, {scopedTitle(), Tone::Strong}});
-        out.push_back({joinedSentences(verdict_.notChecked), Tone::Warning, "  ", 2});
+        out.push_back({joinedSentences(notChecked()), Tone::Warning, "  ", 2});
         out.push_back({say(verdict_.action.explanation), Tone::Plain, "  ", 2});
         out.push_back({});
         addSum(out);

@@ -5,6 +5,7 @@
 #include "core/health/log/segment_age.h"
 #include "tests/support/checked.h"
 #include "tests/support/damage.h"
+#include "tests/support/log_dirs.h"
 
 using namespace test;
 using core::BrokerEffect;
@@ -156,6 +157,13 @@ void TestHealthTimestamps::olderThanRetention()
     QCOMPARE(checked(files, kDir, at(kStart + 8 * kDay)).findings[0].count, std::uint64_t{1}); // exactly 7 d: stays
     const Checked given = checked(files, kDir, at(kStart + 9 * kDay, {{"log.retention.hours", "24"}}));
     QCOMPARE(given.only("ts-far-past").severity, core::Severity::Info); // retention is doing its job
+    QVERIFY(english(given.only("ts-far-past").broker).ends_with("unless the topic's cleanup.policy is compact."));
+    const Checked deleting =
+        checked(files, kDir, at(kStart + 9 * kDay, {{"log.retention.hours", "24"}, {"cleanup.policy", "delete"}}));
+    QVERIFY(english(deleting.only("ts-far-past").broker).ends_with("The next retention check deletes it."));
+    FileMap cleaned = files;
+    cleaned["cleaner-offset-checkpoint"] = checkpointOf("orders", 0, 5);
+    QVERIFY(!text(checked(cleaned, kDir, at(kStart + 9 * kDay)).ids()).contains(u"ts-far-past"));
     QVERIFY(english(given.only("ts-far-past").cause).find("seconds") == std::string::npos);
     QCOMPARE(text(checked(files, kDir, at(kStart + 9 * kDay, {{"retention.ms", "-1"}})).ids()), text(""));
 }
