@@ -337,6 +337,20 @@
 <context>
     <name>ui::ProblemRow</name>
     <message numerus="yes">
+        <source>%Ln record(s) need another replica.</source>
+        <translation>
+            <numerusform>%Ln record needs another replica.</numerusform>
+            <numerusform>%Ln records need another replica.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) can be recovered without a replica.</source>
+        <translation>
+            <numerusform>%Ln record can be recovered without a replica.</numerusform>
+            <numerusform>%Ln records can be recovered without a replica.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Up to %Ln record(s) need another replica.</source>
         <translation>
             <numerusform>%Ln record needs another replica.</numerusform>
@@ -363,6 +377,20 @@
 </context>
 <context>
     <name>ui::RecordListModel</name>
+    <message numerus="yes">
+        <source>%Ln offset(s) are missing.</source>
+        <translation>
+            <numerusform>%Ln offset is missing.</numerusform>
+            <numerusform>%Ln offsets are missing.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s) are missing.</source>
+        <translation>
+            <numerusform>%Ln record is missing.</numerusform>
+            <numerusform>%Ln records are missing.</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%Ln record(s), %1</source>
         <translation>

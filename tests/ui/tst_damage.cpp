@@ -98,7 +98,7 @@ private Q_SLOTS:
         drill.open(u"kafka-1/orders-0"_s, u"replicas"_s);
         const auto& rows = drill.replicas().rows().rows();
         QCOMPARE(rows.size(), 3U);
-        QCOMPARE(painted(rows[0].log.ranges), (Painted{{Harm::Missing, 8500, 8800}, {Harm::Corrupt, 8500, 8501}}));
+        QCOMPARE(painted(rows[0].log.ranges), (Painted{{Harm::Corrupt, 8500, 8800}}));
         QCOMPARE(painted(rows[2].log.ranges), (Painted{{Harm::AtRisk, 8500, 8800}}));
         QVERIFY(!drill.replicas().rows().groups().empty());
 

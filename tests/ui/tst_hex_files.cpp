@@ -203,7 +203,7 @@ void TestHexFiles::fileThatIsGone()
     QVERIFY(shown.loaded());
     shown.select(u"00000000000000009999.log"_s, 0, 1);
     QVERIFY(shown.loaded());
-    QTRY_VERIFY2(shown.hex().spokenValue().startsWith(u"Can't read 00000000000000009999.log"_s),
+    QTRY_VERIFY2(shown.hex().spokenValue().startsWith(u"00000000000000009999.log does not exist"_s),
                  qPrintable(shown.hex().spokenValue()));
 }
 

@@ -67,6 +67,13 @@ class TestShellVerdict : public QObject {
 private Q_SLOTS:
     void initTestCase() { ui::setLanguage(u"en"_s); }
     void nothingIsWrong();
+    void noStartupIsPredictedForSegmentsThatWereNotSent()
+    {
+        core::Finding unsent = finding(Severity::Info);
+        unsent.id = "segments-not-sent";
+        QVERIFY(words({finding(Severity::Loss)}).start.headline.startsWith(u"Starts"));
+        QCOMPARE(words({finding(Severity::Loss), unsent}).start.headline, u"Unknown"_s);
+    }
     void stillChecking();
     void worstClassAndCount();
     void detailsAreAtMostTwo();

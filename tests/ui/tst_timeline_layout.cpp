@@ -247,7 +247,7 @@ void TestTimelineLayout::findingsBecomeMarks()
     QCOMPARE(read.marks.size(), 3U);
     QCOMPARE(read.marks[0].offset, 200); // from the byte
     QCOMPARE(read.marks[0].count, 500U);
-    QCOMPARE(read.marks[1].offset, 300); // what the index says lies outside its segment
+    QCOMPARE(read.marks[1].offset, 299); // what the index says lies outside its segment
     QCOMPARE(read.marks[2].offset, 300);
     QCOMPARE(read.segments[1].worst, std::optional(Look::Loss));
     QCOMPARE(read.segments[1].indexes[0].form, ui::IndexState::Form::Broken);

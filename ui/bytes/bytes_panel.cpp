@@ -8,6 +8,7 @@
 #include "ui/document/actions.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/log_steps.h"
+#include "ui/document/names.h"
 #include "ui/document/preferences.h"
 #include "ui/document/shown_bookmarks.h"
 #include "ui/document/step_changes.h"
@@ -36,6 +37,14 @@ std::vector<FileMark> marksOfSource(const Document& document, const ByteSource& 
     return source.file == nullptr || source.isStream()
                ? std::vector<FileMark>()
                : marksIn(document.findings(), source.file->dir, source.file->file);
+}
+
+/// A finding can be about a file that should be there.
+bool isMissingFile(const Selection& place, const core::PartitionDir* partition)
+{
+    const auto isIt = [name = encodedName(place.file)](const core::NamedFile& each) { return each.entry.name == name; };
+    return partition != nullptr && encodedName(place.dir) == partition->dir &&
+           std::ranges::none_of(partition->files, isIt);
 }
 
 } // namespace
@@ -314,6 +323,8 @@ void BytesPanel::showNote()
     QString message;
     if (unit.isDirectory) {
         message = tr("%1 is a directory. Select a file to see its bytes.").arg(shownName(unit.place.file));
+    } else if (unit.error && isMissingFile(unit.place, context_.document.partition())) {
+        message = tr("%1 does not exist.").arg(shownName(unit.place.file));
     } else if (unit.error) {
         const QString detail = localized(unit.error->message());
         message = tr("Can't read %1: %2.").arg(shownName(unit.place.file), detail);

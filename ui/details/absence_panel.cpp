@@ -148,6 +148,17 @@ QFont explainingFont(QFont font, int height)
     return font;
 }
 
+void askForReplica(const ViewContext& context)
+{
+    const Document& document = context.document;
+    const SharedAssessment checked = document.assessment();
+    if (document.isOnDisk() && !document.isLive() && checked && !partitionsNeedingReplica(*checked).empty()) {
+        context.pages.planFix();
+    } else {
+        context.actions.action(QStringLiteral("file.addFolder"))->trigger();
+    }
+}
+
 AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
@@ -158,8 +169,7 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent)
     , witnesses_(plainLabel({}, this))
     , backTitle_(new QLabel(this))
     , back_(plainLabel({}, this))
-    , add_(newButton(this, "absence.add",
-                     [this] { context_.actions.action(QStringLiteral("file.addFolder"))->trigger(); }))
+    , add_(newButton(this, "absence.add", [this] { askForReplica(context_); }))
 {
     setObjectName(QStringLiteral("absence"));
     witnesses_->setTextFormat(Qt::RichText);
@@ -214,13 +224,12 @@ void AbsencePanel::refresh()
               << (range->inferred ? tr("The files suggest this, but do not prove it.") : QString());
     }
     story << (isDated ? tr("The records were written:") : QString());
-    story.removeAll(QString());
     headline_->setFont(explainingFont(headlineFont(), height()));
     for (QLabel* const label : {story_, witnesses_, back_}) {
         label->setFont(explainingFont(bodyFont(), height()));
     }
     headline_->setText(fateHeadline(*range, account->byRetention));
-    story_->setText(story.join(u' '));
+    story_->setText(paragraphOf(story));
     const auto time = [](core::TimestampMs at) { return formatTime(at.value) + u' ' + zoneName(); };
     times_->setFacts(isDated ? FactList::Facts{{tr("after"), time(*range->writtenAfter)},
                                                {tr("before"), time(*range->writtenBefore)}}
@@ -272,9 +281,9 @@ void AbsencePanel::showWitnesses(const core::AccountRange& range)
     for (auto each = all.begin(); each != all.end(); ++each) {
         if (std::find_if(all.begin(), each, [&](const Testimony& other) { return other.claim == each->claim; }) ==
             each) {
-            html += QStringLiteral("<p style='margin:0 0 8px 0'><b>%1</b><br><span style='color:%2'>%3</span></p>")
+            html += QStringLiteral("<p style='margin:0 0 %4px 0'><b>%1</b><br><span style='color:%2'>%3</span></p>")
                         .arg(each->claim.toHtmlEscaped(), Tints::current().color(Tint::Text2).name(),
-                             each->proof.toHtmlEscaped());
+                             each->proof.toHtmlEscaped(), QString::number(height() < scaled(240) ? 2 : 8));
         }
     }
     witnesses_->setText(html.isEmpty() ? tr("The topic's settings and the files around this range agree with it.")

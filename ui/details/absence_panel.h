@@ -20,6 +20,9 @@ class FactList;
 /// The few words of an explanation grow with the height that they have, as the picture beside them does.
 QFont explainingFont(QFont font, int height);
 
+/// Opens the plan page, which takes a replica. Files that cannot be repaired get one added to their case instead.
+void askForReplica(const ViewContext& context);
+
 class AbsencePanel : public QWidget {
     Q_OBJECT
 public:

@@ -2,15 +2,21 @@
 // Otherwise the replica has its own: one of the batches, which answers soon, then one of the records. The steps are
 // rehearsed afterwards, so that the findings do not wait for them.
 
+#include <array>
 #include <iterator>
 
 #include "core/advice/advise.h"
+#include "core/io/path.h"
+#include "core/report/sheets/marked_place.h"
 #include "ui/document/document.h"
 #include "ui/jobs/free_later.h"
 
 namespace ui {
 
 namespace {
+
+/// While a check runs, the window sorts and judges its findings again and again. The others wait for its end.
+constexpr std::size_t kMostEarlyFindings = 1000;
 
 core::Result<SharedAssessment> sharedUnlessStopped(core::Assessment assessment, const core::RunContext& context)
 {
@@ -21,6 +27,22 @@ core::Result<SharedAssessment> sharedUnlessStopped(core::Assessment assessment, 
     return SharedAssessment(new core::Assessment(std::move(assessment)), [](const core::Assessment* last) {
         freeLater(std::unique_ptr<const core::Assessment>(last), last->findings.size());
     });
+}
+
+/// A wrong index entry would lead every picture to the offset that it names.
+core::Assessment withEntriesPlaced(core::Assessment found, const core::Case& subject, const core::RunContext& context)
+{
+    constexpr std::size_t kMostPlaces = 500; // each reads the log
+    std::size_t places = 0;
+    for (core::Finding& finding : found.findings) {
+        if (places < kMostPlaces && core::isProblem(finding) && !finding.places.empty() &&
+            finding.has(core::Trait::OffsetIndex | core::Trait::TimeIndex)) {
+            places += finding.places.size();
+            core::placeEntriesAtTheirBatches(finding, *subject.logDirs().at(finding.logDir).directory,
+                                             core::lastName(finding.dir), context);
+        }
+    }
+    return found;
 }
 
 } // namespace
@@ -73,11 +95,15 @@ void Document::startPass(core::Depth depth)
     run<SharedAssessment>(
         this, QStringLiteral("check"), depth == core::Depth::Walk ? tr("Checking batches") : tr("Checking records"),
         [check = own_](const core::RunContext& context) {
-            const auto early = [&inbox = *check.inbox](core::Finding finding) {
+            std::array<std::size_t, 2> told = {}; // notes and problems
+            const auto early = [&told, &inbox = *check.inbox](core::Finding finding) {
                 const std::scoped_lock lock(inbox.mutex);
-                inbox.findings.push_back(std::move(finding));
+                if (++told.at(core::isProblem(finding) ? 1 : 0) <= kMostEarlyFindings) {
+                    inbox.findings.push_back(std::move(finding));
+                }
             };
-            return sharedUnlessStopped(core::assess(*check.subject, check.options, context, {.early = early}), context);
+            core::Assessment found = core::assess(*check.subject, check.options, context, {.early = early});
+            return sharedUnlessStopped(withEntriesPlaced(std::move(found), *check.subject, context), context);
         },
         [this, inbox = own_.inbox](const core::Result<SharedAssessment>& result) {
             if (inbox == own_.inbox) { // it is about the files that are shown
@@ -92,6 +118,12 @@ void Document::endPass(const core::Result<SharedAssessment>& result)
     if (result) {
         own_.assessment = result.value();
         findings_ = own_.assessment->findings;
+        // What the other replicas lack can make a fault worse than its own bytes show, and then it is so on every page.
+        for (const core::Incident& incident : own_.assessment->verdict.incidents) {
+            if (core::Finding& cause = findings_.at(incident.cause); core::isProblem(cause)) {
+                cause.severity = incident.severity;
+            }
+        }
         publishFindings();
     } else {
         takeFindings();
@@ -183,9 +215,10 @@ void Document::checkCase(bool withRecords)
     caseTimer_.start();
     run<SharedAssessment>(
         this, {QStringLiteral("partitions"), JobSlot::Lasting}, tr("Checking partitions"),
-        [work =
-             CaseReading{glance_->opened.directory, glance_->root, checkedMap_, case_, whole_.options, whole_.inbox}](
-            const core::RunContext& context) { return sharedUnlessStopped(readCase(work, context), context); },
+        [work = CaseReading{glance_->opened.directory, glance_->root, checkedMap_, case_, whole_.options,
+                            whole_.inbox}](const core::RunContext& context) {
+            return sharedUnlessStopped(withEntriesPlaced(readCase(work, context), *work.subject, context), context);
+        },
         [this, inbox = whole_.inbox](const core::Result<SharedAssessment>& result) {
             if (inbox == whole_.inbox) {
                 endCaseCheck(result);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/incident.h"
+#include "core/io/path.h"
 #include "core/repair/repair_findings.h"
 
 namespace ui {
@@ -72,6 +73,38 @@ bool lacksRecords(std::span<const core::Finding> findings)
     });
 }
 
+bool needsReplica(const core::AccountRange& range)
+{
+    return range.state >= core::OffsetState::Corrupt && range.unless == core::AccountRange::Unless::Nothing &&
+           !range.correctable && !range.uploaded && !range.onOtherReplica;
+}
+
+bool needsReplica(const core::Finding& finding)
+{
+    using core::Trait;
+    return core::provesMissingRecords(finding) ||
+           (core::isProblem(finding) && !finding.repair.automatic &&
+            finding.has(Trait::CorruptLog | Trait::WrongCrc | Trait::MissingRecords | Trait::Replicas));
+}
+
+std::set<std::string> partitionsNeedingReplica(const core::Assessment& assessment)
+{
+    std::set<std::string> lacking;
+    for (const core::ReplicaAccount& replica : assessment.accounts) {
+        if (std::ranges::any_of(replica.account.ranges, [](const auto& range) { return needsReplica(range); }) &&
+            replica.account.count(core::OffsetState::NotSent) == 0) {
+            lacking.insert(core::lastName(replica.name));
+        }
+    }
+    std::set<std::string> names;
+    for (auto each = assessment.findings.begin(); each != assessment.findings.end() && !lacking.empty(); ++each) {
+        if (needsReplica(*each)) {
+            names.insert(lacking.extract(core::lastName(each->partition())));
+        }
+    }
+    return names;
+}
+
 std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
                                            const std::function<bool(const core::Finding&)>& concerns)
 {
@@ -91,7 +124,8 @@ std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
 bool onlyRebuilds(const core::Assessment& assessment)
 {
     const auto needsMore = [](const core::Finding& each) {
-        return core::isProblem(each) && canPlan(each) && each.repair.verb != core::RepairVerb::RebuildIndexes;
+        return core::isProblem(each) && canPlan(each) && each.repair.verb != core::RepairVerb::RebuildIndexes &&
+               each.repair.verb != core::RepairVerb::RebuildTxnIndex;
     };
     return !repairSteps(assessment, core::isProblem).empty() && repairSteps(assessment, needsMore).empty();
 }
@@ -103,7 +137,7 @@ RepairRequest withChoices(RepairRequest request, std::vector<std::string> replic
     }
     if (givesUp || request.acceptLoss || !replicas.empty()) {
         request.lossless = !givesUp;
-        request.restoreBits = request.restoreBits && !givesUp; // --accept-loss includes that
+        request.restoreBits = (request.restoreBits || request.acceptLoss) && !givesUp; // --accept-loss includes that
     }
     request.acceptLoss = givesUp;
     request.replicas = std::move(replicas);

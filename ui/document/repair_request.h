@@ -28,6 +28,13 @@ std::set<std::string> idsWith(std::span<const core::Finding> findings, core::Rep
 /// Records are missing or corrupt, so an index may be their only trace.
 bool lacksRecords(std::span<const core::Finding> findings);
 
+/// These offsets are corrupt or missing, and nothing at hand brings them back.
+bool needsReplica(const core::AccountRange& range);
+/// A problem that leaves such offsets. An incomplete batch that was never acknowledged is none.
+bool needsReplica(const core::Finding& finding);
+/// The names of the partitions with both. A copy that was sent in part cannot be repaired, and is left out.
+std::set<std::string> partitionsNeedingReplica(const core::Assessment& assessment);
+
 /// The repairs among the steps, in their order, that serve an incident with such a finding.
 std::vector<const core::Step*> repairSteps(const core::Assessment& assessment,
                                            const std::function<bool(const core::Finding&)>& concerns);

@@ -1,6 +1,7 @@
 #include "ui/health/health_delegate.h"
 
 #include <QPainter>
+#include <QTextLayout>
 #include <QTreeView>
 
 #include <array>
@@ -39,17 +40,23 @@ std::array<QRect, 4> columnsOf(const QRect& row, int width)
     return columns;
 }
 
-/// A range of long offsets takes two lines, because a number without its last digits is useless.
-void paintOffsets(QPainter* painter, const QRect& cell, const QString& offsets, const QColor& ink)
+/// What does not fit takes two lines of a smaller font, because half a number or sentence is useless.
+void paintCell(QPainter* painter, const QRect& cell, const QString& text, const QColor& ink)
 {
-    const qsizetype space = offsets.indexOf(u' ');
-    if (QFontMetrics(bodyFont()).horizontalAdvance(offsets) <= cell.width() || space < 0) {
-        drawElided(painter, cell, offsets, bodyFont(), ink);
+    if (cell.width() <= 0 || QFontMetrics(bodyFont()).horizontalAdvance(text) <= cell.width()) {
+        drawElided(painter, cell, text, bodyFont(), ink);
         return;
     }
-    const int half = QFontMetrics(smallFont()).height() / 2;
-    drawElided(painter, cell.translated(0, -half), offsets.left(space), smallFont(), ink);
-    drawElided(painter, cell.translated(0, half), offsets.mid(space + 1), smallFont(), ink);
+    QTextLayout layout(text, smallFont());
+    layout.beginLayout();
+    QTextLine line = layout.createLine();
+    line.setLineWidth(cell.width());
+    const QString rest = text.mid(line.textLength());
+    const QString first = text.left(line.textLength()).trimmed();
+    layout.endLayout();
+    const int half = rest.isEmpty() ? 0 : QFontMetrics(smallFont()).height() / 2;
+    drawElided(painter, cell.translated(0, -half), first, smallFont(), ink);
+    drawElided(painter, cell.translated(0, half), rest, smallFont(), ink);
 }
 
 } // namespace
@@ -99,9 +106,9 @@ void FindingDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
                                         painter->device()->devicePixelRatioF()));
         const QColor ink = tints.color(Tint::Text);
         drawElided(painter, columns[0], cells.problem, leads ? bold(bodyFont()) : bodyFont(), ink);
-        paintOffsets(painter, columns[1], cells.offsets, ink);
-        drawElided(painter, cells.fix.isEmpty() ? columns[2] | columns[3] : columns[2], cells.effect, bodyFont(), ink);
-        drawElided(painter, columns[3], cells.fix, bodyFont(), cells.lossless ? tints.foreground(Look::Ok) : ink);
+        paintCell(painter, columns[1], cells.offsets, ink);
+        paintCell(painter, cells.fix.isEmpty() ? columns[2] | columns[3] : columns[2], cells.effect, ink);
+        paintCell(painter, columns[3], cells.fix, cells.lossless ? tints.foreground(Look::Ok) : ink);
         if (model->rowCount(index) > 0) {
             chevron(foldRect(row).center().x());
         }

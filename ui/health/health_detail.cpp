@@ -64,10 +64,9 @@ QString lengthStory(const core::MarkedPlace& place)
         *mark.stored < 0 ? FindingDetail::tr("The length is negative.")
         : surplus > 0    ? FindingDetail::tr("The batch seems %1 bytes longer than it is.").arg(formatCount(surplus))
                          : FindingDetail::tr("The batch seems %1 bytes shorter than it is.").arg(formatCount(-surplus));
-    return seems + u' ' +
-           FindingDetail::tr("With %1 the CRC matches, so all %Ln record(s) are intact.", nullptr,
-                             pluralCount(static_cast<std::uint64_t>(*records)))
-               .arg(formatCount(*mark.right));
+    return paragraphOf({seems, FindingDetail::tr("With %1 the CRC matches, so all %Ln record(s) are intact.", nullptr,
+                                                 pluralCount(static_cast<std::uint64_t>(*records)))
+                                   .arg(formatCount(*mark.right))});
 }
 
 } // namespace
@@ -87,8 +86,7 @@ FindingDetail::FindingDetail(const ViewContext& context, QWidget* parent)
     , rebuild_(newButton(this, "health.rebuild", [this] { emit rebuildWanted(); }))
     , plan_(newButton(this, "health.plan", [this] { emit planWanted(); }))
     , command_(newButton(this, "health.command", [this] { copyText(commandOf(*finding_)); }))
-    , replica_(newButton(this, "health.replica",
-                         [this] { context_.actions.action(QStringLiteral("file.addFolder"))->trigger(); }))
+    , replica_(newButton(this, "health.replica", [this] { askForReplica(context_); }))
     , records_(newButton(this, "health.records", [this] { emit recordsWanted(); }))
     , explain_(newButton(this, "health.explain", [this] { showHelp(this, helpTopicOf(this)); }))
     , picture_(new PlacePicture(this))
@@ -228,7 +226,7 @@ void FindingDetail::showWords(const core::Finding& finding, const core::AccountR
     const core::PlaceCell* const cell = picture_->place().markedCell();
     QString headline = titleOf(finding);
     if (mark.field != nullptr && mark.stored && mark.right) {
-        headline = tr("%1 is %2, should be %3.")
+        headline = tr("%1 is %2,\nshould be %3.")
                        .arg(QLatin1String(mark.field->name), markValueText(*mark.field, *mark.stored),
                             markValueText(*mark.field, *mark.right));
     } else if (mark.flippedBit && cell != nullptr) {
@@ -247,9 +245,8 @@ void FindingDetail::showWords(const core::Finding& finding, const core::AccountR
     if (range != nullptr && range->correctable && mark.flippedBit) { // the finding's own advice fits any CRC mismatch
         advice = {tr("Restoring this bit makes the CRC match, and nothing is lost.")};
     }
-    advice << offers_.obstacle;
-    advice.removeAll(QString());
-    fix_->setText(advice.join(u' '));
+    advice << (steps_.isEmpty() ? offers_.obstacle : QString()); // the steps name it too
+    fix_->setText(paragraphOf(advice));
     setQuiet(fix_, explainingFont(bodyFont(), room));
 }
 
@@ -261,9 +258,8 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     rebuild_->setToolTip(tr("Rebuilds the indexes that have this problem. Nothing is lost, and it can be undone."));
     offerButton(plan_, offers_.plan ? tr("Show plan") : QString());
     offerButton(command_, commandOf(finding).isEmpty() ? QString() : tr("Copy command"));
-    const bool needsReplica = range != nullptr && range->isUnexplained() && !range->correctable && !range->uploaded &&
-                              !range->onOtherReplica && !finding.repair.automatic;
-    offerButton(replica_, needsReplica ? tr("Add a replica…") : QString());
+    const bool isLoss = needsReplica(finding) || (incident_.fix != nullptr && needsReplica(*incident_.fix));
+    offerButton(replica_, range != nullptr && needsReplica(*range) && isLoss ? tr("Add a replica…") : QString());
     offerButton(records_, hasRecords && !offers_.plan ? tr("Show records") : QString());
     copy_->setText(tr("Copy picture"));
     copy_->setIcon(icon(QStringLiteral("copy")));

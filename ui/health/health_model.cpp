@@ -101,7 +101,7 @@ ProblemRow FindingModel::cells(const QModelIndex& index) const
         row.effect = localized(own.sentence);
         row.fix.clear();
     } else if (incident.fix != nullptr && incident.fix.get() != &own && !incident.fix->repair.how.empty()) {
-        const ProblemRow first = problemRow(*incident.fix, 0, account_.get());
+        const ProblemRow first = problemRow(own, place(index), account_.get(), incident.fix.get());
         row.fix = first.fix;
         row.lossless = first.lossless;
     }

@@ -7,6 +7,7 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
+#include "core/advice/case_commands.h"
 #include "core/health/catalogue/marks.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/document/actions.h"
@@ -50,7 +51,7 @@ QString wordSteps(const core::Assessment& assessment, const core::Finding& findi
         const bool serves = std::ranges::any_of(step.incidents, [&](std::size_t incident) {
             return std::ranges::any_of(assessment.incidents[incident].findings, isIt);
         });
-        if (serves && step.repair == nullptr && !step.isShared() && step.kind != core::StepSpec::Fetch) {
+        if (serves && step.repair == nullptr && !step.isShared() && !core::restoresFromCopy(step)) {
             lines << localized(core::sentenceOf(step)) << QString::fromStdString(step.command);
         }
     }
@@ -346,7 +347,8 @@ void HealthView::refreshDetail()
     FindingDetail::Offers offers{.rebuild = finding != nullptr && rebuild_->allows(*finding),
                                  .obstacle = plannable ? reasonAgainstPlan() : QString()};
     const bool barHasPlan =
-        checked != nullptr && !onlyRebuilds(*checked) && !repairSteps(*checked, core::isProblem).empty();
+        checked != nullptr && !onlyRebuilds(*checked) &&
+        (!repairSteps(*checked, core::isProblem).empty() || !partitionsNeedingReplica(*checked).empty());
     offers.plan =
         plannable && offers.obstacle.isEmpty() && checked != nullptr && (!barHasPlan || !core::isProblem(*finding));
     detail_->setFinding(*model_, current,
@@ -398,7 +400,7 @@ void HealthView::refreshState()
     } else if (open) {
         constexpr std::size_t kMostListed = 10;
         const std::span gaps(document.verdict().notChecked);
-        unknown.text = localizedAll(gaps.first(std::min(gaps.size(), kMostListed))).join(QLatin1Char(' '));
+        unknown.text = paragraphOf(localizedAll(gaps.first(std::min(gaps.size(), kMostListed))));
         unknown.button = failed ? tr("Try again") : partial ? tr("Check records") : QString();
     } else if (partial) {
         unknown.text = tr("Batch headers and checksums were checked; records have not been decoded yet.");

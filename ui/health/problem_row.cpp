@@ -58,7 +58,7 @@ constexpr auto kFamilyEffects = std::to_array<FamilyEffect>({
      QT_TRANSLATE_NOOP("ui::ProblemRow", "The broker serves the wrong value.")},
 });
 
-QString effectText(const core::Finding& finding)
+QString effectText(const core::Finding& finding, const core::AccountRange* range)
 {
     if (finding.effect == core::BrokerEffect::WillNotStart) {
         return RowText::tr("The broker will not start.");
@@ -81,27 +81,32 @@ QString effectText(const core::Finding& finding)
             return RowText::tr(row.effect);
         }
     }
-    return finding.has(core::Trait::OffsetGap) ? RowText::tr("Consumers skip these offsets without an error.")
-                                               : localized(finding.broker);
+    const bool isGap = range != nullptr && range->site == core::AccountRange::Site::BetweenSegments &&
+                       range->state == core::OffsetState::Missing;
+    return isGap || finding.has(core::Trait::OffsetGap) ? RowText::tr("Consumers skip these offsets without an error.")
+                                                        : localized(finding.broker);
 }
 
-std::pair<QString, bool> fixText(const core::Finding& finding, const core::AccountRange* range)
+std::pair<QString, bool> fixText(const core::Finding& finding, const core::AccountRange* range, bool onlyRecords)
 {
     const bool lossless = finding.repair.automatic && finding.repair.loses.empty();
     if (range == nullptr || !core::isProblem(finding) || finding.repair.automatic || !range->isUnexplained() ||
         range->unless != core::AccountRange::Unless::Nothing) {
         return {localized(finding.repair.how), lossless && core::isProblem(finding)};
     }
+    const int count = pluralCount(static_cast<std::uint64_t>(range->offsets.size()));
     if (range->correctable) {
-        return {RowText::tr("The records can be recovered without a replica."), true};
+        return {onlyRecords ? RowText::tr("%Ln record(s) can be recovered without a replica.", nullptr, count)
+                            : RowText::tr("The records can be recovered without a replica."),
+                true};
     }
     if (range->onOtherReplica || range->uploaded) {
         return {range->uploaded ? RowText::tr("Tiered storage has these records.")
                                 : RowText::tr("The records can be copied from another replica."),
                 true};
     }
-    return {RowText::tr("Up to %Ln record(s) need another replica.", nullptr,
-                        pluralCount(static_cast<std::uint64_t>(range->offsets.size()))),
+    return {onlyRecords ? RowText::tr("%Ln record(s) need another replica.", nullptr, count)
+                        : RowText::tr("Up to %Ln record(s) need another replica.", nullptr, count),
             false};
 }
 
@@ -121,10 +126,11 @@ const core::AccountRange* harmedRange(const core::Finding& finding, std::size_t 
     return range != nullptr && range->state >= core::OffsetState::GivenUp ? range : nullptr;
 }
 
-ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account)
+ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account,
+                      const core::Finding* fix)
 {
     const core::AccountRange* const range = harmedRange(finding, place, account);
-    ProblemRow row{.problem = problemText(finding, place, range), .effect = effectText(finding)};
+    ProblemRow row{.problem = problemText(finding, place, range), .effect = effectText(finding, range)};
     if (range != nullptr) {
         row.offsets = rangeText(range->offsets.from.value, range->offsets.to.value);
     } else if (place < finding.places.size() && finding.places[place].offset) {
@@ -132,7 +138,9 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
     } else if (finding.segment) {
         row.offsets = RowText::tr("segment %1").arg(formatOffset(finding.segment->value));
     }
-    std::tie(row.fix, row.lossless) = fixText(finding, range);
+    const core::AccountRange* const toFix = range == nullptr && fix != nullptr ? harmedRange(*fix, 0, account) : range;
+    std::tie(row.fix, row.lossless) =
+        fixText(fix != nullptr ? *fix : finding, toFix, account != nullptr && account->onlyRecords);
     return row;
 }
 

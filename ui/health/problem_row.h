@@ -16,8 +16,9 @@ struct ProblemRow {
     bool lossless = false; // the fix
 };
 
-/// `account` may be null.
-ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account);
+/// `account` may be null. `fix` is the finding whose fix comes first, if that is another one.
+ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account,
+                      const core::Finding* fix = nullptr);
 /// The corrupt or absent offsets at that place; null if the finding is about something else.
 const core::AccountRange* harmedRange(const core::Finding& finding, std::size_t place, const core::Account* account);
 

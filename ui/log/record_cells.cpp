@@ -156,10 +156,36 @@ QColor inkOfCell(const ListRow& row, int column)
 
 } // namespace
 
+void RecordListModel::takeWrongHeaders()
+{
+    const bool hadAny = !std::exchange(wrongHeaders_, {}).empty();
+    std::ranges::copy_if(document_.findings(), std::back_inserter(wrongHeaders_), [](const core::Finding& each) {
+        return core::isProblem(each) && each.has(core::Trait::CorruptHeader);
+    });
+    if ((hadAny || !wrongHeaders_.empty()) && rowCount() > 0) {
+        emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    }
+}
+
+const core::Finding* RecordListModel::wrongHeaderOf(const ListRow& row) const
+{
+    const auto found = std::ranges::find_if(wrongHeaders_, [&row](const core::Finding& each) {
+        return row.isBatch() && each.segment == row.selection.segment && core::placeAt(each, row.place.pos);
+    });
+    return found != wrongHeaders_.end() ? &*found : nullptr;
+}
+
 QString RecordListModel::valueText(const ListRow& row) const
 {
     if (row.absent && account_.account() != nullptr) {
         const bool asked = row.absent->from <= asked_.value && asked_.value < row.absent->to;
+        if (row.absent->fate.isLoss()) { // the panel below has the proof
+            const int count = pluralCount(static_cast<std::uint64_t>(row.absent->to - row.absent->from));
+            return paragraphOf(
+                {account_.account()->onlyRecords ? tr("%Ln record(s) are missing.", nullptr, count)
+                                                 : tr("%Ln offset(s) are missing.", nullptr, count),
+                 asked && count > 1 ? tr("Offset %1 is one of them.").arg(formatOffset(asked_.value)) : QString()});
+        }
         const core::Text fate =
             core::fateSentence(*account_.account(), asked ? asked_ : core::Offset{row.absent->from});
         return localized(row.problem) + QStringLiteral(" · ") + localized(fate);
@@ -190,6 +216,13 @@ QString RecordListModel::text(int number, int column) const
         return row.selection.dir.isEmpty() ? shownName(row.partition)
                                            : document_.caseMap().nameOf(encodedName(row.selection.dir));
     case LogOffset:
+        // No batch follows corrupt bytes at the end of the log, so only the account knows how far they reach.
+        if (offset && row.isCorrupt() && !row.lastOffset && row.kind != ListRow::Kind::Record && account_.account()) {
+            if (const auto* range = account_.account()->at(*offset);
+                range && range->offsets.from == *offset && range->state == core::OffsetState::Corrupt) {
+                return firstToLast(offset->value, range->offsets.to.value - 1);
+            }
+        }
         return !offset || row.kind == ListRow::Kind::Undecodable || row.lastOffset.value_or(*offset) < *offset
                    ? QString()
                    : firstToLast(offset->value, row.lastOffset.value_or(*offset).value);
@@ -210,6 +243,9 @@ QString RecordListModel::text(int number, int column) const
     case Batch:
         if (row.kind == ListRow::Kind::Record && row.isCorrupt()) {
             return row.hasFlip ? tr("flipped bit here") : tr("unverified");
+        }
+        if (wrongHeaderOf(row) != nullptr) {
+            return tr("wrong header");
         }
         return row.isBatch() && !continues(number, -1) ? batchCell(row, column) : QString();
     default:
@@ -237,7 +273,7 @@ QVariant RecordListModel::background(const ListRow& row) const
 {
     const QVariant changed =
         changedBackground(this, row.selection.file.toStdString(), row.place.pos, row.batch.header.end());
-    const std::optional<Look> look = lookOfRow(row);
+    const std::optional<Look> look = wrongHeaderOf(row) ? lookOf(core::Harm::Corrupt) : lookOfRow(row);
     return changed.isValid()              ? changed
            : look                         ? Tints::current().background(*look)
            : isAborted(row) || row.absent ? Tints::current().color(Tint::Window)
@@ -265,6 +301,9 @@ QVariant RecordListModel::data(const QModelIndex& index, int role) const
     case Qt::DecorationRole:
         if (column == Key && isBookmarked(row, ShownBookmarks::of(document_).places())) {
             return icon(QStringLiteral("pin"), Tint::Accent);
+        }
+        if (const core::Finding* const wrong = column == Batch ? wrongHeaderOf(row) : nullptr) {
+            return glyphIcon(lookOf(wrong->severity));
         }
         return column == Value && (row.mismatch || !row.problem.empty()) ? glyphIcon(signOfRow(row, document_))
                                                                          : QVariant();

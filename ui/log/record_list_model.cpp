@@ -134,6 +134,9 @@ RecordListModel::RecordListModel(Document& document, QObject* parent)
     , account_(ShownAccount::of(document))
     , list_(ScopeRecords::of(document).list())
 {
+    connect(&document, &Document::findingsChanged, this, &RecordListModel::takeWrongHeaders);
+    connect(&document, &Document::glanceReady, this, &RecordListModel::takeWrongHeaders);
+    takeWrongHeaders();
 }
 
 void RecordListModel::reset(Listing listing)

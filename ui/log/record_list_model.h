@@ -115,9 +115,13 @@ private:
     QString text(int row, int column) const;
     QString valueText(const ListRow& row) const;
     QVariant background(const ListRow& row) const;
+    void takeWrongHeaders();
+    /// The finding about a header field of its batch that no checksum covers; null if there is none.
+    const core::Finding* wrongHeaderOf(const ListRow& row) const;
 
     Document& document_;
     const ShownAccount& account_;
+    std::vector<core::Finding> wrongHeaders_; // each cell asks, and a partition can have many other findings
     core::Offset asked_ = {-1};
     std::shared_ptr<const core::RecordList> list_;
     Listing listing_;

@@ -186,6 +186,18 @@ QString shortenedName(QString text)
     return text.replace(zeros, QStringLiteral("…"));
 }
 
+QString paragraphOf(const QStringList& sentences)
+{
+    QString all;
+    for (const QString& next : sentences) {
+        if (!all.isEmpty() && !next.isEmpty() && !QStringView(u"。：？！").contains(all.back())) {
+            all += QStringView(u".:?!…").contains(all.back()) ? QStringView(u" ") : QStringView(u". ");
+        }
+        all += next;
+    }
+    return all;
+}
+
 int pluralCount(std::uint64_t count)
 {
     return static_cast<int>(std::min<std::uint64_t>(count, INT32_MAX));

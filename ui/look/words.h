@@ -45,6 +45,8 @@ QString localizedSource(const char* coreText); // a CORE_TEXT without arguments
 QString shownName(const QString& name);
 /// "…147.log" for a name or a path whose file name begins with 20 digits.
 QString shortenedName(QString text);
+/// One paragraph. A sentence that ends in a quote from a file gets its full stop, and empty ones are left out.
+QString paragraphOf(const QStringList& sentences);
 /// For tr(), which takes the count of a plural as an int.
 int pluralCount(std::uint64_t count);
 QString formatOffset(std::int64_t offset); // 2,143,552

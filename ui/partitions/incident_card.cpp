@@ -116,6 +116,14 @@ void IncidentCard::setUnfolded(bool unfolded)
     update();
 }
 
+QAbstractButton* IncidentCard::place() const
+{
+    auto* const file = findChild<QAbstractButton*>(QStringLiteral("incident.place"));
+    return !header_->isChecked() ? nullptr
+           : file != nullptr     ? file
+                                 : findChild<QAbstractButton*>(QStringLiteral("incident.replicas"));
+}
+
 void IncidentCard::makeBody()
 {
     body_ = new QWidget(this);
@@ -229,7 +237,7 @@ void IncidentCard::addReplicas(QBoxLayout& column, QBoxLayout& links)
         return;
     }
     std::vector<RangeRows::Row> rows;
-    for (core::TimelineRow& log : core::comparedRows(survey->partition, survey->comparison)) {
+    for (core::TimelineRow& log : core::comparedRows(*survey, assessment_->accounts)) {
         rows.push_back({std::move(log)});
     }
     auto* const picture = new RangeRows(body_);

@@ -21,6 +21,8 @@ public:
                  const core::CaseIncident& incident, bool withSteps, QWidget* parent);
 
     QAbstractButton* header() const { return header_; }
+    /// Leads to the file of its cause, or else to the replicas. Null while it is folded, and if there is neither.
+    QAbstractButton* place() const;
     void setUnfolded(bool unfolded);
 
 protected:

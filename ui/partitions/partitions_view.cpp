@@ -1,8 +1,10 @@
 #include "ui/partitions/partitions_view.h"
 
+#include <QAbstractButton>
 #include <QFrame>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPointer>
 
 #include <algorithm>
 
@@ -14,6 +16,7 @@
 #include "ui/look/fonts.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
+#include "ui/partitions/incident_card.h"
 #include "ui/partitions/incident_list.h"
 #include "ui/partitions/log_events.h"
 #include "ui/partitions/partition_map.h"
@@ -36,6 +39,23 @@ std::shared_ptr<const core::ClusterState> leadersOf(const core::Case& subject)
         return each.inView && each.clusterId == first.clusterId;
     };
     return std::ranges::all_of(subject.brokers(), belongs) ? subject.newestMetadata(first, {}) : nullptr;
+}
+
+/// Of the incident that is unfolded; null if there is none.
+QAbstractButton* problemLink(const IncidentList& incidents)
+{
+    const auto card = std::ranges::find_if(incidents.cards(), &IncidentCard::place);
+    return card != incidents.cards().end() ? (*card)->place() : nullptr;
+}
+
+void showProblem(const ViewContext& context, QAbstractButton& link)
+{
+    link.click();
+    if (context.document.stage() == Document::Stage::Opening) { // a replica, whose timeline can fly once it is checked
+        QObject::connect(&context.document, &Document::assessed,
+                         context.actions.action(QStringLiteral("view.showPlace")), &QAction::trigger,
+                         static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+    }
 }
 
 } // namespace
@@ -70,6 +90,14 @@ PartitionsView::PartitionsView(const ViewContext& context, QWidget* parent)
     context.actions.handle(QStringLiteral("analyse.checkRecords"), this,
                            [this] { context_.document.check(core::Depth::Decode); });
     context.actions.handle(QStringLiteral("edit.filter"), this, [this] { filter_->setFocus(Qt::ShortcutFocusReason); });
+    for (const QString& id : {QStringLiteral("go.nextProblem"), QStringLiteral("go.previousProblem")}) {
+        context.actions.handle( // also while another page of the case is in front
+            id, parent != nullptr ? parent : this, [this] { showProblem(context_, *problemLink(*incidents_)); },
+            [self = QPointer<PartitionsView>(this)] {
+                return self != nullptr && self->context_.document.isLogDir() &&
+                       problemLink(*self->incidents_) != nullptr;
+            });
+    }
     connect(&context.document, &Document::glanceReady, this, &PartitionsView::load);
     connect(&context.document, &Document::settingsReady, this, &PartitionsView::load);
     connect(&context.document, &Document::verdictChanged, this, [this] {

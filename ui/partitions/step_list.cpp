@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QToolButton>
 
+#include "core/advice/case_commands.h"
 #include "core/health/incident_text.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
@@ -94,6 +95,9 @@ StepList::StepList(const ViewContext& context, SharedAssessment assessment, std:
     , incident_(incident)
 {
     QBoxLayout* const column = layColumn(this, {}, {0, scaled(3), 0, 0}, scaled(8));
+    if (context.document.isOnDisk() && !context.document.isLive()) {
+        needy_ = partitionsNeedingReplica(*assessment_);
+    }
     int number = 0;
     for (auto step = steps.begin(); step != steps.end();) {
         // The same step in several places is worded once.
@@ -121,10 +125,20 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
         text = localized(core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(core::lastName(step.partition)),
                                                                       core::arg::text(core::sentenceOf(step))}));
     }
-    if (step.repair != nullptr) {
+    const bool ofCopy = core::restoresFromCopy(step) && context_.document.isOnDisk() && !context_.document.isLive();
+    if (ofCopy || leadsToReplica(step)) {
+        needy_.erase(core::lastName(step.partition));
+        row->addWidget(planButton(step, tr("Add a replica…")), 0, Qt::AlignTop);
+        text = ofCopy ? tr("If another broker or a backup has %1, add a copy of it to the plan.")
+                            .arg(escapedName(core::lastName(step.partition)))
+                      : text;
+    } else if (step.repair != nullptr) {
         const auto [first, rest] = splitSentence(text);
         const bool fits = isRoomy(*this) && fontMetrics().horizontalAdvance(first) < scaled(330);
-        row->addWidget(planButton(step, fits ? first + u'…' : tr("Plan repair…")), 0, Qt::AlignTop);
+        row->addWidget(planButton(step, fits                      ? first + u'…'
+                                        : step.repair->acceptLoss ? tr("Review the loss…")
+                                                                  : tr("Plan repair…")),
+                       0, Qt::AlignTop);
         text = fits ? rest : text;
     }
     QLabel* const label = plainLabel(text, this);
@@ -136,7 +150,8 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
         row->addWidget(helper, 0, Qt::AlignTop);
     }
     // The records are only shown here. The command exports them byte for byte.
-    if (step.repair != nullptr || (helper != nullptr && helper->objectName() != u"step.records")) {
+    if (step.repair != nullptr || (ofCopy && !step.command.empty()) ||
+        (helper != nullptr && helper->objectName() != u"step.records")) {
         row->addWidget(copyButton(step.command, this), 0, Qt::AlignTop);
         return;
     }
@@ -147,11 +162,25 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
     }
 }
 
-/// Opens the plan of exactly this step's command.
+/// It is advice in words about records that only another replica can bring back.
+bool StepList::leadsToReplica(const core::Step& step) const
+{
+    const auto showsLoss = [this](std::size_t incident) {
+        return needsReplica(assessment_->findings[assessment_->incidents.at(incident).first.fix]);
+    };
+    return (step.kind == core::StepSpec::Own || step.kind == core::StepSpec::Hold) && step.command.empty() &&
+           !step.needsCluster && needy_.contains(core::lastName(step.partition)) &&
+           std::ranges::any_of(step.incidents, showsLoss);
+}
+
+/// Opens the plan of this step's command, or else of its partition. Only the user ticks the last stage.
 QPushButton* StepList::planButton(const core::Step& step, const QString& text)
 {
-    QPushButton* const button =
-        newButton(this, "step.plan", [this, request = step.repair] { context_.pages.planRepair(*request); });
+    const auto open = [this, request = step.repair, partition = step.partition] {
+        request != nullptr ? context_.pages.planRepair(withChoices(*request, {}, false))
+                           : context_.pages.planRepairOf(std::vector(partition.empty() ? 0U : 1U, partition));
+    };
+    QPushButton* const button = newButton(this, step.repair != nullptr ? "step.plan" : "step.replica", open);
     button->setText(QString(text).replace(u'&', QStringLiteral("&&")));
     if (!std::exchange(hasPrimaryButton_, true)) {
         button->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
@@ -174,9 +203,6 @@ QPushButton* StepList::helperButton(const core::Step& step)
     };
     if (step.kind == core::StepSpec::Check || step.kind == core::StepSpec::Recheck) {
         return made("step.check", tr("Check now"), trigger("file.reload"));
-    }
-    if (step.kind == core::StepSpec::Fetch) {
-        return made("step.add", tr("Add the copy…"), trigger("file.addFolder"));
     }
     if (step.kind == core::StepSpec::Groups) {
         return made("step.groups", tr("Show groups"), trigger("view.groups"));

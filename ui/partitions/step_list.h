@@ -20,12 +20,14 @@ public:
 
 private:
     void addStep(QBoxLayout& column, std::span<const core::Step> places);
+    bool leadsToReplica(const core::Step& step) const;
     QPushButton* planButton(const core::Step& step, const QString& text);
     QPushButton* helperButton(const core::Step& step);
 
     ViewContext context_;
     SharedAssessment assessment_;
     const core::CaseIncident* incident_;
+    std::set<std::string> needy_; // partitions that need a replica, and whose steps have no button for it yet
     bool hasPrimaryButton_ = false;
 };
 

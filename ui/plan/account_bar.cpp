@@ -57,8 +57,13 @@ public:
                               : core::partPhrase(account, {range->state, range->unless, size, range->inferred}));
             const QColor ink = inkOf({range->state, range->unless});
             if (const QString count = formatCount(size); widthOf(count) + 8 < box.width()) {
-                drawElided(&painter_, box, widthOf(text) + 8 < box.width() ? text : count, font_, ink,
-                           Qt::AlignHCenter);
+                const QString& words = widthOf(text) + 8 < box.width() ? text : count;
+                QRectF ground(0, 0, widthOf(words) + 6, scaled(16));
+                ground.moveCenter(box.center());
+                if (range->state == core::OffsetState::Corrupt) { // no hatching runs through the text
+                    drawRounded(&painter_, ground, Qt::NoPen, Tints::current().color(Tint::Base), 3);
+                }
+                drawElided(&painter_, box, words, font_, ink, Qt::AlignHCenter);
             } else if (const QRectF beside(box.right() + 5, box.top(), widthOf(text), box.height()); take(beside)) {
                 writeOnLog(beside, text, ink);
             }
@@ -69,8 +74,10 @@ public:
     {
         const QRectF box = boxOf(offsets, 1);
         const double side = scaled(16);
-        QRectF mark(std::max(band_.left() + 2, box.center().x() - side / 2), band_.top(), side, band_.height());
-        const QRectF whole = mark.adjusted(0, 0, widthOf(text) + 4, 0);
+        const double left = std::min(box.center().x() - side / 2, band_.right() - side - 2);
+        QRectF mark(std::max(band_.left() + 2, left), band_.top(), side, band_.height());
+        QRectF whole = mark.adjusted(0, 0, widthOf(text) + 4, 0);
+        whole.moveRight(std::min(whole.right(), band_.right() - 2));
         const QRectF centred = whole.translated(box.center().x() - whole.center().x(), 0);
         const QRectF wanted = centred.width() < box.width() ? centred : whole;
         if (box.isNull()) {

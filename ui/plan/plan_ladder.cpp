@@ -177,7 +177,9 @@ private:
             column->addWidget(rungLabel(stage.unlisted, lines_));
         }
         body_->addWidget(lines_, 5, Qt::AlignVCenter);
-        lines_->setVisible(column->count() > 0);
+        // Without them, a control before the lines would move to the middle.
+        const QWidget* const first = body_->itemAt(0)->widget();
+        lines_->setVisible(column->count() > 0 || (first != old && first != lines_ && !first->isHidden()));
         delete old;
     }
 
@@ -219,8 +221,8 @@ void PlanLadder::refresh()
 {
     const bool wantsCopy = stages_.copy.standing == Standing::Open || !stages_.copy.remark.empty();
     drop_->setPaths(choices_.replicas);
-    drop_->setVisible(choices_.takesReplicas && (wantsCopy || !choices_.replicas.empty()));
-    giveUp_->setVisible(choices_.givesUp || stages_.giveUp.standing == Standing::Open);
+    drop_->setVisible(wantsCopy || !choices_.replicas.empty());
+    giveUp_->setVisible(choices_.givesUp || (choices_.mayGiveUp && stages_.giveUp.standing == Standing::Open));
     giveUp_->setChecked(choices_.givesUp);
     rungs_[0]->setStage(stages_.correct, Look::Ok);
     rungs_[1]->setStage(stages_.copy, Look::Ok);

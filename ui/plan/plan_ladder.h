@@ -20,7 +20,7 @@ class PlanLadder : public QWidget {
 public:
     struct Choices {
         std::vector<std::string> replicas = {};
-        bool takesReplicas = true;
+        bool mayGiveUp = true;
         bool givesUp = false;
         bool hasBytes = false; // the plan has steps
     };

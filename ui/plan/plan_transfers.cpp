@@ -35,13 +35,14 @@ void PlanTransfers::refresh()
     clear();
     setHeaderLabels({tr("Partition"), tr("Offsets"), tr("Source"), tr("Target"), tr("Size"), tr("Proof")});
     setAccessibleName(tr("Batches to copy"));
+    setWordWrap(true); // a proof takes two lines
     const auto add = [this, ok = glyphIcon(Look::Ok), warning = glyphIcon(Look::Loss)](const QStringList& cells,
                                                                                        bool proven) {
         auto* item = new QTreeWidgetItem(this, cells);
         item->setFont(1, bold(bodyFont()));
         item->setIcon(kProof, proven ? ok : warning);
         item->setToolTip(kProof, literalToolTip(cells.back()));
-        item->setSizeHint(kProof, {0, scaled(26)});
+        item->setSizeHint(kProof, {0, scaled(38)});
     };
     for (const core::CopiedBatches& each : transfers_) {
         add({escapedName(each.partition), rangeText(each.offsets.from.value, each.offsets.to.value),

@@ -96,7 +96,7 @@ bool PlanView::isOfCase(const RepairRequest& way) const
     const Document& document = context_.document;
     const auto replicasDiffer = [checked = document.assessment()] { return checked && !checked->replicas.empty(); };
     return document.hasGlance() && document.glance().opened.logDirs != nullptr && isStaged(way) &&
-           way.replicas.empty() &&
+           (way.replicas.empty() || document.isLogDir()) &&
            (belowReplicas_ || document.isLogDir() ||
             (way.ids.empty() ? replicasDiffer() : core::restoresFromReplicas(way)));
 }
@@ -129,6 +129,15 @@ std::set<std::string> PlanView::casePartitions() const
         names.insert(core::lastName(dir));
     }
     return names;
+}
+
+std::set<std::string> PlanView::needyPartitions() const
+{
+    const SharedAssessment checked = context_.document.assessment();
+    std::set<std::string> needy = checked != nullptr ? partitionsNeedingReplica(*checked) : std::set<std::string>();
+    const std::set<std::string> names = context_.document.isLogDir() ? casePartitions() : std::set<std::string>();
+    std::erase_if(needy, [&names](const std::string& name) { return !names.empty() && !names.contains(name); });
+    return needy;
 }
 
 QString PlanView::partitionName() const
@@ -186,6 +195,9 @@ void PlanView::planAgain()
         if (change_) { // its choices were for the files as they were before
             asked_ = asked_ && !(isStaged(request_) && state_ == State::Done);
             way_ = request_.acceptLoss && asked_ ? 1 : 0;
+            if (isOfCase(way()) && state_ == State::Done) { // the brokers now have what the copies had
+                replicas_.clear();
+            }
         }
         setChange(std::nullopt);
         copied_.clear();

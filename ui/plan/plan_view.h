@@ -129,6 +129,7 @@ private:
     void refreshStages();
     void refreshOutlook();
     bool showsStages() const;
+    std::set<std::string> needyPartitions() const; // in view, by the assessment
     bool asksFirst() const;
     void showBytes();
     bool wantsTopicId() const;

@@ -125,6 +125,9 @@ PlanSource PlanView::source(const RepairRequest& way) const
         source.ofCase = casePartitions();
         source.subject = document.wholeCase();
         source.found = source.found != nullptr && document.usesCaseAssessment() ? document.caseAssessment() : nullptr;
+        if (const std::set<std::string> needy = needyPartitions(); !way.replicas.empty() && !needy.empty()) {
+            source.ofCase = needy;
+        }
     } else if (document.isLogDir()) {
         source.dirs = context_.pages.repairDirs();
     }
@@ -308,6 +311,9 @@ PlanOutlook PlanView::outlook() const
     core::PlanStages stages = ladder_->stages();
     if (!isStaged(way())) { // the page has no steps 2 and 3 then
         stages.remedy = {};
+    }
+    if (state_ == State::Ready && !ahead && showsStages() && !stages.remedy.empty()) {
+        return {tr("These files alone cannot recover the records."), localized(stages.remedy), Look::Loss};
     }
     return ahead ? wordOutlook(stages, asksFirst(), outcome_) : PlanOutlook();
 }

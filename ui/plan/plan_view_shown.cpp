@@ -202,6 +202,12 @@ void PlanView::refreshAnswer()
             answer = tr("No step selected");
             break;
         }
+        // A count of steps would be taken for that of the stages.
+        if (showsStages() && (summary_->copies.empty() || !replicas_.empty())) {
+            answer = tr("Repair %1").arg(partitionName());
+            detail = tr("Nothing has been written yet.");
+            break;
+        }
         if (count == 0 && !summary_->remaining.empty()) {
             answer = tr("No plan without a loss for %1").arg(partitionName());
             break;
@@ -345,7 +351,8 @@ bool PlanView::showsStages() const
         (state_ != State::Ready && state_ != State::Planning)) {
         return false;
     }
-    const bool hasChoices = !summary_->remaining.empty() || !advisedLoss_.empty() || !replicas_.empty() || way_ == 1;
+    const bool hasChoices = !summary_->remaining.empty() || !advisedLoss_.empty() || !replicas_.empty() || way_ == 1 ||
+                            (aim_.empty() && !needyPartitions().empty());
     // Below the replicas, the list of what is copied says more than three stages of which two are empty.
     return hasChoices || (stepCount() > 0 && !(belowReplicas_ && !summary_->copies.empty()));
 }
@@ -365,7 +372,7 @@ void PlanView::refresh()
     refreshTopicId();
     const bool stages = showsStages();
     const bool copies = summary_ != nullptr && !summary_->copies.empty() && !stages;
-    partitions_->setVisible(isOfSeveral() && !isOfCase(way()) && plan() != nullptr && !stages);
+    partitions_->setVisible(isOfSeveral() && !isOfCase(way()) && plan() != nullptr && !stages && dirs().size() > 1);
     scope_->setTexts({context_.document.title(), tr("Whole case")});
     scope_->setVisible(isOfCase(way()) && !context_.document.isLogDir());
     scope_->setEnabled(!isBusy());
@@ -411,9 +418,19 @@ void PlanView::refreshStages()
         const bool hasCopies = !replicas_.empty();
         stages =
             core::stagesOf(*summary_, {.hasCopies = hasCopies, .otherLoss = hasCopies ? core::Text() : advisedLoss_});
+        // The summary lists only proven losses, and a replica can fill an inferred gap too.
+        if (!hasCopies && stages.copy.remark.empty() && !needyPartitions().empty()) {
+            stages.copy.remark = core::sentence(CORE_TEXT("core", "It may have the records that seem to be missing."));
+            for (core::PlanStage* const stage : {&stages.copy, &stages.giveUp}) {
+                if (stage->standing == core::PlanStage::Standing::Needless) {
+                    stage->result = core::sentence(CORE_TEXT("core", "Not in this plan"));
+                }
+            }
+        }
     }
     ladder_->setStages(std::move(stages), {.replicas = replicas_,
-                                           .takesReplicas = !context_.document.isLogDir() || !isOfCase(request_),
+                                           // Each broker takes the copies by itself, blind to what its peers have.
+                                           .mayGiveUp = replicas_.empty() || !isOfCase(way()),
                                            .givesUp = way_ == 1,
                                            .hasBytes = stepCount() > 0});
 }

@@ -180,7 +180,9 @@ void ReplicasView::refresh()
         const core::SurveyedPartition& survey = loaded_->survey;
         const core::TimelineRow own = paintedLog(document);
         epochs = survey.partition.replicas[survey.comparison.reference].epochs;
-        for (core::TimelineRow& log : core::comparedRows(survey.partition, survey.comparison)) {
+        const SharedAssessment checked = document.caseAssessment() ? document.caseAssessment() : document.assessment();
+        const auto accounts = checked != nullptr ? checked->accounts : std::span<const core::ReplicaAccount>();
+        for (core::TimelineRow& log : core::comparedRows(survey, accounts)) {
             const std::size_t i = rows.size();
             // Only the open replica was checked for transactions. One that ends where it does has the same.
             std::ranges::copy_if(own.ranges, std::back_inserter(log.ranges), [&](const core::HarmedRange& range) {

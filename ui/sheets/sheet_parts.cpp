@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "ui/document/start_words.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/words.h"
@@ -51,11 +52,7 @@ QString cellText(const core::SheetCell& cell)
 
 QString joined(const std::vector<core::Text>& sentences)
 {
-    QString all;
-    for (const core::Text& text : sentences) {
-        all += (all.isEmpty() || all.endsWith(u'。') ? QString() : QStringLiteral(" ")) + localized(text);
-    }
-    return all;
+    return paragraphOf(localizedAll(sentences));
 }
 
 SheetBox::SheetBox(core::SheetTone tone, QWidget* parent)

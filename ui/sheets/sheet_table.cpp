@@ -67,9 +67,14 @@ public:
         }
         QStyleOptionViewItem padded = option;
         padded.rect -= kPadding;
-        QStyledItemDelegate::paint(painter, padded, index);
         const core::SheetRow* row = static_cast<const SheetModel*>(index.model())->rowAt(index.row());
-        const auto* share = std::get_if<core::SheetShare>(&row->cells[static_cast<std::size_t>(index.column())]);
+        const core::SheetCell& cell = row->cells[static_cast<std::size_t>(index.column())];
+        if (const auto* name = std::get_if<core::TextArg>(&cell); name != nullptr && name->text.starts_with('/')) {
+            padded.textElideMode = Qt::ElideLeft; // paths differ at their ends
+            padded.features.setFlag(QStyleOptionViewItem::WrapText, false);
+        }
+        QStyledItemDelegate::paint(painter, padded, index);
+        const auto* share = std::get_if<core::SheetShare>(&cell);
         if (share != nullptr && share->percent) {
             QRectF bar = option.rect.adjusted(scaled(68), scaled(6), -12, -scaled(6));
             bar.setWidth(std::max(0.0, bar.width()) * std::min(share->fraction, 1.0));

@@ -86,7 +86,8 @@ void TimelinePainter::holes(const TimelineBand& band)
 void TimelinePainter::lead()
 {
     const TimelineBand& lane = scene_.lanes.band(TimelineLane::Segments);
-    const TimelineBand band{lane.top + 3, std::min(lane.height - 3, scaled(46))};
+    const TimelineBand band{lane.top + 3,
+                            lane.height - 3 - (scene_.lanes.isFull() ? scaled(18) : 0)}; // as the segments
     for (std::size_t row = 0; row < scene_.data.lead.size(); ++row) {
         const AbsentRange& range = scene_.data.lead[row];
         const QRectF box = scene_.leadBox(row, band);

@@ -230,7 +230,7 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
             TimelineMark mark{elsewhere, look, i, place, count, std::hash<std::string>()(finding.id), index != nullptr};
             if (place < finding.places.size()) {
                 const core::FindingPlace& where = finding.places[place];
-                mark.placed = true;
+                mark.placed = segment != nullptr || where.offset.has_value();
                 if (named && place == 0) {
                     mark.offset = elsewhere;
                 } else if (where.offset) {
@@ -240,7 +240,8 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
                 }
             }
             if (segment != nullptr && !named) { // what a damaged index says may lie anywhere
-                mark.offset = std::clamp(mark.offset, segment->base, segment->end);
+                const std::int64_t last = index != nullptr ? std::max(segment->base, segment->end - 1) : segment->end;
+                mark.offset = std::clamp(mark.offset, segment->base, last);
             }
             mark.offset = std::clamp(mark.offset, data.from, data.to);
             data.marks.push_back(mark);

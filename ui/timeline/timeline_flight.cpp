@@ -48,6 +48,11 @@ std::pair<QLineF, double> TimelineCanvas::flightTarget() const
     if (const AbsentRange* const hole = absentAt(data_.holes, choice_.offset.value_or(0))) {
         return {between(hole->from, hole->to), now.width() * kRangeShare};
     }
+    for (const core::HarmedRange& harm : data_.harms) { // no batch is left to lead there
+        if (harm.harm == core::Harm::Corrupt && harm.endKnown && harm.from >= data_.to && choice_.offset == harm.from) {
+            return {between(harm.from, harm.to), now.width() * kRangeShare};
+        }
+    }
     const std::span<const core::Brick> all = closeUp_ ? closeUp_->bricks : std::span<const core::Brick>();
     const auto holdsBytes = [this](const core::Brick& each) {
         return choice_.length > 0 && data_.segmentOf(each.segment.value) == choice_.segment &&

@@ -179,7 +179,8 @@ void TimelinePainter::harms(const TimelineBand& band)
         const bool inView = scene_.pixelOf(range.to) > scene_.scale.left() + 0.5 &&
                             scene_.pixelOf(range.from) < scene_.scale.right() + (bricks ? -0.5 : 1);
         QRectF box = inView ? scene_.boxOf(range, band) : QRectF();
-        if (box.isNull() || range.harm == core::Harm::BadIndex || (bricks && range.harm == core::Harm::Corrupt) ||
+        const bool hasBricks = bricks && range.harm == core::Harm::Corrupt && range.from < scene_.data.to;
+        if (box.isNull() || range.harm == core::Harm::BadIndex || hasBricks ||
             std::abs(box.left() - last.left()) + std::abs(box.right() - last.right()) < kMergePixels) {
             continue;
         }
@@ -300,7 +301,8 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
     }
     const QString bytes = formatBytes(segment.bytes);
     //: size of the active segment in the timeline
-    if (!segment.active || !label(second, tr("%1 · active").arg(bytes), font_)) {
+    if (!segment.active ||
+        !(label(second, tr("%1 · active").arg(bytes), font_) || label(second, tr("active"), font_))) {
         label(second, bytes, font_);
     }
     if (segment.roll && !roomy && !segment.worst && segment.roll->reason != core::RollReason::Unknown) {

@@ -289,7 +289,7 @@ void TimelinePainter::cuts()
     }
 }
 
-/// Beside the ruler there is room only for the end and for what the next startup cuts.
+/// Beside the ruler there is room only for both ends and for what the next startup cuts.
 void TimelinePainter::markers()
 {
     const bool full = scene_.lanes.isFull();
@@ -302,9 +302,10 @@ void TimelinePainter::markers()
         taken_.clear();
     }
     for (MarkerGroup& group : groupMarkers(scene_.data.markers)) {
-        std::erase_if(group.kinds, [full](TimelineMarkerKind kind) {
+        std::erase_if(group.kinds, [&](TimelineMarkerKind kind) {
             return !full && kind != TimelineMarkerKind::End && kind != TimelineMarkerKind::Cut &&
-                   kind != TimelineMarkerKind::LastStable;
+                   kind != TimelineMarkerKind::LastStable &&
+                   (kind != TimelineMarkerKind::LogStart || scene_.data.lead.empty());
         });
         const double x = scene_.pixelOf(group.offset);
         if (group.kinds.empty() || x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {
@@ -327,7 +328,7 @@ void TimelinePainter::markers()
     for (std::size_t i = 0; i < starts.size(); ++i) {
         const double width = wanted[i].width;
         const double start = starts[i].value_or(-1);
-        for (const double left : {start, start - width - scaled(kGlyph)}) {
+        for (const double left : {start, wanted[i].pixel - width - scaled(kGlyph) / 2.0}) {
             if (left > scene_.scale.left() - kLabelGap && take(left, left + width)) {
                 const QRectF label(left, band.top, width, scaled(16));
                 drawRounded(&painter_, label, Qt::NoPen, tints_.background(looks[i]), 3);
@@ -377,10 +378,14 @@ void TimelinePainter::findings()
     const auto isChosen = [this](const MergedMark& mark) {
         return scene_.choice.mark >= mark.first && scene_.choice.mark <= mark.last;
     };
-    // The ruler keeps its numbers where the box of a segment already tells of a whole index file.
+    // The ruler keeps its numbers where the box of a segment already tells of a whole index file, and where a finding
+    // has no place in the log.
     const auto isWrong = [&](const MergedMark& mark) {
         const TimelineMark& own = scene_.data.marks[mark.mark];
-        return mark.worst < Look::Ok && (full || scene_.level != TimelineLevel::Segments || !own.ofIndex || own.placed);
+        const bool nowhere = !own.placed && !own.ofIndex && own.offset == scene_.data.from && mark.count == 1 &&
+                             !scene_.data.segments.front().worst;
+        return mark.worst < Look::Ok &&
+               (full || (!nowhere && (scene_.level != TimelineLevel::Segments || !own.ofIndex || own.placed)));
     };
     const auto drawGlyph = [&](const MergedMark& mark) {
         const QRectF place(mark.pixel - size / 2.0, band.middle() - size / 2.0, size, size);
@@ -413,7 +418,7 @@ void TimelinePainter::findings()
                               : finding < scene_.titles.size() ? localized(scene_.titles[finding])
                                                                : timelineWords::lookName(mark.worst);
         const QString more = mark.count > 1 ? u'+' + formatCount(mark.count - 1) : QString();
-        const QColor ink = tints_.foreground(mark.worst);
+        const QColor ink = tints_.foreground(isCorrupt && !full ? lookOf(core::Harm::Corrupt) : mark.worst);
         double end = mark.pixel + size / 2.0;
         const auto label = [&](const QString& words, bool after) {
             const double width = QFontMetricsF(boldFont_).horizontalAdvance(words);
@@ -424,7 +429,8 @@ void TimelinePainter::findings()
             return placed;
         };
         const QString words = QStringList{title, more}.join(u' ').trimmed();
-        if ((full || labels < kMostLabels) && (label(words, true) || label(words, false))) {
+        const bool nearEnd = !full && mark.pixel > scene_.scale.right() - 2 * scaled(kLeastTickPixels); // and its label
+        if ((full || labels < kMostLabels) && (label(words, !nearEnd) || label(words, nearEnd))) {
             ++labels;
         } else {
             label(more, true);

@@ -332,9 +332,10 @@ void TimelineView::takeHarms()
     const std::shared_ptr<const core::Account>& account = account_.account();
     canvas_->setHarms(paintedLog(context_.document), account);
     std::vector<core::HarmedRange> painted = canvas_->data().harms;
-    const bool summed = isInWorkspace() && account != nullptr && account->count(core::OffsetState::Corrupt) > 0;
+    const bool summed = isInWorkspace() && account != nullptr &&
+                        std::ranges::any_of(account->ranges, &core::AccountRange::isUnexplained);
     std::erase_if(painted, [summed](const core::HarmedRange& range) {
-        return range.harm == core::Harm::BadIndex || (summed && range.harm == core::Harm::Corrupt);
+        return range.harm == core::Harm::BadIndex || (summed && range.harm >= core::Harm::Missing);
     });
     legend_->setRanges(painted);
 }
@@ -365,8 +366,12 @@ void TimelineView::takeFindings()
     const std::vector<core::Finding>& findings = context_.document.findings();
     std::set<std::size_t> witnesses;
     for (const core::Incident& incident : context_.document.verdict().incidents) {
-        if (incident.cause < findings.size() && findings[incident.cause].has(core::Trait::OffsetGap)) {
-            witnesses.insert(incident.related.begin(), incident.related.end());
+        // One fault has one mark. Other corrupt bytes and the other entries of a wrong index are places of their own.
+        for (const std::size_t i : incident.related) {
+            if (std::max(i, incident.cause) < findings.size() && !findings[incident.cause].file.ends_with("index") &&
+                !findings[i].has(core::Trait::CorruptLog | core::Trait::CorruptHeader)) {
+                witnesses.insert(i);
+            }
         }
     }
     canvas_->setFindings(findings, context_.preferences.showNormal(), witnesses);

@@ -74,8 +74,10 @@ QString tick(TimelineAxisKind kind, std::int64_t value, std::int64_t distance, s
 QString summary(const TimelineData& data)
 {
     const int segments = static_cast<int>(data.segments.size()); // lupdate takes a plain name as the count, no cast
-    QStringList parts = {Words::tr("%Ln segment(s)", nullptr, segments), formatBytes(data.bytes),
-                         Words::tr("%1 offsets").arg(formatCount(ValueRange{data.from, data.to}.span()))};
+    QStringList parts = {Words::tr("%Ln segment(s)", nullptr, segments), formatBytes(data.bytes)};
+    if (data.account == nullptr) { // or else the sum counts them
+        parts.push_back(Words::tr("%1 offsets").arg(formatCount(ValueRange{data.from, data.to}.span())));
+    }
     if (data.firstTime && data.lastTime) {
         const QString first = formatTimeShort(*data.firstTime);
         const QString last = formatTimeShort(*data.lastTime);

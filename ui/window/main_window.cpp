@@ -591,6 +591,11 @@ void MainWindow::refreshVerdict()
     VerdictWords words = wordVerdict(document.verdict(), coverage,
                                      result != nullptr ? std::span(result->steps) : std::span<const core::Step>());
     words.namesSettings = words.namesSettings && document.partition() != nullptr;
+    using Button = VerdictWords::Button;
+    if (words.button == Button::ShowFix && document.isOnDisk() && result != nullptr &&
+        !partitionsNeedingReplica(*result).empty()) {
+        words.button = Button::Plan; // no step repairs yet, but the plan takes a replica
+    }
     BarPlace place{.reports = !document.isPrediction(),
                    .previews = document.partition() != nullptr && page != u"startup",
                    .assumed = document.starts().isChanged()};
@@ -609,16 +614,17 @@ void MainWindow::refreshVerdict()
     }
     const bool showsPlan = page == u"plan" || page == u"replicas";
     const bool rebuilds = (page == u"indexes" || page == u"health") && result != nullptr && onlyRebuilds(*result);
-    if (words.button != VerdictWords::Button::CheckAgain &&
-        (showsPlan || rebuilds || (words.button == VerdictWords::Button::Plan && !document.isOnDisk()))) {
-        words.button = VerdictWords::Button::None; // the page has it
+    if ((words.button == Button::ShowFix && (showsPlan || page == u"health")) ||
+        (words.button == Button::Plan && (rebuilds || !document.isOnDisk()))) {
+        words.button = Button::None; // the page has it
     }
+    place.arrived = showsPlan && words.button == Button::Plan;
     if (showsPlan || (page == u"health" && !place.title.isEmpty())) {
         words.adviceText.clear();
     }
     if (const auto more =
             std::ranges::count(document.verdict().incidents, core::Incident::Kind::Problem, &core::Incident::kind) - 1;
-        more > 0 && document.partition() != nullptr && !showsPlan && result != nullptr && !document.isLive()) {
+        more > 0 && document.partition() != nullptr && result != nullptr && !document.isLive()) {
         words.adviceText = tr("%Ln more problem(s).", nullptr, static_cast<int>(more));
     }
     verdict_->setWords(words, place);
@@ -647,7 +653,8 @@ void MainWindow::wordCase(const PartitionsView& partitions, VerdictWords& words,
     if (place.adds) {
         place.summary = localized(result->summary);
         // The steps have the button for one incident.
-        const bool several = chosen || problems.size() > 1 || words.partitionsToPlan > 1;
+        const bool several =
+            chosen || words.partitionsToPlan > 1 || (problems.size() > 1 && words.partitionsToPlan == 0);
         if (words.button == Button::ShowFix || (words.button == Button::Plan && !several)) {
             words.button = Button::None;
         }

@@ -121,7 +121,11 @@ QString StatusLine::depthText() const
         return document_->depth() == core::Depth::Decode ? tr("Headers checked; reading records")
                                                          : tr("Checking batches");
     }
-    if (!document_->verdict().complete) {
+    const SharedAssessment checked = document_->assessment();
+    const auto lacksFiles = [](const core::ReplicaAccount& each) {
+        return each.account.count(core::OffsetState::NotSent) > 0;
+    };
+    if (!document_->verdict().complete || (checked != nullptr && std::ranges::any_of(checked->accounts, lacksFiles))) {
         return tr("Not fully checked");
     }
     const QString took = formatDuration(document_->checkMs());

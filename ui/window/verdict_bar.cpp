@@ -20,6 +20,7 @@ constexpr int kBarHeight = 40;
 constexpr int kBarMargin = 16;
 constexpr int kBarSpacing = 10;
 constexpr int kEdge = 4;
+constexpr int kRoomToWrap = 600;
 constexpr int kMostGapsShown = 20;
 
 } // namespace
@@ -117,7 +118,9 @@ void VerdictBar::refresh()
     incidents_->setVisible(!place_.incidents.isEmpty());
     primary_->setText(action.text);
     primary_->setFont(bold(bodyFont()));
-    primary_->setIcon(action.repairs ? icon(QStringLiteral("wrench"), Tint::OnAccent) : QIcon());
+    primary_->setIcon(action.repairs ? icon(QStringLiteral("wrench"), place_.arrived ? Tint::Disabled : Tint::OnAccent)
+                                     : QIcon());
+    primary_->setEnabled(!place_.arrived);
     primary_->setVisible(!action.text.isEmpty());
     add_->setText(tr("Add files"));
     add_->setIcon(icon(QStringLiteral("plus")));
@@ -154,7 +157,8 @@ void VerdictBar::fit()
         room -= part->isHidden() ? 0 : part->sizeHint().width() + kBarSpacing;
     };
     const bool needsAside = words_.look == Look::Info && !words_.hasFinding;
-    if (place_.adds) {
+    const bool reportsFirst = place_.adds || room > scaled(kRoomToWrap); // a long headline takes a second line
+    if (reportsFirst) {
         offerRoom(report_, place_.reports);
     }
     take(headline_, needsAside ? std::max(room / 2, room - aside_->sizeHint().width() - kBarSpacing) : room);
@@ -167,7 +171,7 @@ void VerdictBar::fit()
     if (needsAside) {
         offerAside();
     }
-    if (!place_.adds) {
+    if (!reportsFirst) {
         offerRoom(report_, place_.reports);
     }
     offerRoom(startup_, place_.previews && words_.start.look != Look::Info);

@@ -23,6 +23,7 @@ struct BarPlace {
     bool reports = false;
     bool previews = false; // leads to the startup page
     bool assumed = false;  // the kind of shutdown is not what the files say
+    bool arrived = false;  // the page that its button leads to is in front
 };
 
 class VerdictBar : public QWidget {

@@ -31,14 +31,15 @@ View* make(const ViewContext& context, QWidget* parent)
     return new T(context, parent);
 }
 
-/// How many findings count, with the worst look among them unless that is nothing to see to.
-Badge badgeOf(const Document& document, bool (*counts)(const core::Finding&))
+/// The problems whose cause is in such a file, with the worst look among them. What only follows a cause is left out.
+Badge badgeOf(const Document& document, std::string_view suffix)
 {
     Badge badge{.count = 0};
-    for (const core::Finding& finding : document.findings()) {
-        *badge.count += counts(finding) ? 1 : 0;
-        if (counts(finding) && core::isProblem(finding)) {
-            badge.look = std::min(badge.look.value_or(Look::Ok), lookOf(finding.severity));
+    for (const core::Incident& incident : document.verdict().incidents) {
+        if (incident.kind == core::Incident::Kind::Problem && incident.cause < document.findings().size() &&
+            document.findings()[incident.cause].file.ends_with(suffix)) {
+            ++*badge.count;
+            badge.look = std::min(badge.look.value_or(Look::Ok), lookOf(incident.severity));
         }
     }
     return badge;
@@ -46,17 +47,12 @@ Badge badgeOf(const Document& document, bool (*counts)(const core::Finding&))
 
 Badge healthBadge(const Document& document)
 {
-    Badge badge = badgeOf(document, core::isProblem);
-    if (const std::vector<core::Incident>& incidents = document.verdict().incidents; !incidents.empty()) {
-        badge.count = std::ranges::count(incidents, core::Incident::Kind::Problem, &core::Incident::kind);
-    }
-    return badge;
+    return badgeOf(document, "");
 }
 
 Badge indexBadge(const Document& document)
 {
-    return badgeOf(document,
-                   [](const core::Finding& each) { return each.file.ends_with("index") && core::isProblem(each); });
+    return badgeOf(document, "index");
 }
 
 /// What the next start does, where somebody has to see to it.

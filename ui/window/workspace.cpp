@@ -1,5 +1,6 @@
 #include "ui/window/workspace.h"
 
+#include <QAction>
 #include <QCoreApplication>
 #include <QEvent>
 #include <QKeyEvent>
@@ -152,6 +153,16 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     connect(selection_.get(), &SelectionModel::placeRequested, document_.get(), &Document::openPartition);
     connect(state_, &StatePage::pressed, document_.get(), &Document::reload);
     connect(pages_.get(), &Pages::showRequested, this, &Workspace::showPage);
+    for (const QString& id : {QStringLiteral("go.nextProblem"), QStringLiteral("go.previousProblem")}) {
+        const auto passOn = [this, action = actions.action(id)] { // Health steps, once it exists
+            makeView(*findView(QStringLiteral("health")));
+            action->trigger();
+        };
+        actions.handle(id, this, passOn, [this] {
+            return document_->partition() != nullptr && document_->verdict().problem.severity &&
+                   !views_.contains(QStringLiteral("health"));
+        });
+    }
     actions.handle(QStringLiteral("file.loadSchemas"), this, [this] { askForSchemas(*context_, this); });
     connect(navigator_.get(), &Navigator::rangeRequested, pages_.get(), &Pages::filterLog);
     connect(navigator_.get(), &Navigator::recordReached, this, [this] {

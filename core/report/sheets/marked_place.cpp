@@ -172,7 +172,8 @@ private:
         };
         place_.form = MarkedPlace::Form::Lines;
         place_.pos = lineStart(std::min<std::uint64_t>(place_.mark.pos, text.size()));
-        place_.mark = {place_.pos, lineEnd(place_.pos) - place_.pos};
+        const std::uint64_t wrongFrom = place_.mark.pos < lineEnd(place_.pos) ? place_.mark.pos : place_.pos;
+        place_.mark = {wrongFrom, lineEnd(place_.pos) - wrongFrom};
         place_.title = sentence(CORE_TEXT("core", "Line %1"),
                                 {arg::count(1 + std::ranges::count(text.first(place_.pos), std::byte{'\n'}))});
         std::uint64_t from = place_.pos;
@@ -224,6 +225,18 @@ std::optional<std::int64_t> rightOfOffsetEntry(const Mark& mark, const FieldsOf&
                : std::nullopt;
 }
 
+/// Nothing if the entry is in order: its offset may then be true, and the log may have lost it.
+std::optional<Offset> offsetBeforeStrayEntry(const TimeIndexView& view, std::size_t slot, Offset base)
+{
+    if (slot >= view.entries()) {
+        return std::nullopt;
+    }
+    const Offset before = slot > 0 ? std::max(base, view.at(slot - 1).offset) : base;
+    const Offset own = view.at(slot).offset;
+    const bool strays = own < before || (slot + 1 < view.entries() && own > view.at(slot + 1).offset);
+    return strays ? std::optional(before) : std::nullopt;
+}
+
 } // namespace
 
 const PlaceCell* MarkedPlace::markedCell() const
@@ -255,6 +268,26 @@ Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& f
         mark.right = log ? rightOfOffsetEntry(mark, of, *log, context) : std::nullopt;
     }
     return PlaceReader(std::move(of), mark).read(context);
+}
+
+void placeEntriesAtTheirBatches(Finding& finding, const Directory& directory, const std::string& dir,
+                                const RunContext& context)
+{
+    const Offset base = finding.segment.value_or(Offset{});
+    const Result<FileContent> file = directory.open(joinPath(dir, finding.file));
+    const Result<FileContent> log = directory.open(joinPath(dir, segmentFileName(base, ".log")));
+    for (std::size_t i = 0; file && log && i < finding.places.size(); ++i) {
+        const Mark mark = markOf(finding, i);
+        std::optional<Offset> right;
+        if (mark.field == &specOf(kOffsetIndexEntry, "relativeOffset")) {
+            const auto relative =
+                rightOfOffsetEntry(mark, {file.value(), parseFileName(finding.file)}, log.value(), context);
+            right = relative ? std::optional(base + *relative) : std::nullopt;
+        } else if (mark.field == &specOf(kTimeIndexEntry, "relativeOffset")) {
+            right = offsetBeforeStrayEntry(TimeIndexView(file.value(), base), mark.pos / kTimeEntryBytes, base);
+        }
+        finding.places[i].offset = right ? right : finding.places[i].offset;
+    }
 }
 
 } // namespace core

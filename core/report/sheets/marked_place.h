@@ -34,4 +34,9 @@ struct MarkedPlace {
 Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& finding, std::size_t place,
                                     const RunContext& context);
 
+/// Where the offset of an index entry is the wrong field, its place gets that of the batch that the entry stands for,
+/// or else that of the entry before. `dir` is the finding's partition in `directory`.
+void placeEntriesAtTheirBatches(Finding& finding, const Directory& directory, const std::string& dir,
+                                const RunContext& context);
+
 } // namespace core

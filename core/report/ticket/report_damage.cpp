@@ -153,6 +153,13 @@ const SurveyedPartition* surveyOf(const Report& report, const std::string& name)
     return found == all.end() || found->comparison.needs.empty() ? nullptr : &*found;
 }
 
+const Account* accountAt(std::span<const ReplicaAccount> all, std::size_t logDir, const std::string& localDir)
+{
+    const auto own = std::ranges::find_if(
+        all, [&](const ReplicaAccount& each) { return each.logDir == logDir && lastName(each.name) == localDir; });
+    return own != all.end() ? &own->account : nullptr;
+}
+
 /// What these findings say about each replica of the partition. The comparison of replicas knows more about corrupt and
 /// missing batches.
 std::vector<TimelineRow> paintedRows(const Report& report, const std::string& name,
@@ -253,6 +260,17 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
     return rows;
 }
 
+std::vector<TimelineRow> comparedRows(const SurveyedPartition& survey, std::span<const ReplicaAccount> accounts)
+{
+    std::vector<TimelineRow> rows = comparedRows(survey.partition, survey.comparison);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        if (const Account* const own = accountAt(accounts, survey.partition.replicas[i].place, survey.partition.name)) {
+            paintAccount(rows[i], *own);
+        }
+    }
+    return rows;
+}
+
 void paintAccount(TimelineRow& row, const Account& account)
 {
     const OffsetSet damaged = damagedOffsets(account);
@@ -280,12 +298,9 @@ std::vector<TimelineRow> timelineRows(const Report& report, const std::string& l
     }
     std::vector<std::size_t> logDirs;
     std::vector<TimelineRow> rows = paintedRows(report, localDir, findings, &logDirs);
-    const std::vector<ReplicaAccount>& all = report.assessment->accounts;
     for (std::size_t i = 0; accounts != nullptr && i < rows.size(); ++i) {
-        const auto own = std::ranges::find_if(all, [&](const ReplicaAccount& each) {
-            return each.logDir == logDirs[i] && lastName(each.name) == localDir;
-        });
-        accounts->push_back({own != all.end() ? own->account : Account()});
+        const Account* const own = accountAt(report.assessment->accounts, logDirs[i], localDir);
+        accounts->push_back({own != nullptr ? *own : Account()});
         paintAccount(rows[i], accounts->back().account);
     }
     return rows;

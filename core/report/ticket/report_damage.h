@@ -22,6 +22,8 @@ void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<c
 
 /// A row per replica. Those without a node ID have no name yet.
 std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const ReplicaComparison& comparison);
+/// The same, with corrupt and missing offsets as the accounts have them.
+std::vector<TimelineRow> comparedRows(const SurveyedPartition& survey, std::span<const ReplicaAccount> accounts);
 
 /// The worst in `harmed`; nothing if they have no range. `all` are the replicas with all their damage.
 std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<const TimelineRow> harmed,

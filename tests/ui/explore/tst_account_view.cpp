@@ -150,7 +150,7 @@ private Q_SLOTS:
         QCOMPARE(w.row(Model::LogOffset, -1), u"7,811"_s);
         QCOMPARE(w.row(Model::LogOffset), u"7,812 – 9,377"_s);
         QCOMPARE(w.row(Model::LogOffset, 1), u"9,378"_s);
-        QVERIFY2(w.row(Model::Value).contains(u"Offset 8,500 is missing"), qPrintable(w.row(Model::Value)));
+        QVERIFY2(w.row(Model::Value).contains(u"Offset 8,500 is one of them."), qPrintable(w.row(Model::Value)));
 
         // Scrolling meets the row from both sides, once.
         for (const auto& [start, key] : {std::pair(u"7200"_s, Qt::Key_PageDown), {u"9900"_s, Qt::Key_PageUp}}) {

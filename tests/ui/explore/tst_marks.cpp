@@ -5,6 +5,8 @@
 #include <QTest>
 #include <QWheelEvent>
 
+#include <fstream>
+
 #include "core/health/catalogue/check_row.h"
 #include "tests/support/damage.h"
 #include "tests/ui/explore/explorer.h"
@@ -49,6 +51,12 @@ public:
         test::writeFile(path, bytes);
         open(QString::fromStdString(copy + "/orders-0"));
         idle();
+    }
+    /// A copy of the intact log dir, for the caller to damage. The name ends with its partition and a slash.
+    QString intactCopy() const
+    {
+        test::copyTree(pictured("replica").toStdString(), demo().toStdString() + "-copy");
+        return demo() + u"-copy/orders-0/"_s;
     }
     void showDocks()
     {
@@ -200,6 +208,15 @@ private Q_SLOTS:
         QVERIFY(static_cast<std::uint64_t>(position) - w.wrongBytes().front().from < w.wrongBytes().front().length);
     }
 
+    void theListMarksTheRecordsOfAWrongHeader()
+    {
+        MarkedWindow w;
+        w.openFlipped(kSegment + u".log"_s, 42'578, 0x04);
+        w.press(Qt::Key_2, Qt::ControlModifier);
+        const QModelIndex batch = w.records()->currentIndex().siblingAtColumn(ui::RecordListModel::Batch);
+        QVERIFY(batch.data() == u"wrong header"_s && batch.data(Qt::DecorationRole).isValid());
+    }
+
     void aMalformedLineIsShownAmongItsNeighbours()
     {
         MarkedWindow w;
@@ -220,11 +237,11 @@ private Q_SLOTS:
             const ui::ProblemRow cells = model.cells(model.index(row, 0));
             rows << QStringList{cells.problem, cells.offsets, cells.effect, cells.fix}.join(u'|');
         }
-        QCOMPARE(rows, (QStringList{u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|The records can "
+        QCOMPARE(rows, (QStringList{u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|17 records can "
                                     "be recovered without a replica."_s,
                                     u"Segment 7,812 is missing|7,812 – 9,377|Consumers skip these offsets without an "
-                                    "error.|Up to 1,566 records need another replica."_s,
-                                    u"4.0 KiB of zeros in segment 10,942|11,710 – 11,810|Consumers stop here.|Up to "
+                                    "error.|1,566 records need another replica."_s,
+                                    u"4.0 KiB of zeros in segment 10,942|11,710 – 11,810|Consumers stop here.|"
                                     "101 records need another replica."_s}));
         QCOMPARE(model.index(3, 0).data().toString(), u"2 notes, nothing to do"_s);
         QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 3"_s);
@@ -295,6 +312,64 @@ private Q_SLOTS:
         w.openFlipped(kSegment + u".index"_s, 23, 0x04);
         w.press(Qt::Key_F8);
         QVERIFY(w.canvas().level() == ui::TimelineLevel::Batches && w.canvas().offsets().contains(4983));
+    }
+
+    // The third entry of the offset index is for offset 4,983, in bytes 16 to 19.
+    void anEntryWithAWrongOffsetIsShownAtItsBatch()
+    {
+        MarkedWindow w;
+        w.openFlipped(kSegment + u".index"_s, 17, 0x02);
+        QCOMPARE(w.health().model().cells(w.health().model().index(0, 0)).offsets, u"4,983"_s);
+        w.press(Qt::Key_F8);
+        QVERIFY(w.canvas().level() == ui::TimelineLevel::Batches && w.canvas().offsets().contains(4983));
+        QVERIFY(w.child<QWidget>(u"health.rebuild"_s)->isVisible());
+    }
+
+    void f8LeadsFromTheOverviewToTheFault()
+    {
+        MarkedWindow w;
+        w.open(MarkedWindow::pictured("data"));
+        w.press(Qt::Key_F8);
+        QTRY_VERIFY(w.workspace().page() == u"health" && w.canvas().isZoomed());
+        w.idle();
+        QVERIFY(w.canvas().offsets().contains(5366) && w.canvas().offsets().span() < 100);
+    }
+
+    void aRenamedSegmentIsOneFaultWithOneMark()
+    {
+        MarkedWindow w;
+        const QString dir = w.intactCopy();
+        for (const QString& suffix : {u".log"_s, u".index"_s, u".timeindex"_s}) {
+            QVERIFY(QFile::rename(dir + u"00000000000000010942"_s + suffix, dir + u"00000000000000011084"_s + suffix));
+        }
+        w.open(dir);
+        w.idle();
+        QCOMPARE(std::ranges::count(w.document().findings(), "pid-sequence-gap", &core::Finding::id), 0);
+        QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 1"_s);
+        QCOMPARE(w.workspace().tabs()->tabText(2), u"Indexes"_s);
+        QCOMPARE(std::ranges::count_if(w.canvas().data().marks,
+                                       [](const ui::TimelineMark& mark) { return mark.look < ui::Look::Ok; }),
+                 1);
+    }
+
+    // The last batch is at 40,167, and has the offsets 14,691 to 14,716.
+    void aCutBatchIsCorruptEverywhereAndLeadsToThePlan()
+    {
+        MarkedWindow w;
+        const QString dir = w.intactCopy();
+        QVERIFY(QFile::resize(dir + u"00000000000000014044.log"_s, 40'810));
+        std::ofstream(dir.toStdString() + "../replication-offset-checkpoint") << "0\n1\norders 0 14717\n";
+        for (const char* const name : {"meta.properties", ".kafka_cleanshutdown"}) {
+            QFile::copy(MarkedWindow::pictured("data") + u'/' + QLatin1String(name),
+                        dir + u"../"_s + QLatin1String(name));
+        }
+        w.open(dir);
+        w.idle();
+        QCOMPARE(ui::localized(w.document().assessment()->incidents.at(0).title),
+                 u"26 acknowledged records at the end of orders-0 are corrupt."_s);
+        QCOMPARE(w.health().model().cells(w.health().model().index(0, 0)).fix, u"26 records need another replica."_s);
+        w.click(w.child<QWidget>(u"verdict.primary"_s));
+        QVERIFY(w.workspace().page() == u"plan" && w.child<QWidget>(u"plan.addReplica"_s)->isVisible());
     }
 
     void aGapBetweenSegmentsIsSelectedInsteadOfItsNeighbour()

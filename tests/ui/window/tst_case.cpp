@@ -1,6 +1,7 @@
 // A case in the window: its overview, the breadcrumb, and the pages above the partitions. The numbers are those of
 // resources/demo.md.
 #include <QAbstractItemModelTester>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QFileDialog>
@@ -34,8 +35,10 @@
 #include "ui/partitions/partitions_view.h"
 #include "ui/partitions/step_list.h"
 #include "ui/plan/history_dialog.h"
+#include "ui/plan/plan_ladder.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
+#include "ui/plan/replica_drop.h"
 #include "ui/report/report_work.h"
 #include "ui/sheets/sheet_table.h"
 #include "ui/sheets/sheet_view.h"
@@ -282,9 +285,52 @@ private Q_SLOTS:
             const core::Step& step = *steps[static_cast<std::size_t>(number)];
             window().findChildren<QPushButton*>(u"step.plan"_s).at(number)->click();
             QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+            QVERIFY(!readyPlan()->ladder().giveUpBox().isChecked());
+            if (step.repair->acceptLoss) {
+                readyPlan()->ladder().giveUpBox().click();
+                QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+            }
             QCOMPARE(readyPlan()->plan()->command, step.command.substr(0, step.command.find(" --backup")));
             QCOMPARE(readyPlan()->losses(), number == 0 ? QString() : u"What is lost: "_s + ui::localized(step.loses));
             key(Qt::Key_0, Qt::ControlModifier);
+        }
+    }
+
+    void aDeletedSegmentLeadsToAPlanThatTakesAReplica()
+    {
+        const QString copy = bench_->demo() + u"-deleted"_s;
+        test::copyTree(test::fixture("account/deleted-segment") + "/deleted-segment/data", copy.toStdString());
+        open(copy);
+        QVERIFY(!shows(u"--replica"_s));
+        click(u"step.replica"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        QVERIFY(readyPlan()->ladder().drop().isVisible() && !readyPlan()->ladder().giveUpBox().isChecked());
+    }
+
+    void aBackupRestoresWhatAllBrokersLack()
+    {
+        const QString log = u"/orders-1/00000000000000000000.log"_s;
+        const std::string backup = bench_->demo().toStdString() + "-backup";
+        test::copyTree(cluster().toStdString() + "/kafka-1", backup);
+        const QStringList brokers{u"/kafka-1"_s, u"/kafka-2"_s, u"/kafka-3"_s};
+        for (const QString& broker : brokers) {
+            for (const std::size_t position : {100U, 101U, 102U}) {
+                flipBit(cluster() + broker + log, position);
+            }
+        }
+        open(cluster());
+        click(u"verdict.primary"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        ui::PlanView& plan = *readyPlan();
+        QVERIFY(plan.ladder().drop().isVisible());
+        emit plan.ladder().drop().changed({backup + "/orders-1"});
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        QVERIFY2(plan.executeButton()->isEnabled(), qPrintable(plan.note()));
+        plan.executeButton()->click();
+        QTRY_COMPARE_WITH_TIMEOUT(plan.state(), ui::PlanView::State::Done, 20'000);
+        for (const QString& broker : brokers) {
+            QCOMPARE(test::readFile((cluster() + broker + log).toStdString()),
+                     test::readFile(backup + log.toStdString()));
         }
     }
 
