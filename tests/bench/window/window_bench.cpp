@@ -21,6 +21,7 @@
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
 #include "tests/bench/sections.h"
+#include "tests/support/partition_builder.h"
 #include "ui/bytes/hex_view.h"
 #include "ui/chart/density_plot.h"
 #include "ui/log/record_table.h"
@@ -93,6 +94,9 @@ public:
         if (wants("timeline")) {
             manySegments();
             zoomLevels();
+        }
+        if (wants("absent")) {
+            absentRanges();
         }
         if (wants("indexes")) {
             indexChart();
@@ -215,6 +219,38 @@ private:
         timeEventLoop();
         timeFrames("  frame, zooming the timeline", canvas,
                    [&](int frame) { frame % 10 == 9 ? canvas.fit() : canvas.zoomIn(); });
+    }
+
+    /// The records have no keys, so compaction cannot explain the gaps between them.
+    void absentRanges()
+    {
+        constexpr std::uint64_t kGapsPerSegment = 50;
+        const std::uint64_t count = sized(200) * kGapsPerSegment;
+        test::BuiltBatch batch;
+        batch.records.push_back({.value = "v", .timestamp = 1'741'000'000'000});
+        test::PartitionBuilder partition;
+        for (std::uint64_t gaps = 0; gaps < count;) {
+            test::SegmentBuilder& segment = partition.segment().batch(batch);
+            for (const std::uint64_t end = gaps + kGapsPerSegment; gaps < end; ++gaps) {
+                ++batch.records.front().timestamp;
+                segment.gap(3).batch(batch);
+            }
+        }
+        test::writeFiles(root_ + "/absent", partition.files());
+        timeOpening(fmt::format("segments with {} absent ranges drawn", count), 150, root_ + "/absent/orders-0");
+        timeEventLoop();
+        auto& canvas = child<ui::TimelineCanvas>();
+        expect(canvas.data().holes.size() == count, "the timeline lacks absent ranges");
+        timeFrames("  frame, zooming the timeline", canvas,
+                   [&](int frame) { frame % 10 == 9 ? canvas.fit() : canvas.zoomIn(); });
+        window_->showPage(u"log"_s);
+        settle();
+        auto& table = child<ui::RecordTable>();
+        QScrollBar* const bar = table.listScrollBar();
+        timeFrames("  frame, dragging the list", table,
+                   [bar](int frame) { bar->setSliderPosition(bar->maximum() / 100 * (frame * 37 % 101)); });
+        window_->closePath();
+        settle();
     }
 
     void zoomLevels()
@@ -411,7 +447,7 @@ int runWindowBench(int argc, char** argv)
     arguments.add_option("--dir", parent, "Where to write the workloads");
     std::vector<std::string> only;
     arguments.add_option("--window", only, "Parts to run")
-        ->check(CLI::IsMember({"timeline", "indexes", "partitions", "records"}));
+        ->check(CLI::IsMember({"timeline", "absent", "indexes", "partitions", "records"}));
     CLI11_PARSE(arguments, argc, argv);
     options.bytes = size << 20U;
 
