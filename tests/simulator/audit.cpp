@@ -94,13 +94,34 @@ public:
         if (survived(time) || compacted_ || !lost.current) {
             return survived(time) || (lost.tombstone && lost.current && lost.offset < cleanedTo_);
         }
-        const auto survivorLies = [&](int side) {
-            return std::ranges::any_of(survivors_, [&](std::int64_t other) {
-                return entry(other).current && entry(other).offset >= start_ &&
-                       (entry(other).offset - lost.offset) * side > 0;
-            });
+        return survivorLies(-1, lost) && (survivorLies(1, lost) || lost.offset < highWatermark_);
+    }
+
+    /// Whether a plan has given up the neighbour of the entry, and a record on its other side shows that the gap goes
+    /// on.
+    bool isLeftOutOf(const std::set<std::int64_t>& givenUp, const Entry& lost) const
+    {
+        const auto endsAtIt = [&](int side) {
+            return givenUp.contains(lost.offset - side) && survivorLies(side, lost);
         };
-        return survivorLies(-1) && (survivorLies(1) || lost.offset < highWatermark_);
+        return !compacted_ && lost.current && !givenUp.contains(lost.offset) && (endsAtIt(1) || endsAtIt(-1));
+    }
+
+    /// The offset of a record that a later leader has replaced, if the replica has that leader's records after it.
+    std::optional<std::int64_t> spliceIn(const Files& files, const std::string& dir) const
+    {
+        std::optional<std::int64_t> replaced;
+        std::optional<std::int64_t> splice;
+        for (const std::string& path : pathsOf(files, dir, ".log")) {
+            forEachIntactBatch(files.at(path).bytes, [&](const Batch& batch) {
+                if (!batch.content.records.empty() && isOriginal(batch, batch.content.records[0])) {
+                    const bool current = entry(batch.content.records[0].timestamp).current;
+                    splice = current ? replaced : splice;
+                    replaced = current ? replaced : batch.first();
+                }
+            });
+        }
+        return splice;
     }
 
     bool isRecoverable() const
@@ -196,6 +217,7 @@ public:
         const std::map<std::string, std::function<bool(std::int64_t)>> isWrong{
             {"readable", [&](std::int64_t at) { return !range.hasHoles && !now.covered.contains(at); }},
             {"missing", [&](std::int64_t at) { return now.own.contains(at) || at >= std::ssize(cluster_.ledger); }},
+            {"tiered", [&](std::int64_t at) { return at >= Log{.remote = partition_.remote}.uploadedEnd(); }},
             {"compacted", [&](std::int64_t at) { return !compacted_ || now.own.contains(at); }},
             {"deleted", [&](std::int64_t at) {
                  return at >= start_ && (now.own.contains(at) || (isWitnessed && before.own.contains(at)));
@@ -214,6 +236,15 @@ private:
         std::set<std::int64_t> covered = {}; // by any valid batch
         std::set<std::int64_t> own = {};     // by the record that was written there, in the segment that it belongs to
     };
+
+    /// `side` is -1 for below, or 1 for above.
+    bool survivorLies(int side, const Entry& lost) const
+    {
+        return std::ranges::any_of(survivors_, [&](std::int64_t other) {
+            return entry(other).current && entry(other).offset >= start_ &&
+                   (entry(other).offset - lost.offset) * side > 0;
+        });
+    }
 
     Held heldBy(const Files& files, const std::string& dir) const
     {
@@ -515,6 +546,17 @@ private:
         }
     }
 
+    void auditHistories(const Partition& partition, const Truth& truth)
+    {
+        for (const int broker : partition.replicas) {
+            const std::string dir = partition.logDir(broker) + partition.dir() + "/";
+            const std::optional<std::int64_t> splice = truth.spliceIn(session_.files, dir);
+            if (splice && !truth.spliceIn(damaged_.files, dir)) {
+                violate("the steps join two histories", fmt::format("offset {} of {}", *splice, dir));
+            }
+        }
+    }
+
     /// The steps saved a record that a plain start would have erased. Its marker is gone, and the user was told so
     /// if anything shows that.
     bool isPriceOfRescue(const Harm& harm, const Truth& truth, const Partition& partition) const
@@ -575,6 +617,9 @@ private:
             if (knowable && !told) {
                 violate("", harm, partition);
             }
+            if (isGone && truth.isLeftOutOf(givenUp, truth.entry(harm.cause))) {
+                violate("beside an announced loss, ", harm, partition);
+            }
         }
         for (const Harm& harm : untreated) {
             if (harm.cause >= 0 && truth.survived(harm.cause) && !warned && !isOutOfSight(harm)) {
@@ -587,6 +632,7 @@ private:
                     fmt::format("{} instead of {} in {}", headlined->second, givenUp.size(), partition.dir()));
         }
         auditAccounts(partition, truth);
+        auditHistories(partition, truth);
         for (const Announcement& range : session_.announced) {
             const auto served =
                 range.gap && range.partition == partition.dir() ? truth.servedWithin(range, harms) : std::nullopt;

@@ -85,6 +85,21 @@ bool startsBrokers(const Json& step)
     return !hasCondition && (text.starts_with("Start ") || says(", then start ") || says(", and start the "));
 }
 
+/// Whether the steps start a broker after their last repair without a check between. What a later check would add then
+/// comes too late.
+bool startsUnchecked(const Json& steps)
+{
+    bool checked = true;
+    for (const Json& step : steps) {
+        const std::string kind = step.value("kind", "");
+        checked = kind == "check" || (checked && kind != "repair");
+        if (!checked && startsBrokers(step) && !step.value("needsCluster", false)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /// Why a person could not follow the steps in their order; empty if they could.
 std::string flawOf(const Json& steps)
 {
@@ -178,10 +193,14 @@ public:
     {
         try {
             Json answer = check();
+            if (answer.dump().find("add its server.properties") != std::string::npos && writeSettings()) {
+                answer = check();
+            }
             session_.first = session_.reported = problemsOf(answer);
             noteHeadline(answer);
             noteAccounts(answer);
-            for (int checks = 1; follow(answer); ++checks) {
+            for (int checks = 1; !started_ && follow(answer); ++checks) {
+                started_ = startsUnchecked(stepsOf(answer));
                 if (checks == kMostChecks) {
                     throw Failed("the steps never end");
                 }
@@ -244,28 +263,49 @@ private:
         }
     }
 
-    Words checkOf(Words paths) const
+    /// Without KRaft, nothing else says which log dirs a broker has.
+    bool writeSettings()
+    {
+        for (const int broker : cluster_.metadata.mode == Mode::ZooKeeper ? cluster_.brokers : Brokers()) {
+            settings_[broker] = workplace_.dir / fmt::format("server-{}.properties", broker);
+            std::ofstream(settings_[broker])
+                << fmt::format("broker.id={}\nzookeeper.connect=127.0.0.1:2181\nlog.dirs={}\n", broker,
+                               fmt::join(logDirPathsOf(broker), ","));
+        }
+        return !settings_.empty();
+    }
+
+    Words logDirPathsOf(int broker) const
+    {
+        Words paths;
+        for (const std::string& logDir : logDirsOf(cluster_.files, broker)) {
+            paths.push_back((case_ / logDir).parent_path());
+        }
+        return paths;
+    }
+
+    Words checkOf(Words paths, const Brokers& brokers) const
     {
         paths.insert(paths.begin(), "check");
+        for (const int broker : settings_.empty() ? Brokers() : brokers) {
+            paths.push_back(settings_.at(broker));
+        }
         paths.insert(paths.end(), {"--threads", "1", "--now", std::to_string(cluster_.now)});
         return paths;
     }
 
     Words checkOfHost(int broker) const
     {
-        Words paths;
-        for (const std::string& logDir : logDirsOf(cluster_.files, broker)) {
-            paths.push_back((case_ / logDir).parent_path());
-        }
+        Words paths = logDirPathsOf(broker);
         if (cluster_.files.contains("topics.txt")) {
             paths.push_back(case_ / "topics.txt");
         }
-        return checkOf(paths);
+        return checkOf(paths, {broker});
     }
 
     Json check()
     {
-        Words words = checkOf({"case"});
+        Words words = checkOf({"case"}, cluster_.brokers);
         if (view_ == "merged") {
             words = {"report", "--from"};
             if (std::exchange(fetched_, false)) {
@@ -516,6 +556,9 @@ private:
     {
         for (const Json& account : answer.value("accounts", Json::array())) {
             for (const Json& range : account["ranges"]) {
+                if (range["state"] == "tiered" && range.value("inferred", false)) {
+                    continue; // it says that it has not seen the uploads
+                }
                 session_.accounted.push_back({textOf(account, "dir") + "/", range["state"], range["firstOffset"],
                                               range["lastOffset"].get<std::int64_t>() + 1,
                                               range.value("holes", 0) > 0});
@@ -602,8 +645,10 @@ private:
     std::multimap<int, Lock> locks_;
     std::set<std::string> followed_;
     std::set<std::string> refused_;
-    std::vector<Json> journals_; // of each command that changed something
+    std::vector<Json> journals_;          // of each command that changed something
+    std::map<int, std::string> settings_; // the paths of server.properties, once a check has asked for them
     int copies_ = 0;
+    bool started_ = false;
     bool undoable_ = true;
     bool fetched_ = false;
     Session session_;

@@ -15,11 +15,11 @@ struct Form {
     std::string_view lines;
 };
 
-constexpr std::string_view kCluster = "cluster brokers=3|3|3|3|3|1 mode=elr|elr|kraft|zookeeper";
+constexpr std::string_view kCluster = "cluster brokers=3|3|3|3|3|1 mode=elr|elr|kraft|zookeeper disks=1|1|1|2";
 constexpr std::string_view kTopic =
     "topic kind=plain|plain|compacted|compacted|transactional|transactional|both "
     "replicas=3|3|3|2 first=1..3 min-isr=1|2|2 unclean=0|0|0|0|0|1 segment=1500|3000|9000 "
-    "codec=0|0|0|0|1|2|3|4";
+    "codec=0|0|0|0|1|2|3|4 second-disk=0|1|23|123|123 tiered=0|0|0|1";
 
 // `$b` and `$t` stand for one broker and one topic throughout the lines of a form, and `*` for a few other events.
 constexpr Form kLife[] = {
@@ -31,6 +31,7 @@ constexpr Form kLife[] = {
     {2, "roll topic=$t broker=1;roll topic=$t broker=2;roll topic=$t broker=3;clean topic=$t brokers=123;wait;wait;"
         "clean topic=$t brokers=12|13|23|123"},
     {3, "wait"},
+    {3, "upload;retain brokers=1|23|123|123"},
     {2, "retain brokers=1|2|3|123"},
     {1, "delete-records topic=$t at=0..500"},
     {3, "backup"},
@@ -61,11 +62,13 @@ constexpr Form kFaults[] = {
     {2, "empty-file topic=$t brokers=$m at=0..999 file=log|log|segment|index|timeindex|txnindex|snapshot|epochs|id"},
     {1, "flip-file topic=$t brokers=$m at=0..999 file=index|timeindex|txnindex|snapshot bit=0..9999"},
     {2, "delete-oldest topic=$t brokers=$m at=0..999"},
+    {1, "delete-file topic=$t brokers=$m at=0 file=epochs"},
     {1, "delete-replica topic=$t brokers=$m"},
     {3, "old-replica topic=$t brokers=1|2|3|1|2|3|12|23 backup=0..9"},
     {2, "old-broker broker=$b backup=0..9"},
-    {2, "checkpoint broker=$b file=recovery-point|replication|log-start|cleaner how=delete|empty|zero"},
-    {1, "empty-disk broker=$b formatted=0|1"},
+    {2,
+     "checkpoint broker=$b file=recovery-point|replication|log-start|cleaner how=delete|empty|zero disk=first|second"},
+    {2, "empty-disk broker=$b formatted=0|1 disk=first|second|all"},
     {4, "power-loss brokers=1|2|3|12|13|23|123 at=0..999 zeros=0|0|1"},
 };
 constexpr std::string_view kVictims = "1|2|3|1|2|3|1|2|3|12|13|23|123|123";

@@ -134,7 +134,7 @@ void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, cons
         Circumstances known = circumstancesOf(files, settings, nullptr);
         addUploads(known, files, uploads, context);
         for (const AccountRange& range : beginningOf(files, known).ranges) {
-            if (range.state == OffsetState::Missing && range.offsets.to == state.start) {
+            if (range.witness(Witness::Kind::LastUpload) != nullptr && range.offsets.to == state.start) {
                 state.holes.insert(state.holes.begin(), {range.offsets});
                 state.start = range.offsets.from;
             }
