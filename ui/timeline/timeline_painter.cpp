@@ -302,10 +302,11 @@ void TimelinePainter::markers()
         taken_.clear();
     }
     for (MarkerGroup& group : groupMarkers(scene_.data.markers)) {
+        // In a copy that lacks its first segments, the log starts before the first one that is here.
+        const bool endsLead = !scene_.data.lead.empty() && scene_.data.lead.back().to == group.offset;
         std::erase_if(group.kinds, [&](TimelineMarkerKind kind) {
             return !full && kind != TimelineMarkerKind::End && kind != TimelineMarkerKind::Cut &&
-                   kind != TimelineMarkerKind::LastStable &&
-                   (kind != TimelineMarkerKind::LogStart || scene_.data.lead.empty());
+                   kind != TimelineMarkerKind::LastStable && (kind != TimelineMarkerKind::LogStart || !endsLead);
         });
         const double x = scene_.pixelOf(group.offset);
         if (group.kinds.empty() || x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {
