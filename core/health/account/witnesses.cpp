@@ -42,6 +42,14 @@ Beginning tieredBeginning(Offset logStart, Offset first, const Circumstances& kn
     return beginning;
 }
 
+/// Neither retention nor DeleteRecords applies to a topic that is only compacted, and the cleaner keeps the first base
+/// offset. So the leader epochs cannot lag behind a deletion.
+bool keepsItsFirstOffset(const Circumstances& known)
+{
+    const bool topicKnown = known.policy.known && known.tiered == Tri::No;
+    return topicKnown && known.policy.compacts && !known.policy.deletes;
+}
+
 bool hasLogFile(const PartitionDir& partition, Offset base)
 {
     return std::ranges::any_of(partition.files, [base](const NamedFile& file) {
@@ -203,7 +211,7 @@ Beginning beginningOf(const PartitionDir& partition, const Circumstances& known)
         missing.witnesses.push_back({Witness::Kind::TimeIndex, *index->name.base});
     } else if (known.run == Run::Unknown) {
         missing.unless = AccountRange::Unless::NotCopied;
-    } else if (!closed) {
+    } else if (!closed && !keepsItsFirstOffset(known)) {
         return {first, {}, untiered};
     }
     return {claimed, {std::move(missing)}, untiered};
