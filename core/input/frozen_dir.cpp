@@ -18,7 +18,6 @@
 #include "core/io/overlay.h"
 #include "core/io/path_status.h"
 #include "core/io/system.h"
-#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -446,7 +445,7 @@ Result<FileContent> FrozenDir::open(const std::string& file) const
     Result<FileContent> part = *content ? listedPart(entry, content->value()) : *content;
     // The log is asked last: the broker deletes it first, so until then no other index can have this inode.
     const FileName name = parseFileName(file);
-    if (isIndexKind(name.kind)) {
+    if (name.kind == FileKind::OffsetIndex || name.kind == FileKind::TimeIndex || name.kind == FileKind::TxnIndex) {
         if (const Status log = confirm(*name.base); !log) {
             return log.error();
         }

@@ -65,6 +65,14 @@ bool needsRemoving(const Finding& finding)
     return isProblem(finding) && finding.repair.verb == RepairVerb::Salvage;
 }
 
+/// What lies beyond that end is evidence, and stays until the records are restored or given up.
+bool hasCorruptAcknowledgedEnd(std::span<const Finding> findings)
+{
+    return std::ranges::any_of(findings, [](const Finding& each) {
+        return each.has(Trait::CorruptTail) && each.evidence.find("highWatermark") && each.evidence.find("lostOffsets");
+    });
+}
+
 std::size_t replicaIn(const SurveyedPartition& surveyed, std::size_t logDir)
 {
     const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
@@ -573,6 +581,9 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
             std::erase_if(findings, [this](const Finding& each) {
                 return each.has(Trait::OffsetIndex | Trait::TimeIndex) && !request_.ids.contains(each.id);
             });
+        }
+        if (request_.lossless && request_.ids.empty() && hasCorruptAcknowledgedEnd(findings)) {
+            std::erase_if(findings, [](const Finding& each) { return each.has(Trait::BeyondLogEnd); });
         }
         if (awaitsRestore(replica)) {
             std::erase_if(findings, [this](const Finding& each) {

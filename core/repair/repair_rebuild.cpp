@@ -262,10 +262,10 @@ private:
         if (recovered.obstacle) {
             return;
         }
-        // One that retention has left before the first segment has nothing to do with a repair of the log.
+        // Those up to the first segment describe deleted records, and have nothing to do with a repair of the log.
         const Offset first = from_ ? partition_.segments.front().base : Offset{INT64_MIN};
         for (const NamedFile& file : partition_.files) {
-            if (liveBase(file.name, FileKind::ProducerSnapshot) >= first && !kept.contains(file.entry.name)) {
+            if (liveBase(file.name, FileKind::ProducerSnapshot) > first && !kept.contains(file.entry.name)) {
                 work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the producer snapshot")}},
                              {{CORE_TEXT("core", "Log recovery keeps no snapshot at this offset.")}});
             }

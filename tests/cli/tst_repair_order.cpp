@@ -103,6 +103,7 @@ private Q_SLOTS:
         QCOMPARE(DemoCase::run("repair case/orders-0 --replica copy --yes").exitCode, 0);
         QVERIFY(fs::exists("case/orders-0/00000000000000002295.log"));
         QVERIFY(fs::exists("case/orders-0/00000000000000000554.snapshot"));
+        QVERIFY(fs::exists("case/orders-0/00000000000000001178.snapshot"));
     }
 
     void theRecoveryPointsOfACleanShutdownAreWrittenAgain()
@@ -119,6 +120,18 @@ private Q_SLOTS:
         QCOMPARE(DemoCase::run("repair case --finding ck-malformed --yes").exitCode, 0);
         QVERIFY(lines() == written);
         QVERIFY(DemoCase::problems("case") == problems);
+    }
+
+    void aCutBatchKeepsItsEvidence()
+    {
+        const RecordedCase bench("pictured");
+        fs::remove_all("case/data/orders-0");
+        fs::rename("case/replica/orders-0", "case/data/orders-0");
+        const std::string log = "case/data/orders-0/00000000000000014044.log";
+        fs::resize_file(log, fs::file_size(log) - 100);
+        const auto before = filesOfCase();
+        RecordedCase::run("repair case/data --lossless --yes");
+        QVERIFY(filesOfCase() == before);
     }
 
     void anUnacknowledgedTornTailIsNoDataLoss()
