@@ -279,13 +279,13 @@ private:
 
     Step fetchStep(const Finding& fix) const
     {
-        return {
-            sentence(CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log dir, and pass "
-                                       "that folder as COPY. If it cannot help, the plan says what to do next."),
-                     {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(unseenNodes(fix)))}),
-            commands_.restoreFromCopy(fix),
-            {},
-            StepSpec::Fetch};
+        return {.text = sentence(
+                    CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log dir, and pass "
+                                      "that folder as COPY. If it cannot help, the plan says what to do next."),
+                    {arg::path(lastName(fix.partition())), arg::text(nodesPhrase(unseenNodes(fix)))}),
+                .command = commands_.restoreFromCopy(fix),
+                .kind = StepSpec::Fetch,
+                .takesCopy = true};
     }
 
     /// What stands in the place of the repair: the repair itself, and advice for what it does not resolve.
@@ -296,9 +296,11 @@ private:
             return !repair.repair->lossless && std::ranges::binary_search(repair.incidents, incident);
         };
         if (givesUpRecords(first) && std::ranges::any_of(repairs, mayLose) && !unseenReplicasOf(case_, first)) {
-            steps.push_back({sentence(CORE_TEXT("core", "If the partition has a replica on another broker, copy that "
-                                                        "here and run %1 instead."),
-                                      {arg::name(escapeName(commands_.restoreFromCopy(first)))})});
+            steps.push_back(
+                {.text = sentence(CORE_TEXT("core", "If the partition has a replica on another broker, copy that "
+                                                    "here and run %1 instead."),
+                                  {arg::name(escapeName(commands_.restoreFromCopy(first)))}),
+                 .takesCopy = true});
         }
         steps.push_back(marker(StepSpec::Repair));
         std::size_t told = 0;

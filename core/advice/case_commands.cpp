@@ -13,8 +13,6 @@ namespace core {
 
 namespace {
 
-constexpr const char* kCopyWords = " --replica COPY";
-
 std::string wordsOfPaths(const std::vector<std::string>& paths)
 {
     std::string words;
@@ -169,13 +167,8 @@ std::string CaseCommands::restoreFromCopy(const Finding& finding) const
     std::vector<std::string> all = case_.evidence().paths;
     std::erase(all, "-");
     all.insert(all.begin(), pathOf(finding, false));
-    return "seglens repair " + wordsOfPaths(all) + settingWords(case_.given().settings) + backupWords() + kCopyWords;
-}
-
-bool restoresFromCopy(const Step& step)
-{
-    const auto isTheCommand = [](const TextArg& each) { return each.text.ends_with(kCopyWords); };
-    return step.command.ends_with(kCopyWords) || std::ranges::any_of(step.text.args.list(), isTheCommand);
+    return "seglens repair " + wordsOfPaths(all) + settingWords(case_.given().settings) + backupWords() +
+           " --replica COPY";
 }
 
 std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const

@@ -50,7 +50,4 @@ private:
     const AssessOptions& options_;
 };
 
-/// The step tells how to restore from a copy on the command line. The window has its plan page for that.
-bool restoresFromCopy(const Step& step);
-
 } // namespace core

@@ -214,13 +214,19 @@ private:
         }
     }
 
+    /// Of several batches with a wrong CRC, the finding shows only whether one bit explains the first.
+    bool needsBitsRestored(const Finding& finding) const
+    {
+        return state_ ? mayHaveFlippedBits(finding) && finding.evidence.find("flippedBit") : hasOneFlippedBit(finding);
+    }
+
     /// Without a rehearsal, only the catalogue says what a restore loses.
     bool mayBeLossless(const Finding& finding) const
     {
         if (finding.repair.verb == RepairVerb::Restore) {
             return state_ || finding.repair.loses.empty();
         }
-        return hasOneFlippedBit(finding) || (state_ && finding.has(Trait::LostMarker));
+        return needsBitsRestored(finding) || (state_ && finding.has(Trait::LostMarker));
     }
 
     bool fitsLosslessRepair(const RepairCandidate& candidate) const
@@ -252,7 +258,7 @@ private:
             group.push_back(&candidate);
             for (const Finding* const finding : openProblems(candidate)) {
                 // A batch from another replica is certain, and a restored bit only very likely.
-                request.restoreBits |= hasOneFlippedBit(*finding) && !(restores && fix.repair.loses.empty());
+                request.restoreBits |= needsBitsRestored(*finding) && !(restores && fix.repair.loses.empty());
                 if (isAutomatic(*finding) || mayBeLossless(*finding)) {
                     request.ids.insert(finding->id);
                 }

@@ -326,7 +326,8 @@ void accountForLoss(std::vector<Finding>& findings, const PartitionStart& start,
     if (carrier != nullptr) {
         carrier->severity = loses ? std::min(carrier->severity, Severity::Loss) : carrier->severity;
         // Only the high watermark can show that the end which recovery removes was never acknowledged.
-        const bool onlyUnacknowledged = !loses && carrier->evidence.find("highWatermark") && carrier->has(Trait::CorruptTail);
+        const bool onlyUnacknowledged =
+            !loses && carrier->evidence.find("highWatermark") && carrier->has(Trait::CorruptTail);
         if (onlyUnacknowledged && carrier->effect == BrokerEffect::Repairs) {
             carrier->severity = Severity::Degraded;
         }

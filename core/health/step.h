@@ -17,6 +17,7 @@ struct Step {
     StepSpec::Kind kind = StepSpec::Own;
     bool needsCluster = false; // it comes after the brokers have started
     bool rehearsed = false;    // a repair whose text and loss are the result of planning it on an overlay
+    bool takesCopy = false;    // it restores from a COPY that the user names
     std::shared_ptr<const RepairRequest> repair = {};
     std::string partition = {};              // the one that it is about, as Finding::partition(); may be empty
     std::vector<std::size_t> brokers = {};   // that must be stopped for it

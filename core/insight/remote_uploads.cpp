@@ -103,6 +103,17 @@ std::vector<PartitionDir> metadataPartitionsIn(const std::shared_ptr<const Direc
     return partitions;
 }
 
+/// From offset 0 up to its high watermark. Only then does a missing event prove that there was none.
+bool hasAllRecords(const PartitionDir& partition)
+{
+    const auto root = readRoot(*partition.directory);
+    if (!root || partition.segments.empty() || partition.segments.front().base != Offset{0}) {
+        return false;
+    }
+    const auto committed = root.value()->highWatermarks.find(partition.name->topic, partition.name->partition);
+    return committed && glanceLogEnd(partition) >= committed;
+}
+
 /// False if any record is unreadable, because it may be the latest upload.
 template <class Events>
 bool readUploadEvents(const PartitionDir& partition, const RunContext& context, Events& events)
@@ -118,7 +129,7 @@ void RemoteUploads::read(const std::shared_ptr<const Directory>& logDir, const R
 {
     for (const PartitionDir& partition : metadataPartitionsIn(logDir)) {
         if (UploadEvents events; readUploadEvents(partition, context, events)) {
-            if (!partition.segments.empty() && partition.segments.front().base == Offset{0}) {
+            if (hasAllRecords(partition)) {
                 read_.insert(partition.dir);
             }
             for (const auto& [key, offset] : events.uploaded) {

@@ -84,6 +84,16 @@ bool isSurveyOf(const SurveyedPartition& surveyed, std::size_t logDir, const std
     return surveyed.partition.name == dir && replicaIn(surveyed, logDir) < surveyed.comparison.needs.size();
 }
 
+/// It may have lost its beginning, and another replica ends before it starts. With new leader epochs it would seem to
+/// have passed that one by retention, and the other's records would be dropped as outdated.
+bool mayLackWhatOnlyOthersHave(const SurveyedPartition& surveyed, std::size_t replica)
+{
+    const ReplicaState& own = surveyed.partition.replicas[replica];
+    return own.claimedStart && std::ranges::any_of(surveyed.partition.replicas, [&own](const ReplicaState& other) {
+               return std::max(other.start, *own.claimedStart) < other.end && other.end < own.start;
+           });
+}
+
 /// Its batches with a wrong header may hold what the other replicas lack.
 std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surveyed)
 {
@@ -329,8 +339,11 @@ bool CaseRepair::awaitsRestore(const Replica& replica) const
     if (surveyed == nullptr || surveyed->files.size() == 1) {
         return false;
     }
-    return needsRestoring(surveyed->partition, surveyed->comparison, replicaIn(*surveyed, replica.first)) ||
-           (rules_.withCopies && wrongCopyAmong(*surveyed));
+    const std::size_t own = replicaIn(*surveyed, replica.first);
+    if (needsRestoring(surveyed->partition, surveyed->comparison, own) || mayLackWhatOnlyOthersHave(*surveyed, own)) {
+        return true;
+    }
+    return rules_.withCopies && wrongCopyAmong(*surveyed);
 }
 
 bool CaseRepair::mayLoseAny(const Finding& finding) const

@@ -27,23 +27,6 @@ Text newLogEndReason(Offset logEnd)
     return sentence(CORE_TEXT("core", "The log end offset is now %1."), {arg::offset(logEnd.value)});
 }
 
-/// What a clean shutdown writes as recovery points.
-std::vector<PartitionOffset> logEnds(const RepairWork& work)
-{
-    std::vector<PartitionOffset> ends;
-    const LogDirListing listing = orThrow(listLogDir(*work.overlay()));
-    for (const std::string& dir : listing.partitionDirs) {
-        work.stopIfAsked();
-        const PartitionDir partition = orThrow(glancePartition(work.overlay(), dir, work.stage().root()));
-        const bool isListed =
-            partition.name && partition.name->state == PartitionDirState::Live && dir != kClusterMetadataDir;
-        if (const std::optional<Offset> end = isListed ? glanceLogEnd(partition) : std::nullopt) {
-            ends.push_back({partition.name->topic, partition.name->partition, *end});
-        }
-    }
-    return ends;
-}
-
 } // namespace
 
 void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<Offset> offset, const Text& why)
@@ -70,14 +53,8 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
               why);
 }
 
-void recreateCheckpointStep(RepairWork& work, const std::string& file)
+void emptyCheckpointStep(RepairWork& work, const std::string& file)
 {
-    if (file == kRecoveryPointFile && work.stage().root()->cleanMarker) { // an empty one would contradict the marker
-        work.write(
-            file, writeOffsetCheckpoint(logEnds(work)), {{CORE_TEXT("core", "Write the log end offsets")}},
-            {{CORE_TEXT("core", "The broker cannot read it. After a clean shutdown, they are the recovery points.")}});
-        return;
-    }
     work.write(file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
                {{CORE_TEXT("core", "The broker cannot read it, and treats an empty checkpoint like a missing one.")}});
 }

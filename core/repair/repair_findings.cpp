@@ -133,7 +133,7 @@ private:
     {
         switch (finding.repair.verb) {
         case RepairVerb::Checkpoint:
-            recreateCheckpointStep(work_, finding.file);
+            emptyCheckpointStep(work_, finding.file);
             break;
         case RepairVerb::Clean:
             cleanRootStep(work_, finding.file);

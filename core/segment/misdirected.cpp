@@ -4,6 +4,7 @@
 #include <bit>
 #include <utility>
 
+#include "core/base/byte_cursor.h"
 #include "core/base/kafka_names.h"
 #include "core/segment/lookup.h"
 
@@ -229,6 +230,15 @@ bool MisdirectedFinder::displacesEnd(const Segment& segment, const FileContent& 
     const bool goesOn = !second || second->baseOffset == following->nextOffset();
     if (!goesOn || (island.first == 0 && !leapsFrom(segment.base, *batch))) {
         return false;
+    }
+    if (batch->end() == island.second && log.size() - island.second >= sizeof(std::int64_t)) {
+        // The corrupt batch behind a single one may still show that one bit of its base offset has flipped.
+        const auto next = loadBe<std::uint64_t>(log.bytes(island.second, sizeof(std::int64_t)).data());
+        const auto base = static_cast<std::uint64_t>(batch->baseOffset.value);
+        const std::uint64_t count = static_cast<std::uint64_t>(batch->lastOffset.value) - base + 1;
+        if (std::has_single_bit((next - count) ^ base)) {
+            return false;
+        }
     }
     while (batch && batch->end() < island.second) {
         const std::optional<BatchHeader> next = validBatchAt(log.bytes(), batch->end());

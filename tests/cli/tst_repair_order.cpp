@@ -106,20 +106,35 @@ private Q_SLOTS:
         QVERIFY(fs::exists("case/orders-0/00000000000000001178.snapshot"));
     }
 
-    void theRecoveryPointsOfACleanShutdownAreWrittenAgain()
+    void anEmptiedCheckpointNeedsNoSecondRepair()
     {
         const DemoCase bench;
-        const std::string file = "case/recovery-point-offset-checkpoint";
-        const auto lines = [&file] {
-            const QStringList all = QString::fromStdString(RecordedCase::text(file)).split(u'\n');
-            return std::multiset<QString>(all.begin(), all.end());
-        };
-        const auto written = lines();
+        fs::last_write_time("case/.kafka_cleanshutdown", fs::file_time_type::clock::now());
         const auto problems = DemoCase::problems("case");
-        zeroFile(file);
+        zeroFile("case/recovery-point-offset-checkpoint");
         QCOMPARE(DemoCase::run("repair case --finding ck-malformed --yes").exitCode, 0);
-        QVERIFY(lines() == written);
         QVERIFY(DemoCase::problems("case") == problems);
+    }
+
+    /// Broker 3 has lost its beginning and the leader epochs that would show it, and the others their end.
+    void theOnlyCopiesOfTheBeginningStay()
+    {
+        const RecordedCase bench("healthy-stopped-together");
+        const auto removeSegments = [](const std::string& broker, const std::set<std::string>& bases) {
+            for (const auto& file : fs::directory_iterator("case/" + broker + "/orders-0")) {
+                if (const std::string name = file.path().stem(); name.size() == 20 && bases.contains(name.substr(16))) {
+                    fs::remove(file);
+                }
+            }
+        };
+        removeSegments("kafka-1", {"2040", "3060", "3600"});
+        removeSegments("kafka-2", {"2040", "3060", "3600"});
+        removeSegments("kafka-3", {"0000", "1020", "2040"});
+        fs::remove("case/kafka-3/orders-0/leader-epoch-checkpoint");
+        for (const std::string option : {"--lossless", "--accept-loss"}) {
+            RecordedCase::run("repair case --yes " + option);
+            QVERIFY2(fs::exists("case/kafka-1/orders-0/00000000000000001020.log"), option.c_str());
+        }
     }
 
     void aCutBatchKeepsItsEvidence()

@@ -7,7 +7,6 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
-#include "core/advice/case_commands.h"
 #include "core/health/catalogue/marks.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/document/actions.h"
@@ -51,7 +50,7 @@ QString wordSteps(const core::Assessment& assessment, const core::Finding& findi
         const bool serves = std::ranges::any_of(step.incidents, [&](std::size_t incident) {
             return std::ranges::any_of(assessment.incidents[incident].findings, isIt);
         });
-        if (serves && step.repair == nullptr && !step.isShared() && !core::restoresFromCopy(step)) {
+        if (serves && step.repair == nullptr && !step.isShared() && !step.takesCopy) {
             lines << localized(core::sentenceOf(step)) << QString::fromStdString(step.command);
         }
     }

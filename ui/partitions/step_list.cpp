@@ -6,7 +6,6 @@
 #include <QPushButton>
 #include <QToolButton>
 
-#include "core/advice/case_commands.h"
 #include "core/health/incident_text.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
@@ -125,7 +124,7 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
         text = localized(core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(core::lastName(step.partition)),
                                                                       core::arg::text(core::sentenceOf(step))}));
     }
-    const bool ofCopy = core::restoresFromCopy(step) && context_.document.isOnDisk() && !context_.document.isLive();
+    const bool ofCopy = step.takesCopy && context_.document.isOnDisk() && !context_.document.isLive();
     if (ofCopy || leadsToReplica(step)) {
         needy_.erase(core::lastName(step.partition));
         row->addWidget(planButton(step, tr("Add a replica…")), 0, Qt::AlignTop);

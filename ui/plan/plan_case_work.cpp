@@ -21,7 +21,7 @@ bool isStillTrue(const core::Assessment& found)
     });
 }
 
-/// A plan for each log dir that the copies can help. The first refusal counts only if they help none.
+/// A plan for each log dir that the copies can help. The first refusal is the answer if they help none.
 core::Result<std::vector<core::RepairPlan>> plansWithCopies(const core::Case& subject, core::RepairRequest request,
                                                             const core::Assessment* found,
                                                             const core::RunContext& context,
@@ -55,6 +55,10 @@ core::Result<std::vector<core::RepairPlan>> plansWithCopies(const core::Case& su
     }
     if (plans.empty() && refusal) {
         return *refusal;
+    }
+    if (refusal) {
+        plans.front().omissions.push_back(
+            {{}, {}, core::sentence(CORE_TEXT("core", "%1."), {core::arg::error(*refusal)})});
     }
     return plans;
 }

@@ -176,7 +176,8 @@ void Checkpoints::marker()
         return counts && each.name.state == FileState::Live &&
                each.entry.mtimeMs > marker->entry.mtimeMs + kMarkerSlackMs;
     });
-    const bool pointKnown = file(FileKind::RecoveryPointCheckpoint) != nullptr && !root_.recoveryPoints.fault;
+    // The broker treats an empty file like a missing one.
+    const bool pointKnown = !root_.recoveryPoints.entries.empty() && !root_.recoveryPoints.fault;
     const Offset point = partition_.recoveryPoint.value_or(Offset{0});
     const bool zeroTail = active.log.size > 0 && (glance.offsetZeroTail > 0 || glance.timeZeroTail > 0);
     FindingDraft finding = draftOfLogEnd("marker-present-but-dirty", Severity::Wrong, kCleanShutdownFile);

@@ -256,7 +256,7 @@ void TimestampCheck::endPartition()
     reportPast(seconds, true);
     // A cleaner has worked here, and nothing says that the topic deletes too. Old records are then what it keeps.
     const bool keepsAll = context_.compacted() == Tri::Yes && !surelyDeletes(context_.circumstances().policy);
-    if (!keepsAll) {
+    if (!keepsAll || context_.isRetentionGiven()) {
         reportPast(past, false);
     }
     if (blocks != nullptr && !keepsAll) {

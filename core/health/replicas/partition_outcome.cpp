@@ -55,7 +55,7 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
         const ReplicaNeeds& needs = comparison.needs[i];
         const OffsetSet own = intactOffsetsOf(replica, needs);
         if (!own.empty() && !(partition.partialCopies && replica.isCopy())) {
-            outcome.retainedFrom = std::max(outcome.retainedFrom, replica.start);
+            outcome.retainedFrom = std::max(outcome.retainedFrom, replica.claimedStart.value_or(replica.start));
         }
         if (!replica.isCopy()) {
             outcome.intact = outcome.intact | own;

@@ -244,13 +244,13 @@ private:
     }
 
     /// From where the others have the log without a gap. A replica that ends before the newer ones start only holds
-    /// what retention or tiered storage has taken from those.
+    /// what retention or tiered storage has taken from those, unless they may have lost their beginning.
     Offset sharedStartOfOthers(std::size_t target) const
     {
         std::vector<OffsetSpan> logs;
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             if (isDonor(i, target)) {
-                logs.push_back({replicas_[i].start, replicas_[i].end});
+                logs.push_back({replicas_[i].claimedStart.value_or(replicas_[i].start), replicas_[i].end});
             }
         }
         std::ranges::sort(logs, std::greater(), &OffsetSpan::to);
@@ -280,7 +280,7 @@ private:
                           *needs.divergedAt < std::min(result_.committed, result_.end);
         if (startsEmpty || needs.outdated) {
             const Offset end = replica.absent ? std::max(result_.end, replica.formerEnd) : result_.end;
-            lose(fill(target, {anew, end}, replicas_[result_.reference]), {});
+            lose(fill(target, {std::max(anew, others), end}, replicas_[result_.reference]), {});
             return;
         }
         for (const ReplicaHole& hole : replica.holes) {

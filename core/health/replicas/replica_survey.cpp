@@ -49,11 +49,12 @@ std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std:
     readV2Fields(corrupt.data(), header);
     header.pos = {static_cast<std::int64_t>(pos)};
     header.magic = 2;
-    header.size = corrupt.size();
-    if (computeBatchCrc(corrupt, 2) == header.crc) {
-        return header;
-    }
     header.size = kLogOverhead + static_cast<std::uint32_t>(load(corrupt.data(), v2::kBatchLength));
+    if (computeBatchCrc(corrupt, 2) == header.crc) {
+        const bool oneIsRight = header.size == corrupt.size() || load(corrupt.data(), v2::kMagic) == 2;
+        header.size = corrupt.size();
+        return oneIsRight ? std::optional(header) : std::nullopt;
+    }
     const bool fits = header.size >= kMinBatchBytesV2 && header.size <= corrupt.size();
     const std::optional<BitFlip> flip =
         fits ? findBitFlip({header, computeBatchCrc(corrupt.first(header.size), 2)}) : std::nullopt;
