@@ -42,7 +42,9 @@ public:
                          {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
         }
         if (!noCopy_.empty()) {
-            stages.remedy = sentence(CORE_TEXT("core", "Step 2 or 3 fixes that."));
+            stages.remedy =
+                sentence(corrupt == summary_.remaining.end() ? CORE_TEXT("core", "Only step 2 brings them back.")
+                                                             : CORE_TEXT("core", "Step 2 or 3 fixes that."));
         }
         return stages;
     }

@@ -70,7 +70,7 @@ public:
                 incident.related.push_back(i);
             }
             if (showsMissingRecords(findings_[i]) && !showsMissingRecords(findings_[incident.fix]) &&
-                !findings_[cause].has(Trait::Replicas | Trait::ComesFirst)) {
+                !findings_[cause].has(Trait::Replicas | Trait::ComesFirst | Trait::WrongBaseOffset)) {
                 incident.fix = i;
             }
             if (incident.fix == cause && findings_[cause].has(Trait::Logged) && isRepairedBySeglens(findings_[i])) {

@@ -65,7 +65,7 @@ bool needsRemoving(const Finding& finding)
     return isProblem(finding) && finding.repair.verb == RepairVerb::Salvage;
 }
 
-/// What lies beyond that end is evidence, and stays until the records are restored or given up.
+/// That end and what lies beyond it are evidence, and stay until the records are restored or given up.
 bool hasCorruptAcknowledgedEnd(std::span<const Finding> findings)
 {
     return std::ranges::any_of(findings, [](const Finding& each) {
@@ -596,7 +596,8 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
             });
         }
         if (request_.lossless && request_.ids.empty() && hasCorruptAcknowledgedEnd(findings)) {
-            std::erase_if(findings, [](const Finding& each) { return each.has(Trait::BeyondLogEnd); });
+            std::erase_if(findings,
+                          [](const Finding& each) { return each.has(Trait::BeyondLogEnd | Trait::CorruptTail); });
         }
         if (awaitsRestore(replica)) {
             std::erase_if(findings, [this](const Finding& each) {

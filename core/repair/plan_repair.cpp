@@ -259,8 +259,9 @@ private:
         }
         const LogDirWork& work = repair.work().at(logDir_);
         if (work.made().notes.empty() && request_.replicas.empty() && (repair.refusal() || request_.acceptLoss)) {
-            return repair.refusal().value_or(
-                makeError(Errc::Refused, CORE_TEXT("core", "%1 has no corrupt data to remove"), {arg::path(path())}));
+            return repair.refusal().value_or(makeError(
+                Errc::Refused, CORE_TEXT("core", "%1 has no corrupt data to remove, and a gap needs no change"),
+                {arg::path(path())}));
         }
         return resultOf(work.plan("repair", commandLine(), context_), work.made().after);
     }

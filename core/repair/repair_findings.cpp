@@ -227,7 +227,7 @@ private:
     void propose()
     {
         for (const Finding* finding : findings_) {
-            if (finding->repair.verb == RepairVerb::Propose) {
+            if (finding->repair.verb == RepairVerb::Propose && (isProblem(*finding) || !request_.ids.empty())) {
                 leave(*finding);
             }
         }

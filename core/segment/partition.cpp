@@ -170,9 +170,14 @@ Result<std::vector<DirEntry>> listOrFreeze(PartitionDir& partition)
 /// The broker has not written its recovery points since it created the partition, and has not shut down.
 bool isNewlyCreated(const PartitionDir& partition)
 {
+    const auto isRecoveryPoints = [](const NamedFile& file) {
+        return file.name.kind == FileKind::RecoveryPointCheckpoint && file.entry.size > 0;
+    };
     const RootState& root = *partition.root;
-    const bool listsOthers = !root.recoveryPoints.fault && !root.recoveryPoints.entries.empty();
-    return listsOthers && !partition.recoveryPoint && !root.cleanMarker;
+    const bool readable = !root.recoveryPoints.fault && std::ranges::any_of(root.files, isRecoveryPoints);
+    // A file without entries may have been emptied by a repair, so it proves nothing about a log with records.
+    const bool proves = readable && (!root.recoveryPoints.entries.empty() || partition.logBytes() == 0);
+    return proves && !partition.recoveryPoint && !root.cleanMarker;
 }
 
 /// A checkpoint from before the broker created the partition is about a deleted topic of the same name.

@@ -16354,10 +16354,6 @@
         <translation>演练中，方案丢失了 %1 中%2 的记录，而它并未声明这一点</translation>
     </message>
     <message>
-        <source>%1 has no corrupt data to remove</source>
-        <translation>%1 没有需要放弃的数据</translation>
-    </message>
-    <message>
         <source>The broker cannot read it, and treats an empty checkpoint like a missing one.</source>
         <translation>broker 无法读取它，而空的检查点等同于没有。</translation>
     </message>
@@ -24134,14 +24130,6 @@
         <translation>放弃所有副本都没有的记录。</translation>
     </message>
     <message>
-        <source>Write the log end offsets</source>
-        <translation>写入日志末端偏移量</translation>
-    </message>
-    <message>
-        <source>The broker cannot read it. After a clean shutdown, they are the recovery points.</source>
-        <translation>broker 无法读取该文件。正常关闭之后，这些偏移量就是恢复点。</translation>
-    </message>
-    <message>
         <source>Retention or a request deleted all records, and the broker has not checkpointed the new log start offset.</source>
         <translation>保留策略或删除请求删除了所有记录，而 broker 尚未把新的日志起始偏移量写入检查点。</translation>
     </message>
@@ -24206,6 +24194,14 @@
     <message>
         <source>%1 A repair can correct %2.</source>
         <translation>%1修复可以纠正%2。</translation>
+    </message>
+    <message>
+        <source>Only step 2 brings them back.</source>
+        <translation>只有第 2 步能找回它们。</translation>
+    </message>
+    <message>
+        <source>%1 has no corrupt data to remove, and a gap needs no change</source>
+        <translation>%1 没有需要移除的损坏数据，而空缺无需任何更改</translation>
     </message>
 </context>
 <context>
@@ -29186,7 +29182,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>Archive or segment…</source>
-        <translation>压缩包或日志段…</translation>
+        <translation>归档或日志段…</translation>
     </message>
     <message>
         <source>Add a copy of another replica</source>
@@ -29202,7 +29198,7 @@ Uses Qt %1.</source>
     </message>
     <message>
         <source>or drop its folder or archive here</source>
-        <translation>或将其文件夹或压缩包拖到这里</translation>
+        <translation>或将其文件夹或归档拖到这里</translation>
     </message>
     <message>
         <source>Remove %1 from the plan</source>

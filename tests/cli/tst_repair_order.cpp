@@ -262,6 +262,13 @@ private Q_SLOTS:
         QVERIFY(fs::exists(first) && DemoCase::problems("case").empty());
     }
 
+    void aMisnamedFirstSegmentIsNoLoss()
+    {
+        const DemoCase bench;
+        fs::rename("case/orders-0/00000000000000000000.log", "case/orders-0/00000000000000000999.log");
+        QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
+    }
+
     void aRenamedLogIsNoLoss()
     {
         for (const char* const ending : {"-old.log", ".log.bak"}) {

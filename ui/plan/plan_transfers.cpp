@@ -36,7 +36,7 @@ void PlanTransfers::refresh()
     setHeaderLabels({tr("Partition"), tr("Offsets"), tr("Source"), tr("Target"), tr("Size"), tr("Proof")});
     setAccessibleName(tr("Batches to copy"));
     setWordWrap(true); // a proof takes two lines
-    const auto add = [this, ok = glyphIcon(Look::Ok), warning = glyphIcon(Look::Loss)](const QStringList& cells,
+    const auto add = [this, ok = glyphIcon(Look::Ok), warning = glyphIcon(Look::Info)](const QStringList& cells,
                                                                                        bool proven) {
         auto* item = new QTreeWidgetItem(this, cells);
         item->setFont(1, bold(bodyFont()));

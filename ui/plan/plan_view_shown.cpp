@@ -300,7 +300,8 @@ void PlanView::refreshButtons()
     if (!failure_.isEmpty() && (refused_ || change_)) {
         note = refused_ ? tr("Nothing was changed: %1.").arg(failure_) : tr("Stopped: %1.").arg(failure_);
     }
-    if (note.isEmpty() && !isBusy() && !against.isEmpty()) {
+    const bool offersNewChange = ready && (steps || showsStages());
+    if (note.isEmpty() && !isBusy() && !against.isEmpty() && !offersNewChange) {
         //: a change that was made before: the reason is a sentence of its own
         note = change_ ? tr("Undo is not possible: %1").arg(against)
                        : tr("The last change can't be undone: %1").arg(against);
