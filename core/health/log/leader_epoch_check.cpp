@@ -21,9 +21,10 @@ constexpr std::int32_t kAbsurdStep = 1'000'000; // elections between two batches
 
 /// A log whose start has moved up to its end loses its last epoch, and the new start is checkpointed up to a minute
 /// later. The start never passes the high watermark, and the broker leaves a file that lists zero entries.
-bool mayHaveJustDeletedAll(const PartitionDir& partition, std::optional<Offset> end)
+bool mayHaveJustDeletedAll(const PartitionDir& partition)
 {
-    return end && partition.highWatermark == end && hasEpochFileWithContent(partition);
+    return partition.highWatermark && partition.highWatermark == glanceLogEnd(partition) &&
+           hasEpochFileWithContent(partition);
 }
 
 class LeaderEpochCheck : public BatchCheck<LeaderEpochCheck> {
@@ -312,7 +313,7 @@ void LeaderEpochCheck::reportLost()
     const bool killed = partition.leaderEpochs && context_.start() == StartKind::Unclean;
     if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
         finding.variant("not-yet-written").severity = Severity::Info;
-    } else if (killed && mayHaveJustDeletedAll(partition, end)) {
+    } else if (killed && mayHaveJustDeletedAll(partition)) {
         finding.variant("all-deleted").severity = Severity::Info;
     } else if (!partition.leaderEpochs && !partition.metadata && !partition.root->known) {
         finding.variant("not-copied").severity = Severity::Info;

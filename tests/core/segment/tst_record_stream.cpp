@@ -227,7 +227,7 @@ void TestRecordStream::leavesOfAStream()
     const auto part = streamLeaves(*stream, size / 2, size / 2 + 8192);
     const auto first = std::ranges::find(whole, part.front());
     QVERIFY(first != whole.end());
-    QVERIFY(test::sameBytes(part, std::span(first, part.size())));
+    QVERIFY(std::ranges::equal(part, std::span(first, part.size())));
     QVERIFY(part.front().pos <= size / 2 && part.back().end() >= size / 2 + 8192);
     // Bytes that are no records have a leaf too.
     test::SegmentBuilder odd;
