@@ -74,7 +74,7 @@ void TestRestore::forcedRecoveryIsNotLossless()
 {
     const ScratchCopy copy(littleLog("clean"));
     flip(copy, 380, 3);                                               // offset 23, which a clean startup does not read
-    std::filesystem::resize_file(segmentPath(copy, 30, ".log"), 250); // the log now ends below the recovery point
+    std::filesystem::resize_file(segmentPath(copy, 30, ".log"), 200); // the log now ends below the recovery point
     const auto corrupt = filesIn(copy.path);
     const CliRun refused = copy.change("repair", {"--lossless"});
     QCOMPARE(refused.exitCode, 4);
