@@ -247,7 +247,7 @@ void MainWindow::buildToolBar()
 /// In a low window the tool bar joins the menus.
 void MainWindow::fitBars()
 {
-    constexpr int kToolsWidth = 860;
+    constexpr int kToolsWidth = 920; // with less, the breadcrumb of a partition is cut off
     const bool low = height() < scaled(WindowLayout::kLowHeight);
     const int menus = menuBar_->sizeHint().width();
     const bool ofCase = workspace_ != nullptr && workspace_->document().hasGlance() &&
