@@ -5,7 +5,6 @@
 #include <mutex>
 #include <set>
 
-#include "core/base/clock.h"
 #include "core/base/kafka_names.h"
 #include "core/base/stop_scope.h"
 #include "core/format/file_name.h"
@@ -32,8 +31,7 @@ constexpr std::uint64_t kLastFieldBytes = 4;    // of an offset or time index en
 constexpr int kRetryPauseMs = 5;
 constexpr std::uint64_t kMostFrozenBytes = std::uint64_t{64} << 20; // of a text file, or after the last index entry
 
-/// File times come from the real clock, whatever reference time a check uses.
-bool isWithin(std::int64_t ms, std::int64_t fileTimeMs, TimestampMs now = systemTime())
+bool isWithin(std::int64_t ms, std::int64_t fileTimeMs, TimestampMs now = fileClock().now())
 {
     return std::abs(now.value - fileTimeMs) < ms;
 }
@@ -150,6 +148,12 @@ private:
 
 } // namespace
 
+FileClock& fileClock()
+{
+    static FileClock clock{systemTime, sys::pause};
+    return clock;
+}
+
 bool FrozenDir::Landmark::isIn(const FileContent& log) const
 {
     return std::ranges::equal(log.bytes(pos, bytes.size()), bytes);
@@ -157,11 +161,11 @@ bool FrozenDir::Landmark::isIn(const FileContent& log) const
 
 Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logDir, const std::string& dir)
 {
-    const TimestampMs start = systemTime();
+    const TimestampMs start = fileClock().now();
     TimestampMs lastSteady = start;
     std::set<TimestampMs> appends;
-    for (;; sys::pause(kRetryPauseMs)) {
-        const TimestampMs now = systemTime();
+    for (;; fileClock().pause(kRetryPauseMs)) {
+        const TimestampMs now = fileClock().now();
         const auto frozen = std::make_shared<FrozenDir>();
         frozen->path_ = joinPath(logDir, dir);
         frozen->isRoot_ = dir.empty();
@@ -192,7 +196,7 @@ Result<FrozenDir::Reading> FrozenDir::read()
     const auto lastChange = [this](const std::string& file = {}) {
         return statusOf(joinPath(path_, file)).value_or(PathStatus{}).changedMs;
     };
-    const TimestampMs now = systemTime();
+    const TimestampMs now = fileClock().now();
     listed_ = now;
     changed_ = {lastChange()};
     if (!isRoot_ && isWithin(kFileClockMs, changed_.value)) {
@@ -230,7 +234,7 @@ Result<FrozenDir::Reading> FrozenDir::read()
     }
     // This process can be paused too, so a change counts as recent from the start of the reading to its end.
     const auto isRecent = [&](TimestampMs change, std::int64_t ms) {
-        return change.value > now.value - ms && change.value < systemTime().value + ms;
+        return change.value > now.value - ms && change.value < fileClock().now().value + ms;
     };
     const bool incomplete = (!endsInBatch && isRecent(appended_, kOperationMs)) ||
                             (awaitsIndex && isRecent(appended_, kPauseMs)) ||

@@ -9,10 +9,19 @@
 
 #include <map>
 
+#include "core/base/clock.h"
 #include "core/base/id.h"
 #include "core/io/directory.h"
 
 namespace core {
+
+/// The clock that file times come from, whatever reference time a check uses, and the pause between two readings.
+struct FileClock {
+    Clock now;
+    std::function<void(int ms)> pause;
+};
+/// The real one, unless a test that plays the broker has replaced it. Not to be changed while a thread reads.
+FileClock& fileClock();
 
 class FrozenDir {
 public:

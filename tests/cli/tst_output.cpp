@@ -218,19 +218,22 @@ void TestOutput::progressInWords()
 void TestOutput::progressOnATerminal()
 {
     std::string shown;
+    const auto beforeStart = std::chrono::steady_clock::now();
     app::ProgressLine line([&](std::string_view text) { shown += text; }, app::wordingOf("en"));
-    line.update(100, 1000);
+    const auto afterStart = std::chrono::steady_clock::now();
+    line.updateAt(beforeStart + 499ms, 100, 1000);
     QCOMPARE(shown, std::string()); // nothing within the first half second
-    QTest::qSleep(520);
-    line.update(200, 1000);
+    line.updateAt(afterStart + 500ms, 200, 1000);
     QVERIFY(shown.find("200 bytes of 1000 bytes, 20 %") != std::string::npos);
     const std::size_t before = shown.size();
-    line.update(300, 1000);
+    line.updateAt(afterStart + 599ms, 300, 1000);
     QCOMPARE(shown.size(), before); // not more often than ten times a second
+    line.updateAt(afterStart + 600ms, 400, 1000);
+    QVERIFY(shown.find("400 bytes") != std::string::npos);
     line.clear();
     QVERIFY(shown.ends_with("\r\x1b[K"));
     app::ProgressLine none({}, app::wordingOf("en"));
-    none.update(1, 2);
+    none.updateAt(afterStart + 1h, 1, 2);
     none.clear();
 }
 

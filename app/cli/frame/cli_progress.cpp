@@ -62,8 +62,12 @@ std::string progressText(std::uint64_t done, std::uint64_t total, std::chrono::m
 
 void ProgressLine::update(std::uint64_t done, std::uint64_t total)
 {
+    updateAt(Clock::now(), done, total);
+}
+
+void ProgressLine::updateAt(Clock::time_point now, std::uint64_t done, std::uint64_t total)
+{
     const std::lock_guard guard(mutex_);
-    const Clock::time_point now = Clock::now();
     if (!write_ || now - start_ < kQuiet || now - shown_ < kEvery) {
         return;
     }

@@ -28,6 +28,7 @@ public:
 
     /// How far the present piece of work is.
     void update(std::uint64_t done, std::uint64_t total);
+    void updateAt(std::chrono::steady_clock::time_point now, std::uint64_t done, std::uint64_t total);
     /// A piece is over; the next one counts on from its bytes.
     void pieceDone(std::uint64_t bytes);
     /// Takes the line away, so that something else can be written.

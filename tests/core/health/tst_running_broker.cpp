@@ -3,15 +3,15 @@
 
 #include <QtTest>
 
+#include <atomic>
 #include <filesystem>
 #include <fstream>
-#include <future>
 #include <stop_token>
-#include <thread>
 
 #include "core/base/parallel.h"
 #include "core/health/assessment.h"
 #include "core/input/frozen_dir.h"
+#include "core/io/path_status.h"
 #include "core/payload/cluster_state.h"
 #include "core/report/ticket/report.h"
 #include "tests/support/bytes.h"
@@ -51,11 +51,45 @@ std::string nameOf(std::int64_t base, const std::string& suffix)
     return "orders-0/" + test::segmentName(base, suffix);
 }
 
+/// The reader's clock while it exists. It advances only when the reader pauses, so the machine's speed does not matter.
+class SteppedClock {
+public:
+    static constexpr int kStepMs = 100;
+
+    SteppedClock()
+    {
+        core::fileClock() = {[this] { return core::TimestampMs{startMs_ + waitedMs_}; },
+                             [this](int) { inPause_(waitedMs_ += kStepMs); }};
+    }
+    SteppedClock(const SteppedClock&) = delete;
+    SteppedClock& operator=(const SteppedClock&) = delete;
+    ~SteppedClock() { core::fileClock() = real_; }
+
+    /// Sets it to the last change of `path`. `inPause` gets the time since then.
+    void startAt(
+        const std::string& path, std::function<void(int)> inPause = [](int) {})
+    {
+        startMs_ = core::statusOf(path).value().changedMs;
+        waitedMs_ = 0;
+        inPause_ = std::move(inPause);
+    }
+    int waitedMs() const { return waitedMs_; }
+
+private:
+    core::FileClock real_ = core::fileClock();
+    std::int64_t startMs_ = 0;
+    std::atomic<int> waitedMs_ = 0;
+    std::function<void(int)> inPause_;
+};
+
 struct LockedLogDir {
     explicit LockedLogDir(const test::FileMap& files = filesWith(2))
     {
         test::writeFiles(root, files);
-        test::setTime(root + "/orders-0/partition.metadata", 1'600'000'000);
+        if (const std::string metadata = root + "/orders-0/partition.metadata"; fs::exists(metadata)) {
+            test::setTime(metadata, 1'600'000'000);
+        }
+        clock.startAt(root + "/orders-0");
     }
 
     std::string path(std::int64_t base, const std::string& suffix) const { return root + '/' + nameOf(base, suffix); }
@@ -78,6 +112,7 @@ struct LockedLogDir {
     QTemporaryDir temporary;
     std::string root = temporary.path().toStdString();
     core::Result<core::HeldLock> lock = core::HeldLock::take(root + "/.lock", true);
+    SteppedClock clock;
 };
 
 std::string problemsOf(const core::PartitionDir& partition)
@@ -101,20 +136,66 @@ void overwrite(const std::string& path, const test::ByteVector& bytes)
     std::fstream(path) << test::asText(bytes);
 }
 
-/// The broker pauses for longer than an operation normally takes before it creates `file`. Returns that name if the
-/// listing did not wait for it.
-std::string missedAfterPause(const test::FileMap& files, const std::string& file)
+/// One that the broker has begun: the files that it will leave, and those that are there so far.
+struct Operation {
+    std::string name;
+    test::FileMap after;
+    test::FileMap during;
+    std::string lastChanged;
+    int patienceMs = 0;
+};
+
+/// What could as well be damage is awaited for 2 seconds, and a state between two of the broker's steps for 15.
+std::vector<Operation> operationsInProgress()
 {
-    const QDeadlineTimer patience(14'000);
-    const LockedLogDir live(files);
-    fs::rename(live.root + '/' + file, live.root + "/later");
-    const std::jthread broker([&] {
-        std::this_thread::sleep_for(std::chrono::milliseconds(2300));
-        fs::rename(live.root + "/later", live.root + '/' + file);
-    });
-    const core::PartitionDir partition = live.glance();
-    const auto isFile = [&](const core::NamedFile& each) { return file.ends_with(each.entry.name); };
-    return std::ranges::any_of(partition.files, isFile) || patience.hasExpired() ? "" : file;
+    std::vector<Operation> all;
+    const auto begin = [&](const char* name, const test::FileMap& files, const std::string& lastChanged,
+                           int patienceMs) -> test::FileMap& {
+        return all.emplace_back(Operation{name, files, files, lastChanged, patienceMs}).during;
+    };
+    const auto shorten = [](test::ByteVector& bytes) { bytes.resize(bytes.size() - core::kTxnEntryBytes); };
+    const std::string dir = "orders-0";
+    const std::string log = nameOf(32, ".log");
+    const test::FileMap usual = filesWith(2);
+    shorten(begin("half a batch", usual, log, 2000).at(log));
+    shorten(begin("an abort", usual, log, 15'000).at(nameOf(32, ".txnindex")));
+    begin("the first abort", filesWith(1), log, 15'000).erase(nameOf(32, ".txnindex"));
+    begin("a snapshot", usual, dir, 2000).at(nameOf(32, ".snapshot")).clear();
+
+    test::FileMap& swapping = begin("a swap", usual, dir, 15'000);
+    for (const std::string suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
+        swapping[nameOf(16, suffix + ".swap")] = usual.at(nameOf(16, suffix));
+        swapping.erase(nameOf(16, suffix));
+    }
+    test::FileMap rolled = filesWith(0);
+    rolled[nameOf(32, ".snapshot")] = usual.at(nameOf(32, ".snapshot"));
+    begin("a roll", rolled, dir, 15'000).erase(nameOf(32, ".snapshot"));
+
+    test::PartitionBuilder created;
+    test::SegmentBuilder& first = created.cleanMarker(false).segment();
+    begin("a new partition", created.files(), dir, 15'000).erase("orders-0/partition.metadata");
+    first.records(1);
+    begin("the first append", created.files(), nameOf(0, ".log"), 15'000).erase(nameOf(0, ".timeindex"));
+    return all;
+}
+
+void finish(const Operation& operation, const std::string& root)
+{
+    test::writeFiles(root, operation.after);
+    for (const auto& [name, bytes] : operation.during) {
+        if (!operation.after.contains(name)) {
+            fs::remove(fs::path(root) / name);
+        }
+    }
+}
+
+std::string namesAndSizes(const core::PartitionDir& partition)
+{
+    std::string text;
+    for (const core::NamedFile& file : partition.files) {
+        text += ' ' + file.entry.name + ' ' + std::to_string(file.entry.size);
+    }
+    return text;
 }
 
 } // namespace
@@ -199,14 +280,14 @@ private Q_SLOTS:
                 std::fill_n(index.begin() + static_cast<std::ptrdiff_t>(end) - 4, 4, std::byte{0});
                 QVERIFY(!problemsOf(test::glanced(later, "orders-0")).empty()); // on a stopped broker
 
-                const QDeadlineTimer recent(14'000);
-                const LockedLogDir live(listedWithBatch ? later : filesWith(4));
+                LockedLogDir live(listedWithBatch ? later : filesWith(4));
+                live.clock.startAt(live.path(32, ".log"));
                 const core::PartitionDir partition = live.glance();
                 if (!listedWithBatch) {
                     later.erase(nameOf(32, ".snapshot"));
                     live.append(later);
                 }
-                QCOMPARE(suffix + (recent.hasExpired() ? "" : problemsOf(partition)), suffix);
+                QCOMPARE(suffix + problemsOf(partition), suffix);
             }
         }
     }
@@ -271,74 +352,52 @@ private Q_SLOTS:
 
     void anOperationInProgressIsAwaited()
     {
-        for (const char* const suffix : {".log", ".txnindex", ".snapshot", ".swap"}) {
-            test::FileMap files = filesWith(2);
-            const bool swaps = !files.contains(nameOf(32, suffix));
-            std::string rest;
-            if (!swaps) {
-                test::ByteVector& bytes = files[nameOf(32, suffix)];
-                const std::size_t written =
-                    suffix == std::string(".snapshot") ? 0 : bytes.size() - core::kTxnEntryBytes;
-                rest = test::asText(bytes).substr(written);
-                bytes.resize(written);
-            }
-            QElapsedTimer timer;
-            timer.start();
-            const LockedLogDir live(files);
-            live.renameSegment(16, "", swaps ? ".swap" : "");
-            std::jthread broker([&] {
-                std::this_thread::sleep_for(std::chrono::milliseconds(60));
-                if (swaps) {
-                    live.renameSegment(16, ".swap", "");
-                } else {
-                    std::ofstream(live.path(32, suffix), std::ios::app) << rest;
+        for (const Operation& operation : operationsInProgress()) {
+            LockedLogDir live(operation.during);
+            live.clock.startAt(live.root + '/' + operation.lastChanged, [&](int waitedMs) {
+                if (waitedMs == operation.patienceMs - SteppedClock::kStepMs) {
+                    finish(operation, live.root);
                 }
             });
             const core::PartitionDir partition = live.glance();
-            const bool stalled = timer.hasExpired(1900); // the reader does not wait for ever
-            broker.join();
-            QVERIFY2(stalled || (problemsOf(partition).empty() && test::checked(partition).scanned.batches == 20),
-                     suffix);
+            const core::PartitionDir finished = test::glanced(operation.after, "orders-0");
+            QCOMPARE(operation.name + namesAndSizes(partition), operation.name + namesAndSizes(finished));
+            QCOMPARE(operation.name + problemsOf(partition), operation.name);
+            QCOMPARE(test::checked(partition).scanned.batches, test::checked(finished).scanned.batches);
         }
     }
 
-    void aPausedBrokerIsAwaited()
+    void anOperationThatNeverEndsIsShownAsItIs()
     {
-        test::PartitionBuilder created;
-        created.cleanMarker(false).segment();
-        test::PartitionBuilder firstAppend;
-        firstAppend.cleanMarker(false).segment().records(1);
-        test::FileMap rolled = filesWith(0);
-        rolled[nameOf(32, ".snapshot")] = filesWith(2).at(nameOf(32, ".snapshot"));
-        std::vector<std::future<std::string>> missed;
-        for (const auto& [files, last] :
-             {std::pair(rolled, nameOf(32, ".snapshot")), std::pair(filesWith(1), nameOf(32, ".txnindex")),
-              std::pair(firstAppend.files(), nameOf(0, ".timeindex")),
-              std::pair(created.files(), std::string("orders-0/partition.metadata"))}) {
-            missed.push_back(std::async(std::launch::async, missedAfterPause, files, last));
+        for (const Operation& operation : operationsInProgress()) {
+            LockedLogDir live(operation.during);
+            live.clock.startAt(live.root + '/' + operation.lastChanged);
+            QCOMPARE(operation.name + namesAndSizes(live.glance()),
+                     operation.name + namesAndSizes(test::glanced(operation.during, "orders-0")));
+            // A reading is repeated if the directory's time happens to be the present one.
+            const int beyond = live.clock.waitedMs() - operation.patienceMs;
+            QVERIFY2(beyond == 0 || beyond == SteppedClock::kStepMs, operation.name.c_str());
         }
-        std::string all;
-        for (std::future<std::string>& each : missed) {
-            all += each.get();
-        }
-        QCOMPARE(all.c_str(), "");
     }
 
     void stopEndsTheWait()
     {
-        const QDeadlineTimer patience(14'000);
-        const LockedLogDir live;
+        LockedLogDir live;
         live.renameSegment(16, "", ".swap");
         std::stop_source stop;
+        live.clock.startAt(live.root + "/orders-0", [&](int waitedMs) {
+            if (waitedMs == 500) {
+                stop.request_stop();
+            }
+        });
         bool cancelled = false;
         const auto list = [&](std::size_t) {
-            stop.request_stop();
             const auto listed = core::frozenIfRunning(live.directory())->list("orders-0");
             cancelled = !listed && listed.error().code == core::Errc::Cancelled;
         };
-        const bool stalled = patience.hasExpired(); // then the swap is too old to be awaited
         QVERIFY(!core::parallelOrdered(1, {.stop = stop.get_token()}, list, [](std::size_t) { return true; }));
-        QVERIFY(cancelled || stalled);
+        QVERIFY(cancelled);
+        QCOMPARE(live.clock.waitedMs(), 500);
     }
 
     void realDamageIsStillReported()
@@ -375,10 +434,11 @@ private Q_SLOTS:
         files["replication-offset-checkpoint"] = files["cleaner-offset-checkpoint"] =
             test::ofText("0\n1\norders 0 0\n");
         files["recovery-point-offset-checkpoint"] = test::ofText("0\n1\norders 0 9000\n");
-        const LockedLogDir live(files);
+        LockedLogDir live(files);
         QCOMPARE(test::checked(live.glance()).has("ck-rp-beyond-leo"), true);
         test::setTime(live.root + "/recovery-point-offset-checkpoint", 1'500'000'000); // of an earlier topic
         live.renameSegment(0, "", ".deleted");
+        live.clock.startAt(live.root + "/orders-0");
         QCOMPARE(problemsOf(live.glance()), "");
         QVERIFY(!test::checked(live.glance()).has("tmp-deleted"));
     }
