@@ -558,8 +558,13 @@ bool isCorrection(const Finding& finding)
 
 std::optional<Offset> lastUploadedOffset(const Finding& finding)
 {
-    const std::optional<TextArg> last = finding.evidence.find("lastMissing");
-    return last && finding.repair.verb == RepairVerb::Clean ? std::optional(Offset{last->number}) : std::nullopt;
+    if (finding.repair.verb != RepairVerb::Clean) {
+        return std::nullopt;
+    }
+    if (const std::optional<TextArg> last = finding.evidence.find("lastMissing")) {
+        return Offset{last->number};
+    }
+    return finding.has(Trait::CorruptLog) ? finding.segment : std::nullopt;
 }
 
 bool hasOneFlippedBit(const Finding& finding)

@@ -30,7 +30,7 @@ bool isCorrection(const Finding& finding);
 bool hasOneFlippedBit(const Finding& finding);
 /// That, or several CRC mismatches, of which the check has only searched the first.
 bool mayHaveFlippedBits(const Finding& finding);
-/// The last of the offsets that the local log lacks, if tiered storage has them.
+/// An offset of the last local segment that must go, so that tiered storage serves what is missing or corrupt here.
 std::optional<Offset> lastUploadedOffset(const Finding& finding);
 /// For a plan that leaves this finding as it is.
 Text whyLeft(const Finding& finding);

@@ -232,7 +232,7 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
     surveyed.partition.partialCopies = start != CopyStart::LogStart || states.front().end >= first->start;
     surveyed.files = std::move(files);
     compareContents(surveyed, options, context);
-    explainHoles(surveyed, subject, context);
+    explainHoles(surveyed, subject, *uploadsIn(subject, broker), settings, context);
     return surveyed;
 }
 

@@ -6,6 +6,7 @@
 #include "core/case/listed_files.h"
 #include "core/evidence/case_evidence.h"
 #include "core/health/account/partial_copy.h"
+#include "core/health/account/witnesses.h"
 #include "core/insight/remote_uploads.h"
 #include "core/payload/cluster_state.h"
 
@@ -134,6 +135,15 @@ void addUploads(Circumstances& circumstances, const PartitionDir& partition, Rem
     } else if (circumstances.tiered == Tri::Yes && partition.metadata && uploads.isComplete(context)) {
         circumstances.uploadedTo = Offset{0};
     }
+}
+
+Offset replaceableBelow(const PartitionDir& partition, const Circumstances& known)
+{
+    const Segment* const kept = known.uploadedTo ? partition.segmentOf(*known.uploadedTo) : nullptr;
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    // The broker finds a remote segment by the leader epoch of the offset.
+    const bool covered = !epochs.empty() && epochs.front().startOffset <= partition.logStart();
+    return kept != nullptr && covered ? kept->base : Offset{};
 }
 
 Circumstances circumstancesIn(const Case& subject, const PartitionDir& partition, const RunContext& context)

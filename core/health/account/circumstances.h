@@ -57,6 +57,9 @@ std::shared_ptr<RemoteUploads> uploadsIn(const Case& subject, const Broker& brok
 void addUploads(Circumstances& circumstances, const PartitionDir& partition, RemoteUploads& uploads,
                 const RunContext& context);
 
+/// The segments below this offset can be removed, because the broker then reads their records from tiered storage.
+Offset replaceableBelow(const PartitionDir& partition, const Circumstances& known);
+
 /// `topicKnown`: the cluster metadata or a description has all of the topic's own settings.
 Tri tieringOf(const Settings& settings, bool topicKnown);
 

@@ -42,6 +42,20 @@ constexpr FindingText kCorruptGraylogJournal{
               kRepairStep,
               kCheckStep}};
 
+constexpr FindingText kCorruptButUploaded{
+    .fix = {RepairVerb::Clean, true,
+            CORE_TEXT("core", "Remove the local segments up to segment {segment}, so that the broker serves their "
+                              "records from tiered storage. If consumers still fail there, the upload was corrupt too; "
+                              "then undo this.")}};
+
+/// Its repair gives records up. A single flipped bit is restored instead.
+bool removesBatches(const Finding& finding)
+{
+    const bool removes = finding.repair.verb == RepairVerb::Salvage || finding.repair.verb == RepairVerb::Truncate;
+    const bool isOneBit = finding.count == 1 && finding.evidence.find("flippedBit");
+    return removes && finding.has(Trait::CorruptLog) && !isOneBit;
+}
+
 /// A node replays the metadata log from its newest snapshot on, and cannot skip a record. So the usual repair of a
 /// corrupt batch, which leaves a gap, would stop the node.
 void adviseOnMetadataLog(const PartitionDir& partition, FindingDraft& finding)
@@ -355,6 +369,15 @@ void CheckContext::report(FindingDraft finding)
         adviseOnMetadataLog(partition_, finding);
     } else if (isGraylogJournal(partition_) && finding.has(Trait::CorruptLog) && finding.severity != Severity::Info) {
         finding.advise(kCorruptGraylogJournal);
+    } else if (finding.severity != Severity::Info && finding.segment && removesBatches(finding)) {
+        const auto isUploaded = [segment = *finding.segment](const CheckContext& any) {
+            return segment < replaceableBelow(any.partition(), any.circumstances());
+        };
+        const bool uploaded = isUploaded(*this);
+        relyOn([isUploaded, uploaded](const CheckContext& other) { return isUploaded(other) == uploaded; });
+        if (uploaded) {
+            finding.advise(kCorruptButUploaded);
+        }
     }
     Finding finished = std::move(finding).finish();
     if (recording_) {

@@ -142,22 +142,28 @@ void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, cons
     }
 }
 
-void explainHoles(SurveyedPartition& surveyed, const Case& subject, const RunContext& context)
+void explainHoles(SurveyedPartition& surveyed, const Case& subject, RemoteUploads& uploads, const Settings& settings,
+                  const RunContext& context)
 {
     bool any = false;
     for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
         ReplicaState& state = surveyed.partition.replicas[i];
+        if (state.holes.empty() || state.isCopy()) {
+            continue;
+        }
+        Circumstances known = circumstancesOf(surveyed.files[i].files, settings, nullptr);
+        addUploads(known, surveyed.files[i].files, uploads, context);
         std::vector<OffsetSpan> gaps;
+        std::vector<OffsetSpan> corrupt;
         for (const ReplicaHole& hole : state.holes) {
-            if (hole.bytes == 0) {
-                gaps.push_back(hole.offsets);
-            }
+            (hole.bytes == 0 ? gaps : corrupt).push_back(hole.offsets);
         }
-        if (!gaps.empty() && !state.isCopy()) {
-            state.explained =
-                commonOffsets(OffsetSet(std::move(gaps)), explainedOffsets(surveyed.files[i], subject, context));
-            any = any || !state.explained.empty();
+        state.explained = OffsetSet(std::move(corrupt)).below(replaceableBelow(surveyed.files[i].files, known));
+        if (!gaps.empty()) {
+            state.explained = state.explained | commonOffsets(OffsetSet(std::move(gaps)),
+                                                              explainedOffsets(surveyed.files[i], subject, context));
         }
+        any = any || !state.explained.empty();
     }
     if (any) {
         surveyed.comparison = compareReplicas(surveyed.partition);

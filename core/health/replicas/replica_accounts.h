@@ -10,7 +10,8 @@ namespace core {
 class RemoteUploads;
 
 /// Sets ReplicaState::explained of the replicas in `subject`, and compares them again if that changes anything.
-void explainHoles(SurveyedPartition& surveyed, const Case& subject, const RunContext& context);
+void explainHoles(SurveyedPartition& surveyed, const Case& subject, RemoteUploads& uploads, const Settings& settings,
+                  const RunContext& context);
 
 /// `replica` is an index in `surveyed`. The account of an absent one starts empty.
 void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::size_t replica);

@@ -279,7 +279,7 @@ private:
             draft.fact("other", escapeName(surveyed.files[conflict.other].shown)).fact("offset", conflict.offset);
             sink_(surveyed.partition.replicas[conflict.replica].place, std::move(draft).finish());
         }
-        explainHoles(surveyed, case_, context_);
+        explainHoles(surveyed, case_, *uploads_, settings, context_);
         return surveyed;
     }
 

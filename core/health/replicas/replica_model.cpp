@@ -267,8 +267,8 @@ private:
         ReplicaNeeds& needs = result_.needs[target];
         const auto lose = [&](const std::vector<OffsetSpan>& lost, const ReplicaHole& hole) {
             needs.manual = needs.manual || (hole.holdsBatches && !lost.empty());
-            // Corrupt bytes are still to be given up, whatever became of their offsets elsewhere.
-            const OffsetSet left = OffsetSet(lost) - (hole.bytes == 0 ? explained_ : OffsetSet());
+            // Corrupt bytes are still to be given up, whatever became of their offsets on other replicas.
+            const OffsetSet left = OffsetSet(lost) - (hole.bytes == 0 ? explained_ : replica.explained);
             needs.lost.insert(needs.lost.end(), left.spans().begin(), left.spans().end());
         };
         const Offset others = firstOffsetOfOthers(target);

@@ -59,7 +59,7 @@ struct ReplicaState {
     std::optional<ExtraKeys> extraKeys = {};
     std::optional<Offset> claimedStart = {}; // its log may have begun there, which needs a second witness
     bool keepsItsStart = false;              // retention would not remove its first records
-    OffsetSet explained = {};                // of its holes, what its account does not call corrupt or missing
+    OffsetSet explained = {};                // of its holes, what is given up, not sent or in tiered storage
 
     bool isCopy() const { return place == kCopy; }
     bool hasCrashed() const { return !running && !cleanShutdown; }
