@@ -358,7 +358,9 @@ private:
         const ReplicaNeeds* const needs = needsAmongPeers(fix, assessment_.replicas);
         const bool proven = !fix.inferred || (needs != nullptr && !needs->lost.empty());
         if (proven && isLostForGood(fix)) {
-            return {{sentence(kNoOtherReplica)}};
+            return {{sentence(CORE_TEXT("core", "%1 If there is no backup, repair with --accept-loss records the loss, "
+                                                "and later checks no longer count it as a problem."),
+                              {arg::text(sentence(kNoOtherReplica))})}};
         }
         if (unseenNodes(fix).empty() || !canBeChanged()) {
             return {};

@@ -59,8 +59,7 @@ public:
     {
         if (mayRehearse()) {
             try {
-                state_.emplace(case_, assessment_.findings, assessment_.replicas, CaseRepair::Scope::Rehearsal,
-                               context_, events_);
+                state_.emplace(case_, assessment_, CaseRepair::Scope::Rehearsal, context_, events_);
                 chooseSteps();
                 return std::move(steps_);
             } catch (const Error& error) { // such as no room for a temporary file
@@ -203,13 +202,17 @@ private:
                 advised.insert(placeOf(finding));
             }
         }
+        std::map<std::pair<std::size_t, std::string>, const Finding*> costly;
+        for (const Finding& finding : state_->findings()) {
+            if (costsRecordsAtStartup(finding) && !advised.contains(placeOf(finding))) {
+                costly.try_emplace(placeOf(finding), &finding);
+            }
+        }
         for (RepairCandidate& candidate : candidates_) {
-            const auto place = placeOf(fixOf(candidate));
-            const auto costly = std::ranges::find_if(state_->findings(), [&](const Finding& each) {
-                return costsRecordsAtStartup(each) && placeOf(each) == place;
-            });
-            if (candidate.resolved && costly != state_->findings().end() && advised.insert(place).second) {
-                candidate.startLoses = costly->sentence;
+            if (const auto found = costly.find(placeOf(fixOf(candidate)));
+                candidate.resolved && found != costly.end()) {
+                candidate.startLoses = found->second->sentence;
+                costly.erase(found);
             }
         }
     }

@@ -54,7 +54,7 @@ void Case::assumeChanges(const Case& before, std::span<const RepairPlan> plans)
         std::ranges::copy(logDir.changes, std::back_inserter(changes));
     }
     for (const RepairPlan& plan : plans) {
-        if (!plan.steps.empty()) {
+        if (!plan.isEmpty()) {
             changes.push_back(plannedChange(plan));
         }
     }

@@ -270,7 +270,7 @@ std::vector<PlanList> changesAmong(std::span<const RepairPlan> plans)
 {
     std::vector<PlanList> changes;
     for (const RepairPlan& plan : plans) {
-        if (plan.steps.empty()) {
+        if (plan.isEmpty()) {
             continue;
         }
         if (changes.empty() || plan.group.empty() || plan.group != changes.back().back()->group) {
@@ -287,7 +287,7 @@ Status mayExecute(std::span<const RepairPlan> plans, const std::string& backupRo
 {
     for (const RepairPlan& plan : plans) {
         for (const PreflightLine& line :
-             plan.steps.empty() ? std::vector<PreflightLine>() : preflight(plan, backupRoot)) {
+             plan.isEmpty() ? std::vector<PreflightLine>() : preflight(plan, backupRoot)) {
             if (!line.ok) {
                 return makeError(Errc::Refused, "%1", {arg::text(line.text)});
             }
@@ -321,7 +321,7 @@ Executed executeAll(std::span<const RepairPlan> plans, const std::string& backup
 
 Result<ChangeRecord> execute(const RepairPlan& plan, const std::string& backupRoot, const RunContext& context)
 {
-    if (plan.steps.empty() && !context.stopRequested()) {
+    if (plan.isEmpty() && !context.stopRequested()) {
         return makeError(Errc::Refused, CORE_TEXT("core", "the plan changes nothing"));
     }
     Execution execution({&plan}, context);

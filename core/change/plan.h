@@ -127,6 +127,8 @@ struct RepairPlan {
     std::vector<LostRange> givenUp = {};
     std::vector<FormerLog> formerLogs = {}; // for the journal
 
+    /// A plan without steps can still give up missing offsets, which only its journal then records.
+    bool isEmpty() const { return steps.empty() && lost.empty(); }
     std::uint64_t backupBytes() const;
     std::uint64_t newBytes() const; // written beside the files until they take their places
     /// How long it takes on a disk of the slow kind, in ms. A guess: it tells seconds from hours.

@@ -73,6 +73,21 @@ bool hasCorruptAcknowledgedEnd(std::span<const Finding> findings)
     });
 }
 
+/// A gap in the metadata log stops the node, and cannot be accepted.
+bool showsGap(const Finding& finding)
+{
+    const bool lacksRecords = isProblem(finding) && finding.has(Trait::MissingRecords);
+    return lacksRecords && finding.partition() != kClusterMetadataDir;
+}
+
+/// A missing end is given up by lowering the checkpoints, since the broker writes new records there.
+bool isGapWithoutCopy(const AccountRange& range)
+{
+    const bool missing = range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
+    const bool hasCopy = range.onOtherReplica || range.uploaded;
+    return missing && !hasCopy && range.site != AccountRange::Site::End;
+}
+
 std::size_t replicaIn(const SurveyedPartition& surveyed, std::size_t logDir)
 {
     const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
@@ -162,15 +177,16 @@ void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& subject)
     }
 }
 
-CaseRepair::CaseRepair(const Case& subject, std::vector<Finding> findings, std::vector<SurveyedPartition> surveys,
-                       Scope scope, const RunContext& context, const RepairEvents& events)
+CaseRepair::CaseRepair(const Case& subject, Assessment found, Scope scope, const RunContext& context,
+                       const RepairEvents& events)
     : subject_(subject)
     , scope_(scope)
     , context_(context)
     , events_(events)
     , now_(subject)
-    , findings_(std::move(findings))
-    , surveys_(std::move(surveys))
+    , findings_(std::move(found.findings))
+    , accounts_(indexOf(std::move(found.accounts)))
+    , surveys_(std::move(found.replicas))
 {
     useNamesOfLogDirs(findings_, subject);
     if (scope == Scope::OneDirectory) {
@@ -246,16 +262,19 @@ Status CaseRepair::apply(const RepairRequest& request)
 Result<CaseRepair::Changed> CaseRepair::nextRound()
 {
     using enum Way;
-    constexpr Way kAll[] = {Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest};
     surveyed_ = SurveyIndex(surveys_);
     surveyLoneReplicas();
-    for (const Way way : std::span(kAll).first(std::size(kAll) - (request_.acceptLoss ? 0 : 1))) {
+    for (const Way way : {Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest, Gaps}) {
+        if (needsAcceptedLoss(way) && !request_.acceptLoss) {
+            break;
+        }
         way_ = way;
         Result<Changed> changed = repairsFindings(way) ? repairFindings()
                                   : way == Salvage     ? salvage()
+                                  : way == Gaps        ? giveUpGaps()
                                                        : restoreReplicas(way);
         if (!changed || !changed.value().empty()) {
-            changedLogs_ = changedLogs_ || !repairsFindings(way);
+            changedLogs_ = changedLogs_ || (!repairsFindings(way) && way != Gaps);
             return changed;
         }
     }
@@ -670,6 +689,29 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
                        context_);
         if (const Status kept = keep(replica, std::move(outcome), changed); !kept) {
             return kept.error();
+        }
+    }
+    return changed;
+}
+
+/// No file changes. The journal tells later checks that these offsets are no longer a problem.
+CaseRepair::Changed CaseRepair::giveUpGaps()
+{
+    Changed changed;
+    for (const Finding& finding : findings_) {
+        const Replica replica{finding.logDir, finding.partition()};
+        const auto account = accounts_.find(replica);
+        if (!showsGap(finding) || account == accounts_.end() || !mayChangeLog(replica)) {
+            continue;
+        }
+        if (refusal(replica.second) || awaitsRestore(replica) || !isFirstTry(replica, Way::Gaps)) {
+            continue;
+        }
+        for (const AccountRange& range : account->second.ranges) {
+            if (isGapWithoutCopy(range)) {
+                workOf(replica.first).lost().push_back({range.offsets.from, range.offsets.to, 0, 0, replica.second});
+                changed.insert(replica);
+            }
         }
     }
     return changed;

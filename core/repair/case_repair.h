@@ -7,13 +7,15 @@
 //   3. A flipped bit is restored although nobody asked for that, if the alternative is to lose its batch.
 //   4. Each other finding gets its own repair.
 //   5. Only then, and only if the request allows it, corrupt bytes and diverged records are given up,
-//   6. and files that cost no record are replaced although some of their content is lost.
+//   6. files that cost no record are replaced although some of their content is lost,
+//   7. and the journal records the offsets that are still missing as given up.
 // A round whose result is worse than it announces fails the whole request. `check` rehearses its steps with this class,
 // so a printed command plans what was rehearsed.
 
 #include "core/health/assessment.h"
 #include "core/health/replicas/earlier_reading.h"
 #include "core/repair/log_dir_work.h"
+#include "core/repair/plan_guard.h"
 #include "core/repair/plan_repair.h"
 #include "core/repair/repair_findings.h"
 #include "core/repair/restore.h"
@@ -28,9 +30,9 @@ public:
         OneDirectory // it repairs all that have a repair, and the plan says why the others stay
     };
 
-    /// `subject`, `context` and `events` must outlive this object. `findings` and `surveys` are of its assessment.
-    CaseRepair(const Case& subject, std::vector<Finding> findings, std::vector<SurveyedPartition> surveys, Scope scope,
-               const RunContext& context, const RepairEvents& events);
+    /// `subject`, `context` and `events` must outlive this object. `found` is its assessment.
+    CaseRepair(const Case& subject, Assessment found, Scope scope, const RunContext& context,
+               const RepairEvents& events);
 
     /// Adds to the earlier requests. After an error, this object must not be used any more.
     Status apply(const RepairRequest& request);
@@ -51,7 +53,7 @@ public:
 private:
     using Replica = ReplicaKey; // an empty partition dir is the root
     using Changed = std::set<Replica>;
-    enum class Way : std::uint8_t { Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest };
+    enum class Way : std::uint8_t { Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest, Gaps };
 
     /// What the request in hand allows, with its scope and the copies of the case.
     struct Rules {
@@ -66,6 +68,7 @@ private:
     static bool corrects(Way way) { return way == Way::Corrections || way == Way::Bits; }
     static bool changesLogs(Way way) { return way != Way::Findings && way != Way::Rest; }
     static bool repairsFindings(Way way) { return corrects(way) || !changesLogs(way); }
+    static bool needsAcceptedLoss(Way way) { return way >= Way::Rest; }
 
     Status takeRequest(const RepairRequest& request);
     bool isNamed(const Finding& finding) const;
@@ -92,15 +95,18 @@ private:
     Result<Changed> repairFindings();
     Status repairFindingsOf(std::size_t logDir, std::map<std::string, std::vector<Finding>>& byDir, Changed& changed);
     Result<Changed> salvage();
+    Changed giveUpGaps();
     Status keep(const Replica& replica, Result<RepairOutcome> outcome, Changed& changed);
     Result<Changed> nextRound();
 
+    static AccountIndex indexOf(std::vector<ReplicaAccount> accounts);
     Status assessAgain(const Changed& changed);
     void takeChangedSegments(EarlierReading& earlier);
     void chooseCheckedSegments(EarlierReading& earlier, const Changed& changed) const;
     void forgetTries(const std::set<std::string>& dirs);
     void forgetLossesThatOthersHave(const Changed& changed, const SurveyIndex& after);
-    Status guardRound(const Changed& changed, const Case& after, Assessment& result, const EarlierReading& earlier);
+    Status guardRound(const Changed& changed, const Case& after, Assessment& result, const AccountIndex& accounts,
+                      const EarlierReading& earlier);
     Status guardRecoveries();
     void explainWhatStays();
 
@@ -110,6 +116,7 @@ private:
     const RepairEvents& events_;
     Case now_; // with the overlays
     std::vector<Finding> findings_;
+    AccountIndex accounts_;
     std::vector<SurveyedPartition> surveys_;
     SurveyIndex surveyed_;                             // of surveys_, while a request is applied
     std::map<std::size_t, std::size_t> assessedNotes_; // by log dir, how many of its changes findings_ reflects

@@ -66,6 +66,15 @@ Status CaseRepair::surveyWithCopies(const Case& files, const std::set<std::strin
     return Done{};
 }
 
+AccountIndex CaseRepair::indexOf(std::vector<ReplicaAccount> accounts)
+{
+    AccountIndex index;
+    for (ReplicaAccount& each : accounts) {
+        index[{each.logDir, lastName(each.name)}] = std::move(each.account);
+    }
+    return index;
+}
+
 Status CaseRepair::assessAgain(const Changed& changed)
 {
     std::vector<RepairPlan> plans;
@@ -85,7 +94,7 @@ Status CaseRepair::assessAgain(const Changed& changed)
         if (!after) {
             return after.error();
         }
-        if (!plan.value().steps.empty()) {
+        if (!plan.value().isEmpty()) {
             directories[logDir] = after.value();
             metadataChanged = metadataChanged || after.value()->isChanged(kClusterMetadataDir);
             plans.push_back(std::move(plan).value());
@@ -113,8 +122,9 @@ Status CaseRepair::assessAgain(const Changed& changed)
         return *result.error;
     }
     useNamesOfLogDirs(result.findings, after);
+    AccountIndex accounts = indexOf(std::move(result.accounts));
     Status safe = rules_.withCopies ? surveyWithCopies(after, options.followed, result.replicas) : Done{};
-    if (safe = safe ? guardRound(changed, after, result, earlier) : safe; !safe) {
+    if (safe = safe ? guardRound(changed, after, result, accounts, earlier) : safe; !safe) {
         return safe;
     }
     const auto isFresh = [&](const Finding& finding) {
@@ -144,6 +154,9 @@ Status CaseRepair::assessAgain(const Changed& changed)
             surveys_.push_back(std::move(surveyed));
         }
     }
+    for (auto& [replica, account] : accounts) {
+        accounts_[replica] = std::move(account);
+    }
     forgetTries(options.followed);
     now_ = std::move(after);
     surveyed_ = SurveyIndex(surveys_);
@@ -156,6 +169,7 @@ void CaseRepair::forgetTries(const std::set<std::string>& dirs)
     std::erase_if(tried_, [&](const auto& each) {
         switch (const Way way = each.second) {
         case Way::Salvage:
+        case Way::Gaps:
             return false;
         case Way::Lossless:
         case Way::Lossy:
@@ -230,10 +244,11 @@ void CaseRepair::forgetLossesThatOthersHave(const Changed& changed, const Survey
 }
 
 Status CaseRepair::guardRound(const Changed& changed, const Case& after, Assessment& result,
-                              const EarlierReading& earlier)
+                              const AccountIndex& accounts, const EarlierReading& earlier)
 {
-    if (way_ == Way::Findings && !findingRequest().lossless) {
-        return Done{}; // these repairs say in their own words what they cost, such as a directory that is moved out
+    // These repairs say in their own words what they cost, such as a directory that is moved out.
+    if (way_ == Way::Gaps || (way_ == Way::Findings && !findingRequest().lossless)) {
+        return Done{};
     }
     std::map<std::size_t, GuardedPlan> plans;
     Changed compared;
@@ -241,7 +256,9 @@ Status CaseRepair::guardRound(const Changed& changed, const Case& after, Assessm
         GuardedPlan& plan = plans[replica.first];
         plan.logDir = replica.first;
         plan.salvages = way_ == Way::Salvage || (way_ != Way::Lossless && !rules_.withCopies);
-        if (!repairsFindings(way_) && surveyed_.find(replica) != nullptr) {
+        if (repairsFindings(way_)) {
+            plan.corrected.insert(replica.second);
+        } else if (surveyed_.find(replica) != nullptr) {
             plan.dirs.insert(replica.second);
             compared.insert(replica);
         }
@@ -257,8 +274,8 @@ Status CaseRepair::guardRound(const Changed& changed, const Case& after, Assessm
     }
     for (auto& each : plans) {
         each.second.announced = announced;
-        const auto safe =
-            guardPlan({now_, &surveyed_, findings_}, {after, &surveyed, result.findings}, each.second, context_);
+        const auto safe = guardPlan({now_, &surveyed_, findings_, &accounts_},
+                                    {after, &surveyed, result.findings, &accounts}, each.second, context_);
         if (!safe) {
             return safe.error();
         }

@@ -91,8 +91,7 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
                              {arg::path(dir)});
         }
     }
-    CaseRepair repair(subject, std::move(assessed.value().findings), std::move(assessed.value().replicas),
-                      CaseRepair::Scope::Case, context, events);
+    CaseRepair repair(subject, std::move(assessed).value(), CaseRepair::Scope::Case, context, events);
     if (const Status done = repair.apply(request); !done) {
         return done.error();
     }
@@ -103,14 +102,14 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
         if (!plan) {
             return plan.error();
         }
-        if (!plan.value().steps.empty() || !plan.value().omissions.empty()) {
+        if (!plan.value().isEmpty() || !plan.value().omissions.empty()) {
             plans.push_back(std::move(plan).value());
         }
     }
     // Whoever asks for everything must not take a few lesser repairs for the restore.
     const bool restoredNothing = !request.lossless && request.ids.empty() && !repair.mendedLogs();
     if (repair.refusal() &&
-        (restoredNothing || std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.steps.empty(); }))) {
+        (restoredNothing || std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.isEmpty(); }))) {
         return *repair.refusal();
     }
     undoTogether(plans);

@@ -138,6 +138,31 @@ Status compareReplica(const GuardedFiles& before, const GuardedFiles& after, con
     return compareOffsets(was != nullptr ? *was : unread, now != nullptr ? *now : unread, plan);
 }
 
+Status compareAccounts(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
+                       const std::string& dir)
+{
+    using enum OffsetState;
+    const auto was = before.accounts->find({plan.logDir, dir});
+    const auto now = after.accounts->find({plan.logDir, dir});
+    if (was == before.accounts->end() || now == after.accounts->end()) { // it is renamed, or was no replica
+        return Done{};
+    }
+    std::int64_t lost = was->second.count(Readable) + was->second.count(Tiered);
+    for (const OffsetState kept : {Readable, Present, Tiered, Compacted}) {
+        lost -= now->second.count(kept);
+    }
+    for (const LostRange& range : plan.announced) {
+        lost -= range.dir == dir ? range.to - range.from : 0;
+    }
+    if (lost <= 0) {
+        return Done{};
+    }
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "in a rehearsal, the repair lost records of %1 (offsets: %2), although its plan "
+                                       "does not list them"),
+                     {arg::path(dir), arg::count(lost)});
+}
+
 Status compareBrokerStarts(const GuardedFiles& before, const GuardedFiles& after, std::size_t logDir)
 {
     const auto stopsBroker = [logDir](const Finding& each) {
@@ -187,6 +212,9 @@ Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFil
     Status safe = compareBrokerStarts(before, after, plan.logDir);
     for (auto dir = plan.dirs.begin(); safe && dir != plan.dirs.end(); ++dir) {
         safe = compareReplica(before, after, plan, *dir, context.withoutProgress());
+    }
+    for (auto dir = plan.corrected.begin(); safe && dir != plan.corrected.end(); ++dir) {
+        safe = compareAccounts(before, after, plan, *dir);
     }
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "planning was cancelled"};

@@ -4,16 +4,20 @@
 
 #include "core/case/case.h"
 #include "core/change/plan.h"
+#include "core/health/account/account.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/replicas/earlier_reading.h"
 
 namespace core {
+
+using AccountIndex = std::map<ReplicaKey, Account>;
 
 /// The files before or after a plan, with what is already known of them.
 struct GuardedFiles {
     const Case& files;
     const SurveyIndex* surveys = nullptr; // null: each replica is read, and counts alone
     std::span<const Finding> findings = {};
+    const AccountIndex* accounts = nullptr;
 };
 
 /// What a plan does to one log dir.
@@ -26,6 +30,8 @@ struct GuardedPlan {
     std::span<const LostRange> announced = {};
     bool salvages = false; // it keeps the first batch with each offset, and that may be a foreign one
     Recovery recovery = Recovery::NotForced;
+    /// The partition dirs that it corrects. That can move batches to other offsets, so their accounts are only counted.
+    std::set<std::string> corrected = {};
 };
 
 /// Refused if the broker no longer starts, if offsets with batches are gone or only now can be discarded by a start and

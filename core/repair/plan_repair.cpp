@@ -249,8 +249,7 @@ private:
         if (!found) {
             return found.error();
         }
-        CaseRepair repair(inView.value(), std::move(found.value().findings), std::move(found.value().replicas),
-                          CaseRepair::Scope::OneDirectory, context_, events_);
+        CaseRepair repair(inView.value(), std::move(found).value(), CaseRepair::Scope::OneDirectory, context_, events_);
         if (const Status done = repair.apply(request_); !done) {
             return done.error();
         }
@@ -258,10 +257,11 @@ private:
             return std::move(*unused);
         }
         const LogDirWork& work = repair.work().at(logDir_);
-        if (work.made().notes.empty() && request_.replicas.empty() && (repair.refusal() || request_.acceptLoss)) {
-            return repair.refusal().value_or(makeError(
-                Errc::Refused, CORE_TEXT("core", "%1 has no corrupt data to remove, and a gap needs no change"),
-                {arg::path(path())}));
+        const bool idle = work.made().notes.empty() && work.made().lost.empty();
+        if (idle && request_.replicas.empty() && (repair.refusal() || request_.acceptLoss)) {
+            return repair.refusal().value_or(
+                makeError(Errc::Refused, CORE_TEXT("core", "%1 has no corrupt or missing records to give up"),
+                          {arg::path(path())}));
         }
         return resultOf(work.plan("repair", commandLine(), context_), work.made().after);
     }

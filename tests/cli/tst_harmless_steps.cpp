@@ -65,6 +65,47 @@ private Q_SLOTS:
         QVERIFY(RecordedCase::problems("case").empty());
     }
 
+    void corruptRecordsInTieredStorageAreNotGivenUp_data()
+    {
+        QTest::addColumn<QByteArray>("option");
+        QTest::newRow("steps") << QByteArray();
+        QTest::newRow("lossless") << QByteArray("--lossless");
+        QTest::newRow("accepted") << QByteArray("--accept-loss");
+    }
+
+    void corruptRecordsInTieredStorageAreNotGivenUp()
+    {
+        QFETCH(QByteArray, option);
+        const RecordedCase bench("tiered-healthy"); // the broker has uploaded all segments but the active one
+        const std::string log = "case/data/tier-0/00000000000000009236.log";
+        test::writeFile(log, test::ofText(RecordedCase::text(log).replace(40960, 4096, 4096, '\0')));
+        if (option.isEmpty()) {
+            const Json steps = RecordedCase::steps();
+            QVERIFY2(!mentions(steps.dump(), "--accept-loss"), steps.dump().c_str());
+            QCOMPARE(RecordedCase::follow({{"steps", steps}}), "");
+        } else {
+            const CliRun run = RecordedCase::run("repair case --yes " + option.toStdString());
+            QVERIFY2(run.exitCode == 0 && !mentions(run.out, "lost:"), (run.out + run.err).c_str());
+        }
+        QVERIFY(!fs::exists(log) && !fs::exists("case/data/tier-0/00000000000000008210.log"));
+        QVERIFY(fs::exists("case/data/tier-0/00000000000000010262.log"));
+        QCOMPARE(RecordedCase::text(kTieredEpochFile), kTieredEpochs);
+        QVERIFY(RecordedCase::problems("case").empty());
+    }
+
+    void aGapIsGivenUpWithoutChangingAFile()
+    {
+        const RecordedCase bench("deleted-segment");
+        QCOMPARE(RecordedCase::run("repair case/data --yes").exitCode, 0);
+        QCOMPARE(RecordedCase::run("check case/data").exitCode, 1);
+        const CliRun run = RecordedCase::run("repair case/data --accept-loss --yes");
+        QVERIFY2(run.exitCode == 0 && mentions(run.out, "No file was changed"), (run.out + run.err).c_str());
+        const CliRun after = RecordedCase::run("check case/data/codec-snappy-0");
+        QVERIFY2(after.exitCode == 0 && mentions(after.out, "given up"), after.out.c_str());
+        QCOMPARE(RecordedCase::run("undo case/data --yes").exitCode, 0);
+        QCOMPARE(RecordedCase::run("check case/data").exitCode, 1);
+    }
+
     void theLastInSyncBrokerIsRepairedBeforeItStarts()
     {
         const RecordedCase bench("last-isr-disk-replaced-3.9");

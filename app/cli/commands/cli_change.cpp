@@ -133,7 +133,7 @@ void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject
 
 void PlanRun::show(core::RepairPlan plan, const std::string& dir, const std::set<std::string>& explained)
 {
-    const std::vector<core::PreflightLine> checks = outputDir_.empty() && !plan.steps.empty()
+    const std::vector<core::PreflightLine> checks = outputDir_.empty() && !plan.isEmpty()
                                                         ? core::preflight(plan, backupRoot_)
                                                         : std::vector<core::PreflightLine>();
     document_.object([&](core::JsonWriter& json) {
@@ -172,17 +172,18 @@ void PlanRun::end()
         return;
     }
     const std::size_t count = steps();
-    if (count == 0 && session_.failed()) {
+    const bool empty = outputDir_.empty() ? std::ranges::all_of(plans_, &core::RepairPlan::isEmpty) : count == 0;
+    if (empty && session_.failed()) {
         return; // there may be something to do in what could not be read
     }
-    if (count == 0) {
+    if (empty) {
         const bool repairs = !plans_.empty() && plans_.front().verb == "repair";
         document_.line(session_.say(
             core::sentence(repairs ? CORE_TEXT("core", "No repair applies. `seglens check` lists what remains.")
                                    : CORE_TEXT("core", "Nothing to do."))));
     }
     // Whoever asked for a copy goes on with it, also if it needed no change.
-    if ((count > 0 || !outputDir_.empty()) && mayExecute() && mayChange(session_, question(count))) {
+    if ((!empty || !outputDir_.empty()) && mayExecute() && mayChange(session_, question(count))) {
         outputDir_.empty() ? executeAll() : writeCopy();
     }
 }
@@ -212,7 +213,8 @@ std::string PlanRun::question(std::size_t steps) const
     });
     if (loses && outputDir_.empty()) {
         return session_.say(
-            core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost, and change %1?"), {files}));
+            steps == 0 ? core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost?"))
+                       : core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost, and change %1?"), {files}));
     }
     return session_.say(core::sentence(outputDir_.empty() ? CORE_TEXT("core", "Change %1?")
                                                           : CORE_TEXT("core", "Copy to %2 and change %1 there?"),
@@ -242,9 +244,11 @@ void PlanRun::executeAll()
         }
         document_.object([&](core::JsonWriter& json) { core::writeChange(json, change); });
         const std::string undo = "seglens undo " + core::shellPath(change.journal);
-        const core::Text changed{{CORE_TEXT_N("core", "Changed %n files in %1."), "Changed %n file in %1."},
-                                 {core::arg::path(plan.partitionPath)},
-                                 std::ssize(change.files)};
+        const core::Sentence done =
+            plan.steps.empty()
+                ? core::Sentence{CORE_TEXT("core", "The journal records the loss in %1. No file was changed.")}
+                : core::Sentence{CORE_TEXT_N("core", "Changed %n files in %1."), "Changed %n file in %1."};
+        const core::Text changed{done, {core::arg::path(plan.partitionPath)}, std::ssize(change.files)};
         document_.line(session_.say(core::sentence(plan.group.empty() ? CORE_TEXT("core", "%1 To revert: %2") : "%1",
                                                    {core::arg::text(changed), core::arg::name(undo)})));
         undoAll = plan.group.empty() ? "" : undo;

@@ -81,6 +81,22 @@ private Q_SLOTS:
                  guarded.error().detail.c_str());
     }
 
+    void aCorrectionMayMoveRecordsButNotLoseThem()
+    {
+        using enum core::OffsetState;
+        const core::Case files = core::caseOf(core::diskDirectory(test::fixture("little-log/steps") + "/clean", true));
+        const auto accepts = [&files](std::vector<core::AccountRange> ranges, std::vector<core::LostRange> announced) {
+            const core::AccountIndex before{{{0, "log-0"}, {{{{{0}, {40}}, Tiered}, {{{40}, {100}}, Readable}}}}};
+            const core::AccountIndex after{{{0, "log-0"}, {std::move(ranges)}}};
+            return bool(core::guardPlan({.files = files, .accounts = &before}, {.files = files, .accounts = &after},
+                                        {.announced = announced, .corrected = {"log-0"}}, {}));
+        };
+        QVERIFY(accepts({{{{0}, {70}}, Tiered}, {{{70}, {100}}, Readable}}, {}));
+        QVERIFY(!accepts({{{{0}, {40}}, Deleted}, {{{40}, {100}}, Readable}}, {}));
+        QVERIFY(!accepts({{{{0}, {40}}, Tiered}, {{{40}, {90}}, Readable}}, {{{91}, {100}, 0, 0, "log-0"}}));
+        QVERIFY(accepts({{{{0}, {40}}, Tiered}, {{{40}, {90}}, Readable}}, {{{90}, {100}, 0, 0, "log-0"}}));
+    }
+
     void aResultThatCannotBeSurveyedIsRefused()
     {
         core::SurveyedPartition before{{"orders-0", {replicaTo(1, 100)}}, {core::ReplicaFiles()}};
