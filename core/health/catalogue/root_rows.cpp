@@ -130,7 +130,7 @@ const CheckRow kRootRows[] = {
                                              "replica becomes leader, its followers truncate the missing records too."),
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has "
-                                        "the missing records. Fetching them is safe only while another in-sync "
+                                        "all acknowledged records. Fetching them is safe only while another in-sync "
                                         "replica is the running leader.")},
               .consequence = {CORE_TEXT_N("core", "%n acknowledged records of {dir} are missing from this replica."),
                               "%n acknowledged record of {dir} is missing from this replica."}}},
