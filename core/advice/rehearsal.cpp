@@ -175,6 +175,7 @@ private:
             onlooker.resolved = false;
         }
         offerLossless();
+        offerBitsInsteadOfCopies();
         offerByName(true);
         offerLossy();
         const std::size_t offered = steps_.size();
@@ -247,10 +248,21 @@ private:
         return state_ && hasOpen(candidate, savesBatches);
     }
 
-    void offerLossless()
+    void offerBitsInsteadOfCopies()
+    {
+        const auto hasFlippedBit = [this](const RepairCandidate& each) {
+            return isRefused(each) && hasOpen(each, [this](const Finding& open) { return needsBitsRestored(open); });
+        };
+        if (std::ranges::any_of(candidates_, hasFlippedBit)) {
+            offerLossless(true);
+        }
+    }
+
+    void offerLossless(bool restoresBits = false)
     {
         RepairRequest request = commands_.request();
         request.lossless = true;
+        request.restoreBits = restoresBits;
         Group group;
         for (RepairCandidate& candidate : candidates_) {
             const Finding& fix = fixOf(candidate);

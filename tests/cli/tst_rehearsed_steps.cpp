@@ -546,6 +546,27 @@ private Q_SLOTS:
         QCOMPARE(test::differences(before, test::deepTreeOf("data")), "");
     }
 
+    void aLossThatOnlyTheRehearsalShowsHoldsTheStart()
+    {
+        const ClusterBench bench("healthy-base", {"plain-0"});
+        fs::remove("kafka-2/.kafka_cleanshutdown");
+        overwrite(logOf(replicaOf(2, "plain-0"), 840), 2048, std::string(512, '\0'));
+        overwrite("kafka-2/plain-0/00000000000000000140.timeindex", 0, std::string(8, '\x7f'));
+        const core::Case subject = core::caseOf(core::diskDirectory("kafka-2", true));
+        const auto holds = [&subject](core::Assessment found) {
+            core::advise(subject, {}, found, {});
+            return std::ranges::any_of(found.steps, [](const core::Step& step) {
+                return step.kind == core::StepSpec::Hold && step.rehearsed;
+            });
+        };
+        core::Assessment found = core::assess(subject, {}, {});
+        QVERIFY(!holds(found));                         // its own incident has the advice
+        for (core::Finding& finding : found.findings) { // as if the predicted startup had failed before this partition
+            finding.cost = {};
+        }
+        QVERIFY(holds(found));
+    }
+
     void aMissingBrokerIsNamed()
     {
         const ClusterBench bench("foreign-page-same-offsets", {"zs-0"});
