@@ -99,6 +99,19 @@ OffsetSet damagedOffsets(const Account& account)
     return offsetsWhere(account, isSurelyDamaged);
 }
 
+OffsetSet suspectedOffsets(const Account& account)
+{
+    return offsetsWhere(account, [](const AccountRange& range) {
+        const bool seemsMissing = range.state == OffsetState::Missing && range.inferred;
+        return seemsMissing && range.unless == AccountRange::Unless::Nothing && prospectOf(range) == Prospect::NoCopy;
+    });
+}
+
+bool hasVanished(const Account& account)
+{
+    return !account.ranges.empty() && suspectedOffsets(account).size() == account.end().value;
+}
+
 Account withLostEnd(Account account, const OffsetSet& lost)
 {
     if (const OffsetSet behind = lost.from(account.end()); !behind.empty() && behind.first() == account.end()) {

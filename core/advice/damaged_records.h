@@ -28,6 +28,10 @@ struct DamagedRecords {
 OffsetSet offsetsIn(const Account& account, OffsetState state);
 /// Corrupt, or missing without a doubt.
 OffsetSet damagedOffsets(const Account& account);
+/// The files suggest that these are missing, but do not prove it. No copy at hand has them.
+OffsetSet suspectedOffsets(const Account& account);
+/// All its offsets are suspected, as when no broker has the partition any more.
+bool hasVanished(const Account& account);
 /// An account ends with its log. This one goes on with those of the `lost` offsets that lay behind it.
 Account withLostEnd(Account account, const OffsetSet& lost);
 

@@ -1,6 +1,7 @@
 #include "core/advice/plan_stages.h"
 
 #include <algorithm>
+#include <map>
 
 #include "core/base/shell_word.h"
 #include "core/health/replicas/replica_findings.h"
@@ -9,12 +10,29 @@ namespace core {
 
 namespace {
 
+/// What only seems to be missing after the plan. The summary's own lists have what is proven.
+std::vector<DamagedRecords> suspectedRanges(const PlanSummary& summary)
+{
+    std::vector<DamagedRecords> ranges;
+    std::map<std::string, OffsetSet> listed;
+    for (const PlanSummary::Replica& replica : summary.replicas) {
+        const std::string& dir = replica.former.dir;
+        const OffsetSet own = suspectedOffsets(replica.after) - listed[dir];
+        for (const OffsetSpan& span : own.spans()) {
+            ranges.push_back(rangeIn(replica.after, dir, span));
+        }
+        listed[dir] = listed[dir] | own;
+    }
+    return ranges;
+}
+
 class StageWriter {
 public:
     StageWriter(const PlanSummary& summary, const StageOptions& options)
         : summary_(summary)
         , options_(options)
     {
+        std::ranges::copy(suspected_, std::back_inserter(noCopy_));
         const auto isOther = [&summary](const PlanSummary::Replica& each) {
             return each.former.dir != summary.replicas.front().former.dir;
         };
@@ -27,11 +45,14 @@ public:
     PlanStages write() const
     {
         PlanStages stages{correct(), copy(), giveUp()};
-        if (summary_.remaining.empty()) {
+        if (summary_.remaining.empty() && suspected_.empty()) {
             return stages;
         }
         const auto corrupt = std::ranges::find(summary_.remaining, OffsetState::Corrupt, &DamagedRecords::state);
-        if (corrupt == summary_.remaining.end() || corrupt->prospect == Prospect::Elsewhere) {
+        if (summary_.remaining.empty()) {
+            stages.outlook = sentence(CORE_TEXT("core", "After this plan, a replica still seems to lack %1."),
+                                      {arg::text(recordsPhrase(countOf(suspected_)))});
+        } else if (corrupt == summary_.remaining.end() || corrupt->prospect == Prospect::Elsewhere) {
             stages.outlook = sentence(CORE_TEXT("core", "After this plan, a replica still lacks %1."),
                                       {arg::text(recordsPhrase(countOf(summary_.remaining)))});
         } else {
@@ -177,6 +198,10 @@ private:
                            : sentence(CORE_TEXT("core", "May recover the other %1"), {arg::count(count.offsets)});
         const bool alone = std::ranges::count(summary_.replicas, partition,
                                               [](const PlanSummary::Replica& each) { return each.former.dir; }) == 1;
+        if (options_.hasUnusedCopy) {
+            stage.remark = sentence(CORE_TEXT("core", "One is open, but not in this plan."));
+            return;
+        }
         const auto& unseen = summary_.unseenBrokers;
         if (unseen && unseen->empty() && !options_.hasCopies) {
             stage.remark = sentence(CORE_TEXT("core", "No broker has %1, but a backup may."),
@@ -198,6 +223,14 @@ private:
         }
     }
 
+    /// Its partition has vanished from all brokers, so a repair has no files in which to give it up.
+    bool hasNoLog(const DamagedRecords& range) const
+    {
+        return std::ranges::any_of(summary_.replicas, [&range](const PlanSummary::Replica& each) {
+            return each.former.dir == range.partition && hasVanished(each.after);
+        });
+    }
+
     PlanStage giveUp() const
     {
         PlanStage stage{.title = sentence(CORE_TEXT("core", "Give up the rest")),
@@ -207,13 +240,20 @@ private:
             stage.lines.push_back(sentence(CORE_TEXT("core", "transaction: %1"), {arg::text(consequence)}));
         }
         const bool loses = !summary_.lost.empty() || !stage.lines.empty();
-        const std::vector<DamagedRecords>& ranges = loses ? summary_.lost : noCopy_;
+        std::vector<DamagedRecords> ranges = loses ? summary_.lost : noCopy_;
+        if (!loses && std::erase_if(ranges, [this](const DamagedRecords& each) { return hasNoLog(each); }) > 0) {
+            stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
+        }
         const TextArg records = arg::text(recordsPhrase(countOf(ranges)));
         if (!ranges.empty()) {
             stage.title = sentence(CORE_TEXT("core", "Give up the rest: %1"), {records});
             stage.remark = sentence(CORE_TEXT("core", "Only if no replica or backup has them."));
             stage.standing = Standing::Open;
             stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
+        }
+        if (!loses && !ranges.empty() && !suspected_.empty()) {
+            stage.lines = {sentence(CORE_TEXT("core", "The files suggest the loss of %1, but do not prove it."),
+                                    {arg::text(recordsPhrase(countOf(suspected_)))})};
         }
         if (!loses && ranges.empty() && !options_.otherLoss.empty()) {
             stage.lines = {sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(options_.otherLoss)})};
@@ -234,6 +274,7 @@ private:
 
     const PlanSummary& summary_;
     const StageOptions& options_;
+    std::vector<DamagedRecords> suspected_ = suspectedRanges(summary_);
     std::vector<DamagedRecords> noCopy_ = withProspect(summary_.remaining, Prospect::NoCopy);
     bool several_ = false; // partitions
 };

@@ -41,6 +41,7 @@ struct StageOptions {
     bool hasCopies = false; // the request names replicas
     Text otherLoss = {};    // what the last stage would lose although no record is corrupt or missing
     std::size_t mostRows = 20;
+    bool hasUnusedCopy = false; // among the given paths
 };
 PlanStages stagesOf(const PlanSummary& summary, const StageOptions& options);
 

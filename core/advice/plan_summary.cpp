@@ -10,6 +10,7 @@
 #include "core/health/replicas/replica_check.h"
 #include "core/insight/record_range.h"
 #include "core/repair/repair_findings.h"
+#include "core/repair/replica_copies.h"
 #include "core/repair/restore_pieces.h"
 
 namespace core {
@@ -95,6 +96,16 @@ Text correctionBy(const Finding& finding)
     return isCorrection(finding) ? finding.repair.how : Text();
 }
 
+/// What is only suspected may be in flight, unless a problem says that it is gone or the whole log is.
+bool lacksRecords(const ReplicaAccount& replica, std::span<const Finding> problems)
+{
+    const OffsetSet suspected = suspectedOffsets(replica.account);
+    if (!damagedOffsets(replica.account).empty() || hasVanished(replica.account)) {
+        return true;
+    }
+    return !suspected.empty() && causeOf(problems, replica, suspected.spans().front()) != nullptr;
+}
+
 class Summarizer {
 public:
     explicit Summarizer(std::span<const RepairPlan> plans)
@@ -159,7 +170,7 @@ public:
             const auto& [logDir, dir] = key;
             const auto now = later.find({logDir, planOf.contains(logDir) ? dirAfter(*planOf[logDir], dir) : dir});
             left.push_back(now != later.end() ? *now->second : *replica);
-            if (damagedOffsets(replica->account).empty() && !lostBy_.contains(key) && copiedTo(*replica).empty()) {
+            if (!lacksRecords(*replica, before.problems) && !lostBy_.contains(key) && copiedTo(*replica).empty()) {
                 continue;
             }
             addReplica(*replica, withLostEnd(left.back().account, lostBy_[key]), before.problems,
@@ -386,8 +397,9 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
         }
     }
     std::ranges::copy_if(assessment.findings, std::back_inserter(problems), isProblem);
-    std::ranges::copy_if(assessment.accounts, std::back_inserter(accounts),
-                         [&](const ReplicaAccount& each) { return troubled.contains(lastName(each.name)); });
+    const auto isTroubled = [&](const ReplicaAccount& each) { return troubled.contains(lastName(each.name)); };
+    std::ranges::copy_if(assessment.accounts, std::back_inserter(accounts), isTroubled);
+    std::ranges::copy_if(accountsOfVanished(assessment), std::back_inserter(accounts), isTroubled);
     checked = true;
 }
 

@@ -5,6 +5,7 @@
 #include "core/io/read_failures.h"
 #include "core/repair/case_repair.h"
 #include "core/repair/plan_changes.h"
+#include "core/repair/replica_copies.h"
 
 namespace core {
 
@@ -20,6 +21,96 @@ bool hasPartition(const Case& subject, const Assessment& assessment, const std::
     return std::ranges::any_of(subject.logDirs(), isIn) ||
            std::ranges::any_of(assessment.findings,
                                [&](const Finding& each) { return lastName(each.partition()) == dir; });
+}
+
+/// The partition dirs that lack records or are absent, by log dir.
+std::map<std::size_t, std::set<std::string>> lackingReplicas(const Assessment& assessment)
+{
+    std::map<std::size_t, std::set<std::string>> lacking;
+    for (const ReplicaAccount& replica : assessment.accounts) {
+        if (std::ranges::any_of(replica.account.ranges, &AccountRange::isUnexplained)) {
+            lacking[replica.logDir].insert(lastName(replica.name));
+        }
+    }
+    for (const ReplicaAccount& replica : accountsOfVanished(assessment)) {
+        lacking[replica.logDir].insert(lastName(replica.name));
+    }
+    return lacking;
+}
+
+/// The replicas of the case that have what this one lacks, as paths.
+std::set<std::string> donorsOf(const Assessment& assessment, std::size_t logDir, const std::string& dir)
+{
+    std::set<std::string> paths;
+    for (const SurveyedPartition& surveyed : assessment.replicas) {
+        for (std::size_t i = 0; surveyed.partition.name == dir && i < surveyed.comparison.needs.size(); ++i) {
+            if (surveyed.partition.replicas[i].place != logDir) {
+                continue;
+            }
+            for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
+                paths.insert(joinPath(surveyed.files[fill.donor].files.directory->diskPath().value_or(""), dir));
+            }
+        }
+    }
+    return paths;
+}
+
+/// Only copies may give batches to such a plan. So the peers that can help join them, and nothing is given up that one
+/// of those has.
+Result<RequestedPlan> planForLogDir(const Case& subject, const Assessment& assessment, std::size_t logDir,
+                                    const std::set<std::string>& dirs, RepairRequest request, const RunContext& context,
+                                    const RepairEvents& events)
+{
+    for (const std::string& dir : dirs) {
+        std::ranges::copy(donorsOf(assessment, logDir, dir), std::back_inserter(request.replicas));
+    }
+    request.start = subject.contextOf(logDir);
+    RepairTarget target{.logDir = subject.logDirs()[logDir].directory, .namesFromRoot = true};
+    // The copy of a single partition may have any name. An absent one has no path that a command could take.
+    const auto entry = target.logDir->find(*dirs.begin());
+    if (dirs.size() == 1 && entry && entry.value()) {
+        target.dirs = {*dirs.begin()};
+    }
+    request.partitions = target.dirs.empty() ? dirs : std::set<std::string>();
+    return planRepair(subject, std::move(target), request, context, events);
+}
+
+/// The first refusal is the answer if the copies help no log dir.
+Result<std::vector<RepairPlan>> planWithCopies(const Case& subject, const Assessment& assessment,
+                                               const RepairRequest& request, const RunContext& context,
+                                               RepairEvents events)
+{
+    events.assessed = {}; // that of the whole case was told
+    std::vector<RepairPlan> plans;
+    std::optional<Error> refusal;
+    for (auto& [logDir, dirs] : lackingReplicas(assessment)) {
+        const CaseLogDir& at = subject.logDirs()[logDir];
+        std::erase_if(dirs, [&](const std::string& dir) {
+            const bool isCopy =
+                std::ranges::count(request.replicas, joinPath(at.directory->diskPath().value_or(""), dir)) > 0;
+            const bool isAsked = request.partitions.empty() || request.partitions.contains(dir);
+            return isCopy || !isAsked || at.viewOf(dir) == nullptr;
+        });
+        if (dirs.empty()) {
+            continue;
+        }
+        Result<RequestedPlan> made = planForLogDir(subject, assessment, logDir, dirs, request, context, events);
+        if (made) {
+            plans.push_back(std::move(made).value().plan);
+        } else if (made.error().code != Errc::Refused) {
+            return made.error();
+        } else {
+            refusal = refusal.value_or(made.error());
+        }
+    }
+    if (refusal) {
+        if (plans.empty()) {
+            return *refusal;
+        }
+        plans.front().omissions.push_back({{}, {}, sentence(CORE_TEXT("core", "%1."), {arg::error(*refusal)})});
+    }
+    undoTogether(plans);
+    return plans;
 }
 
 } // namespace
@@ -90,6 +181,9 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
             return makeError(Errc::Refused, CORE_TEXT("core", "--partition: these paths have no partition %1"),
                              {arg::path(dir)});
         }
+    }
+    if (!request.replicas.empty()) {
+        return planWithCopies(subject, assessed.value(), request, context, events);
     }
     CaseRepair repair(subject, std::move(assessed).value(), CaseRepair::Scope::Case, context, events);
     if (const Status done = repair.apply(request); !done) {

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "core/health/account/expected_replicas.h"
+#include "core/health/assessment.h"
 #include "core/health/replicas/replica_accounts.h"
 #include "core/health/replicas/replica_contents.h"
+#include "core/insight/remote_uploads.h"
 #include "core/segment/open_input.h"
 #include "core/segment/scrubbed.h"
 
@@ -148,6 +150,31 @@ Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, con
         dirs.push_back(each.first);
     }
     return subject.viewing({{logDir, std::move(dirs)}}).withCopies(logDir, std::move(copies));
+}
+
+std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
+{
+    std::map<std::string, std::vector<const Finding*>> byName;
+    for (const Finding& finding : assessment.findings) {
+        if (isProblem(finding) && finding.has(Trait::Replicas) && !finding.dir.empty()) {
+            byName[lastName(finding.dir)].push_back(&finding);
+        }
+    }
+    for (auto each = assessment.accounts.begin(); each != assessment.accounts.end() && !byName.empty(); ++each) {
+        byName.erase(lastName(each->name));
+    }
+    std::vector<ReplicaAccount> accounts;
+    for (const auto& each : byName) {
+        for (const Finding* const finding : each.second) {
+            const auto logged = finding->evidence.find("lostOffsets");
+            if (const auto end = logged ? logged : finding->evidence.find("highWatermark"); end && end->number > 0) {
+                const AccountRange all{
+                    .offsets = {{}, {end->number}}, .site = AccountRange::Site::End, .inferred = true};
+                accounts.push_back({.logDir = finding->logDir, .name = finding->dir, .account = {{all}}});
+            }
+        }
+    }
+    return accounts;
 }
 
 Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,

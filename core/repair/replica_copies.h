@@ -2,6 +2,7 @@
 // The copies of `repair --replica` as members of a case: which partition each stands for, and how it compares with the
 // replica. They may be a few segments of a replica, and never prove that every replica was read.
 
+#include "core/health/account/account.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/repair/plan_repair.h"
 
@@ -11,6 +12,10 @@ namespace core {
 /// stay in view, also if the target lacks them. Refused if no copy belongs to the target.
 Result<Case> caseWithCopies(const Case& subject, const RepairTarget& target, const RepairRequest& request,
                             const RunContext& context);
+
+/// A partition that no broker of the case has is not read, so the assessment has no account of it. These accounts
+/// suspect all offsets below its checkpointed high watermark, or below the end that its broker has logged.
+std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment);
 
 /// The replica comes first, and then its copies.
 Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,

@@ -5,6 +5,7 @@
 #include "core/health/incident.h"
 #include "core/io/path.h"
 #include "core/repair/repair_findings.h"
+#include "core/repair/replica_copies.h"
 
 namespace ui {
 
@@ -101,6 +102,9 @@ std::set<std::string> partitionsNeedingReplica(const core::Assessment& assessmen
         if (needsReplica(*each)) {
             names.insert(lacking.extract(core::lastName(each->partition())));
         }
+    }
+    for (const core::ReplicaAccount& replica : core::accountsOfVanished(assessment)) {
+        names.insert(core::lastName(replica.name));
     }
     return names;
 }

@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QToolButton>
 
+#include "core/health/catalogue/check_row.h"
 #include "core/health/incident_text.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
@@ -164,8 +165,11 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
 /// It is advice in words about records that only another replica can bring back.
 bool StepList::leadsToReplica(const core::Step& step) const
 {
-    const auto showsLoss = [this](std::size_t incident) {
-        return needsReplica(assessment_->findings[assessment_->incidents.at(incident).first.fix]);
+    const auto showsLoss = [this, &step](std::size_t incident) {
+        const core::Incident& first = assessment_->incidents.at(incident).first;
+        const core::FindingText* const inferred = assessment_->findings[first.cause].confirmFrom;
+        const bool confirms = inferred != nullptr && step.text.sentence.many == inferred->confirm.text;
+        return !confirms && needsReplica(assessment_->findings[first.fix]);
     };
     return (step.kind == core::StepSpec::Own || step.kind == core::StepSpec::Hold) && step.command.empty() &&
            !step.needsCluster && needy_.contains(core::lastName(step.partition)) &&

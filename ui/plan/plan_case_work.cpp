@@ -21,48 +21,6 @@ bool isStillTrue(const core::Assessment& found)
     });
 }
 
-/// A plan for each log dir that the copies can help. The first refusal is the answer if they help none.
-core::Result<std::vector<core::RepairPlan>> plansWithCopies(const core::Case& subject, core::RepairRequest request,
-                                                            const core::Assessment* found,
-                                                            const core::RunContext& context,
-                                                            const core::RepairEvents& events)
-{
-    const std::set<std::string> names = std::exchange(request.partitions, {});
-    std::vector<core::RepairPlan> plans;
-    std::optional<core::Error> refusal;
-    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
-        core::RepairTarget target{subject.logDirs()[i].directory};
-        target.namesFromRoot = true;
-        std::ranges::copy_if(names, std::back_inserter(target.dirs), [&](const std::string& name) {
-            const auto entry = target.logDir->find(name);
-            const auto isIt = [&](const core::ReplicaAccount& each) { // an absent replica has an account too
-                return each.logDir == i && core::lastName(each.name) == name;
-            };
-            return (entry && entry.value()) || (found != nullptr && std::ranges::any_of(found->accounts, isIt));
-        });
-        if (target.dirs.empty() && !names.empty()) {
-            continue;
-        }
-        request.start = subject.contextOf(i);
-        core::Result<core::RequestedPlan> made = core::planRepair(subject, std::move(target), request, context, events);
-        if (made) {
-            plans.push_back(std::move(made).value().plan);
-        } else if (made.error().code != core::Errc::Refused) {
-            return made.error();
-        } else {
-            refusal = refusal.value_or(made.error());
-        }
-    }
-    if (plans.empty() && refusal) {
-        return *refusal;
-    }
-    if (refusal) {
-        plans.front().omissions.push_back(
-            {{}, {}, core::sentence(CORE_TEXT("core", "%1."), {core::arg::error(*refusal)})});
-    }
-    return plans;
-}
-
 } // namespace
 
 core::Case replicasToRepair(const PlanSource& source)
@@ -93,23 +51,20 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
     PlannedRepair planned;
     core::RepairEvents events;
     notes.listenTo(events, request, context);
-    const bool hasCopies = !request.replicas.empty();
     if (found != nullptr) {
         notes.take(*found, request.partitions);
         events.assessed = {}; // the notes have it
     }
-    core::Result<std::vector<core::RepairPlan>> made =
-        hasCopies ? plansWithCopies(subject, request, found, context, events)
-                  : core::planCaseRepair(subject, request, context, events, found);
+    core::Result<std::vector<core::RepairPlan>> made = core::planCaseRepair(subject, request, context, events, found);
     if (!made) {
         return made.error();
     }
     std::vector<core::RepairPlan>& plans = made.value();
     core::RepairPlan all;
     all.verb = "repair";
-    all.command = hasCopies ? "" : core::commandLineOf(request, subject.paths());
     for (const core::RepairPlan& plan : plans) {
-        if (hasCopies && !plan.steps.empty()) { // --replica takes one log dir
+        // With --replica, each log dir has a command of its own.
+        if (!plan.isEmpty() && !all.command.ends_with(plan.command)) {
             all.command += (all.command.empty() ? "" : " && ") + plan.command;
         }
         const auto logDir = std::ranges::find(subject.logDirs(), plan.rootPath, [](const core::CaseLogDir& each) {
@@ -132,7 +87,7 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
         });
         std::ranges::copy(plan.transactions, std::back_inserter(all.transactions));
     }
-    std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.steps.empty(); });
+    std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.isEmpty(); });
     planned.plan = std::make_shared<const core::RepairPlan>(std::move(all));
     planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
     std::vector<std::string> logDirs;

@@ -220,17 +220,20 @@ void PlanLadder::setStages(core::PlanStages stages, Choices choices)
 void PlanLadder::refresh()
 {
     const bool wantsCopy = stages_.copy.standing == Standing::Open || !stages_.copy.remark.empty();
-    drop_->setPaths(choices_.replicas);
+    drop_->setPaths(choices_.replicas, wantsCopy ? choices_.offered : std::vector<std::string>());
     drop_->setVisible(wantsCopy || !choices_.replicas.empty());
-    giveUp_->setVisible(choices_.givesUp || (choices_.mayGiveUp && stages_.giveUp.standing == Standing::Open));
+    giveUp_->setVisible(choices_.givesUp || stages_.giveUp.standing == Standing::Open);
     giveUp_->setChecked(choices_.givesUp);
     rungs_[0]->setStage(stages_.correct, Look::Ok);
     rungs_[1]->setStage(stages_.copy, Look::Ok);
     rungs_[2]->setStage(stages_.giveUp, Look::Loss);
     bytes_->setText(tr("Show bytes"));
     bytes_->setVisible(choices_.hasBytes && rungs_[0]->isIncluded);
-    setTabOrder(bytes_, drop_->findChild<QPushButton*>());
-    setTabOrder(drop_->findChild<QPushButton*>(), giveUp_);
+    QWidget* previous = bytes_;
+    for (QPushButton* const button : drop_->findChildren<QPushButton*>()) {
+        setTabOrder(std::exchange(previous, button), button);
+    }
+    setTabOrder(previous, giveUp_);
     update();
 }
 

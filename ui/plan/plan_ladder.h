@@ -20,7 +20,7 @@ class PlanLadder : public QWidget {
 public:
     struct Choices {
         std::vector<std::string> replicas = {};
-        bool mayGiveUp = true;
+        std::vector<std::string> offered = {}; // further ones that the user has opened
         bool givesUp = false;
         bool hasBytes = false; // the plan has steps
     };

@@ -74,7 +74,7 @@ void PlanView::connectActions()
     actions.handle(
         QStringLiteral("repair.undo"), this, [this] { askToEnd(ChangeEnd::Undo); }, [this] { return canUndo(); });
     actions.handle(
-        QStringLiteral("repair.savePlan"), this, [this] { savePlan(); }, [this] { return stepCount() > 0; });
+        QStringLiteral("repair.savePlan"), this, [this] { savePlan(); }, [this] { return hasWork(); });
     actions.handle(
         QStringLiteral("edit.copyCommand"), this, [this] { copyCommand(); },
         [this] { return plan() != nullptr && !plan()->command.empty(); });
@@ -82,7 +82,7 @@ void PlanView::connectActions()
 
 bool PlanView::isLoaded() const
 {
-    const bool planned = state_ == State::Ready && stepCount() > 0;
+    const bool planned = state_ == State::Ready && hasWork();
     return state_ != State::Planning && !isBusy() && (!lastChange() || outlook_) && (!planned || outcome_);
 }
 
@@ -96,7 +96,6 @@ bool PlanView::isOfCase(const RepairRequest& way) const
     const Document& document = context_.document;
     const auto replicasDiffer = [checked = document.assessment()] { return checked && !checked->replicas.empty(); };
     return document.hasGlance() && document.glance().opened.logDirs != nullptr && isStaged(way) &&
-           (way.replicas.empty() || document.isLogDir()) &&
            (belowReplicas_ || document.isLogDir() ||
             (way.ids.empty() ? replicasDiffer() : core::restoresFromReplicas(way)));
 }
@@ -131,15 +130,6 @@ std::set<std::string> PlanView::casePartitions() const
     return names;
 }
 
-std::set<std::string> PlanView::needyPartitions() const
-{
-    const SharedAssessment checked = context_.document.assessment();
-    std::set<std::string> needy = checked != nullptr ? partitionsNeedingReplica(*checked) : std::set<std::string>();
-    const std::set<std::string> names = context_.document.isLogDir() ? casePartitions() : std::set<std::string>();
-    std::erase_if(needy, [&names](const std::string& name) { return !names.empty() && !names.contains(name); });
-    return needy;
-}
-
 QString PlanView::partitionName() const
 {
     const std::set<std::string> names = casePartitions();
@@ -160,6 +150,11 @@ int PlanView::stepCount() const
     return model_->onCount();
 }
 
+bool PlanView::hasWork() const
+{
+    return stepCount() > 0 || (plan() != nullptr && plan()->steps.empty() && !plan()->isEmpty());
+}
+
 core::RepairPlan PlanView::chosenPlan() const
 {
     core::Settings settings = context_.document.settings();
@@ -175,7 +170,7 @@ bool PlanView::isInArchive() const
 
 bool PlanView::canExecute() const
 {
-    return state_ == State::Ready && stepCount() > 0 && checks_->allOk() && question_.isNull();
+    return state_ == State::Ready && hasWork() && checks_->allOk() && question_.isNull();
 }
 
 bool PlanView::canUndo() const
@@ -207,7 +202,7 @@ void PlanView::planAgain()
 
 void PlanView::checkNow()
 {
-    if (state_ != State::Ready || stepCount() == 0) {
+    if (state_ != State::Ready || !hasWork()) {
         return;
     }
     context_.document.run<Preflight>(

@@ -129,7 +129,6 @@ private:
     void refreshStages();
     void refreshOutlook();
     bool showsStages() const;
-    std::set<std::string> needyPartitions() const; // in view, by the assessment
     bool asksFirst() const;
     void showBytes();
     bool wantsTopicId() const;
@@ -152,6 +151,7 @@ private:
     std::string backupRoot() const;
     QString partitionName() const;
     int stepCount() const; // that are to be taken
+    bool hasWork() const;  // such steps, or a loss that only the journal records
     core::RepairPlan chosenPlan() const;
 
     State state_ = State::Idle;

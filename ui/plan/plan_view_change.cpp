@@ -16,7 +16,7 @@ namespace ui {
 
 void PlanView::ask(const QString& question, const QString& detail, const QString& button, std::function<void()> yes)
 {
-    question_ = askOnce(window(), QStringLiteral("plan.question"), question, detail, button,
+    question_ = askOnce(window(), QStringLiteral("plan.question"), withoutSpacesInChinese(question), detail, button,
                         [self = QPointer<PlanView>(this), yes = std::move(yes)](bool accepted) {
                             if (self == nullptr) {
                                 return;
@@ -46,7 +46,11 @@ void PlanView::askToExecute()
     }
     const QString backup =
         tr("The originals are backed up to %1 first. Undo restores them.").arg(escapedName(backupRoot()));
-    ask(tr("Change %Ln file(s) of %1?", nullptr, stepCount()).arg(partitionName()), losses() + u'\n' + backup,
+    const bool changesFiles = stepCount() > 0;
+    ask((changesFiles ? tr("Change %Ln file(s) of %1?", nullptr, stepCount()) : tr("Record the loss in %1?"))
+            .arg(partitionName()),
+        losses() + u'\n' +
+            (changesFiles ? backup : tr("No file changes. Later checks no longer count these offsets as a problem.")),
         tr("Accept the loss and execute"), [this] { execute(); });
     question_->setDefaultButton(QMessageBox::Cancel); // a second Enter must not give records up
 }

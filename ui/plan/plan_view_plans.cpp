@@ -125,9 +125,6 @@ PlanSource PlanView::source(const RepairRequest& way) const
         source.ofCase = casePartitions();
         source.subject = document.wholeCase();
         source.found = source.found != nullptr && document.usesCaseAssessment() ? document.caseAssessment() : nullptr;
-        if (const std::set<std::string> needy = needyPartitions(); !way.replicas.empty() && !needy.empty()) {
-            source.ofCase = needy;
-        }
     } else if (document.isLogDir()) {
         source.dirs = context_.pages.repairDirs();
     }
@@ -286,7 +283,7 @@ void PlanView::lookAfter()
 {
     outcome_.reset();
     if (state_ != State::Ready || plan() == nullptr || !context_.document.hasSettings() || planned_.refusal ||
-        (plan()->steps.empty() && isOfCase(way()))) {
+        (plan()->isEmpty() && isOfCase(way()))) {
         return;
     }
     if (const auto known = ways_[way_].outcome; known && *known && stepCount() == std::ssize(plan()->steps)) {
@@ -307,7 +304,7 @@ void PlanView::lookAfter()
 
 PlanOutlook PlanView::outlook() const
 {
-    const bool ahead = state_ == State::Planning ? summary_ != nullptr : state_ == State::Ready && stepCount() > 0;
+    const bool ahead = state_ == State::Planning ? summary_ != nullptr : state_ == State::Ready && hasWork();
     core::PlanStages stages = ladder_->stages();
     if (!isStaged(way())) { // the page has no steps 2 and 3 then
         stages.remedy = {};

@@ -233,7 +233,9 @@ void PlanView::refreshAnswer()
         answer = tr("Restoring the files of %1").arg(partitionName());
         break;
     case State::Undone:
-        answer = tr("%Ln file(s) of %1 were restored", nullptr, static_cast<int>(change_->files.size()))
+        answer = (change_->files.empty()
+                      ? tr("The loss in %1 is no longer recorded")
+                      : tr("%Ln file(s) of %1 were restored", nullptr, static_cast<int>(change_->files.size())))
                      .arg(partitionName());
         break;
     case State::Failed:
@@ -246,7 +248,7 @@ void PlanView::refreshAnswer()
     if (look) {
         glyph_->setPixmap(glyph(*look, scaled(18), devicePixelRatioF()));
     }
-    answer_->setText(answer);
+    answer_->setText(withoutSpacesInChinese(answer));
     answer_->setMinimumWidth(std::min(answer_->sizeHint().width() + 2, scaled(460)));
     detail_->setText(detail);
     //: the plan page as a screen reader speaks it: what it holds, what is to be known of it
@@ -255,15 +257,15 @@ void PlanView::refreshAnswer()
 
 void PlanView::refreshButtons()
 {
-    const bool steps = stepCount() > 0;
+    const bool steps = hasWork();
     const bool ready = state_ == State::Ready;
     const bool sealed = state_ == State::Failed && isInArchive();
     const bool replans = state_ == State::Planning && summary_ != nullptr;
     const bool detailed = ready && steps && (files_->isChecked() || !isStaged(way()));
     execute_->setVisible((ready && steps) || sealed || replans);
-    execute_->setText(summary_ == nullptr
-                          ? tr("Execute")
-                          : wordAction(way(), *summary_, replans ? way_ == 1 : asksFirst(), stepCount()));
+    execute_->setText(summary_ == nullptr ? tr("Execute")
+                                          : withoutSpacesInChinese(wordAction(
+                                                way(), *summary_, replans ? way_ == 1 : asksFirst(), stepCount())));
     execute_->setEnabled(canExecute());
     execute_->setToolTip(sealed ? tr("These files are in an archive: extract it first.")
                                 : literalToolTip(checks_->objection()));
@@ -352,10 +354,10 @@ bool PlanView::showsStages() const
         (state_ != State::Ready && state_ != State::Planning)) {
         return false;
     }
-    const bool hasChoices = !summary_->remaining.empty() || !advisedLoss_.empty() || !replicas_.empty() || way_ == 1 ||
-                            (aim_.empty() && !needyPartitions().empty());
+    const bool hasChoices =
+        !ladder_->stages().outlook.empty() || !advisedLoss_.empty() || !replicas_.empty() || way_ == 1;
     // Below the replicas, the list of what is copied says more than three stages of which two are empty.
-    return hasChoices || (stepCount() > 0 && !(belowReplicas_ && !summary_->copies.empty()));
+    return hasChoices || (hasWork() && !(belowReplicas_ && !summary_->copies.empty()));
 }
 
 void PlanView::showBytes()
@@ -383,7 +385,7 @@ void PlanView::refresh()
     head_->setVisible(!stages || isOfSeveral());
     refreshButtons();
     const bool all = plan() != nullptr && stepCount() == static_cast<int>(plan()->steps.size());
-    command_->setText(plan() == nullptr || (belowReplicas_ && plan()->steps.empty())
+    command_->setText(plan() == nullptr || (belowReplicas_ && plan()->isEmpty())
                           ? QString()
                           : QString::fromStdString(all ? plan()->command : chosenPlan().command));
     const QString sentence = this->sentence();
@@ -405,6 +407,7 @@ QString PlanView::sentence() const
         return model_->rowCount() == 0 ? tr("The files were restored to their state before the change.") : QString();
     default:
         return model_->rowCount() > 0 ? QString()
+               : hasWork()            ? tr("No file changes. Later checks no longer count these offsets as a problem.")
                : isOfCase(way()) ? tr("There is nothing to restore from another replica, and no lossless repair to "
                                       "make. If there is a problem, the overview has its steps.")
                                  : wordWhyNothing(way());
@@ -417,23 +420,13 @@ void PlanView::refreshStages()
     if (summary_ != nullptr) {
         // The advice was given without the added replicas.
         const bool hasCopies = !replicas_.empty();
-        stages =
-            core::stagesOf(*summary_, {.hasCopies = hasCopies, .otherLoss = hasCopies ? core::Text() : advisedLoss_});
-        // The summary lists only proven losses, and a replica can fill an inferred gap too.
-        if (!hasCopies && stages.copy.remark.empty() && !needyPartitions().empty()) {
-            stages.copy.remark = core::sentence(CORE_TEXT("core", "It may have the records that seem to be missing."));
-            for (core::PlanStage* const stage : {&stages.copy, &stages.giveUp}) {
-                if (stage->standing == core::PlanStage::Standing::Needless) {
-                    stage->result = core::sentence(CORE_TEXT("core", "Not in this plan"));
-                }
-            }
-        }
+        stages = core::stagesOf(*summary_, {.hasCopies = hasCopies,
+                                            .otherLoss = hasCopies ? core::Text() : advisedLoss_,
+                                            .hasUnusedCopy = !planned_.offered.empty()});
     }
-    ladder_->setStages(std::move(stages), {.replicas = replicas_,
-                                           // Each broker takes the copies by itself, blind to what its peers have.
-                                           .mayGiveUp = replicas_.empty() || !isOfCase(way()),
-                                           .givesUp = way_ == 1,
-                                           .hasBytes = stepCount() > 0});
+    ladder_->setStages(
+        std::move(stages),
+        {.replicas = replicas_, .offered = planned_.offered, .givesUp = way_ == 1, .hasBytes = stepCount() > 0});
 }
 
 bool PlanView::wantsTopicId() const
@@ -472,7 +465,7 @@ void PlanView::refreshBars()
     auto* const timeline = open != replicas.end() && !belowReplicas_ ? window()->findChild<TimelineCanvas*>() : nullptr;
     now_->setVisible(timeline == nullptr);
     now_->setContent({tr("Now"), before, {}, offsets, escapedName(shown.before.name)});
-    after_->setVisible(state_ != State::Ready || stepCount() > 0);
+    after_->setVisible(state_ != State::Ready || hasWork());
     bars_->setVisible(!now_->isHidden() || !after_->isHidden());
     after_->follow(timeline);
     after_->setContent({tr("After"), shown.after, shown.recovered, offsets});

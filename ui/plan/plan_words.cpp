@@ -1,6 +1,7 @@
 #include "ui/plan/plan_words.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <limits>
@@ -19,6 +20,12 @@ class Say {
 };
 
 } // namespace
+
+QString withoutSpacesInChinese(QString text)
+{
+    static const QRegularExpression between(QStringLiteral(R"((?<=\p{Han}) (?=\p{Han}))"));
+    return text.remove(between);
+}
 
 bool losesRecords(const core::RepairPlan& plan)
 {
@@ -117,7 +124,9 @@ QString wordDone(const RepairRequest& way, const QString& partition, int files)
     case Verb::Place:
         return Say::tr("The copy has replaced %1").arg(partition);
     default:
-        return Say::tr("%Ln file(s) of %1 were changed", nullptr, files).arg(partition);
+        return (files == 0 ? Say::tr("The loss in %1 was recorded")
+                           : Say::tr("%Ln file(s) of %1 were changed", nullptr, files))
+            .arg(partition);
     }
 }
 

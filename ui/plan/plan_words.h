@@ -10,6 +10,9 @@
 
 namespace ui {
 
+/// A translation has spaces around a name, which are wrong where Chinese words take its place.
+QString withoutSpacesInChinese(QString text);
+
 /// The plan removes records, or changes the outcome of a transaction.
 bool losesRecords(const core::RepairPlan& plan);
 /// Every loss with its partition, in whole sentences. Empty if there is none.

@@ -97,8 +97,18 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRe
     }
     core::RepairTarget target{source.directory, source.dirs};
     target.namesFromRoot = source.partition == nullptr;
+    const auto isAbsent = [&source](const std::string& dir) {
+        const auto entry = source.directory->find(dir);
+        return entry && !entry.value();
+    };
+    if (std::ranges::any_of(source.dirs, isAbsent)) { // it has no path that a command could take
+        request.partitions = {source.dirs.begin(), source.dirs.end()};
+        target.dirs.clear();
+    }
     // In a set of log dirs, the findings of a whole one have other names than a plan for it expects.
-    if (source.found != nullptr && (source.partition != nullptr || subject.logDirs().front().path.empty())) {
+    // Giving up a gap takes the accounts too, so that plan checks for itself.
+    const bool fits = source.partition != nullptr || subject.logDirs().front().path.empty();
+    if (source.found != nullptr && fits && !request.acceptLoss) {
         target.findings = source.found->findings;
         notes.take(*source.found, {source.dirs.begin(), source.dirs.end()});
         if (source.partition != nullptr) { // the other verbs change healthy logs too
@@ -136,6 +146,30 @@ void addFormerLogs(PlannedRepair& planned)
     }
 }
 
+/// A folder that is no broker of the replica's cluster is not compared with it, and only gives batches on request.
+std::vector<std::string> unusedCopies(const core::Case& subject, const core::PlanSummary& summary,
+                                      const RepairRequest& request)
+{
+    constexpr std::size_t kMostOffered = 3;
+    std::vector<std::string> paths;
+    for (const core::PlanSummary::Replica& replica : summary.replicas) {
+        const core::Broker& broker = subject.brokerOf(replica.before.logDir);
+        for (std::size_t i = 0; i < subject.logDirs().size() && paths.size() < kMostOffered; ++i) {
+            const core::Directory& other = *subject.logDirs()[i].directory;
+            if (std::ranges::count(broker.logDirs, i) + std::ranges::count(broker.peerLogDirs, i) > 0 ||
+                !other.diskPath()) {
+                continue;
+            }
+            const std::string path = core::joinPath(*other.diskPath(), replica.former.dir);
+            const bool isKnown = std::ranges::count(paths, path) + std::ranges::count(request.replicas, path) > 0;
+            if (!isKnown && core::stampOf(path).exists) {
+                paths.push_back(path);
+            }
+        }
+    }
+    return paths;
+}
+
 } // namespace
 
 core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairRequest& request,
@@ -148,12 +182,14 @@ core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairReque
         // Another replica, or the last stage, may still make a plan possible.
         notes.copies.clear();
         auto summary = std::make_shared<const core::PlanSummary>(core::summarize({}, *source.subject, notes, nullptr));
-        const bool hasChoices = !summary->remaining.empty() || !request.replicas.empty() || request.acceptLoss;
+        const bool hasChoices = !summary->replicas.empty() || !request.replicas.empty() || request.acceptLoss;
         if (!isStaged(request) || !hasChoices || context.stopRequested()) {
             return made;
         }
-        return PlannedRepair{
-            .plan = std::make_shared<const core::RepairPlan>(), .summary = std::move(summary), .refusal = made.error()};
+        return PlannedRepair{.plan = std::make_shared<const core::RepairPlan>(),
+                             .summary = summary,
+                             .refusal = made.error(),
+                             .offered = unusedCopies(*source.subject, *summary, request)};
     }
     PlannedRepair& planned = made.value();
     if (core::changesRecords(planned.plans())) {
@@ -168,6 +204,7 @@ core::Result<PlannedRepair> makePlan(const PlanSource& source, const RepairReque
     if (planned.outcome) {
         addFormerLogs(planned);
     }
+    planned.offered = unusedCopies(*source.subject, *planned.summary, request);
     planned.checks = checkPlan(planned, source.backupRoot);
     return made;
 }

@@ -47,6 +47,7 @@ struct PlannedRepair {
     std::optional<core::PlanOutcome> outcome = {};                   // if the summary needed it
     std::optional<core::Error> refusal = {};                         // why there are no steps
     std::string output = {};                                         // of a copy
+    std::vector<std::string> offered = {}; // copies among the opened paths that it does not use
     Preflight checks = {};
     std::optional<core::ChangeRecord> earlier = {}; // the newest change here that can be taken back
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/io/path.h"
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -50,10 +51,11 @@ ReplicaDrop::ReplicaDrop(QWidget* parent)
     afterRestyle(this, [this] { refresh(); });
 }
 
-void ReplicaDrop::setPaths(const std::vector<std::string>& paths)
+void ReplicaDrop::setPaths(const std::vector<std::string>& paths, const std::vector<std::string>& offered)
 {
-    if (paths != paths_) {
+    if (paths != paths_ || offered != offered_) {
         paths_ = paths;
+        offered_ = offered;
         refresh();
     }
 }
@@ -85,10 +87,10 @@ void ReplicaDrop::add(const QStringList& files)
 
 void ReplicaDrop::refresh()
 {
-    add_->setText(paths_.empty() ? tr("Add a replica…") : tr("Add another…"));
+    add_->setText(paths_.empty() && offered_.empty() ? tr("Add a replica…") : tr("Add another…"));
     add_->setIcon(icon(QStringLiteral("plus")));
     hint_->setText(tr("or drop its folder or archive here"));
-    hint_->setVisible(paths_.empty());
+    hint_->setVisible(paths_.empty() && offered_.empty());
     setQuiet(hint_, secondaryFont());
     setMaximumWidth(scaled(430));
     if (list_ != nullptr) {
@@ -109,8 +111,19 @@ void ReplicaDrop::refresh()
         setName(remove, tr("Remove %1 from the plan").arg(name->text()));
         rows->addLayout(layRow(nullptr, {{name, 1}, remove}));
     }
+    for (const std::string& path : offered_) {
+        QPushButton* const use = newButton(list_, "plan.useReplica", [this, path] { add({decodedName(path)}); });
+        const QString name = escapedName(core::joinPath(core::lastName(core::parentPath(path)), core::lastName(path)));
+        use->setText(tr("Use %1")
+                         .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, scaled(260)))
+                         .replace(u'&', QStringLiteral("&&")));
+        use->setToolTip(literalToolTip(escapedName(path)));
+        use->setProperty("primary", true);
+        clickOnEnter(use);
+        rows->addWidget(use, 0, Qt::AlignHCenter);
+    }
     column_->insertWidget(0, list_);
-    list_->setVisible(!paths_.empty());
+    list_->setVisible(rows->count() > 0);
 }
 
 bool ReplicaDrop::eventFilter(QObject* /*watched*/, QEvent* event)

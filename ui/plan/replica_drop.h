@@ -17,7 +17,8 @@ class ReplicaDrop : public QWidget {
 public:
     explicit ReplicaDrop(QWidget* parent);
 
-    void setPaths(const std::vector<std::string>& paths);
+    /// Each of `offered` has a button that adds it.
+    void setPaths(const std::vector<std::string>& paths, const std::vector<std::string>& offered);
     /// Drops on `page` count too. The window would otherwise open them in place of the case.
     void takeDropsOn(QWidget* page);
 
@@ -34,6 +35,7 @@ private:
     void refresh();
 
     std::vector<std::string> paths_;
+    std::vector<std::string> offered_;
     bool dragging_ = false;
     QPushButton* add_;
     QLabel* hint_;

@@ -13,6 +13,7 @@
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTextBlock>
+#include <QtEndian>
 
 #include "core/case/work_counts.h"
 #include "tests/support/batch_builder.h"
@@ -192,6 +193,19 @@ class TestCaseWindow : public QObject {
         settle();
     }
 
+    /// Runs the plan as soon as it is made, and accepts its loss.
+    void execute()
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        const ui::PlanView& plan = *readyPlan();
+        QVERIFY2(plan.executeButton()->isEnabled(), qPrintable(plan.note()));
+        plan.executeButton()->click();
+        if (const auto* const question = window().findChild<QMessageBox*>(u"plan.question"_s)) {
+            test::accept(*question);
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(plan.state(), ui::PlanView::State::Done, 20'000);
+    }
+
 private Q_SLOTS:
     void init()
     {
@@ -304,7 +318,32 @@ private Q_SLOTS:
         QVERIFY(!shows(u"--replica"_s));
         click(u"step.replica"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        QVERIFY(readyPlan()->ladder().drop().isVisible() && !readyPlan()->ladder().giveUpBox().isChecked());
+        const ui::PlanLadder& ladder = readyPlan()->ladder();
+        QVERIFY(ladder.drop().isVisible() && ladder.giveUpBox().isVisible() && !ladder.giveUpBox().isChecked());
+        QVERIFY(!ladder.stages().copy.command.empty() && ladder.stages().giveUp.ranges.size() == 1);
+        // Giving the gap up changes no file.
+        const test::Files before = test::filesIn(copy.toStdString());
+        ladder.giveUpBox().click();
+        execute();
+        QTRY_VERIFY(bench_->document().isAssessed() && !bench_->document().verdict().problem.severity);
+        QVERIFY(test::filesIn(copy.toStdString()) == before);
+    }
+
+    void anInferredGapGetsTheWholePlan()
+    {
+        const QString copy = bench_->demo() + u"-inferred"_s;
+        test::copyTree(test::fixture("account/pictured") + "/pictured/replica", copy.toStdString());
+        QDir dir(copy + u"/orders-0"_s);
+        for (const QString& file : dir.entryList({u"*7812.*"_s})) {
+            QVERIFY(dir.remove(file));
+        }
+        open(dir.path());
+        QVERIFY(bench_->document().assessment()->accounts.at(0).account.at({8000})->inferred);
+        click(u"verdict.primary"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        const core::PlanStages& stages = readyPlan()->ladder().stages();
+        QVERIFY(stages.copy.command.starts_with("scp ") && stages.giveUp.ranges.size() == 1);
+        QVERIFY(shows(u"offsets 7,812 to 9,377"_s) && shows(u"but do not prove it"_s));
     }
 
     void aBackupRestoresWhatAllBrokersLack()
@@ -324,14 +363,85 @@ private Q_SLOTS:
         ui::PlanView& plan = *readyPlan();
         QVERIFY(plan.ladder().drop().isVisible());
         emit plan.ladder().drop().changed({backup + "/orders-1"});
-        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
-        QVERIFY2(plan.executeButton()->isEnabled(), qPrintable(plan.note()));
-        plan.executeButton()->click();
-        QTRY_COMPARE_WITH_TIMEOUT(plan.state(), ui::PlanView::State::Done, 20'000);
+        execute();
         for (const QString& broker : brokers) {
             QCOMPARE(test::readFile((cluster() + broker + log).toStdString()),
                      test::readFile(backup + log.toStdString()));
         }
+    }
+
+    void aPartitionThatVanishedEverywhereTakesABackup()
+    {
+        const std::string backup = bench_->demo().toStdString() + "/../orders-1";
+        test::copyTree(cluster().toStdString() + "/kafka-1/orders-1", backup);
+        const QStringList dirs{u"/kafka-1/orders-1"_s, u"/kafka-2/orders-1"_s, u"/kafka-3/orders-1"_s};
+        for (const QString& dir : dirs) {
+            QVERIFY(QDir(cluster() + dir).removeRecursively());
+        }
+        open(cluster());
+        click(u"step.replica"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        ui::PlanView& plan = *readyPlan();
+        QVERIFY(plan.ladder().drop().isVisible() && !plan.ladder().giveUpBox().isVisible());
+        emit plan.ladder().drop().changed({backup});
+        execute();
+        for (const QString& dir : dirs) {
+            QVERIFY(test::logsIn((cluster() + dir).toStdString()) == test::logsIn(backup));
+        }
+    }
+
+    // Nobody has batch 1, only the backup has batch 3, and only the other brokers have batch 5.
+    void givingUpAmongBrokersKeepsWhatABackupOrAPeerHas()
+    {
+        const QString log = u"/orders-1/00000000000000000000.log"_s;
+        const QString backup = bench_->demo() + u"-backup"_s;
+        test::copyTree(cluster().toStdString() + "/kafka-1", backup.toStdString());
+        const test::ByteVector intact = test::readFile((backup + log).toStdString());
+        std::vector<std::uint32_t> starts{0};
+        while (starts.size() < 6) {
+            starts.push_back(starts.back() + 12 + qFromBigEndian<quint32>(&intact.at(starts.back() + 8)));
+        }
+        const auto damage = [&](const QString& logDir, std::initializer_list<std::size_t> batches) {
+            for (const std::size_t batch : batches) {
+                for (const std::size_t position : {100U, 101U, 102U}) {
+                    flipBit(logDir + log, starts[batch] + position);
+                }
+            }
+        };
+        damage(backup, {1, 5});
+        damage(cluster() + u"/kafka-1"_s, {1, 3, 5});
+        damage(cluster() + u"/kafka-2"_s, {1, 3});
+        damage(cluster() + u"/kafka-3"_s, {1, 3});
+        open(cluster());
+        bench_->workspace().pages().planRepairOf({"kafka-1/orders-1"});
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        ui::PlanView& plan = *readyPlan();
+        emit plan.ladder().drop().changed({backup.toStdString() + "/orders-1"});
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        QVERIFY(plan.ladder().giveUpBox().isVisible());
+        plan.ladder().giveUpBox().click();
+        execute();
+        test::ByteVector rest = intact;
+        rest.erase(rest.begin() + starts[1], rest.begin() + starts[2]);
+        for (const QString& broker : {u"/kafka-1"_s, u"/kafka-2"_s, u"/kafka-3"_s}) {
+            test::ByteVector now;
+            for (const auto& segment : test::logsIn((cluster() + broker).toStdString() + "/orders-1")) {
+                now.insert(now.end(), segment.second.begin(), segment.second.end());
+            }
+            QVERIFY2(now == rest, qPrintable(broker));
+        }
+    }
+
+    void aCopyThatIsOpenIsOffered()
+    {
+        const std::string folder = bench_->demo().toStdString() + "-both";
+        test::copyTree(test::fixture("account/pictured") + "/pictured", folder);
+        open(QString::fromStdString(folder));
+        bench_->workspace().pages().planRepairOf({"data/orders-0"});
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        click(u"plan.useReplica"_s);
+        execute();
+        QVERIFY(test::logsIn(folder + "/data/orders-0") == test::logsIn(folder + "/replica/orders-0"));
     }
 
     void aRebuildOpensTheCaseOnlyToReloadIt()
