@@ -237,13 +237,6 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
     part.coverage.undecodedPartitions = 0;
     part.coverage.startKnown = part.outlook.known;
     part.verdict = core::verdictOf(part.findings, part.outlook, part.coverage);
-    for (core::Incident& own : part.verdict.incidents) {
-        for (const core::CaseIncident& incident : part.incidents) {
-            if (own.kind == core::Incident::Kind::Problem && std::ranges::count(incident.findings, own.cause) > 0) {
-                own.severity = std::min(own.severity, incident.first.severity);
-            }
-        }
-    }
     return part;
 }
 

@@ -118,12 +118,6 @@ void Document::endPass(const core::Result<SharedAssessment>& result)
     if (result) {
         own_.assessment = result.value();
         findings_ = own_.assessment->findings;
-        // What the other replicas lack can make a fault worse than its own bytes show, and then it is so on every page.
-        for (const core::Incident& incident : own_.assessment->verdict.incidents) {
-            if (core::Finding& cause = findings_.at(incident.cause); core::isProblem(cause)) {
-                cause.severity = incident.severity;
-            }
-        }
         publishFindings();
     } else {
         takeFindings();

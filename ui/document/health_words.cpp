@@ -64,7 +64,6 @@ QString fullPlace(const core::Finding& finding, std::size_t place)
     if (place < finding.places.size()) {
         facts.push_back(placeText(finding, place));
     }
-    facts.push_back(QString::fromStdString(finding.id));
     facts.removeAll(QString()); // a finding about the whole log dir has no place
     return facts.join(kDot);
 }

@@ -212,6 +212,7 @@ FactList::Facts FindingDetail::factsOf(const core::Finding& finding) const
                 : tr("%1 in total").arg(all));
     }
     facts.emplace_back(tr("Location"), fullPlace(finding, place_));
+    facts.emplace_back(tr("Finding id"), QString::fromStdString(finding.id));
     for (const core::Evidence& evidence : core::labelledEvidence(finding)) {
         if (std::string_view(evidence.key) != "command") {
             facts.emplace_back(localized(evidence.label), localized(evidence.value));
