@@ -139,6 +139,9 @@ void Breadcrumb::refresh()
         lengths.at(i) = crumb.isHidden() ? 0 : QFontMetrics(crumb.shownFont()).horizontalAdvance(texts.at(i)) + 1;
         room -= crumb.isHidden() ? 0 : lengths.at(i) + crumb.frameWidth();
     }
+    if (std::exchange(wholeWidth_, width() - room) != width() - room) {
+        updateGeometry();
+    }
     for (; room < 0 && std::ranges::max(lengths) > 0; ++room) {
         --*std::ranges::max_element(lengths);
     }

@@ -19,6 +19,7 @@ public:
     explicit Breadcrumb(QWidget* parent);
     void setWorkspace(Workspace* workspace); // null: hidden
     void refresh();
+    QSize sizeHint() const override { return {wholeWidth_, 0}; }
 
 private:
     class Crumb;
@@ -30,6 +31,7 @@ private:
 
     QPointer<Workspace> workspace_;
     std::array<Crumb*, 4> crumbs_ = {};
+    int wholeWidth_ = 0; // with no name shortened
 };
 
 } // namespace ui

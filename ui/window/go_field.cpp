@@ -65,7 +65,7 @@ GoField::GoField(ActionRegistry& actions, QWidget* parent)
     , list_(new QListWidget(popup_))
 {
     setObjectName(QStringLiteral("go"));
-    setFixedWidth(scaled(kFieldWidth));
+    setMaximumWidth(scaled(kFieldWidth));
     addAction(icon(QStringLiteral("find"), Tint::Text2), QLineEdit::LeadingPosition);
     keepEscape(this);
     popup_->hide();
@@ -206,7 +206,8 @@ void GoField::say(const QString& sentence, bool failed)
 
 void GoField::fit()
 {
-    setFixedWidth(std::min(scaled(kFieldWidth), window()->width() * 23 / 100));
+    setMinimumWidth(scaled(kFieldWidth / 2)); // it gives way to the breadcrumb
+    setMaximumWidth(scaled(kFieldWidth));
 }
 
 void GoField::setCaseMap(std::shared_ptr<const CaseMap> map, bool ofCase)

@@ -179,7 +179,7 @@ std::vector<ViewSpec> makeViews()
                      .make = make<AdviceView>});
     views.push_back({.id = "move",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Moves"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Move Partitio&ns"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Move Partitions"),
                      .place = ViewPlace::Closable,
                      .forLogDir = true,
                      .make = make<MoveView>});

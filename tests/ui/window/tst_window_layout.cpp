@@ -1,5 +1,7 @@
 // No page clips its text, and panes keep their sizes.
 #include <QDockWidget>
+#include <QMenu>
+#include <QMenuBar>
 #include <QTableWidget>
 #include <QTest>
 #include <QTreeView>
@@ -166,6 +168,45 @@ private Q_SLOTS:
         bench.settle();
         const auto* const button = bench.window().findChild<QWidget*>(u"indexes.rebuild"_s);
         QTRY_COMPARE(button->visibleRegion().boundingRect(), button->rect());
+    }
+
+    void theGoFieldGivesWayToTheBreadcrumb()
+    {
+        test::WindowBench bench;
+        QVERIFY(QDir().rename(bench.orders(), bench.demo() + u"/orders-by-region-0"_s));
+        bench.open(bench.demo() + u"/orders-by-region-0"_s);
+        bench.window().resize(1366, 768);
+        const auto* const topic = bench.window().findChild<QWidget*>(u"crumb.topic"_s);
+        const QWidget* const crumbs = topic->parentWidget();
+        QTRY_VERIFY(bench.window().findChild<QMenuBar*>()->width() < 683); // it shares their row
+        QTRY_VERIFY(crumbs->sizeHint().width() > 0 && crumbs->width() >= crumbs->sizeHint().width());
+    }
+
+    void noMenuRepeatsAMnemonic()
+    {
+        test::WindowBench bench;
+        bench.open(bench.orders());
+        QStringList repeated;
+        const std::function<void(const QWidget&)> visit = [&](const QWidget& menu) {
+            QHash<QKeySequence, QString> taken;
+            for (const QAction* const action : menu.actions()) {
+                const QKeySequence key = QKeySequence::mnemonic(action->text());
+                if (!key.isEmpty() && taken.contains(key)) {
+                    repeated << taken[key] + u" and "_s + action->text();
+                }
+                taken[key] = action->text();
+                if (action->menu() != nullptr) {
+                    visit(*action->menu());
+                }
+            }
+        };
+        const QMenuBar* const bar = bench.window().findChild<QMenuBar*>();
+        for (const auto& [language, first] : {std::pair(u"zh_CN"_s, u"文件(&F)"_s), std::pair(u"en"_s, u"&File"_s)}) {
+            bench.program().preferences().setLanguage(language);
+            QTRY_COMPARE(bar->actions().front()->text(), first);
+            visit(*bar);
+        }
+        QVERIFY2(repeated.isEmpty(), qPrintable(repeated.join(u'\n')));
     }
 
     void tabsStayInPlace()
