@@ -4,9 +4,12 @@
 #include <map>
 
 #include "core/advice/damaged_records.h"
+#include "core/format/index.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
+#include "core/insight/record_range.h"
 #include "core/io/path.h"
+#include "core/report/indexes/index_health.h"
 #include "core/report/sheets/sheet.h"
 
 namespace core {
@@ -55,6 +58,36 @@ void addCorruptRanges(std::vector<HarmedRange>& ranges, const Finding& finding, 
     }
 }
 
+/// A fetch takes the last entry at or below its offset, so a wrong entry concerns the offsets up to the next one.
+/// Empty if the finding does not name all its entries, or if the index cannot be searched.
+std::vector<OffsetSpan> offsetsServedBy(const Finding& finding, const ReportPartition& replica, OffsetSpan segment)
+{
+    const bool namesAll = finding.has(Trait::OffsetIndex) && finding.count == finding.places.size();
+    if (!namesAll || replica.files == nullptr) {
+        return {};
+    }
+    const Result<FileContent> file = openFile(replica.files->partition, finding.file);
+    const OffsetIndexView index(file ? file.value() : FileContent(), *finding.segment);
+    std::vector<Offset> starts(index.entries());
+    for (std::size_t slot = 0; slot < starts.size(); ++slot) {
+        starts[slot] = index.at(slot).offset;
+    }
+    starts.push_back(segment.to);
+    if (!std::ranges::is_sorted(starts) || starts.front() < segment.from) {
+        return {};
+    }
+    const std::size_t entryBytes = entryBytesOf(IndexFile::OffsetIndex);
+    std::vector<OffsetSpan> spans;
+    for (const FindingPlace& place : finding.places) {
+        const std::size_t slot = place.filePos / entryBytes;
+        if (place.length != entryBytes || slot + 1 >= starts.size()) {
+            return {};
+        }
+        spans.push_back({starts[slot], starts[slot + 1]});
+    }
+    return spans;
+}
+
 std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& replica, const TimelineRow& row)
 {
     std::vector<HarmedRange> ranges;
@@ -80,7 +113,11 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
         add(Harm::Diverged, offsetFact(finding, "offset"), row.to);
     } else if (finding.has(Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex) && finding.segment &&
                finding.severity == Severity::Wrong) {
-        add(Harm::BadIndex, std::max(finding.segment->value, row.from), segmentEnd);
+        const OffsetSpan segment{*finding.segment, {segmentEnd}};
+        const std::vector<OffsetSpan> served = offsetsServedBy(finding, replica, segment);
+        for (const OffsetSpan& span : served.empty() ? std::vector{segment} : served) {
+            add(Harm::BadIndex, std::max(span.from.value, row.from), span.to.value);
+        }
     }
     if (replica.start != nullptr && (finding.severity <= Severity::Loss || finding.cost.avoidable)) {
         for (const LostRange& lost : replica.start->lost) {
@@ -117,6 +154,16 @@ Text recordsText(const std::string& partition, const std::vector<HarmedRange>& r
                                 : first.to - first.from == 1 ? "%1, %2"
                                                              : CORE_TEXT("core", "%1, %2 to %3");
     return sentence(pattern, {arg::path(partition), arg::offset(first.from), arg::offset(first.to - 1)});
+}
+
+/// By the records on both sides, since those within may not be found. Empty if the times are unknown or out of order.
+Text writtenText(const PartitionDir& files, const HarmedRange& range)
+{
+    const DamagedRecords times{.writtenAfter = timestampAt(files, {std::max<std::int64_t>(range.from - 1, 0)}, {}),
+                               .writtenBefore = timestampAt(files, {range.to}, {})};
+    const bool inOrder = !times.writtenBefore || times.writtenAfter <= times.writtenBefore;
+    const Text span = inOrder ? timeSpanPhrase(times) : Text();
+    return span.empty() ? span : sentence(CORE_TEXT("core", "written %1"), {arg::text(span)});
 }
 
 bool isIntactElsewhere(const HarmedRange& range, std::span<const TimelineRow> rows)
@@ -307,7 +354,8 @@ std::vector<TimelineRow> timelineRows(const Report& report, const std::string& l
 }
 
 std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<const TimelineRow> harmed,
-                                      std::span<const TimelineRow> all, std::span<const Step> steps)
+                                      std::span<const TimelineRow> all, std::span<const Step> steps,
+                                      const PartitionDir* files)
 {
     for (const Harm harm :
          {Harm::AtRisk, Harm::Missing, Harm::Corrupt, Harm::Diverged, Harm::Blocked, Harm::BadIndex}) {
@@ -326,6 +374,10 @@ std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<co
             ranges = joinedRanges(std::move(ranges));
             FrontPage::Risk risk{harm, partition, recordsText(partition, ranges),
                                  sentence(outlookOf(harm), {arg::text(cell::list(replicas))})};
+            const bool isDated = files != nullptr && ranges.size() == 1 && ranges.front().endKnown;
+            if (const Text written = isDated ? writtenText(*files, ranges.front()) : Text(); !written.empty()) {
+                risk.records = sentence("%1 · %2", {arg::text(risk.records), arg::text(written)});
+            }
             const auto survives = [&](const HarmedRange& range) { return isIntactElsewhere(range, all); };
             addResult(risk, steps, harm != Harm::Missing || std::ranges::all_of(ranges, survives));
             return risk;
@@ -347,7 +399,13 @@ std::vector<FrontPage::Risk> risksOf(const Report& report, const CaseIncident& i
     }
     std::vector<FrontPage::Risk> risks;
     for (const auto& [name, findings] : partitions) {
-        if (auto risk = riskOf(name, paintedRows(report, name, findings), timelineRows(report, name), incident.steps)) {
+        const auto read =
+            std::ranges::find_if(report.partitions, [dir = findings.front()->partition()](const ReportPartition& each) {
+                return each.dir == dir && each.files != nullptr;
+            });
+        const PartitionDir* const files = read != report.partitions.end() ? &read->files->partition : nullptr;
+        if (auto risk =
+                riskOf(name, paintedRows(report, name, findings), timelineRows(report, name), incident.steps, files)) {
             risks.push_back(std::move(*risk));
         }
     }

@@ -25,9 +25,11 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
 /// The same, with corrupt and missing offsets as the accounts have them.
 std::vector<TimelineRow> comparedRows(const SurveyedPartition& survey, std::span<const ReplicaAccount> accounts);
 
-/// The worst in `harmed`; nothing if they have no range. `all` are the replicas with all their damage.
+/// The worst in `harmed`; nothing if they have no range. `all` are the replicas with all their damage. The
+/// `files` of one of them tell when the records were written.
 std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<const TimelineRow> harmed,
-                                      std::span<const TimelineRow> all, std::span<const Step> steps);
+                                      std::span<const TimelineRow> all, std::span<const Step> steps,
+                                      const PartitionDir* files = nullptr);
 
 /// For each partition of the incident, the worst that happens to its records.
 std::vector<FrontPage::Risk> risksOf(const Report& report, const CaseIncident& incident);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/health/first_minutes.h"
+#include "core/health/incident_text.h"
 #include "core/io/path.h"
 #include "core/report/ticket/report_damage.h"
 #include "core/report/ticket/report_page.h"
@@ -126,6 +127,12 @@ FrontPage frontPageOf(const Report& report, const Translate& translate)
     page.hasEvidence = report.length != ReportLength::Short;
     addOutlook(page, verdict.startup, *report.assessment);
     addStory(page, report, translate);
+    const CaseIncident* const first = page.incidents.empty() ? nullptr : &report.assessment->incidents.front();
+    if (first != nullptr && first->repeats.empty() && page.headline == first->title && !page.loss.empty()) {
+        // The title may end with what is lost for good, which has a line of its own here.
+        const auto at = [&report](std::size_t i) -> const Finding& { return report.assessment->findings[i]; };
+        page.headline = page.incidents.front().title = incidentTitle(at, {&first->first});
+    }
     pictured = pictured.empty() && !page.records.empty() ? page.records.front().partition : pictured;
     if (!pictured.empty() && page.replicas.empty()) {
         page.pictured = english(arg::path(pictured));

@@ -6,12 +6,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/case/open_case.h"
 #include "core/report/text/json_writer.h"
 #include "core/report/ticket/report.h"
 #include "core/report/ticket/report_file.h"
 #include "core/report/ticket/report_page.h"
 #include "tests/support/fixtures.h"
 #include "tests/support/partition_builder.h"
+#include "tests/support/paths.h"
 
 using Json = nlohmann::json;
 
@@ -65,6 +67,8 @@ class TestReportPages : public QObject {
 private Q_SLOTS:
     void everyFormTellsTheFinding();
     void theStartIsPredicted();
+    void aWrongIndexEntryConcernsItsOwnOffsets();
+    void theLossIsCountedOnce();
     void payloadsStayOut();
     void namesCannotBreakOut();
     void everyWordCanBeTranslated();
@@ -90,6 +94,21 @@ void TestReportPages::everyFormTellsTheFinding()
     QVERIFY(std::ranges::any_of(findings, [](const Json& finding) {
         return finding["id"] == "batch-crc-mismatch" && finding["segment"] == 49 && finding["filePos"] == 0;
     }));
+}
+
+void TestReportPages::aWrongIndexEntryConcernsItsOwnOffsets()
+{
+    // The wrong entry is for offset 1981, and the next one for 2051.
+    const QString page = markdown(reportOn(test::sourceDir() + "/resources/demo/orders-0"));
+    QVERIFY2(page.contains(QStringLiteral("orders-0, 1981 to 2050 · written 2025-03-04 between ")), qPrintable(page));
+}
+
+void TestReportPages::theLossIsCountedOnce()
+{
+    const core::Case cluster = core::openCase({test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted"}, {}, {});
+    const QString page = markdown(core::makeReport(cluster, {}, {}).value());
+    QVERIFY2(page.contains(QStringLiteral("of events-0. 1,020 records cannot be restored")),
+             qPrintable(page.left(600)));
 }
 
 void TestReportPages::theStartIsPredicted()
