@@ -13,6 +13,7 @@ class TestShellRecent : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void init() { QSettings().clear(); }
+    void cleanup() { QThreadPool::globalInstance()->waitForDone(); }
     void newestFirstAndOnce();
     void keepsTwentyAndThePinned();
     void remembersTheVerdict();
@@ -20,6 +21,7 @@ private Q_SLOTS:
     void preferencesAreKept();
     void badPreferencesAreRefused();
     void resetRestores();
+    void nothingWaitsForTheFile();
 
 private:
     QTemporaryDir settings_;
@@ -111,6 +113,7 @@ void TestShellRecent::preferencesAreKept()
     QCOMPARE(changed.count(), 7);
     preferences.setTheme(Theme::Dark);
     QCOMPARE(changed.count(), 7); // nothing changed
+    QThreadPool::globalInstance()->waitForDone();
     const Preferences again;
     QCOMPARE(again.language(), u"zh_CN"_s);
     QCOMPARE(again.theme(), Theme::Dark);
@@ -147,6 +150,29 @@ void TestShellRecent::resetRestores()
     QCOMPARE(preferences.theme(), Theme::System);
     QCOMPARE(preferences.textPercent(), 100);
     QCOMPARE(Recent().entries().size(), 1); // the list is not a preference
+}
+
+void TestShellRecent::nothingWaitsForTheFile()
+{
+    Recent().opened(u"/a"_s);
+    QThreadPool::globalInstance()->waitForDone();
+    QLockFile busy(QSettings().fileName() + u".lock"_s); // as another process holds it while it writes
+    QVERIFY(busy.tryLock());
+    Recent().opened(u"/b"_s);
+    Recent().remove(u"/a"_s);
+    Preferences().setTextPercent(150);
+    QCOMPARE(Recent().entries().size(), 1);
+    QCOMPARE(Recent().last(), u"/b"_s);
+    QCOMPARE(Preferences().textPercent(), 150);
+    busy.unlock();
+
+    QThreadPool::globalInstance()->waitForDone();
+    QSettings written;
+    QCOMPARE(written.value(u"textPercent"_s).toInt(), 150);
+    QVERIFY(!written.contains(u"recent/2/path"_s));
+    QCOMPARE(written.beginReadArray(u"recent"_s), 1);
+    written.setArrayIndex(0);
+    QCOMPARE(written.value(u"path"_s).toString(), u"/b"_s);
 }
 
 QTEST_GUILESS_MAIN(TestShellRecent)

@@ -453,6 +453,7 @@ void TestStartupView::failureOffersAnotherTry()
     bench.settle();
     QVERIFY(bench.starts().current() != nullptr);
     // Gone before it is predicted.
+    QThreadPool::globalInstance()->waitForDone();
     QSettings().clear();
     bench.starts().setKind(Starts::Kind::Auto);
     bench.settle();

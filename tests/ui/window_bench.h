@@ -14,6 +14,7 @@ class WindowBench {
 public:
     WindowBench()
     {
+        QThreadPool::globalInstance()->waitForDone(); // for the settings of another bench
         QCoreApplication::setApplicationName(QStringLiteral("seglens-test"));
         QCoreApplication::setOrganizationName(QStringLiteral("seglens-test"));
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder_.filePath(QStringLiteral("config")));

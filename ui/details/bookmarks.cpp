@@ -2,12 +2,12 @@
 
 #include <QCryptographicHash>
 #include <QDir>
-#include <QSettings>
 
 #include <algorithm>
 #include <tuple>
 
 #include "ui/document/document.h"
+#include "ui/document/stored_settings.h"
 
 namespace ui {
 
@@ -25,7 +25,7 @@ QString settingsKey(const Document& document, const std::string& dir)
            QString::fromLatin1(QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha1).toHex());
 }
 
-std::vector<Bookmark> bookmarksOf(const Document& document, const std::string& dir, const QSettings& settings)
+std::vector<Bookmark> bookmarksOf(const Document& document, const std::string& dir, const QVariantMap& settings)
 {
     std::vector<Bookmark> all;
     for (const QVariant& stored : settings.value(settingsKey(document, dir)).toMap()) {
@@ -53,14 +53,13 @@ std::vector<Bookmark> bookmarksOf(const Document& document, const std::string& d
 /// Changes one entry, so that two windows do not overwrite each other's bookmarks.
 void storeBookmark(const Document& document, const Selection& place, const QVariantMap& entry)
 {
-    QSettings settings;
     const QString key = settingsKey(document, document.glance().opened.partitionDir);
-    QVariantMap all = settings.value(key).toMap();
+    QVariantMap all = storedSettings().value(key).toMap();
     all.remove(bookmarkId(place));
     if (!entry.isEmpty()) {
         all.insert(bookmarkId(place), entry);
     }
-    all.isEmpty() ? settings.remove(key) : settings.setValue(key, all);
+    all.isEmpty() ? storeSettings({}, {key}) : storeSettings({{key, all}});
 }
 
 } // namespace
@@ -72,7 +71,7 @@ QString bookmarkId(const Selection& place)
 
 std::vector<Bookmark> loadBookmarks(const Document& document)
 {
-    return document.hasGlance() ? bookmarksOf(document, document.glance().opened.partitionDir, QSettings())
+    return document.hasGlance() ? bookmarksOf(document, document.glance().opened.partitionDir, storedSettings())
                                 : std::vector<Bookmark>();
 }
 
@@ -105,7 +104,7 @@ std::vector<core::ReportBookmark> reportBookmarks(const Document& document, std:
         dirs =
             document.isLogDir() ? document.glance().partitionDirs : std::vector{document.glance().opened.partitionDir};
     }
-    const QSettings settings;
+    const QVariantMap settings = storedSettings();
     std::vector<core::ReportBookmark> all;
     for (const std::string& dir : dirs) {
         for (const auto& [place, note] : bookmarksOf(document, dir, settings)) {

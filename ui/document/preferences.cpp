@@ -1,14 +1,14 @@
 #include "ui/document/preferences.h"
 
-#include <QSettings>
-
 #include <algorithm>
+
+#include "ui/document/stored_settings.h"
 
 namespace ui {
 
 namespace {
 
-int intValue(const QSettings& settings, const char* key, int fallback, int least, int most)
+int intValue(const QVariantMap& settings, const char* key, int fallback, int least, int most)
 {
     bool ok = false;
     const int value = settings.value(QLatin1String(key), fallback).toInt(&ok);
@@ -30,7 +30,7 @@ Preferences::Preferences(QObject* parent)
 
 void Preferences::load()
 {
-    const QSettings settings;
+    const QVariantMap settings = storedSettings();
     language_ = settings.value(QStringLiteral("language")).toString();
     theme_ = static_cast<Theme>(intValue(settings, "theme", 0, 0, 2));
     zone_ = static_cast<ZoneChoice>(intValue(settings, "zone", 0, 0, 1));
@@ -45,7 +45,7 @@ void Preferences::load()
 
 void Preferences::store(const char* key, const QVariant& value)
 {
-    QSettings().setValue(QLatin1String(key), value);
+    storeSettings({{QLatin1String(key), value}});
     emit changed();
 }
 
@@ -66,11 +66,12 @@ void Preferences::setHistorySteps(int steps)
 
 void Preferences::reset()
 {
-    QSettings settings;
+    QStringList keys;
     for (const char* key : {"language", "theme", "zone", "textPercent", "bytesPerRow", "fieldTints", "showNormal",
                             "historySteps", "backupFolder", "reopenLast"}) {
-        settings.remove(QLatin1String(key));
+        keys << QLatin1String(key);
     }
+    storeSettings({}, keys);
     load();
     emit changed();
 }

@@ -1,9 +1,10 @@
 #include "ui/document/recent.h"
 
-#include <QSettings>
 #include <QTimeZone>
 
 #include <algorithm>
+
+#include "ui/document/stored_settings.h"
 
 namespace ui {
 
@@ -33,20 +34,25 @@ std::optional<core::Problem> storedProblem(const QStringList& stored)
     return problem;
 }
 
+/// As in an array of QSettings.
+QString recentKey(qsizetype index, const char* member)
+{
+    return QStringLiteral("recent/%1/%2").arg(index + 1).arg(QLatin1String(member));
+}
+
 QList<RecentEntry> load()
 {
-    QSettings settings;
+    const QVariantMap settings = storedSettings();
     QList<RecentEntry> entries;
-    const int count = settings.beginReadArray(QStringLiteral("recent"));
+    const int count = settings.value(QStringLiteral("recent/size")).toInt();
     for (int i = 0; i < count; ++i) {
-        settings.setArrayIndex(i);
         RecentEntry entry;
-        entry.path = settings.value(QStringLiteral("path")).toString();
+        entry.path = settings.value(recentKey(i, "path")).toString();
         entry.opened =
-            QDateTime::fromMSecsSinceEpoch(settings.value(QStringLiteral("opened")).toLongLong(), QTimeZone::utc());
-        entry.pinned = settings.value(QStringLiteral("pinned")).toBool();
-        entry.problem = storedProblem(settings.value(QStringLiteral("problem")).toStringList());
-        entry.whereabouts = settings.value(QStringLiteral("whereabouts")).toMap();
+            QDateTime::fromMSecsSinceEpoch(settings.value(recentKey(i, "opened")).toLongLong(), QTimeZone::utc());
+        entry.pinned = settings.value(recentKey(i, "pinned")).toBool();
+        entry.problem = storedProblem(settings.value(recentKey(i, "problem")).toStringList());
+        entry.whereabouts = settings.value(recentKey(i, "whereabouts")).toMap();
         if (!entry.path.isEmpty()) {
             entries.push_back(entry);
         }
@@ -86,25 +92,22 @@ void Recent::keep(QList<RecentEntry> entries)
                      [](const RecentEntry& a, const RecentEntry& b) { return a.opened > b.opened; });
     qsizetype loose = 0;
     entries.removeIf([&](const RecentEntry& entry) { return !entry.pinned && ++loose > kMostEntries; });
-    QSettings settings;
-    settings.remove(QStringLiteral("recent"));
-    settings.beginWriteArray(QStringLiteral("recent"), static_cast<int>(entries.size()));
+    QVariantMap settings{{QStringLiteral("recent/size"), static_cast<int>(entries.size())}};
     for (int i = 0; i < entries.size(); ++i) {
         const RecentEntry& entry = entries[i];
-        settings.setArrayIndex(i);
-        settings.setValue(QStringLiteral("path"), entry.path);
-        settings.setValue(QStringLiteral("opened"), entry.opened.toMSecsSinceEpoch());
-        settings.setValue(QStringLiteral("pinned"), entry.pinned);
-        settings.setValue(QStringLiteral("whereabouts"), entry.whereabouts);
+        settings.insert(recentKey(i, "path"), entry.path);
+        settings.insert(recentKey(i, "opened"), entry.opened.toMSecsSinceEpoch());
+        settings.insert(recentKey(i, "pinned"), entry.pinned);
+        settings.insert(recentKey(i, "whereabouts"), entry.whereabouts);
         if (const auto& problem = entry.problem) {
-            settings.setValue(QStringLiteral("problem"),
-                              QStringList{QString::fromStdString(problem->id),
-                                          QString::number(static_cast<int>(problem->rating)),
-                                          problem->segment ? QString::number(problem->segment->value) : QString(),
-                                          QString::number(problem->more)});
+            settings.insert(recentKey(i, "problem"),
+                            QStringList{QString::fromStdString(problem->id),
+                                        QString::number(static_cast<int>(problem->rating)),
+                                        problem->segment ? QString::number(problem->segment->value) : QString(),
+                                        QString::number(problem->more)});
         }
     }
-    settings.endArray();
+    storeSettings(settings, {QStringLiteral("recent")});
     emit changed();
 }
 

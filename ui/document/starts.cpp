@@ -1,7 +1,6 @@
 #include "ui/document/starts.h"
 
 #include <QPointer>
-#include <QSettings>
 
 #include <algorithm>
 
@@ -9,6 +8,7 @@
 #include "core/health/account/partial_copy.h"
 #include "core/input/frozen_dir.h"
 #include "ui/document/document.h"
+#include "ui/document/stored_settings.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -297,8 +297,7 @@ void Starts::remember() const
     if (place_.isEmpty()) {
         return;
     }
-    QSettings settings;
-    QStringList entries = settings.value(QStringLiteral("brokers")).toStringList();
+    QStringList entries = storedSettings().value(QStringLiteral("brokers")).toStringList();
     const QString start = place_ + QLatin1Char('\n');
     entries.removeIf([&](const QString& entry) { return entry.startsWith(start); });
     if (line() != foundLine_ || kind_ != Kind::Auto) {
@@ -307,7 +306,7 @@ void Starts::remember() const
                                                     : QStringLiteral("unclean");
         entries.prepend(start + (line() != foundLine_ ? releaseName() : QString()) + QLatin1Char('\n') + kind);
     }
-    settings.setValue(QStringLiteral("brokers"), entries.mid(0, kMostRemembered));
+    storeSettings({{QStringLiteral("brokers"), entries.mid(0, kMostRemembered)}});
 }
 
 void Starts::recall()
@@ -318,7 +317,7 @@ void Starts::recall()
         return;
     }
     const QString start = place_ + QLatin1Char('\n');
-    for (const QString& entry : QSettings().value(QStringLiteral("brokers")).toStringList()) {
+    for (const QString& entry : storedSettings().value(QStringLiteral("brokers")).toStringList()) {
         if (!entry.startsWith(start)) {
             continue;
         }

@@ -5,13 +5,13 @@
 #include <QEvent>
 #include <QMainWindow>
 #include <QMouseEvent>
-#include <QSettings>
 #include <QStyle>
 #include <QTimer>
 
 #include <algorithm>
 #include <utility>
 
+#include "ui/document/stored_settings.h"
 #include "ui/look/fonts.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
@@ -435,22 +435,22 @@ void WindowLayout::reset()
 
 void WindowLayout::save()
 {
-    QSettings settings;
-    settings.setValue(QStringLiteral("window/geometry"), window_->saveGeometry());
-    settings.setValue(QStringLiteral("window/timelineLanes"), timelineFull_ ? int{*timelineFull_} : -1);
-    settings.setValue(QStringLiteral("panes/filesWidth"), filesWidth_);
-    settings.setValue(QStringLiteral("panes/bottomHeight"), bottomHeight_);
-    settings.setValue(QStringLiteral("panes/fieldsWidth"), fieldsWidth_);
-    settings.remove(QStringLiteral("docks"));
+    QVariantMap settings;
+    settings.insert(QStringLiteral("window/geometry"), window_->saveGeometry());
+    settings.insert(QStringLiteral("window/timelineLanes"), timelineFull_ ? int{*timelineFull_} : -1);
+    settings.insert(QStringLiteral("panes/filesWidth"), filesWidth_);
+    settings.insert(QStringLiteral("panes/bottomHeight"), bottomHeight_);
+    settings.insert(QStringLiteral("panes/fieldsWidth"), fieldsWidth_);
     for (auto wish = wishes_.constBegin(); wish != wishes_.constEnd(); ++wish) {
-        settings.setValue(QStringLiteral("docks/%1").arg(wish.key().isEmpty() ? QStringLiteral("none") : wish.key()),
-                          QStringList(wish.value().begin(), wish.value().end()));
+        settings.insert(QStringLiteral("docks/%1").arg(wish.key().isEmpty() ? QStringLiteral("none") : wish.key()),
+                        QStringList(wish.value().begin(), wish.value().end()));
     }
+    storeSettings(settings, {QStringLiteral("docks")});
 }
 
 void WindowLayout::restore()
 {
-    QSettings settings;
+    const QVariantMap settings = storedSettings();
     const QByteArray geometry = settings.value(QStringLiteral("window/geometry")).toByteArray();
     if (!geometry.isEmpty()) {
         window_->restoreGeometry(geometry);
@@ -460,13 +460,12 @@ void WindowLayout::restore()
     filesWidth_ = qBound(0, settings.value(QStringLiteral("panes/filesWidth")).toInt(), 800);
     bottomHeight_ = qBound(0, settings.value(QStringLiteral("panes/bottomHeight")).toInt(), 1200);
     fieldsWidth_ = qBound(0, settings.value(QStringLiteral("panes/fieldsWidth")).toInt(), 1600);
-    settings.beginGroup(QStringLiteral("docks"));
-    const QStringList pages = settings.childKeys();
-    for (const QString& page : pages) {
-        const QStringList shown = settings.value(page).toStringList();
+    const QString group = QStringLiteral("docks/");
+    for (auto wish = settings.lowerBound(group); wish != settings.end() && wish.key().startsWith(group); ++wish) {
+        const QString page = wish.key().mid(group.size());
+        const QStringList shown = wish.value().toStringList();
         wishes_.insert(page == QLatin1String("none") ? QString() : page, QSet<QString>(shown.begin(), shown.end()));
     }
-    settings.endGroup();
 }
 
 bool WindowLayout::isLoaded() const

@@ -178,6 +178,7 @@ private Q_SLOTS:
                    QString::fromLatin1(QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha1).toHex());
         };
         const QSettings stored(QString::fromStdString(test::dataDir() + "/stored/seglens.conf"), QSettings::IniFormat);
+        QThreadPool::globalInstance()->waitForDone();
         QSettings().setValue(keyOf(e.orders()), stored.value(keyOf(u"/tmp/seglens-0.1/demo/orders-0"_s)));
         e.open(e.orders());
         e.press(Qt::Key_5, Qt::ControlModifier | Qt::ShiftModifier);

@@ -1,0 +1,106 @@
+#include "ui/document/stored_settings.h"
+
+#include <QSettings>
+#include <QThreadPool>
+
+#include <mutex>
+#include <utility>
+#include <vector>
+
+namespace ui {
+
+namespace {
+
+class SettingsStore {
+public:
+    static SettingsStore& instance()
+    {
+        static SettingsStore store;
+        return store;
+    }
+
+    QVariantMap read()
+    {
+        const std::scoped_lock lock(mutex_);
+        refresh();
+        return values_;
+    }
+
+    void change(const QVariantMap& values, const QStringList& removed)
+    {
+        const std::scoped_lock lock(mutex_);
+        refresh();
+        for (const QString& group : removed) {
+            values_.removeIf([&group, below = QString(group + u'/')](QVariantMap::iterator each) {
+                return each.key() == group || each.key().startsWith(below);
+            });
+        }
+        values_.insert(values);
+        waiting_.push_back({values, removed});
+        if (!std::exchange(writing_, true)) {
+            QThreadPool::globalInstance()->start([this] { writeAll(); });
+        }
+    }
+
+private:
+    struct Change {
+        QVariantMap values;
+        QStringList removed;
+    };
+
+    /// Another process may have changed the file.
+    void refresh()
+    {
+        if (writing_) {
+            return;
+        }
+        const QSettings settings;
+        values_.clear();
+        for (const QString& key : settings.allKeys()) {
+            values_.insert(key, settings.value(key));
+        }
+    }
+
+    std::vector<Change> takeWaiting()
+    {
+        const std::scoped_lock lock(mutex_);
+        writing_ = !waiting_.empty();
+        return std::exchange(waiting_, {});
+    }
+
+    void writeAll()
+    {
+        QThreadPool::globalInstance()->releaseThread(); // Qt paints with this pool too
+        for (std::vector<Change> changes = takeWaiting(); !changes.empty(); changes = takeWaiting()) {
+            QSettings settings;
+            for (const Change& each : changes) {
+                for (const QString& group : each.removed) {
+                    settings.remove(group);
+                }
+                for (auto value = each.values.begin(); value != each.values.end(); ++value) {
+                    settings.setValue(value.key(), value.value());
+                }
+            }
+        }
+        QThreadPool::globalInstance()->reserveThread();
+    }
+
+    std::mutex mutex_;
+    QVariantMap values_;
+    std::vector<Change> waiting_;
+    bool writing_ = false;
+};
+
+} // namespace
+
+QVariantMap storedSettings()
+{
+    return SettingsStore::instance().read();
+}
+
+void storeSettings(const QVariantMap& values, const QStringList& removed)
+{
+    SettingsStore::instance().change(values, removed);
+}
+
+} // namespace ui
