@@ -7,6 +7,7 @@
 #include "core/input/brokers.h"
 #include "core/input/lone_file.h"
 #include "core/input/text_conversion.h"
+#include "core/io/path_status.h"
 #include "core/segment/open_copy.h"
 #include "core/segment/open_folder_archives.h"
 #include "core/segment/open_paste.h"
@@ -212,14 +213,42 @@ Opened chooseInFolder(const Opened& literal, const std::string& path, const Foun
     return withoutData(path, describeForeignLayout(found.layout, path, found.layoutExample));
 }
 
+/// The directories that a search has entered, by where their links lead.
+class RealDirs {
+public:
+    explicit RealDirs(const Directory& top)
+        : top_(top)
+    {
+    }
+
+    /// False if it is known. Resolving a path takes a system call for each of its parts, so siblings share that.
+    bool insert(const std::string& dir)
+    {
+        const std::string path = top_.displayPath(dir);
+        const std::size_t name = dir.rfind('/') + 1;
+        if (std::exchange(parent_, dir.substr(0, name)) != dir.substr(0, name) || !realParent_) {
+            realParent_ = realPath(top_.displayPath(parent_));
+        }
+        const std::optional<PathStatus> own = linkStatusOf(path);
+        const bool plain = !dir.empty() && realParent_ && own && own->kind == PathKind::Directory;
+        return known_.insert(plain ? joinPath(*realParent_, dir.substr(name)) : realPath(path).value_or(dir)).second;
+    }
+
+private:
+    const Directory& top_;
+    std::string parent_;
+    std::optional<std::string> realParent_;
+    std::set<std::string> known_;
+};
+
 Result<Opened> searchFolder(const Opened& literal, const std::string& path, const RunContext& context)
 {
     const auto top = diskDirectory(literal.directory->displayPath(literal.partitionDir), false);
-    std::set<std::string> visited;
+    RealDirs visited(*top);
     std::vector<std::string> archivePaths;
     FoundData found = findKafkaData(
         [&](const std::string& dir) {
-            const bool isNew = visited.insert(realPath(top->displayPath(dir)).value_or(dir)).second;
+            const bool isNew = visited.insert(dir);
             Result<std::vector<DirEntry>> entries = isNew ? top->names(dir) : std::vector<DirEntry>();
             for (std::size_t i = 0; entries && i < entries.value().size(); ++i) {
                 if (const DirEntry& entry = entries.value()[i];

@@ -7,6 +7,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/last_indexed.h"
 #include "core/input/frozen_dir.h"
+#include "core/input/log_dir_set.h"
 #include "core/io/disk_file.h"
 #include "core/io/path_status.h"
 #include "core/segment/nested_data.h"
@@ -422,6 +423,9 @@ Result<LogDirListing> listLogDir(const Directory& directory)
     if (!entries) {
         return entries.error();
     }
+    // A set lists what this function has found in its members, unless the user named single directories.
+    const auto* const set = dynamic_cast<const LogDirSet*>(&directory);
+    const bool known = set != nullptr && std::ranges::none_of(set->members(), &LogDirSet::Member::partial);
     LogDirListing listing;
     for (const DirEntry& entry : entries.value()) {
         if (entry.kind != EntryKind::Directory || entry.name == kIndexCacheDir) {
@@ -429,8 +433,8 @@ Result<LogDirListing> listLogDir(const Directory& directory)
         }
         const bool parses = parsePartitionDirName(entry.name).has_value();
         const bool isPartition =
-            (parses || holdsSegments(directory, entry.name)) &&
-            (isOrdinaryPartition(directory, entry.name) || !isLogDirContainer(directory, entry.name));
+            known || ((parses || holdsSegments(directory, entry.name)) &&
+                      (isOrdinaryPartition(directory, entry.name) || !isLogDirContainer(directory, entry.name)));
         if (isPartition) {
             listing.partitionDirs.push_back(entry.name);
         }
