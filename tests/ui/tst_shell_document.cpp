@@ -411,6 +411,10 @@ void TestShellDocument::changesOnDiskAreNoticed()
     Document logDir(demo);
     settle(logDir);
     QSignalSpy rootChanged(&logDir, &Document::filesChanged);
+    QVERIFY(QFile::resize(demo + u"/recovery-point-offset-checkpoint"_s, 1));
+    QVERIFY(rootChanged.wait(10'000));
+    logDir.reload();
+    settle(logDir);
     QVERIFY(QFile::remove(demo + u"/recovery-point-offset-checkpoint"_s));
     QVERIFY(rootChanged.wait(10'000));
 }

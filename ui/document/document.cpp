@@ -143,6 +143,27 @@ bool sameFiles(const std::vector<core::NamedFile>& known, const std::vector<core
     return file == known.end();
 }
 
+/// Asks only about the files: there may be thousands of partitions beside them, and closing waits for the answer.
+bool hasRootChanged(const core::Directory& logDir, const core::RootState& root)
+{
+    auto entries = logDir.names({});
+    if (!entries) {
+        return true;
+    }
+    std::erase_if(entries.value(), [](const core::DirEntry& entry) { return entry.kind != core::EntryKind::File; });
+    if (entries.value().size() != root.files.size()) {
+        return true;
+    }
+    for (core::DirEntry& entry : entries.value()) {
+        const auto found = logDir.find(entry.name);
+        if (!found || !found.value()) {
+            return true;
+        }
+        entry = *found.value();
+    }
+    return !sameFiles(root.files, entries.value());
+}
+
 } // namespace
 
 bool hasChanged(const core::PartitionDir& partition)
@@ -610,11 +631,8 @@ void Document::lookForChanges()
     run<bool>(
         this, QStringLiteral("changes"), QString(),
         [glance = glance_](const core::RunContext&) -> core::Result<bool> {
-            if (glance->partition != nullptr) {
-                return hasChanged(*glance->partition);
-            }
-            const auto entries = glance->opened.directory->list({});
-            return !entries || !sameFiles(glance->root->files, entries.value());
+            return glance->partition != nullptr ? hasChanged(*glance->partition)
+                                                : hasRootChanged(*glance->opened.directory, *glance->root);
         },
         [this](const core::Result<bool>& result) {
             if (result && result.value() && !changeReported_ && !isWriting()) {

@@ -59,8 +59,11 @@ void PartitionsModel::setContext(std::shared_ptr<const core::ClusterState> clust
     empty_.clear();
     for (std::size_t i = 0; assessment != nullptr && i < assessment->findings.size(); ++i) {
         const core::Finding& finding = assessment->findings[i];
+        if (!core::isProblem(finding)) {
+            continue;
+        }
         noteEmptyBroker(finding);
-        if (!core::isProblem(finding) || finding.partition().empty() || map_->replicaOf(finding) != nullptr) {
+        if (finding.partition().empty() || map_->replicaOf(finding) != nullptr) {
             continue;
         }
         for (std::size_t broker = 0; broker < map_->brokers.size(); ++broker) {
@@ -75,7 +78,7 @@ void PartitionsModel::setContext(std::shared_ptr<const core::ClusterState> clust
 void PartitionsModel::noteEmptyBroker(const core::Finding& finding)
 {
     const auto named = finding.evidence.find("folder") ? finding.sentence.args.find("broker") : std::nullopt;
-    if (!named || named->nested == nullptr || cluster_ == nullptr || !core::isProblem(finding)) {
+    if (!named || named->nested == nullptr || cluster_ == nullptr) {
         return;
     }
     for (const auto& [node, registration] : cluster_->quorum.brokers) {
