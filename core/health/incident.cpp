@@ -292,4 +292,12 @@ bool provesMissingRecords(const Finding& finding)
     return (finding.cost.acknowledged || showsMissingRecords(finding)) && !finding.has(Trait::HealedByQuorum);
 }
 
+std::optional<std::int64_t> acknowledgedInCorruptEnd(const Finding& finding)
+{
+    if (!finding.has(Trait::CorruptTail) || !finding.evidence.find("highWatermark")) {
+        return std::nullopt;
+    }
+    return finding.evidence.find("lostOffsets").value_or(TextArg()).number;
+}
+
 } // namespace core

@@ -35,5 +35,8 @@ std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<co
 bool isProblem(const Finding& finding);
 /// The finding shows that records are missing which only another replica or a backup can supply.
 bool provesMissingRecords(const Finding& finding);
+/// For corrupt bytes that end a log, how many of their offsets lie below the high watermark. Nothing for other
+/// findings, or if no high watermark is known.
+std::optional<std::int64_t> acknowledgedInCorruptEnd(const Finding& finding);
 
 } // namespace core

@@ -162,12 +162,11 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
                     static_cast<std::int64_t>(std::min<std::uint64_t>(discarded, INT64_MAX))};
     }
     // The account calls the offsets behind corrupt bytes corrupt, and the title must not call them missing.
-    if (const auto behind = factOf(cause, "lostOffsets");
-        behind && cause.has(Trait::CorruptTail) && factOf(at(incident.fix), "highWatermark")) {
+    if (const auto corrupt = acknowledgedInCorruptEnd(cause); corrupt > 0 && !at(incident.fix).has(Trait::Replicas)) {
         return Text{{CORE_TEXT_N("core", "%n acknowledged records at the end of %1 are corrupt."),
                      "%n acknowledged record at the end of %1 is corrupt."},
                     {partition},
-                    behind->number};
+                    *corrupt};
     }
     std::optional<Text> missing = catalogueTitle(at(incident.fix));
     return missing ? missing : familyTitle(cause);
