@@ -104,13 +104,12 @@ std::vector<PartitionDir> metadataPartitionsIn(const std::shared_ptr<const Direc
 }
 
 /// From offset 0 up to its high watermark. Only then does a missing event prove that there was none.
-bool hasAllRecords(const PartitionDir& partition)
+bool hasAllRecords(const PartitionDir& partition, const RootState& root)
 {
-    const auto root = readRoot(*partition.directory);
-    if (!root || partition.segments.empty() || partition.segments.front().base != Offset{0}) {
+    if (partition.segments.empty() || partition.segments.front().base != Offset{0}) {
         return false;
     }
-    const auto committed = root.value()->highWatermarks.find(partition.name->topic, partition.name->partition);
+    const auto committed = root.highWatermarks.find(partition.name->topic, partition.name->partition);
     return committed && glanceLogEnd(partition) >= committed;
 }
 
@@ -127,9 +126,11 @@ bool readUploadEvents(const PartitionDir& partition, const RunContext& context, 
 
 void RemoteUploads::read(const std::shared_ptr<const Directory>& logDir, const RunContext& context)
 {
-    for (const PartitionDir& partition : metadataPartitionsIn(logDir)) {
+    const std::vector<PartitionDir> partitions = metadataPartitionsIn(logDir);
+    const Result<std::shared_ptr<const RootState>> root = partitions.empty() ? Error{} : readRoot(*logDir);
+    for (const PartitionDir& partition : partitions) {
         if (UploadEvents events; readUploadEvents(partition, context, events)) {
-            if (hasAllRecords(partition)) {
+            if (root && hasAllRecords(partition, *root.value())) {
                 read_.insert(partition.dir);
             }
             for (const auto& [key, offset] : events.uploaded) {
