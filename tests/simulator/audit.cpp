@@ -499,6 +499,7 @@ private:
         std::set<std::tuple<std::string, std::int64_t, std::int32_t>> ends;
         bool hasOpenTransaction = false;
         bool hasLostItsRecords = false; // one of those
+        bool awaitsUpload = false;
         for (const int broker : partition.replicas) {
             const Log log = loadLog(damaged_.files, broker, partition).log;
             ends.emplace(log.topicId, log.end, log.epochAt(log.end - 1));
@@ -508,11 +509,13 @@ private:
             hasLostItsRecords = hasLostItsRecords || std::ranges::any_of(log.producers, [&log](const auto& each) {
                                     return each.second.openSince >= 0 && each.second.openSince < log.start;
                                 });
+            awaitsUpload = awaitsUpload || (log.remote && log.uploadedEnd() < log.segments.back().base);
         }
         const bool lacksReplicas = partition.leader < 0 || partition.isr.size() < partition.replicas.size();
         const std::pair<const char*, bool> truths[] = {{"replica-", ends.size() > 1},
                                                        {"txn-open-", hasOpenTransaction},
                                                        {"psnap-open-txn-stale", hasLostItsRecords},
+                                                       {"tiered-segment-not-uploaded", awaitsUpload},
                                                        {"described-", lacksReplicas},
                                                        {"cluster-", lacksReplicas}};
         return std::ranges::any_of(truths,

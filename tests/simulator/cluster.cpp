@@ -210,12 +210,29 @@ private:
             }
             Log* leader = logOf(i, partition.leader);
             if (leader != nullptr && !leader->epochs.contains(partition.leaderEpoch)) {
-                leader->beginEpoch(partition.leaderEpoch, leader->end);
-                for (auto& [time, entry] : ledger_) {
-                    if (entry.topicId == partition.topicId && entry.offset >= leader->start) {
-                        entry.current = leader->epochAt(entry.offset) == entry.epoch;
-                    }
-                }
+                beginEpoch(*leader, partition.leaderEpoch);
+            }
+        }
+    }
+
+    /// The leader's epochs are cut at its log start. Below that, it has the history that its oldest epoch continued.
+    void beginEpoch(Log& leader, std::int32_t epoch)
+    {
+        const std::int32_t oldest = leader.epochs.empty() ? -1 : leader.epochs.begin()->first;
+        const auto inherited = histories_.find({leader.topicId, oldest});
+        leader.beginEpoch(epoch, leader.end);
+        std::set<std::int64_t>& history = histories_[{leader.topicId, epoch}];
+        for (auto& [time, entry] : ledger_) {
+            if (entry.topicId != leader.topicId) {
+                continue;
+            }
+            if (const std::int32_t known = leader.epochAt(entry.offset); known >= 0) {
+                entry.current = known == entry.epoch;
+            } else if (inherited != histories_.end()) {
+                entry.current = entry.epoch == oldest || inherited->second.contains(time);
+            }
+            if (entry.current) {
+                history.insert(time);
             }
         }
     }
@@ -746,6 +763,8 @@ private:
     std::vector<Broker> brokers_;
     std::vector<Topic> topics_;
     Ledger ledger_;
+    /// By topic ID and leader epoch, the entries that were current when it began.
+    std::map<std::pair<std::string, std::int32_t>, std::set<std::int64_t>> histories_;
     std::vector<Backup> backups_;
     std::map<std::string, std::int64_t> deletedBelow_;
     std::optional<Metadata> described_; // ZooKeeper can only be asked while a broker runs

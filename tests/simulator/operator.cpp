@@ -208,8 +208,8 @@ public:
             }
             session_.after = problemsOf(answer);
             const std::string scope = answer.value("cluster", answer.value("verdict", Json())).dump();
-            session_.uncompared =
-                view_ != "files" && std::regex_search(scope, std::regex("not by content|were not compared"));
+            static const std::regex uncompared("not by content|were not compared");
+            session_.uncompared = session_.sawOneReplica || (view_ != "files" && std::regex_search(scope, uncompared));
         } catch (const Failed& failure) {
             session_.after = session_.reported;
             note(failure);
@@ -243,11 +243,13 @@ private:
         return output;
     }
 
-    /// Exit code 1 means that problems remain.
+    /// Exit code 1 means that problems remain. A check also answers if one of its folders is an empty disk.
     std::string run(const Words& arguments) const
     {
         const Output output = seglens(arguments);
-        if (output.code != 0 && output.code != 1) {
+        const auto says = [&output](const char* words) { return output.out.find(words) != std::string::npos; };
+        const bool answers = output.code == 3 && says("contains no Kafka data") && says("\"verdict\"");
+        if (output.code != 0 && output.code != 1 && !answers) {
             const Json error = Json::parse(output.out, nullptr, false);
             throw Failed(fmt::format("{} exits with {}: {}{}", arguments[0], output.code, output.err,
                                      error.contains("error") ? error["error"].dump() : ""));
