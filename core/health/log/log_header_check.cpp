@@ -193,7 +193,7 @@ std::optional<Offset> LogHeaderCheck::rightBase(const Suspect& suspect, std::opt
                                                                            : std::nullopt;
     }
     std::optional<Offset> only;
-    for (int bit = 0; bit < 63; ++bit) {
+    for (int bit = 0; bit < 64; ++bit) {
         const Offset value{header.baseOffset.value ^ (std::int64_t{1} << bit)};
         const bool fits = nextBase ? value >= suspect.expected && value + delta < *nextBase && value + delta >= value
                                    : value == suspect.expected;
