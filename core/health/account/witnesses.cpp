@@ -7,6 +7,7 @@
 
 #include "core/base/byte_cursor.h"
 #include "core/base/kafka_names.h"
+#include "core/insight/local_replicas.h"
 #include "core/insight/record_range.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/setting_value.h"
@@ -48,6 +49,16 @@ bool keepsItsFirstOffset(const Circumstances& known)
 {
     const bool topicKnown = known.policy.known && known.tiered == Tri::No;
     return topicKnown && known.policy.compacts && !known.policy.deletes;
+}
+
+/// A broker renames the segments that it deletes, and removes them a minute later. Its leader epochs follow within
+/// moments, so they can only lag while such files are there.
+bool mayBeDeleting(const PartitionDir& partition, const Circumstances& known)
+{
+    const bool serves = liveKeyOf(partition.name) && partition.dir != kClusterMetadataDir;
+    return !serves || known.run == Circumstances::Run::Running ||
+           std::ranges::count(partition.files, FileState::Deleted,
+                              [](const NamedFile& file) { return file.name.state; }) > 0;
 }
 
 bool hasLogFile(const PartitionDir& partition, Offset base)
@@ -212,7 +223,10 @@ Beginning beginningOf(const PartitionDir& partition, const Circumstances& known)
     } else if (known.run == Run::Unknown) {
         missing.unless = AccountRange::Unless::NotCopied;
     } else if (!closed && !keepsItsFirstOffset(known)) {
-        return {first, {}, untiered};
+        if (!untiered || mayBeDeleting(partition, known)) {
+            return {first, {}, untiered};
+        }
+        missing.inferred = true; // file.delete.delay.ms can be 0
     }
     return {claimed, {std::move(missing)}, untiered};
 }
@@ -220,14 +234,21 @@ Beginning beginningOf(const PartitionDir& partition, const Circumstances& known)
 bool keepsFirstSegment(const PartitionDir& partition, const Settings& settings, TimestampMs now)
 {
     const CleanupPolicy policy = cleanupPolicyOf(partition, settings);
-    if (partition.segments.empty() || partition.logStartCheckpoint > partition.segments.front().base) {
+    if (partition.segments.empty()) {
         return false;
     }
     const Segment& first = partition.segments.front();
-    const TimestampMs newest = glanceSegment(partition, first).lastTimestamp.value_or(TimestampMs{first.log.mtimeMs});
-    // Another replica may have rolled at other offsets, so only limits that are far away count.
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    if (partition.logStartCheckpoint > std::max(first.base, epochs.empty() ? Offset{} : epochs.front().startOffset)) {
+        return false; // its leader epochs do not show which records were deleted
+    }
+    const SegmentGlance glance = glanceSegment(partition, first);
+    const TimestampMs newest = glance.lastTimestamp.value_or(TimestampMs{first.log.mtimeMs});
+    // Another replica may have rolled at other offsets, so only limits that are far away count, or that even the first
+    // batch keeps.
     const std::int64_t mostBytes = givenNumber(settings, {"retention.bytes", "log.retention.bytes"}).value_or(-1);
-    const bool young = policy.retentionMs < 0 || now - newest < policy.retentionMs / 2;
+    const bool young = policy.retentionMs < 0 || now - newest < policy.retentionMs / 2 ||
+                       (glance.firstTimestamp && now - *glance.firstTimestamp < policy.retentionMs);
     const bool small = mostBytes < 0 || partition.logBytes() < static_cast<std::uint64_t>(mostBytes);
     return !policy.deletes || (young && small);
 }

@@ -45,6 +45,9 @@ const CheckRow kSegmentSetRows[] = {
                    .message = {CORE_TEXT(
                        "core", "Earlier segments are missing: the first segment starts at offset {firstBase}, but "
                                "leader epoch {epoch} still starts at offset {firstEpochStart}.")}},
+                  {.variant = "after-crash",
+                   .confirm = {CORE_TEXT("core", "Confirm in the broker's log that it was not deleting these segments "
+                                                 "at the moment when it stopped.")}},
                   {.variant = "unless",
                    .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing, unless only the "
                                                  "newest segments were copied or the topic is tiered.")},

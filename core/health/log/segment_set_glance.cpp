@@ -45,6 +45,9 @@ void reportStart(CheckContext& context)
     } else {
         const EpochEntry& entry = partition.leaderEpochs->entries.front();
         finding.variant("leader-epoch").fact("epoch", entry.epoch).fact("firstEpochStart", entry.startOffset);
+        if (range->inferred) {
+            finding.variant("after-crash");
+        }
     }
     if (range->unless != AccountRange::Unless::Nothing) {
         finding.variant("unless").severity = Severity::Info;

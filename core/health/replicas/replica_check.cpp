@@ -65,16 +65,16 @@ OffsetSet correctableOffsets(const SurveyedPartition& surveyed)
     return correctable;
 }
 
-/// Retention has deleted nothing since. Copying can only make the files of a stopped broker look newer.
-TimestampMs lastRunAmong(const std::vector<ReplicaFiles>& replicas, TimestampMs now)
+/// Retention has deleted nothing since. Copying can only make the files of a stopped broker look newer, and a running
+/// one writes its high watermarks every few seconds.
+TimestampMs lastRunAmong(const std::vector<ReplicaFiles>& replicas)
 {
     TimestampMs last{0};
     for (const ReplicaFiles& replica : replicas) {
-        if (replica.files.root->lock == LockState::Held) {
-            return now;
-        }
         for (const NamedFile& file : replica.files.root->files) {
-            last = std::max(last, TimestampMs{file.entry.mtimeMs});
+            if (file.name.kind != FileKind::Lock) { // other programs take it too
+                last = std::max(last, TimestampMs{file.entry.mtimeMs});
+            }
         }
     }
     return last;
@@ -246,7 +246,7 @@ private:
         const bool anyStartInDoubt = std::ranges::any_of(all, [](const ReplicaFiles& each) {
             return each.files.root->lock == LockState::Held || hasLostItsEpochs(each.files);
         });
-        const TimestampMs retainedUntil = anyStartInDoubt ? lastRunAmong(all, context_.clock()) : TimestampMs{};
+        const TimestampMs retainedUntil = anyStartInDoubt ? lastRunAmong(all) : TimestampMs{};
         if (earlier != nullptr && earlier->onlyCopied && !options.compacted) { // copies need no comparison
             const SurveyedPartition* const before = earlier->surveys.find({places.front().logDir, dir});
             options.digested = before != nullptr && agreesInContent(*before) ? before->digested : options.digested;
@@ -292,9 +292,12 @@ private:
         return known->second;
     }
 
-    /// Those in the offsets that no replica has, as the first replica that lacks any sees them.
+    /// Those in the offsets that no replica has, as the first replica that lacks any sees them. The others may have
+    /// further transactions, and count where they know the offset of the marker.
     std::vector<LostMarker> lostMarkersOf(const SurveyedPartition& surveyed) const
     {
+        std::vector<LostMarker> all;
+        bool isFirst = true;
         for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
             const std::vector<OffsetSpan>& lost = surveyed.comparison.needs[i].lost;
             if (lost.empty() || !surveyed.partition.replicas[i].transactional) {
@@ -304,10 +307,13 @@ private:
             for (const OffsetSpan& span : lost) {
                 search.givenUp.push_back({span.from, span.to});
             }
-            Result<std::vector<LostMarker>> markers = findLostMarkers(surveyed.files[i].files, search, context_);
-            return markers ? std::move(markers).value() : std::vector<LostMarker>();
+            if (const auto markers = findLostMarkers(surveyed.files[i].files, search, context_)) {
+                std::ranges::copy_if(markers.value(), std::back_inserter(all),
+                                     [isFirst](const LostMarker& each) { return isFirst || each.exactOffset; });
+            }
+            isFirst = false;
         }
-        return {};
+        return all;
     }
 
     std::vector<std::string> groupsIn(const SurveyedPartition& surveyed) const

@@ -351,8 +351,10 @@ void confirmBeginnings(std::vector<ReplicaState>& replicas)
         Offset from = replica.start;
         for (const ReplicaState& other : replicas) {
             if (replica.claimedStart && other.keepsItsStart && other.topicId == replica.topicId &&
-                other.start <= *replica.claimedStart && other.end >= replica.start) {
-                from = std::min(from, *replica.claimedStart);
+                other.end >= replica.start) {
+                // DeleteRecords moves the first leader epoch, and can leave the segment.
+                const Offset undeleted = other.epochs.empty() ? other.start : other.epochs.front().startOffset;
+                from = std::min(from, std::max({*replica.claimedStart, other.start, undeleted}));
             }
         }
         if (from < replica.start) {

@@ -100,6 +100,7 @@ private Q_SLOTS:
     void baseOffsetAfterZeros();
     void interruptedSwapIsNoGap();
     void firstSegmentIsMissing();
+    void firstSegmentIsMissingAfterCrash();
     void tieredStorageStartsLater();
     void lastSegmentIsMissing();
     void snapshotTellsOfMore();
@@ -342,6 +343,18 @@ void TestHealthOffsets::firstSegmentIsMissing()
     const Checked mark = run(logs);
     QCOMPARE(text(mark.serious()), text("seg-first-missing:loss"));
     QCOMPARE(text(evidence(mark.only("seg-first-missing"), "highWatermark")), text("15"));
+}
+
+void TestHealthOffsets::firstSegmentIsMissingAfterCrash()
+{
+    Logs logs(false);
+    const ByteVector first = logs.log(0);
+    logs.dropSegment(0);
+    const Checked byHand = run(logs);
+    QCOMPARE(text(byHand.serious()), text("seg-first-missing:loss"));
+    QVERIFY(byHand.only("seg-first-missing").inferred);
+    logs.files[kDir + "/" + segmentName(0, ".log.deleted")] = first;
+    QVERIFY(run(logs).only("seg-first-missing").harmless);
 }
 
 void TestHealthOffsets::tieredStorageStartsLater()
