@@ -122,7 +122,7 @@ private:
     std::optional<Deed> onLog(const Finding& finding) const;
     std::optional<Deed> onIndex(const Finding& finding) const;
     std::optional<Deed> onAny(const Finding& finding) const;
-    std::optional<Deed> onEpochs() const;
+    std::optional<Deed> onEpochs(const Finding& finding) const;
 
     const PartitionStart& start_;
     std::uint64_t intact_;
@@ -201,14 +201,15 @@ std::optional<PartitionActions::Deed> PartitionActions::onIndex(const Finding& f
                          {arg::offset(finding.segment->value)})};
 }
 
-std::optional<PartitionActions::Deed> PartitionActions::onEpochs() const
+std::optional<PartitionActions::Deed> PartitionActions::onEpochs(const Finding& finding) const
 {
     for (const StartOp op :
          {StartOp::EpochDrop, StartOp::EpochAdd, StartOp::EpochClamp, StartOp::EpochWrite, StartOp::EpochRewrite}) {
         const StartAction* const action = find(op);
         const bool written = action != nullptr && (op != StartOp::EpochWrite || !action->epochs.empty());
         if (written) {
-            return Deed{BrokerEffect::Repairs,
+            const bool worse = finding.effect == BrokerEffect::MakesWorse; // the local batches do not show them all
+            return Deed{worse ? BrokerEffect::MakesWorse : BrokerEffect::Repairs,
                         sentence(CORE_TEXT("core", "Startup rewrites leader-epoch-checkpoint."))};
         }
     }
@@ -260,7 +261,7 @@ std::optional<PartitionActions::Deed> PartitionActions::deedOn(const Finding& fi
         }
     }
     if (finding.file == kLeaderEpochFile) {
-        return onEpochs();
+        return onEpochs(finding);
     }
     return onAny(finding);
 }
@@ -325,10 +326,7 @@ void accountForLoss(std::vector<Finding>& findings, const PartitionStart& start,
     }
     if (carrier != nullptr) {
         carrier->severity = loses ? std::min(carrier->severity, Severity::Loss) : carrier->severity;
-        // Only the high watermark can show that the end which recovery removes was never acknowledged.
-        const bool onlyUnacknowledged =
-            !loses && carrier->evidence.find("highWatermark") && carrier->has(Trait::CorruptTail);
-        if (onlyUnacknowledged && carrier->effect == BrokerEffect::Repairs) {
+        if (!loses && acknowledgedInCorruptEnd(*carrier) == 0 && carrier->effect == BrokerEffect::Repairs) {
             carrier->severity = Severity::Degraded;
         }
         carrier->cost = {outlook.lostBytes > 0, outlook.intactRecords > 0, outlook.belowHighWatermark,

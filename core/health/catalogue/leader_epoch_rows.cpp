@@ -147,6 +147,11 @@ const CheckRow kLeaderEpochRows[] = {
           {.variant = "not-yet-written",
            .cause = CORE_TEXT("core", "The broker stopped, or the files were copied, before it had written the file."),
            .effect = BrokerEffect::Repairs},
+          {.variant = "tiered",
+           .effect = BrokerEffect::MakesWorse,
+           .inService = CORE_TEXT("core", "Startup does not restore the leader epochs of the records in tiered storage. "
+                                          "As the leader, this replica would delete those remote segments."),
+           .consequence = {CORE_TEXT("core", "The records of {dir} in tiered storage can be lost.")}},
           {.variant = "all-deleted",
            .cause = CORE_TEXT("core", "Retention or a request deleted all records, and the broker has not checkpointed "
                                       "the new log start offset.")},

@@ -21,10 +21,17 @@ constexpr std::int32_t kAbsurdStep = 1'000'000; // elections between two batches
 
 /// A log whose start has moved up to its end loses its last epoch, and the new start is checkpointed up to a minute
 /// later. The start never passes the high watermark, and the broker leaves a file that lists zero entries.
-bool mayHaveJustDeletedAll(const PartitionDir& partition)
+bool mayHaveJustDeletedAll(const PartitionDir& partition, std::optional<Offset> end)
 {
-    return partition.highWatermark && partition.highWatermark == glanceLogEnd(partition) &&
-           hasEpochFileWithContent(partition);
+    return partition.highWatermark && partition.highWatermark == end && hasEpochFileWithContent(partition);
+}
+
+/// Log recovery finds only the leader epochs of the local batches.
+bool hasTieredBeginning(const CheckContext& context)
+{
+    const PartitionDir& partition = context.partition();
+    return context.circumstances().tiered == Tri::Yes &&
+           partition.segments.front().base > partition.logStartCheckpoint.value_or(Offset{});
 }
 
 class LeaderEpochCheck : public BatchCheck<LeaderEpochCheck> {
@@ -311,9 +318,13 @@ void LeaderEpochCheck::reportLost()
     }
     // The broker creates the file with the partition and fills it in the background.
     const bool killed = partition.leaderEpochs && context_.start() == StartKind::Unclean;
-    if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
+    const bool tiered = hasTieredBeginning(context_);
+    context_.relyOn([tiered](const CheckContext& other) { return hasTieredBeginning(other) == tiered; });
+    if (tiered) {
+        finding.variant("tiered");
+    } else if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
         finding.variant("not-yet-written").severity = Severity::Info;
-    } else if (killed && mayHaveJustDeletedAll(partition)) {
+    } else if (killed && mayHaveJustDeletedAll(partition, end)) {
         finding.variant("all-deleted").severity = Severity::Info;
     } else if (!partition.leaderEpochs && !partition.metadata && !partition.root->known) {
         finding.variant("not-copied").severity = Severity::Info;
