@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "core/health/producers/marker_findings.h"
 #include "core/segment/setting_value.h"
 
 namespace core {
@@ -285,6 +286,11 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
     FindingDraft finding = context_.draft("psnap-none-clean", Severity::Wrong, &segments.back(), file);
     finding.fact("producers", replay_.state().size());
     finding.fact("openTransactions", replay_.state().openTransactions().size());
+    // A follower fetches the markers that it lacks, and needs the snapshot to apply them.
+    const bool endIsGone = end && isKnownBeyond(context_.partition(), *end) && context_.isReplicated() != true;
+    if (endIsGone && !replay_.state().openTransactions().empty()) {
+        finding.variant("markers-may-be-lost");
+    }
     context_.report(std::move(finding));
 }
 
