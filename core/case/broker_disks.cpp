@@ -66,6 +66,31 @@ std::size_t closenessOf(const Case& subject, const Broker& broker, const std::st
     return common + 1;
 }
 
+/// ZooKeeper keeps no list of a broker's log dirs. A described replica that is in none of them shows that it has one
+/// more, unless the empty folder can as well be the only log dir of a broker that is not in the case.
+bool lacksDescribedReplica(const Case& subject, const Broker& broker)
+{
+    const auto isWhole = [&subject](const Broker& each) {
+        return each.rootFiles && each.nodeId && !subject.logDirs()[each.logDirs.front()].onlyDirs();
+    };
+    const auto isUnseen = [&subject](std::int32_t node) {
+        return std::ranges::count(subject.brokers(), std::optional(node), &Broker::nodeId) == 0;
+    };
+    const bool alone = std::ranges::count_if(subject.brokers(), isWhole) == 1;
+    bool lacks = false;
+    for (const auto& described : subject.evidence().partitions) {
+        const auto hasIt = [&](std::size_t i) {
+            const auto entry = subject.logDirs()[i].directory->find(described.first);
+            return !entry || entry.value();
+        };
+        if (!isWhole(broker) || (!alone && std::ranges::any_of(described.second.replicas, isUnseen))) {
+            return false;
+        }
+        lacks = lacks || (described.second.hasReplica(*broker.nodeId) && std::ranges::none_of(broker.logDirs, hasIt));
+    }
+    return lacks;
+}
+
 } // namespace
 
 BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterState* cluster)
@@ -130,8 +155,8 @@ void Case::assignEmptyDirs()
     }
     std::map<Broker*, std::size_t> lacking; // how many disks
     for (Broker& broker : brokers_) {
-        if (broker.inView && broker.kraft && !broker.running) {
-            lacking[&broker] = disksOf(*this, broker, broker.cluster.get()).unseen.value_or(0);
+        if (broker.inView && !broker.running && (broker.kraft || lacksDescribedReplica(*this, broker))) {
+            lacking[&broker] = disksOf(*this, broker, broker.cluster.get()).unseen.value_or(broker.kraft ? 0 : 1);
         }
     }
     for (const std::string& folder : std::exchange(emptyDirs_, {})) {

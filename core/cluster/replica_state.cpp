@@ -270,7 +270,8 @@ void ReplicaCollector::add(const PartitionChecked& one)
         }
     }
     if (replica.state.running) {
-        addBeginning(replica.state, partition, one.settings, replica.assignment.has_value(), context_.clock());
+        addBeginning(replica.state, partition, one.settings, replica.assignment.has_value(),
+                     case_.given().now.value_or(context_.clock()));
     }
     entryOf(one.logDir, *partition.root).replicas.push_back(std::move(replica));
 }
@@ -286,13 +287,11 @@ std::vector<LogDirReplicas> ReplicaCollector::finish() &&
             return root ? &entryOf(logDir, *root.value()) : nullptr;
         };
         const AbsentReplicas absent = absentReplicas(case_, broker, broker.cluster.get());
-        if (LogDirReplicas* const first = absent.unused ? entryIn(broker.logDirs.front()) : nullptr) {
-            first->unused = true;
-        }
         // If the metadata log went with the old disk, only the other hosts can tell what else did.
         const bool knowsReplicas = broker.cluster != nullptr && !broker.cluster->topics.empty();
-        for (const std::size_t i : disksOf(case_, broker, broker.cluster.get()).formatted) {
-            if (LogDirReplicas* const entry = knowsReplicas ? nullptr : entryIn(i)) {
+        for (const std::size_t i :
+             absent.unused ? broker.logDirs : disksOf(case_, broker, broker.cluster.get()).formatted) {
+            if (LogDirReplicas* const entry = knowsReplicas && !absent.unused ? nullptr : entryIn(i)) {
                 entry->unused = true;
             }
         }

@@ -160,7 +160,7 @@ private:
         if (std::optional<Absence> absence = placeOfAssigned(dir, state.directoryOf(node))) {
             absence->others = state.replicas;
             std::erase(absence->others, node);
-            absence->isBeingAdded = std::ranges::count(state.adding, node) > 0;
+            absence->isBeingAdded = isStillBeingAdded(state, node);
             found_.all.emplace(dir, std::move(*absence));
         }
     }
@@ -192,6 +192,11 @@ private:
 };
 
 } // namespace
+
+bool isStillBeingAdded(const ClusterPartition& state, std::int32_t node)
+{
+    return std::ranges::count(state.adding, node) > 0 && std::ranges::count(state.isr, node) == 0;
+}
 
 bool ListedLogDir::has(const std::string& dir) const
 {

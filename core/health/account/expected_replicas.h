@@ -8,6 +8,8 @@
 
 namespace core {
 
+struct ClusterPartition;
+
 struct ListedLogDir {
     std::shared_ptr<const RootState> root = {}; // null: it cannot be read, or is a single file
     std::vector<std::string> dirs = {};         // sorted
@@ -55,5 +57,8 @@ std::optional<Offset> loggedEndOf(const Case& subject, const Broker& broker, con
 
 /// How many replicas each node has, by the metadata or else by the description.
 std::map<std::int32_t, std::int64_t> replicaCounts(const Case& subject, const ClusterState* cluster);
+
+/// A reassignment has chosen the node, which has not caught up yet. So it may not have created the replica.
+bool isStillBeingAdded(const ClusterPartition& state, std::int32_t node);
 
 } // namespace core

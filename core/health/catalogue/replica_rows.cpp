@@ -107,6 +107,9 @@ constexpr StepSpec kCheckFormatted{
     .command = "seglens check {inputs}",
     .kind = StepSpec::Recheck};
 
+constexpr Sentence kOneDiskEmpty{
+    CORE_TEXT("core", "{folder} is empty, and {broker} had one more log dir than those that are here.")};
+
 const CheckRow kReplicaRows[] = {
     {.info = {"replica-incomplete", Depth::Walk, CORE_TEXT("core", "Replica lacks records"),
               CORE_TEXT("core", "Batches of this replica are corrupt or missing. Replication only appends, so it never "
@@ -403,8 +406,7 @@ const CheckRow kReplicaRows[] = {
                    .consequence = {CORE_TEXT("core", "The log dir of {broker} is empty. Starting that broker erases "
                                                      "{erased} on all replicas.")}},
                   {.variant = "one-disk",
-                   .message = {CORE_TEXT("core", "{folder} is empty, and {broker} had one more log dir than those that "
-                                                 "are here.")},
+                   .message = kOneDiskEmpty,
                    .effect = BrokerEffect::WillNotStart,
                    .inService = CORE_TEXT("core", "A KRaft node exits if one of its log dirs is not formatted."),
                    .traits = Trait::ComesFirst,
@@ -412,6 +414,10 @@ const CheckRow kReplicaRows[] = {
                   {.variant = "one-disk-with-replicas",
                    .consequence = {CORE_TEXT("core", "A disk of {broker} is empty, so it will not start. Before it "
                                                      "does, restore what that disk held: {partitions}.")}},
+                  {.variant = "one-disk-zookeeper",
+                   .message = kOneDiskEmpty,
+                   .consequence = {CORE_TEXT("core", "A disk of {broker} is empty. If that broker starts first, it can "
+                                                     "be elected and erase the other replicas.")}},
                   {.variant = "zookeeper",
                    .fix = {RepairVerb::Propose, false,
                            CORE_TEXT("core",

@@ -306,11 +306,13 @@ std::vector<Finding> emptyDiskFindings(const Case& subject, const Broker& broker
     }
     std::vector<Finding> findings;
     for (const std::string& folder : broker.emptyDisks) {
-        const Finding empty = emptyLogDirFinding(*broker.nodeId, escapeName(folder), escapeName(broker.clusterId), 0);
+        const Finding empty =
+            emptyLogDirFinding(*broker.nodeId, escapeName(folder), broker.kraft ? escapeName(broker.clusterId) : "", 0);
         FindingDraft draft(withEmptyStart(empty, *broker.nodeId, broker.cluster.get()));
-        draft.severity = Severity::Fatal;
-        draft.variant("one-disk").phrase("broker", nodesPhrase({*broker.nodeId})).fact("folder", escapeName(folder));
-        if (!held.empty()) {
+        draft.severity = broker.kraft ? Severity::Fatal : Severity::Loss;
+        draft.variant(broker.kraft ? "one-disk" : "one-disk-zookeeper");
+        draft.phrase("broker", nodesPhrase({*broker.nodeId})).fact("folder", escapeName(folder));
+        if (broker.kraft && !held.empty()) {
             draft.variant("one-disk-with-replicas").phrase("partitions", partitionsPhrase(held));
         }
         findings.push_back(std::move(draft).finish());

@@ -5,6 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/file_name.h"
+#include "core/health/account/expected_replicas.h"
 #include "core/health/dirs/root_check.h"
 
 namespace core {
@@ -354,7 +355,7 @@ private:
     {
         // Beside a damaged replica it must not lead the incident, because by itself it needs no repair.
         const bool isNew =
-            partition_.assignment && std::ranges::count(partition_.assignment->state.adding, replicas_[i].node) > 0;
+            partition_.assignment && isStillBeingAdded(partition_.assignment->state, replicas_[i].node.value_or(-1));
         const bool minor = replicas_[i].running || isNew || !damaged_.empty();
         FindingDraft draft = draftOf("replica-absent", minor ? Severity::Info : Severity::Degraded, i);
         draft.phrase("offsets", offsetsPhrase(lacked(i)));
