@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "core/format/file_name.h"
 
@@ -55,7 +56,13 @@ std::vector<AccountRange*> Account::cutOut(OffsetSpan span)
         const auto low = ranges.begin() + (whole - ranges.data());
         AccountRange high = *low;
         low->offsets.to = high.offsets.from = cut;
-        // Where the holes are is not known. They stay with the lower part as far as they fit.
+        // Where the holes are is not known. The span takes them first, and its two sides share the rest by size.
+        if (const std::int64_t inside = std::min(span.to, high.offsets.to) - cut; cut == span.from) {
+            const auto below = static_cast<double>(low->offsets.size());
+            const auto rest = static_cast<double>(std::max<std::int64_t>(low->holes - inside, 0));
+            const double share = rest * below / (below + static_cast<double>(high.offsets.size() - inside));
+            low->holes = std::min(low->holes, static_cast<std::int64_t>(std::ceil(share)));
+        }
         low->holes = std::min(low->holes, low->offsets.size());
         high.holes -= low->holes;
         ranges.insert(low + 1, std::move(high));
