@@ -8,6 +8,7 @@
 #include "tests/support/shown_window.h"
 #include "ui/chart/density_plot.h"
 #include "ui/log/record_saving.h"
+#include "ui/timeline/timeline_canvas.h"
 
 using namespace Qt::StringLiterals;
 
@@ -40,6 +41,16 @@ private Q_SLOTS:
         QVERIFY(plot->save(folder.filePath(u"chart"_s)));
         QCOMPARE(QImage(folder.filePath(u"chart.png"_s)).height(),
                  shown.workspace().timeline()->height() + plot->height());
+        // Zoomed in, the timeline names a segment, so both pictures get a line with the partition.
+        auto* const canvas = shown.window->findChild<ui::TimelineCanvas*>();
+        canvas->showOffsets({canvas->data().from, canvas->data().from + 20});
+        QTRY_VERIFY(canvas->isZoomed() && shown.isReady());
+        const int timeline = shown.workspace().timeline()->height();
+        QVERIFY(plot->save(folder.filePath(u"near.png"_s)));
+        QVERIFY(QImage(folder.filePath(u"near.png"_s)).height() > timeline + plot->height());
+        shown.window->actions().action(u"edit.copyPicture"_s)->trigger();
+        QVERIFY(QApplication::clipboard()->image().height() >
+                timeline + shown.workspace().view(u"indexes"_s)->height());
     }
 
     void aBatchAndAValueAreSavedByteForByte()

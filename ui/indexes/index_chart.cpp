@@ -10,6 +10,7 @@
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
+#include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
 
@@ -20,9 +21,10 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     , save_(newIconButton(this, "export", "chart.save", [this] { plot_->askToSave(); }))
 {
     layColumn(this, {plot_});
-    plot_->setHeading([this] { // the timeline names the partition too
+    plot_->setHeading([this] { // the timeline names the partition too, unless it is zoomed in
         QWidget* const timeline = window()->findChild<View*>(QStringLiteral("timeline"));
-        return std::pair(timeline != nullptr ? QString() : context_.document.title(), timeline);
+        const bool isNamed = timeline != nullptr && !timeline->findChild<TimelineCanvas*>()->isZoomed();
+        return std::pair(isNamed ? QString() : context_.document.title(), timeline);
     });
     const auto drawOnce = [this] {
         drawing_ = false;

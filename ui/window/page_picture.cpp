@@ -4,6 +4,7 @@
 #include <QClipboard>
 
 #include "ui/look/widget_picture.h"
+#include "ui/timeline/timeline_canvas.h"
 #include "ui/window/workspace.h"
 
 namespace ui {
@@ -14,9 +15,11 @@ void copyPagePicture(Workspace& workspace)
     if (page == nullptr) {
         return;
     }
-    const WidgetPicture picture = workspace.isTimelineShown() // it has the name
-                                      ? WidgetPicture({}, {workspace.timeline(), page})
-                                      : WidgetPicture(workspace.document().title(), {page});
+    // The timeline has the name, unless it is zoomed in and names a segment instead.
+    const bool isNamed = workspace.isTimelineShown() && !workspace.timeline()->findChild<TimelineCanvas*>()->isZoomed();
+    const QString title = isNamed ? QString() : workspace.document().title();
+    const WidgetPicture picture =
+        workspace.isTimelineShown() ? WidgetPicture(title, {workspace.timeline(), page}) : WidgetPicture(title, {page});
     QApplication::clipboard()->setImage(picture.image());
 }
 
