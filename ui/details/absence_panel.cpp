@@ -219,8 +219,8 @@ void AbsencePanel::refresh()
         undated.ranges.front().writtenAfter.reset();
         story << localized(core::fateSentence(undated, offset_));
     } else {
-        story << (lacksSegment(*range) ? tr("The .log file of segment %1 was deleted or lost.").arg(first) : QString())
-              << tr("Nothing explains why offsets %1 to %2 are gone.").arg(first, last)
+        story << (lacksSegment(*range) ? tr("The .log file of segment %1 was deleted or lost.").arg(first)
+                                       : tr("Nothing explains why offsets %1 to %2 are gone.").arg(first, last))
               << (range->inferred ? tr("The files suggest this, but do not prove it.") : QString());
     }
     story << (isDated ? tr("The records were written:") : QString());

@@ -165,6 +165,9 @@ QString wordInterrupted(const InterruptedChange& interrupted, const QString& nam
 
 QString questionOf(ChangeEnd how, const core::ChangeRecord& change, const QString& name)
 {
+    if (how == ChangeEnd::Undo && change.files.empty()) {
+        return ChangeText::tr("Undo the last change to %1?").arg(name);
+    }
     return how == ChangeEnd::Undo
                ? ChangeText::tr("Restore %Ln file(s) of %1?", nullptr, static_cast<int>(change.files.size())).arg(name)
                : ChangeText::tr("Resume the interrupted change to %1?").arg(name);
@@ -172,6 +175,9 @@ QString questionOf(ChangeEnd how, const core::ChangeRecord& change, const QStrin
 
 QString consequenceOf(ChangeEnd how, const core::ChangeRecord& change)
 {
+    if (how == ChangeEnd::Undo && change.files.empty()) {
+        return ChangeText::tr("No file changes. Offsets that it gave up count as a problem again.");
+    }
     return how == ChangeEnd::Undo
                ? ChangeText::tr("Content, file times, owner and permissions are restored to their state on %1.")
                      .arg(formatTime(change.startedMs))

@@ -280,7 +280,8 @@ bool PartitionsView::canPlan() const
 {
     const Document& document = context_.document;
     const SharedAssessment result = document.assessment();
-    const bool anyProblem = result != nullptr && !repairSteps(*result, core::isProblem).empty();
+    const bool anyProblem = result != nullptr && (!repairSteps(*result, core::isProblem).empty() ||
+                                                  !partitionsNeedingReplica(*result).empty());
     return document.isOnDisk() && (!dirsToPlan().empty() || (document.scope() == Scope{} && anyProblem));
 }
 

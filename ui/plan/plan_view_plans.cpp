@@ -283,7 +283,7 @@ void PlanView::lookAfter()
 {
     outcome_.reset();
     if (state_ != State::Ready || plan() == nullptr || !context_.document.hasSettings() || planned_.refusal ||
-        (plan()->isEmpty() && isOfCase(way()))) {
+        (plan()->isEmpty() && (isOfCase(way()) || showsStages()))) {
         return;
     }
     if (const auto known = ways_[way_].outcome; known && *known && stepCount() == std::ssize(plan()->steps)) {

@@ -404,6 +404,9 @@ QString PlanView::sentence() const
     case State::Failed:
         return change_ ? QString() : tr("No plan: %1.").arg(failure_);
     case State::Undone:
+        if (change_->files.empty()) {
+            return tr("No file changes.");
+        }
         return model_->rowCount() == 0 ? tr("The files were restored to their state before the change.") : QString();
     default:
         return model_->rowCount() > 0 ? QString()

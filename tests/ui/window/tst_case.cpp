@@ -315,7 +315,7 @@ private Q_SLOTS:
         const QString copy = bench_->demo() + u"-deleted"_s;
         test::copyTree(test::fixture("account/deleted-segment") + "/deleted-segment/data", copy.toStdString());
         open(copy);
-        QVERIFY(!shows(u"--replica"_s));
+        QVERIFY(!shows(u"--replica"_s) && window().actions().action(u"repair.plan"_s)->isEnabled());
         click(u"step.replica"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         const ui::PlanLadder& ladder = readyPlan()->ladder();
@@ -437,7 +437,9 @@ private Q_SLOTS:
         const std::string folder = bench_->demo().toStdString() + "-both";
         test::copyTree(test::fixture("account/pictured") + "/pictured", folder);
         open(QString::fromStdString(folder));
-        bench_->workspace().pages().planRepairOf({"data/orders-0"});
+        bench_->document().openPartition(u"data/orders-0"_s);
+        settle();
+        key(Qt::Key_F12);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         click(u"plan.useReplica"_s);
         execute();
