@@ -6,7 +6,6 @@
 #include <QPushButton>
 #include <QToolButton>
 
-#include "core/health/catalogue/check_row.h"
 #include "core/health/incident_text.h"
 #include "core/io/path.h"
 #include "ui/document/document.h"
@@ -165,14 +164,19 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
 /// It is advice in words about records that only another replica can bring back.
 bool StepList::leadsToReplica(const core::Step& step) const
 {
-    const auto showsLoss = [this, &step](std::size_t incident) {
-        const core::Incident& first = assessment_->incidents.at(incident).first;
-        const core::FindingText* const inferred = assessment_->findings[first.cause].confirmFrom;
-        const bool confirms = inferred != nullptr && step.text.sentence.many == inferred->confirm.text;
-        return !confirms && needsReplica(assessment_->findings[first.fix]);
+    const auto isInWords = [](const core::Step& each) {
+        const bool isAdvice = each.kind == core::StepSpec::Own || each.kind == core::StepSpec::Hold;
+        return isAdvice && each.command.empty() && !each.needsCluster;
     };
-    return (step.kind == core::StepSpec::Own || step.kind == core::StepSpec::Hold) && step.command.empty() &&
-           !step.needsCluster && needy_.contains(core::lastName(step.partition)) &&
+    const auto showsLoss = [&](std::size_t incident) {
+        const core::CaseIncident& own = assessment_->incidents.at(incident);
+        // The advice for an inference begins with how to confirm it, which is no place for the button.
+        const bool confirms = assessment_->findings[own.first.cause].inferred &&
+                              std::ranges::count_if(own.steps, isInWords) > 1 &&
+                              std::ranges::find_if(own.steps, isInWords)->text == step.text;
+        return !confirms && needsReplica(assessment_->findings[own.first.fix]);
+    };
+    return isInWords(step) && needy_.contains(core::lastName(step.partition)) &&
            std::ranges::any_of(step.incidents, showsLoss);
 }
 
