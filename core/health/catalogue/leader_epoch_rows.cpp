@@ -149,8 +149,8 @@ const CheckRow kLeaderEpochRows[] = {
            .effect = BrokerEffect::Repairs},
           {.variant = "tiered",
            .effect = BrokerEffect::MakesWorse,
-           .inService = CORE_TEXT("core", "Startup does not restore the leader epochs of the records in tiered storage. "
-                                          "As the leader, this replica would delete those remote segments."),
+           .inService = CORE_TEXT("core", "Startup does not restore the leader epochs of the records in tiered "
+                                          "storage. As the leader, this replica would delete those remote segments."),
            .consequence = {CORE_TEXT("core", "The records of {dir} in tiered storage can be lost.")}},
           {.variant = "all-deleted",
            .cause = CORE_TEXT("core", "Retention or a request deleted all records, and the broker has not checkpointed "
