@@ -251,9 +251,11 @@ private:
             stage.standing = Standing::Open;
             stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
         }
-        if (!loses && !ranges.empty() && !suspected_.empty()) {
+        std::vector<DamagedRecords> unproven = suspected_;
+        std::erase_if(unproven, [this](const DamagedRecords& each) { return hasNoLog(each); });
+        if (!loses && !unproven.empty()) {
             stage.lines = {sentence(CORE_TEXT("core", "The files suggest the loss of %1, but do not prove it."),
-                                    {arg::text(recordsPhrase(countOf(suspected_)))})};
+                                    {arg::text(recordsPhrase(countOf(unproven)))})};
         }
         if (!loses && ranges.empty() && !options_.otherLoss.empty()) {
             stage.lines = {sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(options_.otherLoss)})};
