@@ -25,7 +25,8 @@ bool isAutomatic(const Finding& finding)
 /// Its repair takes batches from other replicas, or gives them up.
 bool concernsBatches(const Finding& finding)
 {
-    return finding.repair.verb == RepairVerb::Restore || finding.repair.verb == RepairVerb::Salvage;
+    return finding.repair.verb == RepairVerb::Restore || finding.repair.verb == RepairVerb::Salvage ||
+           isCorruptButUploaded(finding);
 }
 
 bool isRefused(const RepairCandidate& candidate)

@@ -62,7 +62,7 @@ struct EpochEvents {
         if (uuidText(owner.at("Id").bytes) == topicId && owner.at("Partition").number == partition) {
             take(std::string(id->at("Id").text()), event.value->root);
         }
-        return started.size() + finished.starts.size() <= UploadEvents::kMaxEntries;
+        return started.size() + finished.starts.size() + finished.stored.size() <= UploadEvents::kMaxEntries;
     }
 
     void take(const std::string& id, const PayloadValue& event)
@@ -75,11 +75,15 @@ struct EpochEvents {
             }
         }
         if (event.at("RemoteLogSegmentState").number != UploadEvents::CopyFinished) {
+            finished.stored.erase(id);
             return;
         }
         if (const auto upload = started.extract(id)) {
             finished.end = std::max(finished.end, upload.mapped().end);
-            for (const auto& [epoch, start] : upload.mapped().starts) {
+            Offset to = upload.mapped().end;
+            for (auto each = upload.mapped().starts.rbegin(); each != upload.mapped().starts.rend(); ++each) {
+                const auto [epoch, start] = *each;
+                finished.stored.insert({id, {epoch, start, std::exchange(to, start)}});
                 Offset& lowest = finished.starts.try_emplace(epoch, start).first->second;
                 lowest = std::min(lowest, start);
             }

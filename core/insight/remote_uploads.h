@@ -43,6 +43,14 @@ private:
 struct UploadedEpochs {
     std::map<std::int32_t, Offset> starts = {};
     Offset end = {}; // after the highest uploaded offset
+
+    /// The offsets of one leader epoch in one remote segment.
+    struct Part {
+        std::int32_t epoch = 0;
+        Offset from = {};
+        Offset to = {};
+    };
+    std::multimap<std::string, Part> stored = {}; // by remote segment id, without the deleted segments
 };
 /// Empty if this log dir has no readable record of such an upload.
 UploadedEpochs uploadedEpochs(const std::shared_ptr<const Directory>& logDir, const PartitionDir& partition,

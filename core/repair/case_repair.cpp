@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "core/health/account/partial_copy.h"
+#include "core/health/incident.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/repair/repair_verbs.h"
@@ -34,13 +35,8 @@ bool isMisdirected(const Finding& finding)
 /// Until it is corrected, it makes valid indexes, snapshots and checkpoints look wrong, or intact records corrupt.
 bool misleadsOthers(const Finding& finding)
 {
-    switch (finding.repair.verb) {
-    case RepairVerb::PatchHeader:
-    case RepairVerb::Names:
-        return isCorrection(finding);
-    default:
-        return isCorrection(finding) && lastUploadedOffset(finding);
-    }
+    const RepairVerb verb = finding.repair.verb;
+    return (verb == RepairVerb::PatchHeader || verb == RepairVerb::Names) && isCorrection(finding);
 }
 
 /// Its repair may lose what a checkpoint said, but no record.
@@ -62,15 +58,13 @@ bool costsNoRecord(const Finding& finding)
 
 bool needsRemoving(const Finding& finding)
 {
-    return isProblem(finding) && finding.repair.verb == RepairVerb::Salvage;
+    return isProblem(finding) && (finding.repair.verb == RepairVerb::Salvage || isCorruptButUploaded(finding));
 }
 
 /// That end and what lies beyond it are evidence, and stay until the records are restored or given up.
 bool hasCorruptAcknowledgedEnd(std::span<const Finding> findings)
 {
-    return std::ranges::any_of(findings, [](const Finding& each) {
-        return each.has(Trait::CorruptTail) && each.evidence.find("highWatermark") && each.evidence.find("lostOffsets");
-    });
+    return std::ranges::any_of(findings, [](const Finding& each) { return acknowledgedInCorruptEnd(each) > 0; });
 }
 
 /// A gap in the metadata log stops the node, and cannot be accepted.
@@ -211,6 +205,7 @@ Status CaseRepair::takeRequest(const RepairRequest& request)
     rules_.restores = !byName || restoresFromReplicas(request);
     rules_.takesManual = !request.acceptLoss && (copies ? byName : byName || scope_ == Scope::OneDirectory);
     rules_.takesNotes = !request.acceptLoss && !copies;
+    rules_.inPlace = request.output.empty();
     rules_.mayLose = !request.lossless && (request.acceptLoss || request_.asksFirst);
     tried_.clear();
     mayForceRecovery_.clear();
@@ -264,7 +259,7 @@ Result<CaseRepair::Changed> CaseRepair::nextRound()
     using enum Way;
     surveyed_ = SurveyIndex(surveys_);
     surveyLoneReplicas();
-    for (const Way way : {Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest, Gaps}) {
+    for (const Way way : {Corrections, Lossless, Bits, Remote, Findings, Lossy, Salvage, Rest, Gaps}) {
         if (needsAcceptedLoss(way) && !request_.acceptLoss) {
             break;
         }
@@ -293,7 +288,7 @@ std::optional<Error> CaseRepair::unusedCopies() const
     // An earlier step of a printed procedure may have done the work.
     const bool doneBefore = request_.lossless && surveys_.size() == 1 && isAsCompleteAsCopies(first);
     // A loss at the end of a log is accepted by changing other files, and a gap that is already there needs no change.
-    const bool hasLoss = !work_.begin()->second.made().notes.empty() || isLostInCopies(first);
+    const bool hasLoss = !work_.begin()->second.isEmpty() || isLostInCopies(first);
     const bool accepted =
         request_.acceptLoss && hasLoss && std::ranges::none_of(first.comparison.needs, &ReplicaNeeds::otherTopic);
     return doneBefore || accepted ? std::nullopt : std::optional(nothingToRestore(first));
@@ -541,7 +536,12 @@ bool CaseRepair::isTaken(const Finding& finding) const
     if (!isAsked(finding.logDir, finding.partition()) && !(finding.dir.empty() && isInReach({}))) {
         return false;
     }
+    if (lastUploadedOffset(finding)) {
+        return rules_.inPlace && way_ == (isCorruptButUploaded(finding) ? Way::Remote : Way::Corrections);
+    }
     switch (way_) {
+    case Way::Remote:
+        return false;
     case Way::Corrections:
         return mayHaveFlippedBits(finding) ? request_.restoreBits : misleadsOthers(finding) || isMisdirected(finding);
     case Way::Bits:
@@ -623,7 +623,7 @@ Status CaseRepair::repairFindingsOf(std::size_t logDir, std::map<std::string, st
                 // Rebuilt from a log with a gap, these files would be false witnesses of its transactions.
                 const bool named = request_.ids.contains(each.id) && !each.has(Trait::TxnIndex | Trait::Snapshot);
                 const bool provenByCrc = corrects(way_) && each.has(Trait::CorruptLog | Trait::WrongCrc);
-                return !provenByCrc && !named;
+                return isCorruptButUploaded(each) || (!provenByCrc && !named);
             });
         }
         FindingRepairRequest wanted = findingRequest();
@@ -698,6 +698,9 @@ Result<CaseRepair::Changed> CaseRepair::salvage()
 CaseRepair::Changed CaseRepair::giveUpGaps()
 {
     Changed changed;
+    if (!rules_.inPlace) {
+        return changed;
+    }
     for (const Finding& finding : findings_) {
         const Replica replica{finding.logDir, finding.partition()};
         const auto account = accounts_.find(replica);

@@ -4,7 +4,8 @@
 //   1. Logs and names are corrected from the partition's own files.
 //   2. Replicas are restored from each other or from the copies of the case, where that loses nothing. Other findings
 //      can result from that damage.
-//   3. A flipped bit is restored although nobody asked for that, if the alternative is to lose its batch.
+//   3. A flipped bit is restored although nobody asked for that, if the alternative is to lose its batch. Segments
+//      that are still corrupt are left to tiered storage, if that has them.
 //   4. Each other finding gets its own repair.
 //   5. Only then, and only if the request allows it, corrupt bytes and diverged records are given up,
 //   6. files that cost no record are replaced although some of their content is lost,
@@ -53,7 +54,7 @@ public:
 private:
     using Replica = ReplicaKey; // an empty partition dir is the root
     using Changed = std::set<Replica>;
-    enum class Way : std::uint8_t { Corrections, Lossless, Bits, Findings, Lossy, Salvage, Rest, Gaps };
+    enum class Way : std::uint8_t { Corrections, Lossless, Bits, Remote, Findings, Lossy, Salvage, Rest, Gaps };
 
     /// What the request in hand allows, with its scope and the copies of the case.
     struct Rules {
@@ -62,10 +63,11 @@ private:
         bool restores = false;    // from other replicas
         bool takesManual = false; // repairs that are not automatic, as long as no batch was restored or given up
         bool takesNotes = false;  // findings that are no problems, likewise
+        bool inPlace = false;     // not for --output, whose copy has neither tiered storage nor a journal
         bool mayLose = false;     // at once, or after a question
     };
 
-    static bool corrects(Way way) { return way == Way::Corrections || way == Way::Bits; }
+    static bool corrects(Way way) { return way == Way::Corrections || way == Way::Bits || way == Way::Remote; }
     static bool changesLogs(Way way) { return way != Way::Findings && way != Way::Rest; }
     static bool repairsFindings(Way way) { return corrects(way) || !changesLogs(way); }
     static bool needsAcceptedLoss(Way way) { return way >= Way::Rest; }

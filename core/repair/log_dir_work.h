@@ -20,6 +20,7 @@ public:
 
     const RepairStage& stage() const { return stage_; }
     const RepairOutcome& made() const { return made_; }
+    bool isEmpty() const { return made_.notes.empty() && made_.lost.empty(); }
     /// It has removed the clean shutdown file or changed a recovery point.
     bool mayForceRecovery() const;
     std::vector<LostRange>& lost() { return made_.lost; }

@@ -28,7 +28,9 @@ std::map<std::size_t, std::set<std::string>> lackingReplicas(const Assessment& a
 {
     std::map<std::size_t, std::set<std::string>> lacking;
     for (const ReplicaAccount& replica : assessment.accounts) {
-        if (std::ranges::any_of(replica.account.ranges, &AccountRange::isUnexplained)) {
+        const Account& account = replica.account; // a backup may turn up after its records were given up
+        if (std::ranges::any_of(account.ranges, &AccountRange::isUnexplained) ||
+            account.count(OffsetState::GivenUp) > 0) {
             lacking[replica.logDir].insert(lastName(replica.name));
         }
     }

@@ -72,6 +72,17 @@ Status compareSalvaged(const SurveyedPartition& before, const SurveyedPartition&
     return Done{};
 }
 
+std::vector<OffsetSpan> announcedOffsets(const GuardedPlan& plan, const std::string& dir)
+{
+    std::vector<OffsetSpan> spans;
+    for (const LostRange& range : plan.announced) {
+        if (range.dir.empty() || range.dir == dir) {
+            spans.push_back({range.from, range.to});
+        }
+    }
+    return spans;
+}
+
 Status compareOffsets(const SurveyedPartition& before, const SurveyedPartition& after, const GuardedPlan& plan)
 {
     if (before.comparison.needs.empty()) { // as with leftovers of a swap, whose verbs list their losses themselves
@@ -87,12 +98,7 @@ Status compareOffsets(const SurveyedPartition& before, const SurveyedPartition& 
             return safe;
         }
     }
-    std::vector<OffsetSpan> excused;
-    for (const LostRange& range : plan.announced) {
-        if (range.dir.empty() || range.dir == before.partition.name) {
-            excused.push_back({range.from, range.to});
-        }
-    }
+    std::vector<OffsetSpan> excused = announcedOffsets(plan, before.partition.name);
     Offset witnessed;
     for (const ReplicaFiles& each : before.files) {
         const Offset active = each.files.segments.empty() ? Offset{} : each.files.segments.back().base;
@@ -151,9 +157,14 @@ Status compareAccounts(const GuardedFiles& before, const GuardedFiles& after, co
     for (const OffsetState kept : {Readable, Present, Tiered, Compacted}) {
         lost -= now->second.count(kept);
     }
-    for (const LostRange& range : plan.announced) {
-        lost -= range.dir == dir ? range.to - range.from : 0;
+    std::vector<OffsetSpan> served;
+    for (const AccountRange& range : was->second.ranges) {
+        if (range.state == Readable || range.state == Tiered) {
+            served.push_back(range.offsets);
+        }
     }
+    // What earlier rounds have announced is no longer among them.
+    lost -= commonOffsets(OffsetSet(std::move(served)), OffsetSet(announcedOffsets(plan, dir))).size();
     if (lost <= 0) {
         return Done{};
     }

@@ -257,11 +257,11 @@ private:
             return std::move(*unused);
         }
         const LogDirWork& work = repair.work().at(logDir_);
-        const bool idle = work.made().notes.empty() && work.made().lost.empty();
-        if (idle && request_.replicas.empty() && (repair.refusal() || request_.acceptLoss)) {
-            return repair.refusal().value_or(
-                makeError(Errc::Refused, CORE_TEXT("core", "%1 has no corrupt or missing records to give up"),
-                          {arg::path(path())}));
+        if (work.isEmpty() && request_.replicas.empty() && (repair.refusal() || request_.acceptLoss)) {
+            const char* const why = case_.brokerOf(logDir_).running
+                                        ? CORE_TEXT("core", "the broker of %1 is running")
+                                        : CORE_TEXT("core", "%1 has nothing that this repair can give up");
+            return repair.refusal().value_or(makeError(Errc::Refused, why, {arg::path(path())}));
         }
         return resultOf(work.plan("repair", commandLine(), context_), work.made().after);
     }

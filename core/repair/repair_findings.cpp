@@ -20,6 +20,9 @@ constexpr Sentence kProposal{CORE_TEXT("core", "%1: %2")};
 constexpr Sentence kGiveTopicId{
     CORE_TEXT("core", "partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The cluster assigns the "
                       "id: copy it from another replica and pass it with --topic-id.")};
+constexpr const char* kRemoteCopyUnread =
+    CORE_TEXT("core", "Seglens has not read the remote segments, and undo refuses once the broker has written to the "
+                      "partition. Keep a copy of the partition until a consumer has read these offsets.");
 constexpr Sentence kNormal{CORE_TEXT("core", "This is normal, so there is nothing to repair.")};
 
 bool restoresBits(const Finding& finding, const FindingRepairRequest& request)
@@ -251,7 +254,10 @@ private:
         request.settings = request_.settings;
         for (const Finding* finding : with(RepairVerb::Clean)) {
             if (const std::optional<Offset> last = lastUploadedOffset(*finding)) {
-                attempt(*finding, [&] { dropUploadedStep(work_, *last); });
+                attempt(*finding, [&] {
+                    dropUploadedStep(work_, *last);
+                    work_.omit({}, {}, sentence(kRemoteCopyUnread));
+                });
                 continue;
             }
             if (finding->file.empty()) { // the directory as a whole
@@ -565,6 +571,11 @@ std::optional<Offset> lastUploadedOffset(const Finding& finding)
         return Offset{last->number};
     }
     return finding.has(Trait::CorruptLog) ? finding.segment : std::nullopt;
+}
+
+bool isCorruptButUploaded(const Finding& finding)
+{
+    return finding.has(Trait::CorruptLog) && lastUploadedOffset(finding);
 }
 
 bool hasOneFlippedBit(const Finding& finding)

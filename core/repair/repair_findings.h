@@ -32,6 +32,8 @@ bool hasOneFlippedBit(const Finding& finding);
 bool mayHaveFlippedBits(const Finding& finding);
 /// An offset of the last local segment that must go, so that tiered storage serves what is missing or corrupt here.
 std::optional<Offset> lastUploadedOffset(const Finding& finding);
+/// Its segment was uploaded, perhaps with the same damage. So tiered storage only comes after another replica.
+bool isCorruptButUploaded(const Finding& finding);
 /// For a plan that leaves this finding as it is.
 Text whyLeft(const Finding& finding);
 

@@ -24180,10 +24180,6 @@
         <translation>使用 --depth decode 可解码全部记录。</translation>
     </message>
     <message>
-        <source>It may have the records that seem to be missing.</source>
-        <translation>其他副本可能还有这些疑似缺失的记录。</translation>
-    </message>
-    <message>
         <source>Valid batches next to corrupt bytes are an exact copy of batches in another segment of the log dir, or have offsets that the end of the segment rules out. Log recovery can keep them, and consumers then read them.</source>
         <translation>紧邻损坏字节的有效批次与日志目录中另一个日志段的批次完全相同，或者其偏移量与日志段的末尾相矛盾。日志恢复可能保留它们，消费者随后就会读到。</translation>
     </message>
@@ -24200,8 +24196,68 @@
         <translation>只有第 2 步能找回它们。</translation>
     </message>
     <message>
-        <source>%1 has no corrupt data to remove, and a gap needs no change</source>
-        <translation>%1 没有需要移除的损坏数据，而空缺无需任何更改</translation>
+        <source>%1 If there is no backup, repair with --accept-loss records the loss, and later checks no longer count it as a problem.</source>
+        <translation>%1如果没有备份，可以用 repair 加 --accept-loss 记下这次丢失，之后的检查不再把它算作问题。</translation>
+    </message>
+    <message>
+        <source>After this plan, a replica still seems to lack %1.</source>
+        <translation>执行此方案后，似乎仍有副本缺少 %1。</translation>
+    </message>
+    <message>
+        <source>One is open, but not in this plan.</source>
+        <translation>已打开一个副本，但不在此方案中。</translation>
+    </message>
+    <message>
+        <source>The files suggest the loss of %1, but do not prove it.</source>
+        <translation>文件表明可能丢失了 %1，但不能证实。</translation>
+    </message>
+    <message>
+        <source>A disk of {broker} is empty. If that broker starts first, it can be elected and erase the other replicas.</source>
+        <translation>{broker} 的一块磁盘是空的。如果它先启动，就可能当选 leader 并清空其他副本。</translation>
+    </message>
+    <message>
+        <source>Before this broker starts, copy the partition from a replica that has all acknowledged records. Fetching them is safe only while another in-sync replica is the running leader.</source>
+        <translation>请在此 broker 启动前，从拥有全部已确认记录的副本复制该分区。只有当另一个同步副本是正在运行的 leader 时，拉取这些记录才是安全的。</translation>
+    </message>
+    <message>
+        <source>Confirm in the broker&apos;s log that it was not deleting these segments at the moment when it stopped.</source>
+        <translation>请在 broker 的日志中确认，它停止时并没有正在删除这些日志段。</translation>
+    </message>
+    <message>
+        <source>Restore the missing end of the log first, because it may hold the markers of the open transactions. Without those, a rebuilt snapshot blocks read_committed consumers. With no snapshot, they get these records even if they were aborted.</source>
+        <translation>请先恢复缺失的日志末尾，因为其中可能有这些未完成事务的事务标记。缺少这些标记时，重建的快照会阻塞 read_committed 消费者。如果没有快照，即使事务已中止，消费者也会读到这些记录。</translation>
+    </message>
+    <message>
+        <source>in a rehearsal, the repair lost records of %1 (offsets: %2), although its plan does not list them</source>
+        <translation>在演练中，修复丢失了 %1 的记录（%2 个偏移量），但计划中没有列出它们</translation>
+    </message>
+    <message>
+        <source>Give up what the plan lists as lost?</source>
+        <translation>放弃计划中列为丢失的内容？</translation>
+    </message>
+    <message>
+        <source>The journal records the loss in %1. No file was changed.</source>
+        <translation>操作日志已记下 %1 中的丢失。没有更改任何文件。</translation>
+    </message>
+    <message>
+        <source>Startup does not restore the leader epochs of the records in tiered storage. As the leader, this replica would delete those remote segments.</source>
+        <translation>启动时不会恢复分层存储中记录的 Leader Epoch。该副本成为 leader 后会删除这些远程日志段。</translation>
+    </message>
+    <message>
+        <source>The records of {dir} in tiered storage can be lost.</source>
+        <translation>{dir} 在分层存储中的记录可能丢失。</translation>
+    </message>
+    <message>
+        <source>Remove the local segments up to segment {segment}, so that the broker serves their records from tiered storage.</source>
+        <translation>移除直到日志段 {segment} 为止的本地日志段，使 broker 从分层存储提供其中的记录。</translation>
+    </message>
+    <message>
+        <source>%1 has nothing that this repair can give up</source>
+        <translation>%1 中没有这次修复可以放弃的内容</translation>
+    </message>
+    <message>
+        <source>Seglens has not read the remote segments, and undo refuses once the broker has written to the partition. Keep a copy of the partition until a consumer has read these offsets.</source>
+        <translation>Seglens 没有读取远程日志段，而且 broker 写入该分区之后就无法撤销。在消费者读到这些偏移量之前，请保留该分区的一份拷贝。</translation>
     </message>
 </context>
 <context>
@@ -24462,16 +24518,8 @@
         <translation>打开文件(&amp;F)…</translation>
     </message>
     <message>
-        <source>Open &amp;Recent</source>
-        <translation>最近打开(&amp;R)</translation>
-    </message>
-    <message>
         <source>Open &amp;Demo Partition</source>
         <translation>打开演示分区(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;New Window</source>
-        <translation>新建窗口(&amp;N)</translation>
     </message>
     <message>
         <source>Re&amp;load</source>
@@ -24496,10 +24544,6 @@
     <message>
         <source>&amp;Copy</source>
         <translation>复制(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;As</source>
-        <translation>复制为(&amp;A)</translation>
     </message>
     <message>
         <source>&amp;Hex</source>
@@ -24602,10 +24646,6 @@
         <translation>缩小文字(&amp;S)</translation>
     </message>
     <message>
-        <source>Time &amp;Zone</source>
-        <translation>时区(&amp;Z)</translation>
-    </message>
-    <message>
         <source>&amp;UTC</source>
         <translation>&amp;UTC</translation>
     </message>
@@ -24626,10 +24666,6 @@
         <translation>深色(&amp;D)</translation>
     </message>
     <message>
-        <source>Lan&amp;guage</source>
-        <translation>语言(&amp;G)</translation>
-    </message>
-    <message>
         <source>Ne&amp;xt Pane</source>
         <translation>下一窗格(&amp;X)</translation>
     </message>
@@ -24638,20 +24674,8 @@
         <translation>上一窗格(&amp;V)</translation>
     </message>
     <message>
-        <source>F&amp;ull Screen</source>
-        <translation>全屏(&amp;U)</translation>
-    </message>
-    <message>
         <source>&amp;Reset Layout</source>
         <translation>重置布局(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Go to…</source>
-        <translation>转到(&amp;G)…</translation>
-    </message>
-    <message>
-        <source>&amp;Run a Command…</source>
-        <translation>运行命令(&amp;R)…</translation>
     </message>
     <message>
         <source>&amp;Back</source>
@@ -24927,10 +24951,6 @@
         <translation>调优建议(&amp;V)</translation>
     </message>
     <message>
-        <source>Move Partitio&amp;ns</source>
-        <translation>迁移分区(&amp;N)</translation>
-    </message>
-    <message>
         <source>&amp;Add Logs, Settings or Archives…</source>
         <translation>添加运行日志、配置或归档(&amp;A)…</translation>
     </message>
@@ -24953,10 +24973,6 @@
     <message>
         <source>Enlar&amp;ge Pane</source>
         <translation>放大窗格(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Up One Level</source>
-        <translation>上一级(&amp;U)</translation>
     </message>
     <message>
         <source>Re&amp;plicas</source>
@@ -25007,10 +25023,6 @@
         <translation>放大到选中位置(&amp;Z)</translation>
     </message>
     <message>
-        <source>Copy &amp;Picture</source>
-        <translation>复制图片(&amp;P)</translation>
-    </message>
-    <message>
         <source>Plan &amp;Broker Recovery…</source>
         <translation>查看 broker 日志恢复方案(&amp;B)…</translation>
     </message>
@@ -25021,6 +25033,50 @@
     <message>
         <source>Plan &amp;Truncation…</source>
         <translation>查看截断方案(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Open Rece&amp;nt</source>
+        <translation>最近打开(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Cop&amp;y As</source>
+        <translation>复制为(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Copy Pict&amp;ure</source>
+        <translation>复制图片(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Time Zone</source>
+        <translation>时区(&amp;T)</translation>
+    </message>
+    <message>
+        <source>L&amp;anguage</source>
+        <translation>语言(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Full Screen</source>
+        <translation>全屏(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Go t&amp;o…</source>
+        <translation>转到(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Run a Comman&amp;d…</source>
+        <translation>运行命令(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Up On&amp;e Level</source>
+        <translation>上一级(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Move Partitions</source>
+        <translation>迁移分区(&amp;M)</translation>
+    </message>
+    <message>
+        <source>New W&amp;indow</source>
+        <translation>新建窗口(&amp;I)</translation>
     </message>
 </context>
 <context>
@@ -25366,6 +25422,14 @@
     <message>
         <source>The remaining steps run as planned on %1. The change can still be undone afterwards.</source>
         <translation>将按 %1 时的方案执行其余步骤。之后仍可撤销。</translation>
+    </message>
+    <message>
+        <source>Undo the last change to %1?</source>
+        <translation>要撤销对 %1 的上一次更改吗？</translation>
+    </message>
+    <message>
+        <source>No file changes. Offsets that it gave up count as a problem again.</source>
+        <translation>不更改任何文件。它放弃的偏移量会重新算作问题。</translation>
     </message>
 </context>
 <context>
@@ -26064,6 +26128,10 @@
 should be %3.</source>
         <translation>%1 是 %2，
 应为 %3。</translation>
+    </message>
+    <message>
+        <source>Finding id</source>
+        <translation>检查结果 ID</translation>
     </message>
 </context>
 <context>
@@ -28177,6 +28245,10 @@ Uses Qt %1.</source>
         <source>Recover %1</source>
         <translation>恢复 %1</translation>
     </message>
+    <message>
+        <source>The loss in %1 was recorded</source>
+        <translation>已记录 %1 中的丢失</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanBytes</name>
@@ -28677,6 +28749,18 @@ Uses Qt %1.</source>
     <message>
         <source>Repair %1</source>
         <translation>修复 %1</translation>
+    </message>
+    <message>
+        <source>Record the loss in %1?</source>
+        <translation>要记录 %1 中的丢失吗？</translation>
+    </message>
+    <message>
+        <source>No file changes. Later checks no longer count these offsets as a problem.</source>
+        <translation>不更改任何文件。之后的检查不再把这些偏移量算作问题。</translation>
+    </message>
+    <message>
+        <source>The loss in %1 is no longer recorded</source>
+        <translation>已撤销 %1 中的丢失记录</translation>
     </message>
 </context>
 <context>
@@ -29203,6 +29287,10 @@ Uses Qt %1.</source>
     <message>
         <source>Remove %1 from the plan</source>
         <translation>从方案中移除 %1</translation>
+    </message>
+    <message>
+        <source>Use %1</source>
+        <translation>使用 %1</translation>
     </message>
 </context>
 <context>

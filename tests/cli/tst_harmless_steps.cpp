@@ -15,6 +15,12 @@ namespace fs = std::filesystem;
 
 constexpr const char* kTieredEpochFile = "case/data/tier-0/leader-epoch-checkpoint";
 constexpr const char* kTieredEpochs = "0\n2\n0 0\n2 6500\n"; // the local log starts at 8210
+constexpr const char* kUploadedLog = "case/data/tier-0/00000000000000009236.log";
+
+void zeroUploadedPage()
+{
+    test::writeFile(kUploadedLog, test::ofText(RecordedCase::text(kUploadedLog).replace(40960, 4096, 4096, '\0')));
+}
 
 } // namespace
 
@@ -77,8 +83,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, option);
         const RecordedCase bench("tiered-healthy"); // the broker has uploaded all segments but the active one
-        const std::string log = "case/data/tier-0/00000000000000009236.log";
-        test::writeFile(log, test::ofText(RecordedCase::text(log).replace(40960, 4096, 4096, '\0')));
+        zeroUploadedPage();
         if (option.isEmpty()) {
             const Json steps = RecordedCase::steps();
             QVERIFY2(!mentions(steps.dump(), "--accept-loss"), steps.dump().c_str());
@@ -87,10 +92,33 @@ private Q_SLOTS:
             const CliRun run = RecordedCase::run("repair case --yes " + option.toStdString());
             QVERIFY2(run.exitCode == 0 && !mentions(run.out, "lost:"), (run.out + run.err).c_str());
         }
-        QVERIFY(!fs::exists(log) && !fs::exists("case/data/tier-0/00000000000000008210.log"));
+        QVERIFY(!fs::exists(kUploadedLog) && !fs::exists("case/data/tier-0/00000000000000008210.log"));
         QVERIFY(fs::exists("case/data/tier-0/00000000000000010262.log"));
         QCOMPARE(RecordedCase::text(kTieredEpochFile), kTieredEpochs);
         QVERIFY(RecordedCase::problems("case").empty());
+    }
+
+    void aReplicaComesBeforeTieredStorage()
+    {
+        const RecordedCase bench("tiered-healthy");
+        fs::rename("case/data1/__remote_log_metadata-0", "case/data/__remote_log_metadata-0");
+        fs::copy("case/data/tier-0", "tier-0");
+        const std::string intact = RecordedCase::text(kUploadedLog);
+        zeroUploadedPage();
+        // A copy has no tiered storage behind it.
+        QCOMPARE(RecordedCase::run("repair case/data/tier-0 --accept-loss --output out --yes").exitCode, 0);
+        QVERIFY(fs::exists("out/00000000000000008210.log") && fs::exists("out/00000000000000009236.log"));
+        QCOMPARE(RecordedCase::run("repair case/data/tier-0 --replica tier-0 --yes").exitCode, 0);
+        QVERIFY(RecordedCase::text(kUploadedLog) == intact);
+    }
+
+    void uploadsOfAnotherLeaderEpochReplaceNoSegment()
+    {
+        const RecordedCase bench("tiered-healthy");
+        zeroUploadedPage();
+        test::writeFile(kTieredEpochFile, test::ofText("0\n2\n0 0\n2 8500\n"));
+        RecordedCase::run("repair case --finding batch-crc-mismatch --lossless --yes");
+        QVERIFY(fs::exists(kUploadedLog) && fs::exists("case/data/tier-0/00000000000000008210.log"));
     }
 
     void aGapIsGivenUpWithoutChangingAFile()

@@ -567,6 +567,16 @@ private Q_SLOTS:
         QVERIFY(holds(found));
     }
 
+    void aGapThatTheCopyHasTooIsGivenUp()
+    {
+        const ClusterBench bench("healthy-base", {"plain-0"});
+        for (const int node : {1, 2}) {
+            removeSegments(replicaOf(node, "plain-0"), 280, 280);
+        }
+        const CliRun run = bench.run("repair kafka-1 --replica kafka-2/plain-0 --accept-loss --yes");
+        QVERIFY2(run.exitCode == 0 && mentions(run.out, "lost: offsets 280 to 419"), (run.out + run.err).c_str());
+    }
+
     void aMissingBrokerIsNamed()
     {
         const ClusterBench bench("foreign-page-same-offsets", {"zs-0"});

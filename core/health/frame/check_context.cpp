@@ -42,15 +42,17 @@ constexpr FindingText kCorruptGraylogJournal{
               kRepairStep,
               kCheckStep}};
 
-constexpr FindingText kCorruptButUploaded{
+constexpr FindingText kServeUploadedSegment{
     .fix = {RepairVerb::Clean, true,
             CORE_TEXT("core", "Remove the local segments up to segment {segment}, so that the broker serves their "
-                              "records from tiered storage. If consumers still fail there, the upload was corrupt too; "
-                              "then undo this.")}};
+                              "records from tiered storage.")}};
 
-/// Its repair gives records up. A single flipped bit is restored instead.
-bool removesBatches(const Finding& finding)
+/// The segment lacks records that its own files cannot bring back, as they can after a single flipped bit.
+bool lacksRecords(const Finding& finding)
 {
+    if (finding.has(Trait::OffsetGap)) {
+        return finding.repair.verb != RepairVerb::Clean;
+    }
     const bool removes = finding.repair.verb == RepairVerb::Salvage || finding.repair.verb == RepairVerb::Truncate;
     const bool isOneBit = finding.count == 1 && finding.evidence.find("flippedBit");
     return removes && finding.has(Trait::CorruptLog) && !isOneBit;
@@ -369,14 +371,14 @@ void CheckContext::report(FindingDraft finding)
         adviseOnMetadataLog(partition_, finding);
     } else if (isGraylogJournal(partition_) && finding.has(Trait::CorruptLog) && finding.severity != Severity::Info) {
         finding.advise(kCorruptGraylogJournal);
-    } else if (finding.severity != Severity::Info && finding.segment && removesBatches(finding)) {
+    } else if (finding.severity != Severity::Info && finding.segment && lacksRecords(finding)) {
         const auto isUploaded = [segment = *finding.segment](const CheckContext& any) {
             return segment < replaceableBelow(any.partition(), any.circumstances());
         };
         const bool uploaded = isUploaded(*this);
         relyOn([isUploaded, uploaded](const CheckContext& other) { return isUploaded(other) == uploaded; });
         if (uploaded) {
-            finding.advise(kCorruptButUploaded);
+            finding.advise(kServeUploadedSegment);
         }
     }
     Finding finished = std::move(finding).finish();

@@ -94,6 +94,7 @@ private Q_SLOTS:
         QVERIFY(accepts({{{{0}, {70}}, Tiered}, {{{70}, {100}}, Readable}}, {}));
         QVERIFY(!accepts({{{{0}, {40}}, Deleted}, {{{40}, {100}}, Readable}}, {}));
         QVERIFY(!accepts({{{{0}, {40}}, Tiered}, {{{40}, {90}}, Readable}}, {{{91}, {100}, 0, 0, "log-0"}}));
+        QVERIFY(!accepts({{{{0}, {40}}, Tiered}, {{{40}, {90}}, Readable}}, {{{100}, {110}, 0, 0, "log-0"}}));
         QVERIFY(accepts({{{{0}, {40}}, Tiered}, {{{40}, {90}}, Readable}}, {{{90}, {100}, 0, 0, "log-0"}}));
     }
 
