@@ -81,6 +81,9 @@ public:
                 steps.push_back(fetchStep(source, held));
             }
         }
+        if (steps.empty() && !whole_) {
+            addMetadataLog();
+        }
         const Step check = checkStep(!steps.empty());
         // A running broker is down for a shorter time if the copies are there first.
         const bool running = std::ranges::any_of(own_, [](const auto* each) { return each->shared.broker.running; });
@@ -114,6 +117,19 @@ private:
             (absent ? held.absent : held.present).emplace_back(dir);
         }
         return held;
+    }
+
+    /// A check finds the metadata log only beside one of its partitions, not on another disk.
+    void addMetadataLog()
+    {
+        for (const HostedLogDir* const logDir : own_) {
+            const auto isBeside = [dir = logDirOf(*logDir) + '/'](const std::string& path) {
+                return path.starts_with(dir);
+            };
+            if (std::ranges::none_of(paths_, isBeside) && !heldIn(*logDir, {kClusterMetadataDir}).present.empty()) {
+                paths_.push_back(joinPath(logDirOf(*logDir), kClusterMetadataDir));
+            }
+        }
     }
 
     /// What tells a check whose replicas these are, and who can be elected.
