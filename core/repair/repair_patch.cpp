@@ -59,14 +59,16 @@ void writePatched(RepairWork& work, const std::string& path, FileContent patched
     }
 }
 
-/// The broker has derived no file from a wrong length, since it cannot read such a batch.
+/// The broker has derived no file from a wrong length or magic byte, since neither says anything about the records.
 bool misleadsBroker(const RepairWork& work, Offset segment, std::span<const HeaderPatch> patches)
 {
     const FileContent log = work.open(work.in(segmentFileName(segment, ".log")));
-    return std::ranges::any_of(patches, [&log](const HeaderPatch& patch) {
-        const std::uint64_t lengthAt = at(kBatchV2, "batchLength");
-        const auto batch = patch.filePos >= lengthAt ? batchAt(log.bytes(), patch.filePos - lengthAt) : std::nullopt;
-        return !batch || !checkedBatchRow(log.bytes(), *batch).crcValid;
+    const auto isOf = [&log](const HeaderPatch& patch, std::uint64_t fieldAt) {
+        const auto batch = patch.filePos >= fieldAt ? batchAt(log.bytes(), patch.filePos - fieldAt) : std::nullopt;
+        return batch && checkedBatchRow(log.bytes(), *batch).crcValid;
+    };
+    return std::ranges::any_of(patches, [&isOf](const HeaderPatch& patch) {
+        return !isOf(patch, at(kBatchV2, "batchLength")) && !isOf(patch, at(kBatchV2, "magic"));
     });
 }
 

@@ -577,6 +577,24 @@ private Q_SLOTS:
         QVERIFY2(run.exitCode == 0 && mentions(run.out, "lost: offsets 280 to 419"), (run.out + run.err).c_str());
     }
 
+    void aWrongMagicByteChangesNoOtherFile()
+    {
+        const test::StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo", "data");
+        const auto sizes = [] {
+            std::map<fs::path, std::uintmax_t> all;
+            for (const auto& entry : fs::directory_iterator("data/prices-0")) {
+                all[entry.path()] = entry.file_size();
+            }
+            return all;
+        };
+        const auto before = sizes();
+        const std::string intact = logBytes("data/prices-0");
+        overwrite(logOf("data/prices-0", 110), 1602 + 16, "\x22"); // the batch at offset 140
+        QCOMPARE(bench.run("repair data/prices-0 --lossless --yes").exitCode, 0);
+        QVERIFY(logBytes("data/prices-0") == intact && sizes() == before);
+    }
+
     void aMissingBrokerIsNamed()
     {
         const ClusterBench bench("foreign-page-same-offsets", {"zs-0"});
