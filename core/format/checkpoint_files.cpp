@@ -114,7 +114,7 @@ std::optional<TextFileFault> splitEntry(const TextLine& line, std::size_t wanted
         return std::nullopt;
     }
     return faultAt(line, 0,
-                   {{CORE_TEXT("core", "Expected %1 fields, found: %2")},
+                   {{CORE_TEXT("core", "Expected %1 fields, but the line is: %2")},
                     {arg::count(static_cast<std::int64_t>(wanted)), arg::words(excerpt(line.text))}});
 }
 

@@ -53,12 +53,15 @@ std::vector<Text> firstMinutesNotes(const StartOutlook& outlook)
              static_cast<std::int64_t>(outlook.expiredSegments)});
     }
     if (outlook.timedOutTransactions > 0) {
-        notes.push_back(
-            {{CORE_TEXT_N("core", "After startup, the coordinator aborts open transactions in %n partitions once "
-                                  "they have timed out."),
-              "After startup, the coordinator aborts open transactions in %n partition once they have timed out."},
-             {},
-             static_cast<std::int64_t>(outlook.timedOutTransactions)});
+        constexpr Sentence kInPartitions{
+            CORE_TEXT_N("core", "After startup, the coordinator aborts open transactions in %n partitions once "
+                                "they have timed out."),
+            "After startup, the coordinator aborts open transactions in %n partition once they have timed out."};
+        constexpr Sentence kInReplicas{CORE_TEXT("core", "After startup, the coordinator aborts the open transactions "
+                                                         "of %1 replicas once they have timed out.")};
+        const auto count = static_cast<std::int64_t>(outlook.timedOutTransactions);
+        const bool mayRepeat = outlook.brokers > 1 && count > 1;
+        notes.push_back(mayRepeat ? Text{kInReplicas, {arg::count(count)}} : Text{kInPartitions, {}, count});
     }
     return notes;
 }

@@ -3102,10 +3102,6 @@
         <translation>文件声明有 %1 个条目，实际有 %2 个。</translation>
     </message>
     <message>
-        <source>Expected %1 fields, found: %2</source>
-        <translation>条目应有 %1 个字段，该行是：%2</translation>
-    </message>
-    <message>
         <source>A control record key must be at least 4 bytes long.</source>
         <translation>控制记录的键至少有 4 字节。</translation>
     </message>
@@ -18977,10 +18973,6 @@
         <source>Position of a possible bit flip</source>
         <translation>可能发生位翻转的物理位置</translation>
     </message>
-    <message>
-        <source>Flipped bit</source>
-        <translation>翻转的位</translation>
-    </message>
     <message numerus="yes">
         <source>CRC mismatch in %n batches of segment {segment}, the first at position {position}: stored {storedCrc}, computed {computedCrc}.</source>
         <translation>
@@ -20922,10 +20914,6 @@
     <message>
         <source>The high watermark stays at the log start offset until the leader advances it.</source>
         <translation>在 leader 推进之前，高水位停留在日志起始偏移量。</translation>
-    </message>
-    <message>
-        <source>Set the entry to the log end offset only if the partition has no other replicas.</source>
-        <translation>仅当该分区没有其他副本时，才把该条目设为日志末端偏移量。</translation>
     </message>
     <message>
         <source>Consumers cannot read {dir} until its leader advances the high watermark.</source>
@@ -24229,7 +24217,7 @@
     </message>
     <message>
         <source>in a rehearsal, the repair lost records of %1 (offsets: %2), although its plan does not list them</source>
-        <translation>在演练中，修复丢失了 %1 的记录（%2 个偏移量），但计划中没有列出它们</translation>
+        <translation>演练中，方案丢失了 %1 的记录（%2 个偏移量），而它并未声明这一点</translation>
     </message>
     <message>
         <source>Give up what the plan lists as lost?</source>
@@ -24258,6 +24246,22 @@
     <message>
         <source>Seglens has not read the remote segments, and undo refuses once the broker has written to the partition. Keep a copy of the partition until a consumer has read these offsets.</source>
         <translation>Seglens 没有读取远程日志段，而且 broker 写入该分区之后就无法撤销。在消费者读到这些偏移量之前，请保留该分区的一份拷贝。</translation>
+    </message>
+    <message>
+        <source>After startup, the coordinator aborts the open transactions of %1 replicas once they have timed out.</source>
+        <translation>启动后，%1 个副本中未结束的事务一旦超时，协调器就会中止它们。</translation>
+    </message>
+    <message>
+        <source>Expected %1 fields, but the line is: %2</source>
+        <translation>应有 %1 个字段，但该行是：%2</translation>
+    </message>
+    <message>
+        <source>Number of the flipped bit</source>
+        <translation>翻转位的编号</translation>
+    </message>
+    <message>
+        <source>This needs no repair. After the start, the leader advances the high watermark as soon as the in-sync replicas have fetched from it.</source>
+        <translation>这不需要修复。启动后，同步副本一旦从 leader 拉取，leader 就会推进高水位。</translation>
     </message>
 </context>
 <context>

@@ -185,7 +185,7 @@ const CheckRow kLogRows[] = {
                {"computedCrc", FactKind::Hex32, CORE_TEXT("core", "Computed CRC")},
                {"bytes", FactKind::Size, CORE_TEXT("core", "Batch size")},
                {"flippedByte", FactKind::Byte, CORE_TEXT("core", "Position of a possible bit flip")},
-               {"flippedBit", FactKind::Number, CORE_TEXT("core", "Flipped bit")}},
+               {"flippedBit", FactKind::Number, CORE_TEXT("core", "Number of the flipped bit")}},
      .text =
          {.message = {CORE_TEXT_N("core", "CRC mismatch in %n batches of segment {segment}, the first at position "
                                           "{position}: stored {storedCrc}, computed {computedCrc}."),

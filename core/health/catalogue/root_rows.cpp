@@ -151,7 +151,8 @@ const CheckRow kRootRows[] = {
                   CORE_TEXT("core", "The high watermark stays at the log start offset until the leader advances it."),
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core",
-                                "Set the entry to the log end offset only if the partition has no other replicas.")},
+                                "This needs no repair. After the start, the leader advances the high watermark "
+                                "as soon as the in-sync replicas have fetched from it.")},
               .consequence = {CORE_TEXT("core",
                                         "Consumers cannot read {dir} until its leader advances the high watermark.")}},
      .variants = {{.variant = "missing",

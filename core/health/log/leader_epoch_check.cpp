@@ -21,9 +21,9 @@ constexpr std::int32_t kAbsurdStep = 1'000'000; // elections between two batches
 
 /// A log whose start has moved up to its end loses its last epoch, and the new start is checkpointed up to a minute
 /// later. The start never passes the high watermark, and the broker leaves a file that lists zero entries.
-bool mayHaveJustDeletedAll(const PartitionDir& partition, std::optional<Offset> end)
+bool mayHaveJustDeletedAll(const PartitionDir& partition, Offset end)
 {
-    return partition.highWatermark && partition.highWatermark == end && hasEpochFileWithContent(partition);
+    return partition.highWatermark == end && hasEpochFileWithContent(partition);
 }
 
 /// Log recovery finds only the leader epochs of the local batches.
@@ -324,7 +324,7 @@ void LeaderEpochCheck::reportLost()
         finding.variant("tiered");
     } else if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
         finding.variant("not-yet-written").severity = Severity::Info;
-    } else if (killed && mayHaveJustDeletedAll(partition, end)) {
+    } else if (killed && end && mayHaveJustDeletedAll(partition, *end)) {
         finding.variant("all-deleted").severity = Severity::Info;
     } else if (!partition.leaderEpochs && !partition.metadata && !partition.root->known) {
         finding.variant("not-copied").severity = Severity::Info;

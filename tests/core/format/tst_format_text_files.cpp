@@ -435,7 +435,7 @@ void TestFormatTextFiles::checkpointTrees()
     COMPARE(valueAt(epochs, "line 4/startOffset"), "1042");
     const Field wrong = checkpointFields(ofText("0\n2\na 0 1\nb 0\n"));
     COMPARE(treeFault(wrong, 0, 14), "");
-    COMPARE(noteAt(wrong, "damaged"), "Expected 3 fields, found: b 0");
+    COMPARE(noteAt(wrong, "damaged"), "Expected 3 fields, but the line is: b 0");
     const Field number = checkpointFields(ofText("0\n1\na 0 x\n"));
     COMPARE(noteAt(number, "line 3/offset"), "Not a number, or out of range: x");
     COMPARE(treeFault(checkpointFields({}), 0, 0), "");
