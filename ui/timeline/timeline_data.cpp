@@ -101,6 +101,15 @@ void takeAbsent(TimelineData& data)
     }
 }
 
+/// Valid batches may follow the place where a broker stops reading.
+std::int64_t readableEnd(const core::Account& account)
+{
+    const auto last = std::find_if(account.ranges.rbegin(), account.ranges.rend(), [](const core::AccountRange& range) {
+        return range.state == core::OffsetState::Readable;
+    });
+    return last != account.ranges.rend() ? last->offsets.to.value : 0;
+}
+
 /// A segment ends where the holes before the next one begin.
 void endSegments(TimelineData& data)
 {
@@ -253,8 +262,16 @@ void addFindings(TimelineData& data, std::span<const core::Finding> findings, co
 void addHarms(TimelineData& data, core::TimelineRow log, std::shared_ptr<const core::Account> account)
 {
     data.harms = std::move(log.ranges);
-    if (!data.segments.empty() && log.to > data.to) {
-        data.segments.back().end = data.to = log.to;
+    const std::int64_t end = std::max(log.to, account != nullptr ? readableEnd(*account) : 0);
+    if (!data.segments.empty() && end > data.to) {
+        if (!data.epochs.empty()) {
+            data.epochs.back().to = end;
+        }
+        for (TimelineMarker& marker : data.markers) {
+            marker.offset = marker.kind == TimelineMarkerKind::End ? end : marker.offset;
+        }
+        std::ranges::stable_sort(data.markers, {}, &TimelineMarker::offset);
+        data.segments.back().end = data.to = end;
     }
     data.account = std::move(account);
     data.lead.clear();

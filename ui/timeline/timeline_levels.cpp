@@ -439,7 +439,7 @@ void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
     drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(line, 1), fill, 2);
     const QRectF first(box.left() + 5, box.center().y() - scaled(14), box.width() - 8, scaled(13));
     if (box.width() > scaled(70) && !control &&
-        write(first, formatOffset(brick.from), boldFont_, tints_.color(Tint::Text))) {
+        write(first, formatOffset(timelineWords::brickOffsets(brick).from), boldFont_, tints_.color(Tint::Text))) {
         write(first.translated(0, scaled(13)),
               aborted ? localized(core::outcomeText(brick.batch.transaction)) : timelineWords::brickSize(brick), font_,
               tints_.color(Tint::Text));

@@ -549,7 +549,8 @@ void TimelineView::refreshHeader()
         name_->setText(context_.document.partition() == nullptr ? QString() : context_.document.title());
         summary_->setText({});
     } else if (brick != nullptr) {
-        name_->setText(tr("Batch %1").arg(rangeText(brick->from, brick->to)));
+        const ValueRange offsets = timelineWords::brickOffsets(*brick);
+        name_->setText(tr("Batch %1").arg(rangeText(offsets.from, offsets.to)));
         const QString where =
             tr("%1 · segment %2").arg(timelineWords::brickSize(*brick), formatOffset(brick->segment.value));
         const QString outcome = localized(core::outcomeText(brick->batch.transaction));

@@ -141,6 +141,14 @@ QString roll(const core::SegmentRoll& roll)
     return {};
 }
 
+ValueRange brickOffsets(const core::Brick& brick)
+{
+    const core::BatchHeader& header = brick.batch.header;
+    const bool tells = brick.batch.crcValid && header.count >= 0 && header.baseOffset.value >= 0 &&
+                       header.baseOffset < header.nextOffset(); // a legacy wrapper has only its last offset
+    return tells ? ValueRange{header.baseOffset.value, header.nextOffset().value} : ValueRange{brick.from, brick.to};
+}
+
 QString brickSize(const core::Brick& brick)
 {
     const int records = brick.batch.header.count;

@@ -15,6 +15,8 @@ QString tick(TimelineAxisKind kind, std::int64_t value, std::int64_t distance,
 QString summary(const TimelineData& data); // "6 segments · 344 MiB · 1,097,547 offsets · 7 Oct to 30 Nov 2025"
 QString segment(const TimelineSegment& segment);
 QString roll(const core::SegmentRoll& roll); // "time, 2 h"; empty if it is unknown
+/// What a valid batch says of itself. Its place on the axis differs if it is out of order or outside its segment.
+ValueRange brickOffsets(const core::Brick& brick);
 QString brickSize(const core::Brick& brick); // "4 records · 301 B"
 QString brick(const core::Brick& brick);
 QString epoch(const TimelineEpoch& epoch);

@@ -11,7 +11,9 @@
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/fields_panel.h"
+#include "ui/look/elided_label.h"
 #include "ui/timeline/timeline_overview.h"
+#include "ui/timeline/timeline_view.h"
 
 using namespace Qt::StringLiterals;
 
@@ -104,6 +106,35 @@ private Q_SLOTS:
             z.wheel(z.at(3040), -120 * 40);
             QVERIFY(!z.canvas().isZoomed());
         }
+    }
+
+    void theLastSegmentReachesPastAWrongLength()
+    {
+        test::Explorer w;
+        w.active.batch(test::Explorer::batch(3)).batch(test::Explorer::batch(4));
+        w.write(w.active);
+        test::ByteVector log = w.active.log();
+        log.at(w.active.batches()[1].end() - w.active.batches()[1].size + 9) ^= std::byte{4}; // in batchLength
+        test::writeFile(w.logPath(10).toStdString(), log);
+        w.open(w.dir());
+        w.idle();
+        QCOMPARE(w.child<ui::TimelineCanvas>()->data().segments.back().end, 10 + 2 + 3 + 4);
+    }
+
+    void aBatchIsLabelledWithItsOwnOffsets()
+    {
+        test::Explorer w;
+        w.write(w.active.batch(test::Explorer::batch(3)).batch(test::Explorer::batch(4)));
+        QVERIFY(QFile::rename(w.logPath(10), w.logPath(11)));
+        w.open(w.dir());
+        ui::TimelineCanvas& canvas = *w.child<ui::TimelineCanvas>();
+        w.idle();
+        canvas.zoomTo(Level::Batch, 11);
+        w.idle();
+        QVERIFY(std::ranges::any_of(w.child<ui::TimelineView>()->findChildren<QWidget*>(), [](const QWidget* each) {
+            const auto* const elided = qobject_cast<const ui::ElidedLabel*>(each);
+            return (elided != nullptr ? elided->text() : each->property("text").toString()) == u"Batch 10 – 11"_s;
+        }));
     }
 
     void aPinchZoomsAtTheFingers()
