@@ -28320,6 +28320,14 @@ Uses Qt %1.</source>
         <source>replaces %1 at position %2 with %3</source>
         <translation>物理位置 %2 处的 %1 变为 %3</translation>
     </message>
+    <message>
+        <source>A directory has no bytes to show.</source>
+        <translation>目录没有可显示的字节。</translation>
+    </message>
+    <message>
+        <source>applies to the whole directory</source>
+        <translation>作用于整个目录</translation>
+    </message>
 </context>
 <context>
     <name>ui::PlanChecks</name>

@@ -5,8 +5,10 @@
 #include <QMessageBox>
 #include <QPushButton>
 
+#include "core/change/journal.h"
 #include "core/input/log_dir_set.h"
 #include "core/io/path.h"
+#include "core/io/path_status.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
@@ -22,6 +24,27 @@ using State = core::ChangeRecord::State;
 class ChangeText {
     Q_DECLARE_TR_FUNCTIONS(ui::Change)
 };
+
+/// The name that the newest rename from or to `name` has left in `dir`; empty if there is none.
+std::string otherNameIn(const std::string& dir, const std::string& name, const std::string& backupRoot)
+{
+    for (const core::ChangeRecord& change : core::changesOf(dir, backupRoot)) {
+        const core::Result<core::Journal> journal = core::loadJournal(change.journal);
+        if (!journal) {
+            continue;
+        }
+        for (const core::JournalStep& step : journal.value().steps) {
+            const bool renames = step.kind == core::StepKind::Rename || step.kind == core::StepKind::RenameDir;
+            const std::string from = core::lastName(step.path);
+            const std::string to = core::lastName(step.to);
+            std::string other = name == from ? to : from;
+            if (renames && (name == from || name == to) && core::statusOf(core::joinPath(dir, other))) {
+                return other;
+            }
+        }
+    }
+    return {};
+}
 
 } // namespace
 
@@ -96,6 +119,24 @@ QString changedDirs(const core::ChangeRecord& change, const QString& otherwise)
                           : dirs.mid(0, 3).join(u", ") + (dirs.size() > 3 ? QStringLiteral(", …") : QString());
 }
 
+void reloadAfter(Document& document, const core::ChangeRecord& change)
+{
+    const bool onlyRootFiles = change.dirs.empty() && !change.files.empty();
+    document.reloadAfterChange(onlyRootFiles ? std::vector{std::string()} : change.dirs);
+}
+
+std::string pathAfterChanges(const std::string& path, const std::string& backupRoot)
+{
+    const std::string plain = path.substr(0, path.find_last_not_of('/') + 1);
+    if (plain.empty() || core::statusOf(plain) || core::parentPath(plain) == plain) {
+        return path;
+    }
+    const std::string dir = pathAfterChanges(core::parentPath(plain), backupRoot);
+    const std::string name = core::lastName(plain);
+    const std::string other = core::statusOf(core::joinPath(dir, name)) ? name : otherNameIn(dir, name, backupRoot);
+    return other.empty() ? path : core::joinPath(dir, other);
+}
+
 void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& change, const std::string& backupRoot,
                std::function<void(const core::Result<core::ChangeRecord>&)> done)
 {
@@ -116,7 +157,7 @@ void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& chan
         [&document, done = std::move(done)](const core::Result<core::ChangeRecord>& result) {
             done(result);
             if (result) {
-                document.reloadAfterChange(result.value().dirs);
+                reloadAfter(document, result.value());
             }
         });
 }

@@ -35,6 +35,11 @@ std::optional<core::ChangeRecord> lastChangeIn(const std::vector<std::string>& p
 /// The first few partitions that it changed, or else `otherwise`.
 QString changedDirs(const core::ChangeRecord& change, const QString& otherwise);
 
+/// Reads the document anew after the change was made, resumed or undone.
+void reloadAfter(Document& document, const core::ChangeRecord& change);
+/// What `path` is called since a change or its undo renamed it or its directory; otherwise `path`. Blocks: for a job.
+std::string pathAfterChanges(const std::string& path, const std::string& backupRoot);
+
 enum class ChangeEnd { Undo, Resume };
 /// The document is read anew when it worked. `done` on the GUI thread.
 void endChange(Document& document, ChangeEnd how, const core::ChangeRecord& change, const std::string& backupRoot,

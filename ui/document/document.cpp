@@ -8,7 +8,10 @@
 #include "core/base/parallel.h"
 #include "core/case/open_case.h"
 #include "core/health/check_cache.h"
+#include "core/io/path.h"
+#include "core/io/path_status.h"
 #include "core/segment/open_input.h"
+#include "ui/document/change_work.h"
 #include "ui/document/names.h"
 #include "ui/look/words.h"
 
@@ -124,6 +127,27 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
     glance->logEnd = core::glanceLogEnd(*shared);
     glance->partition = std::move(shared);
     return std::shared_ptr<const Glance>(std::move(glance));
+}
+
+/// What a document opens, and the part of it that it shows.
+struct Whereto {
+    std::vector<std::string> paths = {};
+    std::optional<std::string> place = {};
+};
+
+/// A repair or its undo may have renamed either. `shown` is where the place was on disk; if it is gone, the case is
+/// shown instead.
+Whereto afterChanges(Whereto whereto, const std::string& shown, const std::string& backupRoot)
+{
+    for (std::string& path : whereto.paths) {
+        path = pathAfterChanges(path, backupRoot);
+    }
+    if (whereto.place && !whereto.place->empty() && !shown.empty() && !core::statusOf(shown)) {
+        const std::string now = pathAfterChanges(shown, backupRoot);
+        const std::string logDir = whereto.place->substr(0, whereto.place->rfind('/') + 1);
+        whereto.place = now == shown ? std::string() : logDir + core::lastName(now);
+    }
+    return whereto;
 }
 
 /// What tells that a file is no longer the one that was read.
@@ -319,28 +343,43 @@ void Document::startGlance(std::optional<core::Opened> known)
     own_.inbox.reset();
     filtered_ = false;
     setStage(Stage::Opening);
-    std::vector<std::string> paths;
+    Whereto asked;
     for (const QString& path : paths_) {
-        paths.push_back(encodedName(path));
+        asked.paths.push_back(encodedName(path));
     }
     if (isPrediction()) {
         known = core::Opened{
             .what = core::Opened::What::PartitionDir, .directory = after_.directory, .partitionDir = after_.dir};
     }
-    std::optional<std::string> place;
     if (place_) {
-        place = encodedName(*place_);
+        asked.place = encodedName(*place_);
     }
-    run<std::shared_ptr<const Glance>>(
+    const std::string backups = backupRoot_ ? backupRoot_() : std::string();
+    using Found = std::pair<Whereto, std::shared_ptr<const Glance>>;
+    run<Found>(
         this, QStringLiteral("glance"), tr("Opening"),
-        [paths, place, before = known || mapped_ == generation_ ? glance_ : nullptr,
-         known](const core::RunContext& context) { return glanceAt(paths, place, known, before.get(), context); },
-        [this](const core::Result<std::shared_ptr<const Glance>>& result) {
-            if (result) {
-                adoptGlance(result.value());
-            } else {
+        [asked, before = known || mapped_ == generation_ ? glance_ : nullptr, known,
+         follows = written_ && mapped_ != generation_, shown = place_ == place() ? pathOnDisk(*this) : std::string(),
+         backups](const core::RunContext& context) -> core::Result<Found> {
+            const Whereto now = follows ? afterChanges(asked, shown, backups) : asked;
+            const auto glance = glanceAt(now.paths, now.place, known, before.get(), context);
+            return glance ? core::Result<Found>(Found(now, glance.value())) : glance.error();
+        },
+        [this, asked](const core::Result<Found>& result) {
+            if (!result) {
                 fail(result.error());
+                return;
             }
+            const auto& [now, glance] = result.value();
+            if (now.paths != asked.paths) {
+                givenPartition_ = isAsGiven() ? std::nullopt : givenPartition_;
+                std::ranges::transform(now.paths, paths_.begin(), decodedName);
+                path_ = paths_.front();
+            }
+            if (now.place != asked.place) {
+                place_ = decodedName(now.place.value_or(""));
+            }
+            adoptGlance(glance);
         });
 }
 

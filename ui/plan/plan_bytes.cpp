@@ -74,10 +74,16 @@ int entryBytes(const QString& file)
 core::Result<StepBytes> readStep(const core::PlanStep& step, const core::Result<core::FileContent>& now,
                                  const core::RunContext& context)
 {
+    StepBytes bytes;
+    if (step.file.empty()) {
+        bytes.file = escapedName(step.dir);
+        bytes.ofDirectory = true;
+        bytes.sides = {sourceOf({}, {}), sourceOf({}, {})};
+        return bytes;
+    }
     if (step.before.exists && !now) {
         return now.error();
     }
-    StepBytes bytes;
     bytes.file = escapedName(step.file);
     bytes.existed = step.before.exists;
     bytes.goes = step.kind == core::StepKind::Unlink;
@@ -221,6 +227,9 @@ QString PlanBytes::messageOf(std::size_t side) const
     if (step_ == nullptr || !step_->sides[side].bytes().empty()) {
         return {};
     }
+    if (step_->ofDirectory) {
+        return tr("A directory has no bytes to show.");
+    }
     const bool gone = side == 0 ? !step_->existed : step_->goes;
     return gone ? tr("The file does not exist.") : tr("The file is empty.");
 }
@@ -297,6 +306,9 @@ QString PlanBytes::wordDifference() const
     const std::uint64_t after = step_->sides[1].bytes().size();
     const std::uint64_t same = step_->changed[0].from;
     const QString at = formatCount(same);
+    if (step_->ofDirectory) {
+        return tr("applies to the whole directory");
+    }
     if (!step_->existed) {
         return tr("new file (%1)").arg(formatBytes(after));
     }
@@ -329,7 +341,7 @@ void PlanBytes::retranslate()
 {
     header_->setTitle(tr("Byte preview"));
     mode_->setText(step_ != nullptr && step_->isText ? tr("Bytes") : tr("Fields"));
-    mode_->setEnabled(step_ != nullptr);
+    mode_->setEnabled(step_ != nullptr && !step_->ofDirectory);
     mode_->setFixedHeight(scaled(24));
     place_->setText(step_ != nullptr ? tr("step %1 · %2").arg(formatCount(number_), step_->file) : QString());
     difference_->setText(wordDifference());

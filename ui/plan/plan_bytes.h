@@ -31,7 +31,8 @@ struct StepBytes {
     std::array<std::shared_ptr<const core::Field>, 2> fields; // around the first difference; null: a text file
     bool isText = false;
     bool existed = false;
-    bool goes = false; // the file is removed
+    bool goes = false;        // the file is removed
+    bool ofDirectory = false; // there are no bytes
 };
 /// `now` is the file before the step: as it lies in the partition, or its backup.
 core::Result<StepBytes> readStep(const core::PlanStep& step, const core::Result<core::FileContent>& now,

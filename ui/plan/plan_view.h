@@ -174,6 +174,7 @@ private:
     std::optional<std::string> typedTopicId_; // by a person, for these ways
     bool asked_ = false;                      // for this request, rather than the steps
     std::string path_;                        // of the partition that the plan is for
+    std::string replica_;                     // its name in the case; empty for a log dir
     PlannedRepair planned_;
     std::shared_ptr<const core::PlanSummary> summary_; // of planned_, or else what is expected while it is planned
     core::Text advisedLoss_;                           // of the last stage, by the assessment

@@ -85,7 +85,7 @@ void PlanView::execute()
                 self->takeExecuted(executed);
             }
             if (executed.change) {
-                document.reloadAfterChange(executed.change->dirs);
+                reloadAfter(document, *executed.change);
             }
         });
 }

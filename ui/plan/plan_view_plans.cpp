@@ -95,7 +95,14 @@ void PlanView::startAnew()
 
 void PlanView::takeGlance()
 {
-    const bool same = pathOnDisk(context_.document) == path_;
+    const Document& document = context_.document;
+    const CaseReplica* const open = document.openReplica();
+    if (change_ && open != nullptr && !replica_.empty() && document.caseMap().find(replica_) == nullptr &&
+        std::ranges::count(change_->dirs, open->name) > 0) { // the change has renamed it
+        path_ = pathOnDisk(document);
+        replica_ = open->dir;
+    }
+    const bool same = pathOnDisk(document) == path_;
     const bool record = state_ == State::Done || state_ == State::Undone || (state_ == State::Failed && change_);
     if (isBusy() || (same && !replan_ && record)) {
         refresh(); // the record stays
@@ -153,6 +160,7 @@ void PlanView::makePlan()
     summary_.reset();
     forgetPlans();
     path_ = pathOnDisk(document);
+    replica_ = document.openReplica() != nullptr ? document.openReplica()->dir : std::string();
     if (belowReplicas_ ? !isVisible() || document.partition() == nullptr
                        : document.partition() == nullptr && (!document.isLogDir() || (!isVisible() && !asked_))) {
         setState(State::Idle);

@@ -126,7 +126,7 @@ void QuickRebuild::start(std::set<std::string> ids)
                            done.failure.has_value());
             }
             if (done.change) {
-                document.reloadAfterChange(done.change->dirs);
+                reloadAfter(document, *done.change);
             }
         });
 }

@@ -23,6 +23,7 @@
 #include <QUrl>
 #include <QWhatsThisClickedEvent>
 
+#include "core/io/path.h"
 #include "core/segment/open_paste.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
@@ -73,6 +74,23 @@ void updateFontNotice(Banner& banner)
     } else {
         banner.remove(id);
     }
+}
+
+/// The worst problem of the open partition on any broker; null if none is known.
+const core::CaseIncident* problemOfAnyReplica(const Document& document)
+{
+    const SharedAssessment whole = document.caseAssessment();
+    const CaseReplica* const open = document.openReplica();
+    if (whole == nullptr || open == nullptr) {
+        return nullptr;
+    }
+    const auto concerns = [&](std::size_t finding) {
+        return core::lastName(whole->findings.at(finding).partition()) == open->name;
+    };
+    const auto found = std::ranges::find_if(whole->incidents, [&](const core::CaseIncident& incident) {
+        return incident.first.kind == core::Incident::Kind::Problem && std::ranges::any_of(incident.findings, concerns);
+    });
+    return found != whole->incidents.end() ? &*found : nullptr;
 }
 
 } // namespace
@@ -502,6 +520,20 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
         repairs_->lookForInterrupted();
     });
     connect(&document, &Document::stageChanged, this, &MainWindow::refreshState);
+    connect(&document, &Document::stageChanged, this,
+            [this, &document, paths = document.paths(), generation = document.generation()]() mutable {
+                const QStringList before = std::exchange(paths, document.paths());
+                const bool changed =
+                    std::exchange(generation, document.generation()) != document.generation() && document.hasWritten();
+                for (const QString& path : paths) {
+                    if (!before.contains(path)) { // a repair has renamed it
+                        recent_.opened(path);
+                    }
+                    if (changed) { // only a check of the whole path can give a new verdict
+                        recent_.judged(path, {});
+                    }
+                }
+            });
     connect(&document, &Document::assessed, this, [this, &document] {
         if (document.isAsGiven() && document.paths().size() == 1) {
             recent_.judged(document.path(), document.verdict().problem);
@@ -604,6 +636,13 @@ void MainWindow::refreshVerdict()
     } else if (result != nullptr && words.look < Look::Ok && !result->incidents.empty()) {
         place.title = localized(result->incidents.front().title);
         words.look = lookOf(result->incidents.front().first.severity);
+    } else if (const core::CaseIncident* const shared =
+                   page == u"replicas" && words.look >= Look::Ok ? problemOfAnyReplica(document) : nullptr) {
+        place.title = localized(shared->title); // the page shows all brokers
+        words.look = lookOf(shared->first.severity);
+        words.adviceText.clear();
+    } else if (words.look == Look::Ok && document.partition() != nullptr && document.caseMap().brokers.size() > 1) {
+        place.title = tr("No problems found in %1").arg(document.scopeTitle());
     }
     if (const auto whole = document.caseAssessment(); whole != nullptr && (page != u"overview" || document.canGoUp())) {
         for (const core::CaseIncident& incident : whole->incidents) {

@@ -120,7 +120,13 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     connect(tabs_, &QTabBar::tabCloseRequested, this, [this](int tab) { closePage(tabs_->tabData(tab).toString()); });
     connect(document_.get(), &Document::glanceReady, this, [this] {
         const std::optional<core::Offset> was = selection_->current().offset;
-        const bool again = std::exchange(place_, document_->place()) == document_->place();
+        const QString left = std::exchange(place_, document_->place());
+        const bool again = left == place_;
+        if (!again && document_->hasWritten() && !left.isEmpty() && !left.startsWith(u'/') &&
+            document_->caseMap().find(encodedName(left)) == nullptr) { // renamed or removed: Back must not lead there
+            selection_->enter(left);
+            selection_->setPage({}, false);
+        }
         if (selection_->enter(document_->place())) {
             wanted_ = canShow(selection_->page()) ? selection_->page() : QString();
         } else if (again && was && document_->hasWritten() && document_->partition() != nullptr) {

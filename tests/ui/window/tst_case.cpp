@@ -36,6 +36,7 @@
 #include "ui/partitions/partitions_view.h"
 #include "ui/partitions/step_list.h"
 #include "ui/plan/history_dialog.h"
+#include "ui/plan/plan_bytes.h"
 #include "ui/plan/plan_ladder.h"
 #include "ui/plan/plan_transfers.h"
 #include "ui/plan/plan_view.h"
@@ -456,6 +457,65 @@ private Q_SLOTS:
         QTRY_VERIFY(window().isLoaded() && !bench_->document().verdict().problem.severity);
         QCOMPARE(work(), (QList<std::size_t>{1, 2})); // the plan on its overlay, and the files as they are now
         QVERIFY(texts().contains(u"Files changed"_s) && !texts().contains(u"Read-only"_s));
+    }
+
+    void theWindowFollowsARenamedDirectory_data()
+    {
+        QTest::addColumn<QString>("given");
+        QTest::newRow("log dir") << QString();
+        QTest::newRow("partition") << u"/prices-0_old/"_s;
+    }
+
+    void theWindowFollowsARenamedDirectory()
+    {
+        QFETCH(QString, given);
+        QVERIFY(QDir(bench_->demo()).rename(u"prices-0"_s, u"prices-0_old"_s));
+        open(bench_->demo() + given);
+        if (given.isEmpty()) {
+            QVERIFY(bench_->program().recent().entries().front().problem);
+            bench_->document().openPartition(u"prices-0_old"_s);
+            settle();
+        }
+        key(Qt::Key_F12);
+        QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
+        const ui::PlanView& plan = *readyPlan();
+        QTRY_VERIFY(!plan.findChild<ui::PlanBytes*>()->summary().isEmpty());
+        const QString preview = plan.findChild<ui::PlanBytes*>()->summary();
+        execute();
+        settle();
+        QCOMPARE(bench_->document().place(), u"prices-0"_s);
+        QVERIFY(plan.isVisible() && plan.state() == ui::PlanView::State::Done);
+        QCOMPARE(preview, u"applies to the whole directory"_s);
+        // The rest of the log dir was not checked again.
+        QCOMPARE(bench_->program().recent().entries().front().problem.has_value(), !given.isEmpty());
+        key(Qt::Key_Z, Qt::ControlModifier);
+        confirm(u"plan.question"_s);
+        QCOMPARE(bench_->document().place(), u"prices-0_old"_s);
+        QVERIFY(plan.isVisible() && plan.state() == ui::PlanView::State::Undone);
+        key(Qt::Key_Left, Qt::AltModifier);
+        QVERIFY(bench_->document().stage() != ui::Document::Stage::Failed);
+    }
+
+    void anIntactReplicaDoesNotSpeakForAnAbsentOne()
+    {
+        QVERIFY(QDir(cluster() + u"/kafka-2/payments-1"_s).removeRecursively());
+        open(cluster());
+        bench_->document().openPartition(u"kafka-3/payments-1"_s);
+        settle();
+        QVERIFY(shows(u"No problems found in %1"_s.arg(bench_->document().scopeTitle())));
+        clickTab(u"replicas"_s);
+        QVERIFY(window().verdictBar()->words().look < ui::Look::Ok && !shows(u"No problems found"_s));
+    }
+
+    void aRepairedRootFileCountsAsAChange()
+    {
+        test::writeFile(bench_->demo().toStdString() + "/replication-offset-checkpoint", test::ByteVector(3));
+        QVERIFY(QDir(bench_->orders()).removeRecursively()); // its index would be repaired too
+        open(bench_->demo());
+        key(Qt::Key_F12);
+        execute();
+        settle();
+        QVERIFY(texts().contains(u"Files changed"_s));
     }
 
     void noPageOpensTheCaseAgain()
