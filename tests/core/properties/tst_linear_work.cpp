@@ -134,23 +134,33 @@ private Q_SLOTS:
         QVERIFY(after.isRead("a-0") && !after.isRead("b-0"));
     }
 
+    void headersOfSeveralSegmentsArePatchedTogether_data()
+    {
+        QTest::addColumn<int>("position");
+        QTest::addColumn<std::set<std::string>>("ids");
+        // The indexes depend on a base offset, so its repair includes them.
+        QTest::newRow("base offset") << 3 << std::set<std::string>{"batch-header-outside-crc-damaged"};
+        QTest::newRow("magic") << 16 << std::set<std::string>{"batch-magic-invalid", "tidx-empty-but-timestamps"};
+    }
+
     void headersOfSeveralSegmentsArePatchedTogether()
     {
+        QFETCH(int, position);
+        QFETCH(std::set<std::string>, ids);
         test::PartitionBuilder builder;
-        for (int i = 0; i < 3; ++i) {
+        for (int i = 0; i < 4; ++i) {
             builder.segment().records(2).records(2).records(2);
         }
         const test::FileMap intact = builder.files();
         test::FileMap files = intact;
         for (const std::int64_t base : {0, 12}) {
-            files[builder.path(base, ".log")][16] = std::byte{9}; // the magic byte
+            files[builder.path(base, ".log")].at(static_cast<std::size_t>(position)) = std::byte{9};
             files[builder.path(base, ".timeindex")].clear();
         }
         const QTemporaryDir work;
         test::writeFiles(work.path().toStdString(), files);
-        const auto planned =
-            test::planAlone({core::diskDirectory(work.path().toStdString(), true)},
-                            {.verb = core::RepairRequest::Verb::Findings, .ids = {"batch-magic-invalid"}}, {});
+        const auto planned = test::planAlone({core::diskDirectory(work.path().toStdString(), true)},
+                                             {.verb = core::RepairRequest::Verb::Findings, .ids = ids}, {});
         for (const std::string& path : {builder.path(0, ".log"), builder.path(12, ".log"),
                                         builder.path(0, ".timeindex"), builder.path(12, ".timeindex")}) {
             QVERIFY2(test::sameBytes(planned.value().after->open(path).value().bytes(), intact.at(path)), path.c_str());
