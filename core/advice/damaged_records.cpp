@@ -18,18 +18,6 @@ bool isSurelyDamaged(const AccountRange& range)
     return range.state >= OffsetState::Corrupt && !range.inferred && range.unless == AccountRange::Unless::Nothing;
 }
 
-template <class Test>
-OffsetSet offsetsWhere(const Account& account, const Test& holds)
-{
-    std::vector<OffsetSpan> spans;
-    for (const AccountRange& range : account.ranges) {
-        if (holds(range)) {
-            spans.push_back(range.offsets);
-        }
-    }
-    return OffsetSet(std::move(spans));
-}
-
 Prospect prospectOf(const AccountRange& range)
 {
     if (range.state == OffsetState::GivenUp) {
@@ -38,7 +26,7 @@ Prospect prospectOf(const AccountRange& range)
     if (range.correctable) {
         return Prospect::Correctable;
     }
-    return range.onOtherReplica || range.uploaded ? Prospect::Elsewhere : Prospect::NoCopy;
+    return range.hasCopy() ? Prospect::Elsewhere : Prospect::NoCopy;
 }
 
 /// Where the replicas disagree about an offset, the best prospect counts.
@@ -88,11 +76,6 @@ std::optional<std::pair<TextArg, TextArg>> minuteOf(std::optional<TimestampMs> t
 }
 
 } // namespace
-
-OffsetSet offsetsIn(const Account& account, OffsetState state)
-{
-    return offsetsWhere(account, [state](const AccountRange& range) { return range.state == state; });
-}
 
 OffsetSet damagedOffsets(const Account& account)
 {

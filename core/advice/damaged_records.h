@@ -25,7 +25,6 @@ struct DamagedRecords {
     std::optional<TimestampMs> writtenBefore = {};
 };
 
-OffsetSet offsetsIn(const Account& account, OffsetState state);
 /// Corrupt, or missing without a doubt.
 OffsetSet damagedOffsets(const Account& account);
 /// The files suggest that these are missing, but do not prove it. No copy at hand has them.

@@ -70,6 +70,7 @@ public:
             }
             state_.reset();
             steps_.clear();
+            eased_.clear();
         }
         chooseSteps();
         return std::move(steps_);
@@ -78,10 +79,13 @@ public:
 private:
     using Group = std::vector<RepairCandidate*>;
 
-    const Finding& fixOf(const RepairCandidate& candidate) const
+    const Finding& findingAt(std::size_t index) const
     {
-        return assessment_.findings[candidate.findings->fix];
+        const auto eased = eased_.find(index);
+        return eased != eased_.end() ? eased->second : assessment_.findings[index];
     }
+
+    const Finding& fixOf(const RepairCandidate& candidate) const { return findingAt(candidate.findings->fix); }
 
     /// The problems of the candidate that Seglens can repair, and that the steps so far have left.
     std::vector<const Finding*> openProblems(const RepairCandidate& candidate) const
@@ -90,7 +94,7 @@ private:
         all.insert(all.begin(), candidate.findings->cause);
         std::vector<const Finding*> open;
         for (const std::size_t i : all) {
-            const Finding& finding = assessment_.findings[i];
+            const Finding& finding = findingAt(i);
             if (isProblem(finding) && hasRepair(finding) && remaining_.contains(keyOf(finding))) {
                 open.push_back(&finding);
             }
@@ -178,6 +182,7 @@ private:
         offerLossless();
         offerBitsInsteadOfCopies();
         offerByName(true);
+        offerEasedRepairs();
         offerLossy();
         const std::size_t offered = steps_.size();
         offerByName(false);
@@ -317,6 +322,29 @@ private:
             if (!request.ids.empty()) {
                 offer(request, each->second);
             }
+        }
+    }
+
+    /// The steps so far can make a lossless repair possible, as new leader epochs do for segments in tiered storage.
+    void offerEasedRepairs()
+    {
+        if (!state_ || steps_.empty()) {
+            return;
+        }
+        std::map<FindingKey, const Repair*> automatic;
+        for (const Finding& finding : state_->findings()) {
+            if (isProblem(finding) && isAutomatic(finding)) {
+                automatic.emplace(keyOf(finding), &finding.repair);
+            }
+        }
+        for (std::size_t i = 0; i < assessment_.findings.size(); ++i) {
+            const Finding& finding = assessment_.findings[i];
+            if (const auto now = automatic.find(keyOf(finding)); now != automatic.end() && !isAutomatic(finding)) {
+                eased_.emplace(i, finding).first->second.repair = *now->second;
+            }
+        }
+        if (!eased_.empty()) {
+            offerLossless();
         }
     }
 
@@ -518,7 +546,14 @@ private:
             step.loses = fixes.front()->repair.loses;
         }
         step.partition = fixes.size() == 1 && step.brokers.size() == 1 ? fixes.front()->partition() : "";
-        if (step.rehearsed) {
+        const bool usesUploads =
+            std::ranges::any_of(fixes, [](const Finding* fix) { return lastUploadedOffset(*fix).has_value(); });
+        if (step.rehearsed && usesUploads && step.loses.empty()) {
+            step.text =
+                sentence(CORE_TEXT("core", "%1 Nothing is lost if the remote segments are intact, which Seglens "
+                                           "cannot check. This can be undone."),
+                         {way});
+        } else if (step.rehearsed) {
             step.text = sentence(step.loses.empty() ? CORE_TEXT("core", "%1 Nothing is lost, and it can be undone.")
                                                     : CORE_TEXT("core", "%1 This can be undone."),
                                  {way});
@@ -542,7 +577,8 @@ private:
     const RepairEvents events_;
     std::optional<CaseRepair> state_; // after the steps so far; nothing: they are not rehearsed
     Text whyNot_;
-    std::set<FindingKey> remaining_; // the problems after the steps so far
+    std::set<FindingKey> remaining_;       // the problems after the steps so far
+    std::map<std::size_t, Finding> eased_; // by index, with the repair that they have after the steps so far
     std::vector<Step> steps_;
 };
 

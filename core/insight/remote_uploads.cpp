@@ -147,7 +147,10 @@ void RemoteUploads::read(const std::shared_ptr<const Directory>& logDir, const R
 
 void RemoteUploads::readAll(const RunContext& context)
 {
-    for (const auto& logDir : std::exchange(unread_, {})) {
+    if (std::exchange(isRead_, true)) {
+        return;
+    }
+    for (const auto& logDir : logDirs_) {
         read(logDir, context.withoutProgress());
     }
 }
@@ -168,6 +171,21 @@ std::optional<Offset> RemoteUploads::uploadedOffset(const PartitionDir& partitio
     readAll(context);
     const auto found = uploaded_.find({partition.metadata->topicId, partition.name->partition});
     return found == uploaded_.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::vector<UploadedEpochs::Part> RemoteUploads::storedParts(const PartitionDir& partition, const RunContext& context)
+{
+    if (!partition.name || !partition.metadata) {
+        return {};
+    }
+    const std::lock_guard lock(mutex_);
+    const auto [parts, isNew] = stored_.try_emplace({partition.metadata->topicId, partition.name->partition});
+    for (auto logDir = logDirs_.begin(); isNew && logDir != logDirs_.end(); ++logDir) {
+        for (const auto& each : uploadedEpochs(*logDir, partition, context).stored) {
+            parts->second.push_back(each.second);
+        }
+    }
+    return parts->second;
 }
 
 UploadedEpochs uploadedEpochs(const std::shared_ptr<const Directory>& logDir, const PartitionDir& partition,

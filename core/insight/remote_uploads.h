@@ -9,36 +9,6 @@
 
 namespace core {
 
-/// Reads the topic once, on the first question. Thread-safe.
-class RemoteUploads {
-public:
-    /// `partitions`: how many the topic has; 0 if that is unknown.
-    explicit RemoteUploads(std::vector<std::shared_ptr<const Directory>> logDirs, std::size_t partitions = 0)
-        : unread_(std::move(logDirs))
-        , partitions_(partitions)
-    {
-    }
-
-    /// The highest uploaded offset; -1 if no upload has finished. Nothing if these log dirs hold no readable record of
-    /// the partition's uploads.
-    std::optional<Offset> uploadedOffset(const PartitionDir& partition, const RunContext& context);
-
-    /// Whether every partition of the topic was read, so that no record means no upload.
-    bool isComplete(const RunContext& context);
-
-    using ByPartition = std::map<std::pair<std::string, std::int64_t>, Offset>; // by topic id and partition
-
-private:
-    void read(const std::shared_ptr<const Directory>& logDir, const RunContext& context);
-    void readAll(const RunContext& context);
-
-    std::mutex mutex_;
-    std::vector<std::shared_ptr<const Directory>> unread_;
-    std::size_t partitions_;
-    std::set<std::string> read_; // the partitions of the topic
-    ByPartition uploaded_;
-};
-
 /// The leader epochs of a partition's finished uploads, each with its lowest offset.
 struct UploadedEpochs {
     std::map<std::int32_t, Offset> starts = {};
@@ -52,6 +22,42 @@ struct UploadedEpochs {
     };
     std::multimap<std::string, Part> stored = {}; // by remote segment id, without the deleted segments
 };
+
+/// Reads the topic once, on the first question. Thread-safe.
+class RemoteUploads {
+public:
+    /// `partitions`: how many the topic has; 0 if that is unknown.
+    explicit RemoteUploads(std::vector<std::shared_ptr<const Directory>> logDirs, std::size_t partitions = 0)
+        : logDirs_(std::move(logDirs))
+        , partitions_(partitions)
+    {
+    }
+
+    /// The highest uploaded offset; -1 if no upload has finished. Nothing if these log dirs hold no readable record of
+    /// the partition's uploads.
+    std::optional<Offset> uploadedOffset(const PartitionDir& partition, const RunContext& context);
+
+    /// Whether every partition of the topic was read, so that no record means no upload.
+    bool isComplete(const RunContext& context);
+
+    /// What the partition's remote segments hold. This reads the topic again for each partition that is asked about.
+    std::vector<UploadedEpochs::Part> storedParts(const PartitionDir& partition, const RunContext& context);
+
+    using ByPartition = std::map<std::pair<std::string, std::int64_t>, Offset>; // by topic id and partition
+
+private:
+    void read(const std::shared_ptr<const Directory>& logDir, const RunContext& context);
+    void readAll(const RunContext& context);
+
+    std::mutex mutex_;
+    std::vector<std::shared_ptr<const Directory>> logDirs_;
+    bool isRead_ = false;
+    std::size_t partitions_;
+    std::set<std::string> read_; // the partitions of the topic
+    ByPartition uploaded_;
+    std::map<ByPartition::key_type, std::vector<UploadedEpochs::Part>> stored_;
+};
+
 /// Empty if this log dir has no readable record of such an upload.
 UploadedEpochs uploadedEpochs(const std::shared_ptr<const Directory>& logDir, const PartitionDir& partition,
                               const RunContext& context);

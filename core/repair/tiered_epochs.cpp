@@ -94,20 +94,6 @@ private:
     Offset localStart_;
 };
 
-/// The offsets that the broker finds in tiered storage with these epochs. Uploads of another history do not count.
-OffsetSet servedOffsets(const UploadedEpochs& uploads, const EpochEntries& epochs)
-{
-    std::vector<OffsetSpan> spans;
-    for (const auto& [id, part] : uploads.stored) {
-        const auto own = std::ranges::lower_bound(epochs, part.epoch, {}, &EpochEntry::epoch);
-        if (own != epochs.end() && own->epoch == part.epoch) {
-            const Offset end = std::next(own) != epochs.end() ? std::next(own)->startOffset : part.to;
-            spans.push_back({std::max(part.from, own->startOffset), std::min(part.to, end)});
-        }
-    }
-    return OffsetSet(std::move(spans));
-}
-
 } // namespace
 
 std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const PartitionDir& partition,
@@ -149,14 +135,8 @@ void dropUploadedStep(RepairWork& work, Offset last)
 {
     const PartitionDir partition = work.partition();
     const auto kept = std::ranges::upper_bound(partition.segments, last, {}, &Segment::base);
-    const EpochEntries epochs = checkpointedEpochs(partition);
-    const auto hasUploads = [&](const std::shared_ptr<const Directory>& logDir) {
-        const OffsetSet local(
-            {{std::max(partition.segments.front().base, partition.logStart().value_or(Offset{})), kept->base}});
-        return (local - servedOffsets(uploadedEpochs(logDir, partition, work.run()), epochs)).empty();
-    };
-    const bool covered = !epochs.empty() && epochs.front().startOffset <= partition.logStart();
-    if (kept == partition.segments.end() || !covered || std::ranges::none_of(allLogDirsOf(work), hasUploads)) {
+    RemoteUploads uploads(allLogDirsOf(work));
+    if (kept == partition.segments.end() || kept->base > replaceableBelow(partition, uploads, work.run())) {
         refuse(sentence(CORE_TEXT("core", "The files do not show that the broker can read the offsets up to %1 from "
                                           "tiered storage."),
                         {arg::offset(last.value)}));

@@ -12,7 +12,7 @@ std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const Partition
                                          std::vector<EpochEntry> local);
 
 /// Removes the local segments up to the offset `last`, which the broker then reads from tiered storage. Refuses unless
-/// __remote_log_metadata shows that all their offsets are stored there, with the epochs of leader-epoch-checkpoint.
+/// replaceableBelow() allows that.
 void dropUploadedStep(RepairWork& work, Offset last);
 
 } // namespace core

@@ -121,6 +121,30 @@ private Q_SLOTS:
         QVERIFY(fs::exists(kUploadedLog) && fs::exists("case/data/tier-0/00000000000000008210.log"));
     }
 
+    void aStepThatGivesUpRecordsPromisesNoUploads()
+    {
+        const RecordedCase bench("tiered-healthy");
+        zeroUploadedPage();
+        test::writeFile(kTieredEpochFile, test::ofText("0\n2\n0 0\n2 8500\n"));
+        const std::string steps = RecordedCase::steps().dump();
+        QVERIFY2(mentions(steps, "9274 to 9292") && !mentions(steps, "from tiered storage"), steps.c_str());
+        QCOMPARE(RecordedCase::run("repair case --finding lepoch-mismatch-batches --yes").exitCode, 0);
+        QVERIFY(!mentions(RecordedCase::steps().dump(), "--accept-loss"));
+    }
+
+    void rebuiltEpochsFindTheUploads()
+    {
+        const RecordedCase bench("tiered-healthy");
+        zeroUploadedPage();
+        fs::remove(kTieredEpochFile);
+        const Json steps = RecordedCase::steps();
+        QVERIFY2(!mentions(steps.dump(), "--accept-loss") && mentions(steps.dump(), "Seglens cannot check"),
+                 steps.dump().c_str());
+        QCOMPARE(RecordedCase::follow({{"steps", steps}}), "");
+        QVERIFY(!fs::exists(kUploadedLog) && RecordedCase::problems("case").empty());
+        QCOMPARE(RecordedCase::text(kTieredEpochFile), kTieredEpochs);
+    }
+
     void aGapIsGivenUpWithoutChangingAFile()
     {
         const RecordedCase bench("deleted-segment");

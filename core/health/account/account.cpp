@@ -76,4 +76,20 @@ std::vector<AccountRange*> Account::cutOut(OffsetSpan span)
     return inside;
 }
 
+OffsetSet offsetsWhere(const Account& account, const std::function<bool(const AccountRange&)>& holds)
+{
+    std::vector<OffsetSpan> spans;
+    for (const AccountRange& range : account.ranges) {
+        if (holds(range)) {
+            spans.push_back(range.offsets);
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
+OffsetSet offsetsIn(const Account& account, OffsetState state)
+{
+    return offsetsWhere(account, [state](const AccountRange& range) { return range.state == state; });
+}
+
 } // namespace core

@@ -2,6 +2,7 @@
 // What became of each offset of a replica, from 0 to the highest that a witness names. It consists of ranges and
 // counts, so it does not grow with the log. make_account.h computes it; findings, the verdict and the answers read it.
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -78,6 +79,7 @@ struct AccountRange {
     std::vector<Witness> witnesses = {};
 
     const Witness* witness(Witness::Kind kind) const;
+    bool hasCopy() const { return onOtherReplica || uploaded; }
     /// Corrupt or missing, in whole or in part.
     bool isUnexplained() const { return state >= OffsetState::Corrupt || holeState >= OffsetState::Corrupt; }
 };
@@ -95,6 +97,9 @@ struct Account {
     /// Splits ranges at both ends of `span`, and returns those inside. Beyond the end, offsets are added as missing.
     std::vector<AccountRange*> cutOut(OffsetSpan span);
 };
+
+OffsetSet offsetsWhere(const Account& account, const std::function<bool(const AccountRange&)>& holds);
+OffsetSet offsetsIn(const Account& account, OffsetState state);
 
 /// The account of a replica in a case.
 struct ReplicaAccount {

@@ -137,13 +137,26 @@ void addUploads(Circumstances& circumstances, const PartitionDir& partition, Rem
     }
 }
 
-Offset replaceableBelow(const PartitionDir& partition, const Circumstances& known)
+Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context)
 {
-    const Segment* const kept = known.uploadedTo ? partition.segmentOf(*known.uploadedTo) : nullptr;
+    // The broker finds a remote segment by the leader epoch of the offset, so uploads of another history do not count.
     const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
-    // The broker finds a remote segment by the leader epoch of the offset.
-    const bool covered = !epochs.empty() && epochs.front().startOffset <= partition.logStart();
-    return kept != nullptr && covered ? kept->base : Offset{};
+    if (partition.segments.empty() || epochs.empty() || epochs.front().startOffset > partition.logStart()) {
+        return {};
+    }
+    std::vector<OffsetSpan> spans;
+    for (const UploadedEpochs::Part& part : uploads.storedParts(partition, context)) {
+        const auto own = std::ranges::lower_bound(epochs, part.epoch, {}, &EpochEntry::epoch);
+        if (own != epochs.end() && own->epoch == part.epoch) {
+            const Offset end = std::next(own) != epochs.end() ? std::next(own)->startOffset : part.to;
+            spans.push_back({std::max(part.from, own->startOffset), std::min(part.to, end)});
+        }
+    }
+    const Offset start = std::max(partition.segments.front().base, partition.logStart().value_or(Offset{}));
+    const OffsetSet served = OffsetSet(std::move(spans)).from(start);
+    const Segment* const kept =
+        !served.empty() && served.first() == start ? partition.segmentOf(served.spans().front().to) : nullptr;
+    return kept != nullptr ? kept->base : Offset{};
 }
 
 Circumstances circumstancesIn(const Case& subject, const PartitionDir& partition, const RunContext& context)

@@ -57,8 +57,9 @@ std::shared_ptr<RemoteUploads> uploadsIn(const Case& subject, const Broker& brok
 void addUploads(Circumstances& circumstances, const PartitionDir& partition, RemoteUploads& uploads,
                 const RunContext& context);
 
-/// The segments below this offset can be removed, because the broker then reads their records from tiered storage.
-Offset replaceableBelow(const PartitionDir& partition, const Circumstances& known);
+/// The segments below this offset can be removed, because the broker then reads their records from tiered storage:
+/// all their offsets are stored there, with the epochs of leader-epoch-checkpoint. Slow; ask only about damage.
+Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context);
 
 /// `topicKnown`: the cluster metadata or a description has all of the topic's own settings.
 Tri tieringOf(const Settings& settings, bool topicKnown);

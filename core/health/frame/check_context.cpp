@@ -217,8 +217,15 @@ bool CheckContext::isIndexReplaced(const Segment& segment, FileKind kind) const
 
 void CheckContext::readUploads(const RunContext& run)
 {
-    RemoteUploads ofLogDir({partition_.directory});
-    addUploads(known_, partition_, options_.uploads != nullptr ? *options_.uploads : ofLogDir, run);
+    const std::shared_ptr<RemoteUploads> uploads =
+        options_.uploads != nullptr ? options_.uploads
+                                    : std::make_shared<RemoteUploads>(std::vector{partition_.directory});
+    addUploads(known_, partition_, *uploads, run);
+    if (known_.uploadedTo) {
+        replaceableBelow_ = [this, uploads, quiet = run.withoutProgress()] {
+            return replaceableBelow(partition_, *uploads, quiet);
+        };
+    }
 }
 
 bool CheckContext::timeRetentionApplies() const
@@ -373,7 +380,7 @@ void CheckContext::report(FindingDraft finding)
         finding.advise(kCorruptGraylogJournal);
     } else if (finding.severity != Severity::Info && finding.segment && lacksRecords(finding)) {
         const auto isUploaded = [segment = *finding.segment](const CheckContext& any) {
-            return segment < replaceableBelow(any.partition(), any.circumstances());
+            return segment < any.replaceableBelow_();
         };
         const bool uploaded = isUploaded(*this);
         relyOn([isUploaded, uploaded](const CheckContext& other) { return isUploaded(other) == uploaded; });

@@ -201,6 +201,7 @@ private:
     const CheckOptions& options_;
     const FindingSink& sink_;
     Circumstances known_ = circumstancesOf(partition_, options_.settings, options_.cluster.get(), options_.cleanStart);
+    std::function<Offset()> replaceableBelow_ = [] { return Offset{}; };
     OffsetTally tally_;
     OffsetSet reportedMissing_;
     std::set<std::pair<Offset, FileKind>> swaps_ = completeSwaps(partition_);

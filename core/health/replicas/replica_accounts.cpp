@@ -37,16 +37,9 @@ OffsetSet explainedOffsets(const ReplicaFiles& replica, const Case& subject, con
         tally.addIntact(run.segment, run.offsets);
     }
     const Account account = accountOf(replica.files, tally, circumstancesIn(subject, replica.files, context), context);
-    std::vector<OffsetSpan> spans;
-    for (const AccountRange& range : account.ranges) {
-        // Compaction is not among them: a survey leaves only those of its gaps as holes that are in doubt.
-        const bool explains = range.state == OffsetState::Tiered || range.state == OffsetState::GivenUp ||
-                              range.state == OffsetState::NotSent;
-        if (explains) {
-            spans.push_back(range.offsets);
-        }
-    }
-    return OffsetSet(std::move(spans));
+    // Compaction is not among them: a survey leaves only those of its gaps as holes that are in doubt.
+    using enum OffsetState;
+    return offsetsIn(account, Tiered) | offsetsIn(account, GivenUp) | offsetsIn(account, NotSent);
 }
 
 /// The offsets between two segments that its own cleaner has not reached, and that are no hole yet.
@@ -158,7 +151,10 @@ void explainHoles(SurveyedPartition& surveyed, const Case& subject, RemoteUpload
         for (const ReplicaHole& hole : state.holes) {
             (hole.bytes == 0 ? gaps : corrupt).push_back(hole.offsets);
         }
-        state.explained = OffsetSet(std::move(corrupt)).below(replaceableBelow(surveyed.files[i].files, known));
+        const bool mayBeUploaded = !corrupt.empty() && known.uploadedTo;
+        const Offset replaceable =
+            mayBeUploaded ? replaceableBelow(surveyed.files[i].files, uploads, context) : Offset{};
+        state.explained = OffsetSet(std::move(corrupt)).below(replaceable);
         if (!gaps.empty()) {
             state.explained = state.explained | commonOffsets(OffsetSet(std::move(gaps)),
                                                               explainedOffsets(surveyed.files[i], subject, context));
