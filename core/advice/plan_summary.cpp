@@ -439,7 +439,7 @@ PlanSummary PlanSummary::givingUpTheRest() const
     for (Replica& replica : other.replicas) {
         const OffsetSet damaged = damagedOffsets(replica.after);
         for (AccountRange& range : replica.after.ranges) {
-            const bool saved = range.correctable || range.onOtherReplica || range.uploaded;
+            const bool saved = range.correctable || range.hasCopy();
             if (!saved && range.state >= OffsetState::Corrupt && (OffsetSet({range.offsets}) - damaged).empty()) {
                 range.state = OffsetState::GivenUp;
             }

@@ -19,7 +19,7 @@ std::int64_t beyondRepair(const Account& account)
     std::int64_t count = 0;
     for (const AccountRange& range : account.ranges) {
         const bool proven = !range.inferred && range.unless == AccountRange::Unless::Nothing;
-        const bool restorable = range.uploaded || range.onOtherReplica || range.correctable;
+        const bool restorable = range.hasCopy() || range.correctable;
         count += range.state >= OffsetState::Corrupt && proven && !restorable ? range.offsets.size() : 0;
     }
     return count;

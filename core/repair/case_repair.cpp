@@ -78,8 +78,7 @@ bool showsGap(const Finding& finding)
 bool isGapWithoutCopy(const AccountRange& range)
 {
     const bool missing = range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
-    const bool hasCopy = range.onOtherReplica || range.uploaded;
-    return missing && !hasCopy && range.site != AccountRange::Site::End;
+    return missing && !range.hasCopy() && range.site != AccountRange::Site::End;
 }
 
 std::size_t replicaIn(const SurveyedPartition& surveyed, std::size_t logDir)
@@ -287,7 +286,7 @@ std::optional<Error> CaseRepair::unusedCopies() const
     }
     // An earlier step of a printed procedure may have done the work.
     const bool doneBefore = request_.lossless && surveys_.size() == 1 && isAsCompleteAsCopies(first);
-    // A loss at the end of a log is accepted by changing other files, and a gap that is already there needs no change.
+    // A loss at the end of a log is accepted by changing other files, and a gap by an entry in the journal.
     const bool hasLoss = !work_.begin()->second.isEmpty() || isLostInCopies(first);
     const bool accepted =
         request_.acceptLoss && hasLoss && std::ranges::none_of(first.comparison.needs, &ReplicaNeeds::otherTopic);

@@ -157,14 +157,9 @@ Status compareAccounts(const GuardedFiles& before, const GuardedFiles& after, co
     for (const OffsetState kept : {Readable, Present, Tiered, Compacted}) {
         lost -= now->second.count(kept);
     }
-    std::vector<OffsetSpan> served;
-    for (const AccountRange& range : was->second.ranges) {
-        if (range.state == Readable || range.state == Tiered) {
-            served.push_back(range.offsets);
-        }
-    }
+    const OffsetSet served = offsetsIn(was->second, Readable) | offsetsIn(was->second, Tiered);
     // What earlier rounds have announced is no longer among them.
-    lost -= commonOffsets(OffsetSet(std::move(served)), OffsetSet(announcedOffsets(plan, dir))).size();
+    lost -= commonOffsets(served, OffsetSet(announcedOffsets(plan, dir))).size();
     if (lost <= 0) {
         return Done{};
     }
