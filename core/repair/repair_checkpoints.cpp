@@ -2,6 +2,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
+#include "core/format/java_text.h"
 #include "core/health/account/offset_set.h"
 #include "core/repair/repair_steps.h"
 
@@ -25,6 +26,20 @@ bool rootIsKnown(const RepairWork& work)
 Text newLogEndReason(Offset logEnd)
 {
     return sentence(CORE_TEXT("core", "The log end offset is now %1."), {arg::offset(logEnd.value)});
+}
+
+/// A line without a line end may be cut within its offset, and zeros can join the halves of two lines.
+std::vector<PartitionOffset> intactEntries(Bytes file)
+{
+    std::vector<PartitionOffset> entries;
+    LineReader lines(textOf(file));
+    while (const std::optional<TextLine> line = lines.next()) {
+        const OffsetCheckpoint alone = readOffsetCheckpoint(bytesOf("0\n1\n" + std::string(line->text)));
+        if (line->endBytes > 0 && !alone.fault && line->text.find('\0') == std::string_view::npos) {
+            entries.push_back(alone.entries.front());
+        }
+    }
+    return entries;
 }
 
 } // namespace
@@ -53,10 +68,20 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
               why);
 }
 
-void emptyCheckpointStep(RepairWork& work, const std::string& file)
+void rewriteCheckpointStep(RepairWork& work, const std::string& file)
 {
-    work.write(file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
-               {{CORE_TEXT("core", "The broker cannot read it, and treats an empty checkpoint like a missing one.")}});
+    const std::vector<PartitionOffset> kept = intactEntries(work.open(file).bytes());
+    if (kept.empty()) {
+        work.write(file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
+                   {{CORE_TEXT("core", "The broker cannot read it, and treats an empty checkpoint like a missing one.")}});
+        return;
+    }
+    work.write(file, writeOffsetCheckpoint(kept),
+               {{CORE_TEXT_N("core", "Rewrite the checkpoint with its %n intact entries"),
+                 "Rewrite the checkpoint with its one intact entry"},
+                {},
+                std::ssize(kept)},
+               {{CORE_TEXT("core", "The broker cannot read it. It uses offset 0 for a partition without an entry.")}});
 }
 
 void nameLostEndStep(RepairWork& work)

@@ -136,7 +136,7 @@ private:
     {
         switch (finding.repair.verb) {
         case RepairVerb::Checkpoint:
-            emptyCheckpointStep(work_, finding.file);
+            rewriteCheckpointStep(work_, finding.file);
             break;
         case RepairVerb::Clean:
             cleanRootStep(work_, finding.file);

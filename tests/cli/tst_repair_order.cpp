@@ -116,7 +116,26 @@ private Q_SLOTS:
         QVERIFY(DemoCase::problems("case") == problems);
     }
 
-    /// Broker 3 has lost its beginning and the leader epochs that would show it, and the others their end.
+    void aMalformedCheckpointKeepsItsIntactLines_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::newRow("cut") << QByteArray("0\n4\norders 0 554\nprices 0 110\nclicks 0 1");
+        QTest::newRow("count") << QByteArray("0\n3\norders 0 554\nprices 0 110\n");
+        QTest::newRow("zeros") << "0\n4\norders 0 554\ncli" + QByteArray(12, '\0') + "nts 0 7\nprices 0 110\n";
+    }
+
+    void aMalformedCheckpointKeepsItsIntactLines()
+    {
+        QFETCH(QByteArray, content);
+        const DemoCase bench;
+        const std::string file = "case/log-start-offset-checkpoint";
+        test::writeFile(file, test::ofText(content.toStdString()));
+        QCOMPARE(DemoCase::run("repair case --finding ck-malformed --yes").exitCode, 0);
+        QCOMPARE(RecordedCase::text(file), "0\n2\norders 0 554\nprices 0 110\n");
+    }
+
+    /// Broker 3 has lost its beginning and the leader epochs that would show it, and the others their end. epochs that
+    /// would show it, and the others their end.
     void theOnlyCopiesOfTheBeginningStay()
     {
         const RecordedCase bench("healthy-stopped-together");
