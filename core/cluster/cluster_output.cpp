@@ -38,9 +38,10 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
     note(counts.behindCleaner,
          {CORE_TEXT_N("core",
                       "%n compacted partitions with a replica that lags behind the others' compaction: missed "
-                      "tombstones would not show. To compare the keys, run seglens check on copies of all replicas."),
-          "%n compacted partition with a replica that lags behind the others' compaction: missed tombstones would not "
-          "show. To compare the keys, run seglens check on copies of all replicas."});
+                      "tombstones and transaction markers would not show. To compare the keys, run seglens check on "
+                      "copies of all replicas."),
+          "%n compacted partition with a replica that lags behind the others' compaction: missed tombstones and "
+          "transaction markers would not show. To compare the keys, run seglens check on copies of all replicas."});
     note(counts.running, {CORE_TEXT_N("core", "%n replicas on running brokers: compared up to the high watermark. "
                                               "Their log end offsets were read at different times and are not judged."),
                           "%n replica on running brokers: compared up to the high watermark. Their log end offsets "

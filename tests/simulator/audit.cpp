@@ -50,14 +50,21 @@ public:
         findExpected();
         for (const Segment& segment : partition.remote ? *partition.remote : std::vector<Segment>()) {
             for (const BatchPtr& batch : segment.batches) {
-                findSurvivors(batch->bytes);
+                findOriginals(batch->bytes, survivors_);
             }
         }
         for (const int broker : damaged.brokers) {
             const std::string dir = partition.logDir(broker) + partition.dir() + "/";
             const std::vector<std::string> logs = pathsOf(damaged.files, dir, ".log");
             for (const std::string& path : logs) {
-                findSurvivors(damaged.files.at(path).bytes);
+                findOriginals(damaged.files.at(path).bytes, survivors_);
+            }
+            Former& former = beforeFaults_[broker];
+            former.cleanedTo =
+                checkpointOf(healthy.files, partition.logDir(broker) + "cleaner-offset-checkpoint", partition.dir());
+            for (const std::string& path :
+                 compacted_ ? pathsOf(healthy.files, dir, ".log") : std::vector<std::string>()) {
+                findOriginals(healthy.files.at(path).bytes, former.entries);
             }
             if (!has(partition.replicas, broker) ||
                 !textAt(healthy.files, dir + "partition.metadata").ends_with(partition.topicId)) {
@@ -66,9 +73,7 @@ public:
             if (logs == pathsOf(healthy.files, dir, ".log") && std::ranges::all_of(logs, [&](const std::string& path) {
                     return damaged.files.at(path) == healthy.files.at(path);
                 })) {
-                cleanedTo_ = std::max(cleanedTo_, checkpointOf(healthy.files,
-                                                               partition.logDir(broker) + "cleaner-offset-checkpoint",
-                                                               partition.dir()));
+                cleanedTo_ = std::max(cleanedTo_, former.cleanedTo);
             }
             const std::string checkpoint = partition.logDir(broker) + "replication-offset-checkpoint";
             if (!damaged.files.contains(dir) &&
@@ -174,10 +179,18 @@ public:
         return std::nullopt;
     }
 
-    /// Offsets and leader epochs do not show it.
+    /// Offsets and leader epochs do not show it. That holds for a marker only if the replica has never had it, and
+    /// the cleaner of another one has removed it.
     bool needsContents(const Harm& harm) const
     {
-        return harm.kind == kForeignRecord || (compacted_ && harm.cause >= 0 && !harm.outcome);
+        if (!compacted_ || harm.cause < 0 || !harm.outcome) {
+            return harm.kind == kForeignRecord || (compacted_ && harm.cause >= 0);
+        }
+        const auto hasCleanedIt = [&](const auto& each) {
+            return entry(harm.cause).offset < each.second.cleanedTo && !each.second.entries.contains(harm.cause);
+        };
+        return !beforeFaults_.at(harm.broker).entries.contains(harm.cause) &&
+               std::ranges::any_of(beforeFaults_, hasCleanedIt);
     }
 
     /// Only the log of the replica that an unclean election chose shows it.
@@ -194,12 +207,17 @@ public:
         return std::ranges::all_of(pathsOf(cluster_.files, dir + "0"), predatesIt);
     }
 
-    /// Whether the record at this offset is still there after a start, whoever leads.
-    bool outlivesStart(const Files& files, std::int64_t offset) const
+    /// Whether the record that has the wrong outcome is still there after a start, whoever leads. Another history can
+    /// have another record at its offset.
+    bool outlivesStart(const Files& files, const Harm& harm) const
     {
+        const auto isIt = [&](const ReadRecord& record) {
+            return record.offset == harm.offset && isOwn(record.time, record.offset) &&
+                   entry(record.time).decidedBy == harm.cause;
+        };
         const auto keepsIt = [&](int leader) {
             const Reading reading = consume(start(files, cluster_.metadata.mode, partition_, leader).front().log);
-            return std::ranges::count(reading.records, offset, &ReadRecord::offset) > 0;
+            return std::ranges::any_of(reading.records, isIt);
         };
         return std::ranges::all_of(possibleLeaders(files, cluster_.metadata, partition_, cluster_.running), keepsIt);
     }
@@ -232,6 +250,12 @@ public:
     }
 
 private:
+    /// A replica of a compacted log.
+    struct Former {
+        std::set<std::int64_t> entries = {};
+        std::int64_t cleanedTo = 0;
+    };
+
     struct Held {
         std::set<std::int64_t> covered = {}; // by any valid batch
         std::set<std::int64_t> own = {};     // by the record that was written there, in the segment that it belongs to
@@ -305,12 +329,12 @@ private:
         }
     }
 
-    void findSurvivors(const ByteVector& file)
+    void findOriginals(const ByteVector& file, std::set<std::int64_t>& found) const
     {
-        forEachIntactBatch(file, [this](const Batch& batch) {
+        forEachIntactBatch(file, [&](const Batch& batch) {
             for (const test::BuiltRecord& record : batch.content.records) {
                 if (isOriginal(batch, record)) {
-                    survivors_.insert(record.timestamp);
+                    found.insert(record.timestamp);
                 }
             }
         });
@@ -378,6 +402,7 @@ private:
     std::int64_t vanishedBelow_ = 0; // the high watermark of a replica whose directory is gone
     std::set<std::int64_t> expected_;
     std::set<std::int64_t> survivors_;
+    std::map<int, Former> beforeFaults_; // by broker
 };
 
 /// Of all replicas.
@@ -568,7 +593,7 @@ private:
             return problem.partition == partition.dir() &&
                    problem.sentence.find("transaction markers may be lost") != std::string::npos;
         };
-        if (!harm.outcome || truth.survived(harm.cause) || truth.outlivesStart(damaged_.files, harm.offset)) {
+        if (!harm.outcome || truth.survived(harm.cause) || truth.outlivesStart(damaged_.files, harm)) {
             return false;
         }
         return isAnnounced(harm, truth, partition, session_) ||

@@ -222,11 +222,18 @@ private:
         const auto inherited = histories_.find({leader.topicId, oldest});
         leader.beginEpoch(epoch, leader.end);
         std::set<std::int64_t>& history = histories_[{leader.topicId, epoch}];
+        const std::vector<BatchPtr> batches = leader.batches();
         for (auto& [time, entry] : ledger_) {
             if (entry.topicId != leader.topicId) {
                 continue;
             }
-            if (const std::int32_t known = leader.epochAt(entry.offset); known >= 0) {
+            const auto next = std::ranges::lower_bound(batches, entry.offset, {}, &Batch::last);
+            const bool inGap = next != batches.end() && (*next)->first() > entry.offset;
+            if (const std::int32_t known = leader.epochAt(entry.offset); known >= 0 && inGap) {
+                // A follower that copies the cleaner's gaps sees an epoch begin too late. Its next batch tells.
+                const std::int32_t after = (*next)->content.leaderEpoch;
+                entry.current = after == entry.epoch || histories_[{leader.topicId, after}].contains(time);
+            } else if (known >= 0) {
                 entry.current = known == entry.epoch;
             } else if (inherited != histories_.end()) {
                 entry.current = entry.epoch == oldest || inherited->second.contains(time);
