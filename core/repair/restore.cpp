@@ -94,6 +94,12 @@ private:
         for (const OffsetSpan& lost : needs_.lost) {
             const auto hole = std::ranges::find(state_.holes, lost, &ReplicaHole::offsets);
             work_.lose({lost.from, lost.to, hole != state_.holes.end() ? hole->bytes : 0});
+            // An entry whose marker is given up would hide the producer's later records.
+            for (const Segment& segment : before_.segments) {
+                if (segment.txnIndex && segment.base < lost.to && segment.nextBase.value_or(lost.to) > lost.from) {
+                    rewritten_.insert(segment.base);
+                }
+            }
         }
         if (!needs_.lost.empty() && std::ranges::any_of(surveyed_.partition.replicas, &ReplicaState::transactional)) {
             // The rebuild that follows removes the last traces of markers beyond the end.

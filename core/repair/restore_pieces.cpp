@@ -34,7 +34,11 @@ public:
         std::vector<ReplicaFill> fills = needs_.fills;
         std::ranges::for_each(fills, [this](ReplicaFill& fill) { includeFirstBatch(fill); });
         log_.replaced = true;
-        if (state_.absent || needs_.outdated || needs_.otherTopic) {
+        if (keepsNothing()) {
+            std::erase_if(fills, [this](const ReplicaFill& fill) { return fill.offsets.to <= keptUntil(); });
+            beginAtDonorsStart(fills.front());
+        }
+        if (state_.absent || needs_.outdated || needs_.otherTopic || keepsNothing()) {
             requireOneState(fills);
             requireAgreedKeys(fills);
         } else if (state_.hasDeletedKeys() || appendsCleanedBatches() || !matchCompactedHoles(fills)) {
@@ -64,6 +68,26 @@ public:
 
 private:
     TextArg nameOf(std::size_t replica) const { return arg::path(surveyed_.files[replica].shown); }
+
+    /// All that it could keep lies below the others' log start. Their leader epochs begin there, and so do not show
+    /// whether that part is common.
+    bool keepsNothing() const
+    {
+        const PartitionDir& reference = surveyed_.files[surveyed_.comparison.reference].files;
+        const bool inDoubt = needs_.dropsTail || (!needs_.comparable && !surveyed_.partition.partialCopies);
+        return inDoubt && keptUntil() <= reference.logStartCheckpoint && !needs_.fills.empty() &&
+               needs_.fills.back().offsets.to > keptUntil();
+    }
+
+    Offset keptUntil() const { return needs_.divergedAt.value_or(state_.end); }
+
+    /// With the donor's first segment comes its producer snapshot.
+    void beginAtDonorsStart(ReplicaFill& fill) const
+    {
+        const ReplicaState& donor = replicas_[fill.donor];
+        const bool isIntact = intactUntil(donor, donor.start) > fill.offsets.from;
+        fill.offsets.from = isIntact ? donor.start : batchStartOf(fill.donor, fill.offsets.from);
+    }
 
     /// A copy of one side of a dispute would later count as a second vote, and overrule the other side.
     void requireUndisputed(const ReplicaFill& fill) const
@@ -141,13 +165,18 @@ private:
                    : offset;
     }
 
-    /// DeleteRecords can put the log start inside a batch.
+    /// DeleteRecords can put the log start inside a batch. After records in tiered storage, only the snapshot at the
+    /// start of the donor's segment tells which transactions are open.
     void includeFirstBatch(ReplicaFill& fill) const
     {
         const Offset from = fill.offsets.from;
         const bool first = state_.segments.empty() || log_.replaced || from < state_.segments.front();
         if (first && std::ranges::count(replicas_, from, &ReplicaState::start) > 0) {
-            fill.offsets.from = batchStartOf(fill.donor, from);
+            const ReplicaState& donor = replicas_[fill.donor];
+            const Segment* const segment = surveyed_.files[fill.donor].files.segmentOf(from);
+            const bool needsSnapshot = donor.transactional && segment != nullptr && state_.epochAt(from + -1) &&
+                                       intactUntil(donor, segment->base) > from;
+            fill.offsets.from = needsSnapshot ? segment->base : batchStartOf(fill.donor, from);
         }
     }
 
@@ -191,9 +220,10 @@ private:
 
     bool hasIntact(std::size_t donor, OffsetSpan offsets) const
     {
+        const ReplicaState& history = needs_.dropsTail ? replicas_[surveyed_.comparison.reference] : state_;
         return donor != target_ && !surveyed_.comparison.needs[donor].otherTopic &&
                intactUntil(replicas_[donor], offsets.from) >= offsets.to &&
-               firstEpochConflict(replicas_[donor], state_).value_or(offsets.to) >= offsets.to;
+               firstEpochConflict(replicas_[donor], history).value_or(offsets.to) >= offsets.to;
     }
 
     /// The indexes that remain of this replica's lost segments are those of the donor's batches.
@@ -229,7 +259,7 @@ private:
     /// After the replica's own values would come batches from which the cleaner has removed their tombstones.
     bool appendsCleanedBatches() const
     {
-        const Offset end = needs_.divergedAt.value_or(state_.end);
+        const Offset end = keptUntil();
         return end > state_.start && std::ranges::any_of(needs_.fills, [&](const ReplicaFill& fill) {
                    return fill.offsets.from >= end && fill.offsets.from < cleanedTo_ &&
                           surveyed_.files[fill.donor].gaplessFrom > fill.offsets.from;
@@ -409,7 +439,7 @@ private:
         const std::optional<Assignment>& assignment = surveyed_.partition.assignment;
         const std::string& topicId = state_.topicId.empty() && assignment ? assignment->topicId : state_.topicId;
         const bool sameId = !topicId.empty() && topicId == other.topicId;
-        if (const auto common = lastCommonBatches(donor)) {
+        if (const auto common = keepsNothing() ? std::nullopt : lastCommonBatches(donor)) {
             const auto& [own, theirs] = *common;
             if (own.lastOffset == theirs.lastOffset && own.crc == theirs.crc) {
                 return sentence(
@@ -434,15 +464,15 @@ private:
         // Retention has removed the epochs that would compare the two, so a broker would not compare them either.
         const bool adjoins = state_.end <= other.start && surveyed_.files[donor].files.leaderEpochs &&
                              !other.epochs.empty() && other.epochs.front().startOffset >= other.start;
+        const bool hasNoOverlap = empty || needs_.outdated || adjoins || keepsNothing();
         if (sameName && sameId &&
-            (empty || needs_.outdated || adjoins || needs_.dropsTail ||
+            (hasNoOverlap || needs_.dropsTail ||
              (state_.epochAt(last) && state_.epochAt(last) == other.epochAt(last)))) {
-            return sentence(empty || needs_.outdated || adjoins
-                                ? CORE_TEXT("core", "%2 is the same partition, with the topic ID %1.")
-                                : CORE_TEXT("core",
-                                            "%2 is the same partition, with the topic ID %1 and the same leader "
-                                            "epochs."),
-                            {arg::name(topicId), nameOf(donor)});
+            return sentence(
+                hasNoOverlap ? CORE_TEXT("core", "%2 is the same partition, with the topic ID %1.")
+                             : CORE_TEXT("core", "%2 is the same partition, with the topic ID %1 and the same leader "
+                                                 "epochs."),
+                {arg::name(topicId), nameOf(donor)});
         }
         if (sameName && empty && topicId.empty()) {
             return sentence(

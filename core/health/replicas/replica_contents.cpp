@@ -262,7 +262,10 @@ private:
                        ? std::nullopt
                        : std::optional(keys->first);
         }
-        const bool mayFetchTombstones = replicas_[with].running && replicas_[with].end < replicas_[without].cleanedTo;
+        const std::optional<Assignment>& assignment = surveyed_.partition.assignment;
+        const bool leaderLacksThem = assignment && replicas_[without].node == assignment->state.leader;
+        const bool mayFetchTombstones =
+            replicas_[with].running && replicas_[with].end < replicas_[without].cleanedTo && !leaderLacksThem;
         if (keys->deleted || (!mayFetchTombstones && !replicas_[with].hasDeletedKeys())) {
             replicas_[with].extraKeys = std::move(keys);
         }

@@ -378,19 +378,26 @@ std::optional<Offset> firstEpochConflict(const ReplicaState& a, const ReplicaSta
     if (!last || !differAt(*last)) {
         return std::nullopt;
     }
-    // A follower that copied a compacted log saw the older epochs begin too late. So there, only an epoch that began
-    // before the end of the shorter log proves a conflict.
+    // A follower that copied a compacted log saw the older epochs begin too late, but never too early. So there, only
+    // an epoch above the highest that the other log can have had proves a conflict.
     const Offset cleanedTo = std::max(a.cleanedTo, b.cleanedTo);
-    const ReplicaState& shorter = a.end < b.end ? a : b;
-    const ReplicaState& longer = a.end < b.end ? b : a;
-    if (*last < cleanedTo && (a.end == b.end || shorter.epochAt(*last) > longer.epochAt(*last))) {
+    const auto exceeds = [cleanedTo](const ReplicaState& one, const ReplicaState& other, Offset offset) {
+        return one.epochAt(offset) > other.epochAt(std::max(offset, std::min(cleanedTo, historyEndOf(other) + -1)));
+    };
+    const auto isProvenAt = [&](Offset offset) {
+        return differAt(offset) && (exceeds(a, b, offset) || exceeds(b, a, offset));
+    };
+    if (*last < cleanedTo && (a.end == b.end || !isProvenAt(*last))) {
         return std::nullopt;
     }
+    const ReplicaState& shorter = a.end < b.end ? a : b;
     const Offset first = *last < cleanedTo ? shorter.epochs.back().startOffset : cleanedTo;
     Offset conflict = *last;
     for (const ReplicaState* const replica : {&a, &b}) {
         for (const EpochEntry& entry : replica->epochs) {
-            if (const Offset offset = std::max(entry.startOffset, first); differAt(offset)) {
+            if (const Offset offset =
+                    isProvenAt(entry.startOffset) ? entry.startOffset : std::max(entry.startOffset, first);
+                differAt(offset)) {
                 conflict = std::min(conflict, offset);
             }
         }
