@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/base/release_rules.h"
+#include "core/health/account/witnesses.h"
 #include "core/io/growing_content.h"
 
 namespace core {
@@ -47,14 +48,53 @@ void loseUpTo(RepairWork& work, const LostMarker& lost, Offset end)
     }
 }
 
-void regainMarkers(RepairWork& work, const std::vector<LostMarker>& markers)
+OffsetSet offsetsLostIn(const RepairWork& work)
 {
     std::vector<OffsetSpan> lost;
     for (const LostRange& range : work.outcome().lost) {
         lost.push_back({range.from, range.to});
     }
-    for (const OffsetSet all = regainedOffsets(markers, OffsetSet(std::move(lost)));
-         const OffsetSpan span : all.spans()) {
+    return OffsetSet(std::move(lost));
+}
+
+/// A marker that merely takes a free offset of a gap would hide that a record may have had that offset.
+void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const std::vector<LostMarker>& markers)
+{
+    std::vector<OffsetSpan> taken;
+    std::vector<OffsetSpan> gaps;
+    for (const LostMarker& each : markers) {
+        if (each.marker && !each.atEnd && partition.cleanerPoint <= each.marker->offset) {
+            taken.push_back({each.marker->offset, each.marker->offset + 1});
+            gaps.push_back({each.holeFrom, each.holeTo});
+        }
+    }
+    const OffsetSet guessed = OffsetSet(std::move(taken)) - regainedOffsets(markers, OffsetSet(std::move(gaps)));
+    for (const OffsetSet unnamed = guessed - offsetsLostIn(work); const OffsetSpan span : unnamed.spans()) {
+        work.lose({span.from, span.to, 0});
+    }
+}
+
+/// No file here shows which transactions were open where the records in tiered storage end.
+void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
+{
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    const Offset start = std::max(epochs.empty() ? Offset{INT64_MAX} : epochs.front().startOffset,
+                                  partition.logStartCheckpoint.value_or(Offset{}));
+    const OffsetSet lost = offsetsLostIn(work);
+    if (lost.empty() || partition.segments.empty() || lost.first() <= start ||
+        lost.first() >= partition.segments.front().base) {
+        return;
+    }
+    work.change({work.dir(), -1, start, lost.first() + -1, 0,
+                 sentence(CORE_TEXT("core", "%1 may lack transaction markers from offset %2 on. If a transaction was "
+                                            "open there, read_committed consumers can get the wrong outcome for its "
+                                            "records in tiered storage."),
+                          {arg::path(work.dir()), arg::offset(lost.first().value)})});
+}
+
+void regainMarkers(RepairWork& work, const std::vector<LostMarker>& markers)
+{
+    for (const OffsetSet all = regainedOffsets(markers, offsetsLostIn(work)); const OffsetSpan span : all.spans()) {
         for (Offset offset = span.from; offset < span.to; offset = offset + 1) {
             work.regain(offset, kMarkerBytes);
         }
@@ -132,6 +172,8 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
         bySegment[partition.segmentOf(lost.marker->offset)->base].push_back(&lost);
     }
     regainMarkers(work, found);
+    loseGuessedOffsets(work, partition, found);
+    stateTieredTransactions(work, partition);
     std::set<Offset> written;
     for (const auto& [base, markers] : bySegment) {
         insertMarkers(work, *partition.segment(base), markers);

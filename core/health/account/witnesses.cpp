@@ -201,7 +201,7 @@ Beginning beginningOf(const PartitionDir& partition, const Circumstances& known)
     const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
     const Offset claimed = epochs.empty() ? first : std::clamp(epochs.front().startOffset, lowest, first);
     // A running broker can delete segments before it checkpoints the high watermark again.
-    if (const std::optional<Offset> mark = known.uploadedTo >= first ? std::nullopt : partition.highWatermark;
+    if (const std::optional<Offset> mark = known.uploadedTo ? std::nullopt : partition.highWatermark;
         mark && *mark < first && known.run != Run::Running && partition.name->state == PartitionDirState::Live) {
         const Offset from = std::max(lowest, std::min(*mark, claimed));
         return {from, {missingBeginning({from, first}, {Witness::Kind::HighWatermark, *mark})}, claimed};

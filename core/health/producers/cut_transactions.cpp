@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <map>
 
+#include "core/health/account/witnesses.h"
+#include "core/health/producers/marker_evidence.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/io/pages_behind.h"
+#include "core/segment/file_roles.h"
 #include "core/start/start_model.h"
 
 namespace core {
@@ -25,6 +28,17 @@ public:
 
     CutTransactions run(const RunContext& context)
     {
+        for (const ProducerEntry& entry : openBeforeFirstSegment(log_)) {
+            leaderEpoch_ = checkpointedEpoch(log_, next_ + -1).value_or(-1);
+            Producer& producer = producers_[entry.producerId];
+            producer.open = {.producerId = entry.producerId,
+                             .producerEpoch = entry.producerEpoch,
+                             .first = entry.currentTxnFirstOffset,
+                             .last = entry.lastOffset,
+                             .timestamp = entry.timestamp,
+                             .leaderEpoch = checkpointedEpoch(log_, entry.lastOffset).value_or(-1)};
+            producer.coordinatorEpoch = std::max(entry.coordinatorEpoch, 0);
+        }
         for (const Segment& segment : log_.segments) {
             walk(segment, context);
         }
@@ -161,8 +175,8 @@ private:
         if (!header.isTransactional() || header.count <= 0) {
             return;
         }
-        CutTransaction& open = producer.open ? *producer.open : producer.open.emplace();
-        open.first = open.records == 0 ? header.baseOffset : open.first;
+        CutTransaction& open =
+            producer.open ? *producer.open : producer.open.emplace(CutTransaction{.first = header.baseOffset});
         open.producerId = header.producerId;
         open.producerEpoch = header.producerEpoch;
         open.last = header.lastOffset;
@@ -233,6 +247,28 @@ const LogHole* CutTransactions::holeAt(Offset offset) const
 {
     const auto hole = std::ranges::upper_bound(holes, offset, {}, &LogHole::to);
     return hole != holes.end() && hole->holds(offset) ? &*hole : nullptr;
+}
+
+std::vector<ProducerEntry> openBeforeFirstSegment(const PartitionDir& log)
+{
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(log);
+    if (log.segments.empty() || epochs.empty() || epochs.front().startOffset >= log.segments.front().base) {
+        return {};
+    }
+    const Offset base = log.segments.front().base;
+    const Offset start = std::max(epochs.front().startOffset, log.logStartCheckpoint.value_or(Offset{}));
+    const auto file = std::ranges::find_if(
+        log.files, [base](const NamedFile& each) { return liveBase(each.name, FileKind::ProducerSnapshot) == base; });
+    const Result<FileContent> content = file != log.files.end() ? openFile(log, file->entry.name) : Error{};
+    const Result<ProducerSnapshot> snapshot = content ? readProducerSnapshot(content.value().bytes()) : Error{};
+    std::vector<ProducerEntry> open;
+    if (snapshot && snapshot.value().crcValid()) {
+        std::ranges::copy_if(snapshot.value().entries, std::back_inserter(open), [&](const ProducerEntry& entry) {
+            return entry.currentTxnFirstOffset >= Offset{0} && entry.currentTxnFirstOffset <= entry.lastOffset &&
+                   entry.lastOffset >= start && entry.lastOffset < base;
+        });
+    }
+    return open;
 }
 
 CutTransactions findCutTransactions(const PartitionDir& log, const MarkerSearch& search, const RunContext& context)

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/format/producer_snapshot.h"
 #include "core/health/producers/lost_markers.h"
 
 namespace core {
@@ -30,7 +31,7 @@ struct CutTransaction {
     std::int16_t producerEpoch = -1;
     Offset first = {};
     Offset last = {};
-    std::uint64_t records = 0;
+    std::uint64_t records = 0; // in the local segments
     TimestampMs timestamp = {-1};
     std::int32_t leaderEpoch = -1; // of the last batch
     std::int32_t coordinatorEpoch = 0;
@@ -74,6 +75,10 @@ struct CutTransactions {
         return std::span(holes).subspan(cut.firstHole, cut.endHole - cut.firstHole);
     }
 };
+
+/// The producers whose open transaction has records before the first local segment that are not deleted, as in tiered
+/// storage.
+std::vector<ProducerEntry> openBeforeFirstSegment(const PartitionDir& log);
 
 /// Throws Error.
 CutTransactions findCutTransactions(const PartitionDir& log, const MarkerSearch& search, const RunContext& context);

@@ -280,9 +280,13 @@ OffsetSet regainedOffsets(std::span<const LostMarker> markers, const OffsetSet& 
 
 Text lostMarkerText(const LostMarker& lost, const std::string& dir)
 {
-    const Text records{{CORE_TEXT_N("core", "%n records at offsets %1 to %2"), "%n record at offset %1"},
-                       {arg::offset(lost.firstOffset.value), arg::offset(lost.lastOffset.value)},
-                       static_cast<std::int64_t>(lost.records)};
+    const TextArg first = arg::offset(lost.firstOffset.value);
+    const TextArg last = arg::offset(lost.lastOffset.value);
+    const Text records = lost.records == 0 // they are not on this disk
+                             ? sentence(CORE_TEXT("core", "records at offsets %1 to %2"), {first, last})
+                             : Text{{CORE_TEXT_N("core", "%n records at offsets %1 to %2"), "%n record at offset %1"},
+                                    {first, last},
+                                    static_cast<std::int64_t>(lost.records)};
     return sentence(CORE_TEXT("core", "%1 %2"),
                     {arg::text(whatIsLost(lost, dir)), arg::text(sentence(withoutMarker(lost), {arg::text(records)}))});
 }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/format/valid_batch.h"
+#include "core/health/account/witnesses.h"
 #include "core/health/producers/txn_index_glance.h"
 #include "core/segment/batch_finder.h"
 
@@ -392,8 +393,14 @@ private:
     {
         const std::span<const Segment> segments = segmentsOf(hole);
         const bool lacksSegment = std::ranges::any_of(copy_.files, [&](const NamedFile& file) {
-            return file.name.state == FileState::Live && file.name.base && hole.holds(*file.name.base) &&
-                   copy_.segment(*file.name.base) == nullptr;
+            if (file.name.state != FileState::Live || !file.name.base || !hole.holds(*file.name.base)) {
+                return false;
+            }
+            // A shutdown also leaves a snapshot inside a segment, whose indexes then go on beyond it.
+            const Segment* const around = copy_.segmentOf(*file.name.base);
+            return around == nullptr ||
+                   (around->base != *file.name.base &&
+                    (file.name.kind != FileKind::ProducerSnapshot || indexedEnd(copy_, *around) <= *file.name.base));
         });
         if (segments.empty() || segments.front().base > hole.from || lacksSegment) {
             return false;

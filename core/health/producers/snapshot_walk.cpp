@@ -297,7 +297,11 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
 /// Open at the log end by a snapshot, begun below the log start.
 void SnapshotWalk::checkDataGone()
 {
-    const Offset logStart = context_.partition().logStart().value_or(Offset{0});
+    const PartitionDir& partition = context_.partition();
+    const bool tiered = context_.circumstances().tiered == Tri::Yes; // then the log starts before its local segments
+    context_.relyOn(
+        [tiered](const CheckContext& other) { return (other.circumstances().tiered == Tri::Yes) == tiered; });
+    const Offset logStart = (tiered ? partition.logStartCheckpoint : partition.logStart()).value_or(Offset{0});
     const SnapshotFile* usable = nullptr; // the newest one that can be read
     std::optional<ProducerSnapshot> snapshot;
     for (auto file = files_.rbegin(); file != files_.rend() && !snapshot; ++file) {

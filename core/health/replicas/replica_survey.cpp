@@ -7,6 +7,7 @@
 #include "core/health/frame/sequence.h"
 #include "core/health/log/bit_flip.h"
 #include "core/health/log/offset_jump.h"
+#include "core/health/producers/cut_transactions.h"
 #include "core/io/pages_behind.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/batch_finder.h"
@@ -98,6 +99,7 @@ public:
         std::ranges::sort(misplaced_);
         settleEpochs();
         findHoles();
+        state_.transactional = state_.transactional || !openBeforeFirstSegment(files_).empty();
         state_.formerEnd = formerEndOf(files_, state_);
         state_.indexAhead = isIndexAhead(files_, state_.end);
         return std::move(state_);
