@@ -144,6 +144,9 @@ const CheckRow kLeaderEpochRows[] = {
            .message = {CORE_TEXT(
                "core",
                "leader-epoch-checkpoint has no entries, but the log contains leader epochs up to {newestEpoch}.")}},
+          {.variant = "no-batches",
+           .message = {CORE_TEXT(
+               "core", "leader-epoch-checkpoint is missing or empty, but the log has records in tiered storage.")}},
           {.variant = "not-yet-written",
            .cause = CORE_TEXT("core", "The broker stopped, or the files were copied, before it had written the file."),
            .effect = BrokerEffect::Repairs},
@@ -151,6 +154,7 @@ const CheckRow kLeaderEpochRows[] = {
            .effect = BrokerEffect::MakesWorse,
            .inService = CORE_TEXT("core", "Startup does not restore the leader epochs of the records in tiered "
                                           "storage. As the leader, this replica would delete those remote segments."),
+           .traits = Trait::OutlivesFetching,
            .consequence = {CORE_TEXT("core", "The records of {dir} in tiered storage can be lost.")}},
           {.variant = "all-deleted",
            .cause = CORE_TEXT("core", "Retention or a request deleted all records, and the broker has not checkpointed "

@@ -18,6 +18,7 @@ namespace core {
 namespace {
 
 constexpr std::int32_t kAbsurdStep = 1'000'000; // elections between two batches
+constexpr std::int32_t kUnlikelyStep = 16;
 
 /// A log whose start has moved up to its end loses its last epoch, and the new start is checkpointed up to a minute
 /// later. The start never passes the high watermark, and the broker leaves a file that lists zero entries.
@@ -30,7 +31,7 @@ bool mayHaveJustDeletedAll(const PartitionDir& partition, Offset end)
 bool hasTieredBeginning(const CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
-    return context.circumstances().tiered == Tri::Yes &&
+    return context.circumstances().tiered == Tri::Yes && !partition.segments.empty() &&
            partition.segments.front().base > partition.logStartCheckpoint.value_or(Offset{});
 }
 
@@ -77,6 +78,7 @@ private:
     void compare(const Point& point);
     Range rangeOf(Offset offset) const;
     Offset startOfFile() const;
+    bool leapsAlone(const Point& last) const;
     void judgeLast();
     void reportAbsurd(const Point& point, std::int32_t neighbour);
     void reportBackwards();
@@ -238,6 +240,12 @@ void LeaderEpochCheck::endSegment(const WalkSummary& /*summary*/)
     }
 }
 
+/// Without metadata: the file lists every epoch before this one, and missed too many elections to have merely lagged.
+bool LeaderEpochCheck::leapsAlone(const Point& last) const
+{
+    return mismatch_.batches == 0 && std::int64_t{last.epoch()} - entries_.back().epoch >= kUnlikelyStep;
+}
+
 /// Nothing follows the last batch, so an epoch that jumps there has one neighbour, and the file.
 void LeaderEpochCheck::judgeLast()
 {
@@ -251,7 +259,8 @@ void LeaderEpochCheck::judgeLast()
         known = entries_.back().epoch;
     }
     // The metadata alone may be older than the log, but the file lists an epoch before its first batch is written.
-    if (!entries_.empty() && here_->epoch() > entries_.back().epoch && context_.isFutureEpoch(here_->epoch())) {
+    if (!entries_.empty() && here_->epoch() > entries_.back().epoch &&
+        (context_.isFutureEpoch(here_->epoch()) || leapsAlone(*here_))) {
         const std::optional<EpochEntry> listed = rangeOf(here_->header.baseOffset).entry;
         if (listed && onlyFlipBetween(here_->epoch(), listed->epoch, listed->epoch)) {
             reportAbsurd(*here_, listed->epoch);
@@ -303,7 +312,14 @@ void LeaderEpochCheck::reportBackwards()
 void LeaderEpochCheck::reportLost()
 {
     const PartitionDir& partition = context_.partition();
+    const bool tiered = hasTieredBeginning(context_);
+    context_.relyOn([tiered](const CheckContext& other) { return hasTieredBeginning(other) == tiered; });
     if (!newest_) {
+        if (tiered && !hasEpochFileWithContent(partition)) {
+            FindingDraft finding =
+                context_.draft("lepoch-missing-or-empty", Severity::Wrong, nullptr, kLeaderEpochFile);
+            context_.report(std::move(finding.variant("no-batches").variant("tiered")));
+        }
         return;
     }
     // If the log starts at its end, so does its only epoch, and startup removes such an entry.
@@ -318,8 +334,6 @@ void LeaderEpochCheck::reportLost()
     }
     // The broker creates the file with the partition and fills it in the background.
     const bool killed = partition.leaderEpochs && context_.start() == StartKind::Unclean;
-    const bool tiered = hasTieredBeginning(context_);
-    context_.relyOn([tiered](const CheckContext& other) { return hasTieredBeginning(other) == tiered; });
     if (tiered) {
         finding.variant("tiered");
     } else if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
