@@ -81,9 +81,8 @@ void settleGivenUp(std::vector<ReplicaState>& replicas, const OffsetSet& givenUp
 
 bool isCheckpointed(const NamedReplica& replica)
 {
-    const ReplicaState& state = replica.state;
-    const bool startsInSegment = !state.segments.empty() && replica.logStart > state.segments.front();
-    return state.highWatermark || state.cleanedTo > Offset{} || startsInSegment;
+    const ReplicaState& state = replica.state; // its `cleanedTo` can also come from the batches
+    return state.highWatermark || (!state.segments.empty() && replica.logStart > state.segments.front());
 }
 
 struct HostedCluster {

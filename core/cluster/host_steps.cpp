@@ -132,7 +132,7 @@ private:
         }
     }
 
-    /// What tells a check whose replicas these are, and who can be elected.
+    /// What tells a check whose replicas these are, who can be elected, and what is in tiered storage.
     std::vector<std::string> rootFilesOf(const HostedLogDir& source, const std::vector<std::string>& dirs)
     {
         const LogDirReplicas& shared = source.shared;
@@ -147,6 +147,15 @@ private:
               {kClusterMetadataDir, addsMetadata}}) {
             if (exists) {
                 names.emplace_back(name);
+            }
+        }
+        // The host's own replicas of this topic can lag, and would then deny uploads.
+        const std::string uploads = std::string(kRemoteLogMetadataTopic) + '-';
+        for (std::size_t i = 0; i < source.replicas.size(); ++i) {
+            const std::string dir(source.replicas.partition(i));
+            if (dir.starts_with(uploads) && std::ranges::count(dirs, dir) == 0 &&
+                !source.replicas.unpack(i, {}).state.absent) {
+                names.push_back(dir);
             }
         }
         return names;
