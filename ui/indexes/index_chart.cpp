@@ -10,7 +10,6 @@
 #include "ui/document/document.h"
 #include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
-#include "ui/timeline/timeline_canvas.h"
 
 namespace ui {
 
@@ -21,10 +20,9 @@ IndexChart::IndexChart(const ViewContext& context, QWidget* parent)
     , save_(newIconButton(this, "export", "chart.save", [this] { plot_->askToSave(); }))
 {
     layColumn(this, {plot_});
-    plot_->setHeading([this] { // the timeline names the partition too, unless it is zoomed in
+    plot_->setHeading([this] {
         QWidget* const timeline = window()->findChild<View*>(QStringLiteral("timeline"));
-        const bool isNamed = timeline != nullptr && !timeline->findChild<TimelineCanvas*>()->isZoomed();
-        return std::pair(isNamed ? QString() : context_.document.title(), timeline);
+        return std::pair(context_.document.title(), timeline);
     });
     const auto drawOnce = [this] {
         drawing_ = false;

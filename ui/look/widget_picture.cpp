@@ -3,6 +3,7 @@
 #include <QPushButton>
 #include <QToolButton>
 
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
 #include "ui/look/style_paint.h"
 
@@ -40,6 +41,11 @@ WidgetPicture::WidgetPicture(QString title, std::vector<QWidget*> parts)
 {
     for (const QWidget* const part : parts_) {
         span_ |= placeInWindow(*part);
+    }
+    for (const ElidedLabel* const label : parts_.front()->findChildren<ElidedLabel*>()) {
+        if (label->isVisible() && label->text() == title_) {
+            title_.clear(); // the picture begins with it anyway
+        }
     }
 }
 

@@ -4,7 +4,6 @@
 #include <QClipboard>
 
 #include "ui/look/widget_picture.h"
-#include "ui/timeline/timeline_canvas.h"
 #include "ui/window/workspace.h"
 
 namespace ui {
@@ -15,9 +14,7 @@ void copyPagePicture(Workspace& workspace)
     if (page == nullptr) {
         return;
     }
-    // The timeline has the name, unless it is zoomed in and names a segment instead.
-    const bool isNamed = workspace.isTimelineShown() && !workspace.timeline()->findChild<TimelineCanvas*>()->isZoomed();
-    const QString title = isNamed ? QString() : workspace.document().title();
+    const QString title = workspace.document().title();
     const WidgetPicture picture =
         workspace.isTimelineShown() ? WidgetPicture(title, {workspace.timeline(), page}) : WidgetPicture(title, {page});
     QApplication::clipboard()->setImage(picture.image());
