@@ -65,7 +65,7 @@ GoField::GoField(ActionRegistry& actions, QWidget* parent)
     , list_(new QListWidget(popup_))
 {
     setObjectName(QStringLiteral("go"));
-    setMaximumWidth(scaled(kFieldWidth));
+    fit();
     addAction(icon(QStringLiteral("find"), Tint::Text2), QLineEdit::LeadingPosition);
     keepEscape(this);
     popup_->hide();

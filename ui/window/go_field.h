@@ -25,7 +25,7 @@ public:
     void setNavigator(Navigator* navigator);
     /// Its topics and replicas can be typed. `ofCase`: no replica is open.
     void setCaseMap(std::shared_ptr<const CaseMap> map, bool ofCase);
-    void fit(); // to the width of the window
+    void fit(); // to the size of the text
     void setLocalZone(bool local) { localZone_ = local; }
     void start();        // Ctrl+G: focus, old text selected
     void startCommand(); // Ctrl+Shift+P: focus with ">"
