@@ -7,13 +7,17 @@
 #include <QTest>
 #include <QToolButton>
 
+#include <fstream>
+
 #include "core/change/journal.h"
 #include "core/report/ticket/report_page.h"
 #include "tests/ui/repair_case.h"
+#include "ui/look/elided_label.h"
 #include "ui/plan/account_bar.h"
 #include "ui/plan/replica_drop.h"
 #include "ui/report/report_pages.h"
 #include "ui/report/report_work.h"
+#include "ui/window/verdict_bar.h"
 
 using namespace Qt::StringLiterals;
 using core::OffsetState;
@@ -127,6 +131,30 @@ private Q_SLOTS:
         plan.executeButton()->click();
         QTRY_VERIFY(faults.isIn(State::Done));
         QVERIFY(test::logsIn(faults.logDir + "/orders-0") == test::logsIn(faults.replica));
+    }
+
+    void theVerdictCallsNothingLostThatAnAddedReplicaHas()
+    {
+        const ThreeFaults faults;
+        const std::string described = faults.temporary.path().toStdString() + "/describe.txt";
+        std::ofstream(described) << "\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n";
+        faults.shown->window->open(faults.temporary.path());
+        faults.open();
+        const auto headline = [&] { return faults.shown->window->verdictBar()->findChild<ui::ElidedLabel*>()->text(); };
+        const QString stop = u"Consumers of orders-0 cannot get past offset 5,366."_s;
+        const QString withLoss = stop + u" Lost for good: 1,667 records."_s;
+        QCOMPARE(headline(), withLoss);
+        faults.drop(test::fixture("partitions/codecs") + "/data/codec-lz4-0");
+        QTRY_VERIFY(faults.isIn(State::Ready));
+        QCOMPARE(headline(), withLoss);
+        faults.drop(faults.replica);
+        QTRY_VERIFY(faults.isIn(State::Ready));
+        QCOMPARE(faults.plan().executeButton()->text(), u"Recover 1,684 records"_s);
+        QCOMPARE(headline(), stop);
+        faults.shown->workspace().showPage(u"disk"_s);
+        QCOMPARE(headline(), stop);
+        faults.shown->workspace().closePage(u"plan"_s); // the replica goes with it
+        QTRY_COMPARE(headline(), withLoss);
     }
 
     void aWrongReplicaCanBeTakenOutAgain()

@@ -74,6 +74,7 @@ public:
     /// How things stand after the plan that is shown; null until that is known.
     const PlanOutcome* outcome() const { return outcome_ && *outcome_ ? &outcome_->value() : nullptr; }
     PlanOutlook outlook() const;
+    bool copiesFromAddedReplica() const; // and has not run yet
     QString answer() const;
     QString losses() const;
     QString note() const; // what speaks against it, or went wrong

@@ -72,6 +72,12 @@ void PlanView::setReplicas(const std::vector<std::string>& paths)
     }
 }
 
+bool PlanView::copiesFromAddedReplica() const
+{
+    const bool ahead = state_ == State::Planning || state_ == State::Ready || state_ == State::Executing;
+    return ahead && !replicas_.empty() && summary_ != nullptr && !summary_->copied.empty();
+}
+
 void PlanView::setGivingUp(bool givesUp)
 {
     // Until the plan is rehearsed, the page shows what is expected of it.

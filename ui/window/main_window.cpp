@@ -23,6 +23,7 @@
 #include <QUrl>
 #include <QWhatsThisClickedEvent>
 
+#include "core/health/incident_text.h"
 #include "core/io/path.h"
 #include "core/segment/open_paste.h"
 #include "ui/document/names.h"
@@ -91,6 +92,23 @@ const core::CaseIncident* problemOfAnyReplica(const Document& document)
         return incident.first.kind == core::Incident::Kind::Problem && std::ranges::any_of(incident.findings, concerns);
     });
     return found != whole->incidents.end() ? &*found : nullptr;
+}
+
+/// The title of an assessment's first incident may end with what is lost for good. That was judged without the
+/// replicas that were added to a plan, so it is left out while the plan copies from them.
+QString headlineOf(const core::CaseIncident& incident, Workspace& workspace)
+{
+    if (std::ranges::any_of(workspace.findChildren<PlanView*>(), &PlanView::copiesFromAddedReplica)) {
+        const Document& document = workspace.document();
+        for (const SharedAssessment& result : {document.caseAssessment(), document.assessment()}) {
+            if (result != nullptr && !result->incidents.empty() && result->incidents.front().title == incident.title) {
+                const auto at = [&result](std::size_t i) -> const core::Finding& { return result->findings.at(i); };
+                const std::vector<core::Repeats> all = core::repeatsOf(result->verdict.incidents, result->findings);
+                return localized(all.empty() ? incident.title : core::incidentTitle(at, all.front()));
+            }
+        }
+    }
+    return localized(incident.title);
 }
 
 } // namespace
@@ -562,6 +580,11 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
             connect(partitions, &PartitionsView::choiceChanged, this, &MainWindow::refreshVerdict,
                     Qt::UniqueConnection);
         }
+        for (const PlanView* const plan : workspace_->findChildren<PlanView*>()) {
+            if (connect(plan, &View::loadedChanged, this, &MainWindow::refreshVerdict, Qt::UniqueConnection)) {
+                connect(plan, &QObject::destroyed, this, &MainWindow::refreshVerdict, Qt::QueuedConnection);
+            }
+        }
     });
     connect(layout_->files(), &FilesPanel::activated, this,
             [this] { layout_->setShown(QStringLiteral("bytes"), true); });
@@ -634,11 +657,11 @@ void MainWindow::refreshVerdict()
     if (const PartitionsView* const partitions = overview()) {
         wordCase(*partitions, words, place);
     } else if (result != nullptr && words.look < Look::Ok && !result->incidents.empty()) {
-        place.title = localized(result->incidents.front().title);
+        place.title = headlineOf(result->incidents.front(), *workspace_);
         words.look = lookOf(result->incidents.front().first.severity);
     } else if (const core::CaseIncident* const shared =
                    page == u"replicas" && words.look >= Look::Ok ? problemOfAnyReplica(document) : nullptr) {
-        place.title = localized(shared->title); // the page shows all brokers
+        place.title = headlineOf(*shared, *workspace_); // the page shows all brokers
         words.look = lookOf(shared->first.severity);
         words.adviceText.clear();
     } else if (words.look == Look::Ok && document.partition() != nullptr && document.caseMap().brokers.size() > 1) {
@@ -698,7 +721,7 @@ void MainWindow::wordCase(const PartitionsView& partitions, VerdictWords& words,
             words.button = Button::None;
         }
     } else if (!problems.empty()) {
-        place.title = localized(problems.front()->title);
+        place.title = headlineOf(*problems.front(), *workspace_);
         words.look = lookOf(problems.front()->first.severity);
     } else if (result->verdict.problem.severity) {
         words = wordScope(*result, document.caseMap().incidentsIn(*result, document.scope()),
@@ -917,7 +940,6 @@ void MainWindow::resizeEvent(QResizeEvent* event)
 {
     QMainWindow::resizeEvent(event);
     layout_->resized();
-    go_->fit();
     fitBars();
 }
 
