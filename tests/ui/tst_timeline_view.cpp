@@ -44,7 +44,11 @@ test::FileMap files(bool damaged)
 class Shown {
 public:
     explicit Shown(bool damaged = true, int height = 226)
-        : opened(files(damaged), "orders-0")
+        : Shown(files(damaged), height)
+    {
+    }
+    explicit Shown(const test::FileMap& content, int height = 226)
+        : opened(content, "orders-0")
         , view(opened.context, nullptr)
     {
         opened.wait();
@@ -81,6 +85,8 @@ class TestTimelineView : public QObject {
 private Q_SLOTS:
     void showsRealPartition();
     void clickOnSegmentSelectsAnOffset();
+    void aRenamedSegmentStandsAtItsBatches();
+    void aStripCoversNoLabelOfABatch();
     void clickOnFindingSelectsIt();
     void clickOnIndexSelectsTheFile();
     void followsTheSelection();
@@ -120,6 +126,49 @@ void TestTimelineView::clickOnSegmentSelectsAnOffset()
     QVERIFY(selection.offset && selection.offset->value >= 34 && selection.offset->value <= 38);
     QCOMPARE(shown.canvas().choice().segment, std::optional<std::size_t>(1));
     QCOMPARE(shown.canvas().choice().offset, std::optional(selection.offset->value));
+}
+
+void TestTimelineView::aRenamedSegmentStandsAtItsBatches()
+{
+    for (const std::int64_t name : {15, 33, 54}) { // too low, too high, and after the next segment
+        test::FileMap renamed = files(false);
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) {
+            auto file = renamed.extract(PartitionBuilder().path(24, suffix));
+            file.key() = PartitionBuilder().path(name, suffix);
+            renamed.insert(std::move(file));
+        }
+        Shown shown(renamed);
+        QTRY_VERIFY(shown.view.isLoaded());
+        for (const std::size_t row : {0U, 1U, 2U}) {
+            const auto first = static_cast<std::int64_t>(row) * 24;
+            QCOMPARE(ui::offsetsOf(shown.canvas().data(), {TimelineLane::Segments, row}),
+                     (ValueRange{first, first + 24}));
+        }
+        shown.click({TimelineLane::Segments, 1});
+        QCOMPARE(shown.opened.selection.current().segment, std::optional(core::Offset{name}));
+        QCOMPARE(shown.canvas().choice().segment, std::optional<std::size_t>(1));
+        shown.canvas().showOffsets({12, 40});
+        QTRY_VERIFY(shown.view.isLoaded() && !shown.canvas().scene().bricks.empty());
+        for (const core::Brick& brick : shown.canvas().scene().bricks) {
+            QCOMPARE(brick.from, brick.batch.header.baseOffset.value);
+            QCOMPARE(brick.to, brick.from + 3);
+            QCOMPARE(brick.segment.value, brick.from < 24 ? 0 : name);
+        }
+    }
+}
+
+void TestTimelineView::aStripCoversNoLabelOfABatch()
+{
+    Shown shown(false, 100);
+    shown.canvas().showOffsets({0, 12});
+    QTRY_VERIFY(shown.view.isLoaded() && !shown.canvas().scene().bricks.empty());
+    const QImage plain = shown.canvas().grab().toImage();
+    shown.canvas().setHarms({.ranges = {{core::Harm::Blocked, 0, 72}}}, nullptr);
+    const QImage blocked = shown.canvas().grab().toImage();
+    QVERIFY(blocked != plain);
+    const ui::TimelineBand lane = shown.canvas().scene().lanes.band(TimelineLane::Segments);
+    const QRect batches(0, lane.top + 12, plain.width(), lane.height - 12); // below the pins of the index
+    QCOMPARE(blocked.copy(batches), plain.copy(batches));
 }
 
 void TestTimelineView::clickOnFindingSelectsIt()

@@ -100,8 +100,10 @@ void TimelineCanvas::setHarms(core::TimelineRow log, std::shared_ptr<const core:
 
 void TimelineCanvas::setRolls(std::span<const core::SegmentRoll> rolls)
 {
-    for (std::size_t row = 0; row < std::min(rolls.size(), data_.segments.size()); ++row) {
-        data_.segments[row].roll = rolls[row];
+    for (const core::SegmentRoll& roll : rolls) {
+        if (const auto row = data_.segmentOf(roll.segment.value)) {
+            data_.segments[*row].roll = roll;
+        }
     }
     update();
 }

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
+#include "core/health/incident_text.h"
 #include "core/report/indexes/index_health.h"
 #include "ui/document/navigator.h"
 #include "ui/document/selection.h"
@@ -123,7 +125,54 @@ void endSegments(TimelineData& data)
     }
 }
 
+std::int64_t startOfSegment(const SegmentStarts& starts, std::int64_t name)
+{
+    const auto start = starts.find(name);
+    return start != starts.end() ? start->second : name;
+}
+
 } // namespace
+
+SegmentStarts segmentStarts(const core::PartitionDir& partition, std::span<const core::Finding> findings)
+{
+    SegmentStarts starts;
+    std::set<std::int64_t> taken;
+    for (const core::Finding& finding : findings) {
+        const auto first =
+            finding.has(core::Trait::WrongBaseOffset) ? core::factOf(finding, "firstOffset") : std::nullopt;
+        if (first && finding.segment && first->number >= 0 &&
+            partition.segment(core::Offset{first->number}) == nullptr && taken.insert(first->number).second) {
+            starts[finding.segment->value] = first->number;
+        }
+    }
+    return starts;
+}
+
+core::Result<core::CloseUp> readBricks(const core::PartitionDir& partition, const SegmentStarts& starts,
+                                       const ValueRange& offsets, const core::RunContext& context)
+{
+    if (starts.empty()) {
+        return core::readCloseUp(partition, offsets.from, offsets.to, context);
+    }
+    core::PartitionDir renamed = partition;
+    std::map<core::Offset, core::Offset> names;
+    for (core::Segment& segment : renamed.segments) {
+        const core::Offset start{startOfSegment(starts, segment.base.value)};
+        names[start] = std::exchange(segment.base, start);
+    }
+    std::ranges::sort(renamed.segments, {}, &core::Segment::base);
+    for (core::Segment& segment : renamed.segments) {
+        const auto next = names.upper_bound(segment.base);
+        segment.nextBase = next != names.end() ? std::optional(next->first) : std::nullopt;
+    }
+    core::Result<core::CloseUp> closeUp = core::readCloseUp(renamed, offsets.from, offsets.to, context);
+    if (closeUp) {
+        for (core::Brick& brick : closeUp.value().bricks) {
+            brick.segment = names.at(brick.segment);
+        }
+    }
+    return closeUp;
+}
 
 std::optional<std::size_t> TimelineData::segmentAt(std::int64_t offset) const
 {
@@ -134,25 +183,26 @@ std::optional<std::size_t> TimelineData::segmentAt(std::int64_t offset) const
     return static_cast<std::size_t>(after - segments.begin()) - 1;
 }
 
-std::optional<std::size_t> TimelineData::segmentOf(std::int64_t base) const
+std::optional<std::size_t> TimelineData::segmentOf(std::int64_t name) const
 {
-    const auto at = segmentAt(base);
-    return at && segments[*at].base == base ? at : std::nullopt;
+    const auto at = segmentAt(startOfSegment(starts, name));
+    return at && segments[*at].name() == name ? at : std::nullopt;
 }
 
 TimelineData timelineData(const core::PartitionDir& partition, std::span<const core::SegmentGlance> glances,
-                          std::optional<core::Offset> logEnd)
+                          std::optional<core::Offset> logEnd, SegmentStarts starts)
 {
     TimelineData data;
+    data.starts = std::move(starts);
     for (std::size_t i = 0; i < partition.segments.size(); ++i) {
         const core::Segment& from = partition.segments[i];
         const core::SegmentGlance glance = i < glances.size() ? glances[i] : core::SegmentGlance{};
         TimelineSegment segment;
-        segment.base = from.base.value;
+        segment.base = startOfSegment(data.starts, from.base.value);
+        if (segment.base != from.base.value) {
+            segment.wrongName = from.base.value;
+        }
         segment.active = from.isActive();
-        segment.end = std::max(segment.base, from.nextBase ? from.nextBase->value
-                                             : logEnd      ? logEnd->value
-                                                           : segment.base);
         segment.bytes = from.log.size;
         segment.firstTime = calendarTime(glance.firstTimestamp);
         segment.lastTime = calendarTime(glance.lastTimestamp);
@@ -172,6 +222,9 @@ TimelineData timelineData(const core::PartitionDir& partition, std::span<const c
         data.logStart = start->value;
     }
     if (!data.segments.empty()) {
+        std::ranges::sort(data.segments, {}, &TimelineSegment::base);
+        endSegments(data);
+        data.segments.back().end = std::max(data.segments.back().base, core::valueOf(logEnd).value_or(0));
         data.from = data.segments.front().base;
         data.to = data.segments.back().end;
         if (data.to == data.from && data.to < std::numeric_limits<std::int64_t>::max()) {

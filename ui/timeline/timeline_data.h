@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -12,6 +13,7 @@
 
 #include "core/health/catalogue/finding.h"
 #include "core/insight/segment_roll.h"
+#include "core/query/close_up.h"
 #include "core/report/sheets/transaction_spans.h"
 #include "core/report/ticket/report_timeline.h"
 #include "core/segment/partition.h"
@@ -34,8 +36,11 @@ struct IndexState {
     friend bool operator==(const IndexState&, const IndexState&) = default;
 };
 
+/// The first offsets of the segments whose names are wrong, by these names.
+using SegmentStarts = std::map<std::int64_t, std::int64_t>;
+
 struct TimelineSegment {
-    std::int64_t base = 0;
+    std::int64_t base = 0; // by its name, or by its first batch if the name is wrong
     std::int64_t end = 0; // offset after it: the next base, the start of a hole before that, or the end of the log
     std::uint64_t bytes = 0;
     std::optional<std::int64_t> firstTime = {};
@@ -45,6 +50,9 @@ struct TimelineSegment {
     std::optional<Look> worst = {};               // of its findings, harmless ones left out
     std::optional<std::size_t> indexFinding = {}; // the worst about one of its indexes
     std::optional<core::SegmentRoll> roll = {};
+    std::optional<std::int64_t> wrongName = {};
+
+    std::int64_t name() const { return wrongName.value_or(base); }
 };
 
 struct TimelineEpoch {
@@ -90,14 +98,21 @@ struct TimelineData {
     std::uint64_t bytes = 0;
     std::optional<std::int64_t> firstTime = {};
     std::optional<std::int64_t> lastTime = {};
+    SegmentStarts starts = {};
 
     /// Segment whose range holds the offset; the last one for its end.
     std::optional<std::size_t> segmentAt(std::int64_t offset) const;
-    std::optional<std::size_t> segmentOf(std::int64_t base) const;
+    std::optional<std::size_t> segmentOf(std::int64_t name) const;
 };
 
+/// A segment is left out if another one begins at its first offset.
+SegmentStarts segmentStarts(const core::PartitionDir& partition, std::span<const core::Finding> findings);
+/// core::readCloseUp(), with the segments where their batches belong.
+core::Result<core::CloseUp> readBricks(const core::PartitionDir& partition, const SegmentStarts& starts,
+                                       const ValueRange& offsets, const core::RunContext& context);
+
 TimelineData timelineData(const core::PartitionDir& partition, std::span<const core::SegmentGlance> glances,
-                          std::optional<core::Offset> logEnd);
+                          std::optional<core::Offset> logEnd, SegmentStarts starts = {});
 /// Adds the marks, and what the findings say of segments and index files. Taken again whenever findings came in.
 /// Those in `witnesses` only prove another problem, and get no mark.
 void addFindings(TimelineData& data, std::span<const core::Finding> findings,

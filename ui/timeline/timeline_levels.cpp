@@ -187,6 +187,7 @@ void TimelinePainter::harms(const TimelineBand& band)
         last = box;
         if (range.harm < core::Harm::Missing) { // the records are there, so they stay in sight
             box.setHeight(scaled(kHarmStrip));
+            box.translate(0, bricks ? -box.height() : 0); // the labels of batches leave no room for it
         }
         paintHarm(painter_, box, range.harm);
     }
@@ -241,7 +242,7 @@ QRectF TimelinePainter::segmentBox(std::size_t row, const TimelineBand& band)
     const TimelineSegment& segment = scene_.data.segments[row];
     QRectF box = places(scene_.axis.segmentRange(row), band);
     box.setWidth(std::max(box.width() - 1, 1.5));
-    const QColor fill = scene_.choice.changed.contains(segment.base)
+    const QColor fill = scene_.choice.changed.contains(segment.name())
                             ? tints_.background(kChangedLook)
                             : tints_.color(segment.active ? Tint::SegmentActive : Tint::Segment);
     drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(tints_.color(Tint::SegmentOutline), 1), fill,
@@ -267,7 +268,7 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
     }
     // A label makes way for narrow damage, and gets a plain ground over wide damage.
     const TimelineBand all{0, scene_.height};
-    const double labelWidth = QFontMetricsF(boldFont_).horizontalAdvance(formatOffset(segment.base));
+    const double labelWidth = QFontMetricsF(boldFont_).horizontalAdvance(formatOffset(segment.name()));
     bool grounded = false;
     const auto avoid = [&](const auto& range) {
         const QRectF harm = range.from < segment.end && range.to > segment.base ? scene_.boxOf(range, all) : QRectF();
@@ -296,7 +297,7 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
         }
         return write(room, text, font, tints_.color(Tint::Text));
     };
-    if (box.width() < size || !label(first, formatOffset(segment.base), boldFont_)) {
+    if (box.width() < size || !label(first, formatOffset(segment.name()), boldFont_)) {
         return;
     }
     const QString bytes = formatBytes(segment.bytes);

@@ -41,6 +41,12 @@ constexpr int kZoomButton = 26;
 
 constexpr std::array<const char*, 3> kAxisActions = {"view.axisOffset", "view.axisTime", "view.axisBytes"};
 
+const core::Segment* filesOfRow(const core::PartitionDir* partition, const TimelineData& data,
+                                std::optional<std::size_t> row)
+{
+    return partition != nullptr && row ? partition->segment(core::Offset{data.segments[*row].name()}) : nullptr;
+}
+
 } // namespace
 
 TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
@@ -143,7 +149,8 @@ void TimelineView::reload()
     const Document& document = context_.document;
     TimelineData shown;
     if (const core::PartitionDir* partition = document.partition()) {
-        shown = timelineData(*partition, document.glance().segments, document.glance().logEnd);
+        shown = timelineData(*partition, document.glance().segments, document.glance().logEnd,
+                             segmentStarts(*partition, document.findings()));
     }
     reading_.reset();
     judging_ = false;
@@ -176,7 +183,7 @@ void TimelineView::grow()
     std::erase_if(groups, [](const TimelineMarker& marker) { return marker.kind != TimelineMarkerKind::Group; });
     outcomes_.reset();
     reading_.reset();
-    canvas_->setData(timelineData(*glance.partition, glance.segments, glance.logEnd), true);
+    canvas_->setData(timelineData(*glance.partition, glance.segments, glance.logEnd, canvas_->data().starts), true);
     takeRolls();
     canvas_->setTransactions(std::move(spans), groups);
     takeStart();
@@ -211,11 +218,10 @@ void TimelineView::read()
     reading_ = stretch.value_or(shown);
     document.run<Read>(
         this, QStringLiteral("closeUp"), QString(),
-        [partition, stretch, insides](const core::RunContext& context) -> core::Result<Read> {
+        [partition, starts = canvas_->data().starts, stretch, insides](const core::RunContext& context) -> core::Result<Read> {
             Read found;
             if (stretch) {
-                core::Result<core::CloseUp> closeUp =
-                    core::readCloseUp(*partition, stretch->from, stretch->to, context);
+                core::Result<core::CloseUp> closeUp = readBricks(*partition, starts, *stretch, context);
                 if (!closeUp) {
                     return closeUp.error();
                 }
@@ -364,6 +370,11 @@ bool TimelineView::isInWorkspace() const
 void TimelineView::takeFindings()
 {
     const std::vector<core::Finding>& findings = context_.document.findings();
+    const core::PartitionDir* const partition = context_.document.partition();
+    if (partition != nullptr && segmentStarts(*partition, findings) != canvas_->data().starts) {
+        reload(); // which comes back here
+        return;
+    }
     std::set<std::size_t> witnesses;
     for (const core::Incident& incident : context_.document.verdict().incidents) {
         // One fault has one mark. Other corrupt bytes and the other entries of a wrong index are places of their own.
@@ -468,13 +479,13 @@ void TimelineView::setAxis(TimelineAxisKind kind)
 void TimelineView::chooseOffset(std::int64_t offset)
 {
     const core::PartitionDir* partition = context_.document.partition();
+    const TimelineData& shown = canvas_->data();
     if (partition != nullptr && absentAt(account_.absent(), offset) != nullptr) {
         context_.selection.select({.dir = decodedName(partition->dir), .offset = core::Offset{offset}}, this);
-    } else if (const auto row = canvas_->data().segmentAt(offset); row && partition != nullptr) {
-        const core::Segment& segment = partition->segments[*row];
+    } else if (const core::Segment* const segment = filesOfRow(partition, shown, shown.segmentAt(offset))) {
         context_.selection.select({.dir = decodedName(partition->dir),
-                                   .file = decodedName(segment.log.name),
-                                   .segment = segment.base,
+                                   .file = decodedName(segment->log.name),
+                                   .segment = segment->base,
                                    .offset = core::Offset{offset}},
                                   this);
     }
@@ -506,8 +517,8 @@ void TimelineView::choose(const TimelineItem& item)
         const TimelineMark& mark = shown.marks[item.row];
         context_.selection.select(
             selectionOf(context_.document.findings()[mark.finding], mark.place, context_.document.findings()), this);
-    } else if (const std::optional<std::size_t> row = item.segment()) {
-        const core::Segment& segment = partition->segments[*row];
+    } else if (const core::Segment* const files = filesOfRow(partition, shown, item.segment())) {
+        const core::Segment& segment = *files;
         const auto index = std::array{segment.index, segment.timeIndex, segment.txnIndex}.at(item.row % kIndexKinds);
         Selection next{
             .dir = decodedName(partition->dir), .file = decodedName(segment.log.name), .segment = segment.base};
@@ -515,7 +526,7 @@ void TimelineView::choose(const TimelineItem& item)
             next.file = decodedName(index->name);
         } else {
             next.batch = 0;
-            next.offset = segment.base;
+            next.offset = core::Offset{offsetsOf(shown, item).from};
         }
         context_.selection.select(next, this);
     } else { // nothing stands at the end: the last offset before it is meant
@@ -557,10 +568,10 @@ void TimelineView::refreshHeader()
         summary_->setText(outcome.isEmpty() ? where : tr("%1 · %2").arg(where, outcome));
     } else if (row && canvas_->isZoomed() && segmentsInView(scene.data, scene.axis, scene.scale) < 2) {
         const auto batches = static_cast<int>(std::ranges::count_if(scene.bricks, [&](const core::Brick& each) {
-            return !each.damage && each.segment.value == scene.data.segments[*row].base;
+            return !each.damage && each.segment.value == scene.data.segments[*row].name();
         }));
         const QString size = formatBytes(scene.data.segments[*row].bytes);
-        name_->setText(tr("Segment %1").arg(formatOffset(scene.data.segments[*row].base)));
+        name_->setText(tr("Segment %1").arg(formatOffset(scene.data.segments[*row].name())));
         summary_->setText(batches == 0 ? size : tr("%1 · %Ln batch(es) in view", nullptr, batches).arg(size));
     } else {
         name_->setText(context_.document.title());
