@@ -36,6 +36,14 @@ const CheckRow kSnapshotRows[] = {
      .variants = {{.variant = "too-short",
                    .message = {CORE_TEXT(
                        "core", "Incomplete producer snapshot: {file} has {fileSize}; the minimum is {minimum}.")}},
+                  {.variant = "tiered",
+                   .effect = BrokerEffect::MakesWorse,
+                   .inService = CORE_TEXT("core", "Without it, log recovery forgets the transactions that began in "
+                                                  "tiered storage."),
+                   .fix = {.how = CORE_TEXT("core", "Before the broker starts, replace the file with a copy from "
+                                                    "another replica, or with the producer snapshot of the previous "
+                                                    "segment in tiered storage.")},
+                   .consequence = {CORE_TEXT("core", "read_committed consumers of {dir} can get aborted records.")}},
                   {.variant = "version",
                    .message = {CORE_TEXT("core",
                                          "Corrupt producer snapshot: {file} has version {version} instead of 1.")}},

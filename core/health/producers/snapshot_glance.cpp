@@ -14,6 +14,17 @@ namespace {
 constexpr std::size_t kHeaderBytes = fixedBytes(kSnapshotHeader);
 constexpr std::size_t kEntryBytes = fixedBytes(kSnapshotEntry);
 
+/// Log recovery rebuilds the transaction index of the first local segment from this file, because the records before
+/// it are only in tiered storage.
+bool standsForTieredRecords(const CheckContext& context, Offset snapshot)
+{
+    const PartitionDir& partition = context.partition();
+    const Segment* const first = partition.segments.empty() ? nullptr : &partition.segments.front();
+    return first != nullptr && first->base == snapshot && first->txnIndex &&
+           context.circumstances().tiered == Tri::Yes && snapshot > partition.logStartCheckpoint.value_or(Offset{}) &&
+           context.recovers(*first) != Tri::No;
+}
+
 void checkContent(CheckContext& context, const SnapshotFile& file)
 {
     const std::optional<FileContent> content = context.open(file.name);
@@ -45,6 +56,9 @@ void checkContent(CheckContext& context, const SnapshotFile& file)
             finding.variant("entry-count").fact("declared", count);
         }
         finding.fact("storedCrc", stored).fact("computedCrc", computed);
+    }
+    if (standsForTieredRecords(context, file.offset)) {
+        finding.variant("tiered").severity = Severity::Wrong;
     }
     context.report(std::move(finding));
 }
@@ -163,7 +177,8 @@ void glanceSnapshots(CheckContext& context)
     const std::vector<SnapshotFile> files = snapshotsOf(context.partition());
     const Offset logStart = context.partition().logStart().value_or(Offset{0});
     for (const SnapshotFile& file : files) {
-        if (!isNotNeeded(context, file, &file == &files.back(), logStart)) {
+        if (standsForTieredRecords(context, file.offset) ||
+            !isNotNeeded(context, file, &file == &files.back(), logStart)) {
             checkContent(context, file);
         }
     }
