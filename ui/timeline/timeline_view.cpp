@@ -216,9 +216,10 @@ void TimelineView::read()
     }
     using Read = std::pair<core::CloseUp, std::vector<OpenBatch>>;
     reading_ = stretch.value_or(shown);
+    const SegmentStarts& starts = canvas_->data().starts;
     document.run<Read>(
         this, QStringLiteral("closeUp"), QString(),
-        [partition, starts = canvas_->data().starts, stretch, insides](const core::RunContext& context) -> core::Result<Read> {
+        [partition, starts, stretch, insides](const core::RunContext& context) -> core::Result<Read> {
             Read found;
             if (stretch) {
                 core::Result<core::CloseUp> closeUp = readBricks(*partition, starts, *stretch, context);
