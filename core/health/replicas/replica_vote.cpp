@@ -36,16 +36,28 @@ bool covers(const OffsetSet& set, OffsetSpan offsets)
 }
 
 /// Where the digests show that all these replicas have the same batches. A block at each end is left to the vote,
-/// which asks whether the logs agree again behind a difference.
+/// which asks whether the logs agree again behind a difference, unless all logs begin or end there.
 OffsetSet agreedOffsets(const SurveyedPartition& surveyed, const std::vector<std::size_t>& replicas)
 {
     std::map<std::int64_t, std::vector<std::uint64_t>> digests;
+    bool hasBatchesBefore = surveyed.digested.size() == 0;
+    bool hasBatchesAfter = hasBatchesBefore;
     for (std::size_t i = 0; i < replicas.size(); ++i) {
+        for (const BatchRun& run : surveyed.files[replicas[i]].runs) {
+            hasBatchesBefore |= run.offsets.from < surveyed.digested.from;
+            hasBatchesAfter |= run.offsets.to > surveyed.digested.to;
+        }
         for (const BlockDigest& part : surveyed.files[replicas[i]].blocks) {
             digests.try_emplace(part.block, replicas.size()).first->second[i] += part.digest;
         }
     }
-    const auto agrees = [&digests](std::int64_t block) {
+    const auto agrees = [&](std::int64_t block) {
+        if (block < digests.begin()->first) {
+            return !hasBatchesBefore;
+        }
+        if (block > digests.rbegin()->first) {
+            return !hasBatchesAfter;
+        }
         const auto found = digests.find(block);
         return found != digests.end() &&
                std::ranges::adjacent_find(found->second, std::not_equal_to()) == found->second.end();
