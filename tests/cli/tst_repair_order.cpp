@@ -6,6 +6,7 @@
 #include "core/advice/step_order.h"
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
+#include "core/format/file_name.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
 
@@ -286,6 +287,44 @@ private Q_SLOTS:
         const DemoCase bench;
         fs::rename("case/orders-0/00000000000000000000.log", "case/orders-0/00000000000000000999.log");
         QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
+    }
+
+    void aWrongSegmentNameIsOneProblem_data()
+    {
+        QTest::addColumn<int>("base");
+        QTest::addColumn<int>("name");
+        QTest::newRow("active, beyond the end") << 2793 << 4000;
+        QTest::newRow("closed, beyond the end") << 1178 << 99999;
+        QTest::newRow("after its successor") << 1178 << 2000;
+        QTest::newRow("before its predecessor") << 2295 << 1500;
+        QTest::newRow("before the first") << 2295 << 100;
+        QTest::newRow("active, before the first") << 2793 << 100;
+    }
+
+    void aWrongSegmentNameIsOneProblem()
+    {
+        QFETCH(int, base);
+        QFETCH(int, name);
+        const DemoCase bench;
+        const auto file = [](int offset, const char* suffix) {
+            return "case/orders-0/" + core::segmentFileName(core::Offset{offset}, suffix);
+        };
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) {
+            fs::remove(file(0, suffix)); // as retention does
+        }
+        test::writeFile("case/orders-0/leader-epoch-checkpoint",
+                        test::ofText("0\n5\n2 554\n4 1178\n6 1700\n8 2295\n10 2793\n"));
+        QCOMPARE(DemoCase::run("repair case --yes").exitCode, 0); // the demo has a corrupt index
+        const std::string intact = RecordedCase::text(file(base, ".log"));
+        for (const char* const suffix : {".log", ".index", ".timeindex"}) {
+            fs::rename(file(base, suffix), file(name, suffix));
+        }
+        const std::string answer = DemoCase::run("check case/orders-0").out;
+        QVERIFY2(mentions(answer, "Offsets 0 to 3368: 554 deleted") && mentions(answer, " 2,815 readable.") &&
+                     mentions(answer, "  log-wrong-segment-name  ") && !mentions(answer, "What to do"),
+                 answer.c_str()); // only several problems have that heading
+        QCOMPARE(RecordedCase::follow({{"steps", RecordedCase::steps()}}), "");
+        QVERIFY(RecordedCase::text(file(base, ".log")) == intact && DemoCase::problems("case").empty());
     }
 
     void aRenamedLogIsNoLoss()

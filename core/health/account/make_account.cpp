@@ -53,7 +53,8 @@ public:
                 addStretch(*stretch);
             }
         }
-        if (!partition_.segments.empty() && isPlausible(partition_.segments.back().base)) {
+        if (!partition_.segments.empty() && !isMisnamed(partition_.segments.back()) &&
+            isPlausible(partition_.segments.back().base)) {
             explainUpTo(partition_.segments.back().base, nullptr);
         }
         addEnd();
@@ -66,6 +67,19 @@ private:
 
     Offset end() const { return account_.end(); }
     bool isPlausible(Offset witness) const { return witness > end() && witness - end() < kMostMissingOffsets; }
+
+    /// Its batches begin below its name, or go on where those of a later segment end. The name is then no witness.
+    bool isMisnamed(const Segment& segment) const
+    {
+        const std::vector<Stretch>& all = tally_.stretches();
+        const auto own = std::ranges::find(all, segment.base, &Stretch::segment);
+        if (own == all.end() || own->kind != Stretch::Kind::Intact) {
+            return false;
+        }
+        return own->offsets.from < segment.base || std::any_of(own, all.end(), [&](const Stretch& later) {
+                   return later.segment > segment.base && later.offsets.to == own->offsets.from;
+               });
+    }
 
     /// Takes the part of `range` that is not explained yet, which begins at end().
     void add(AccountRange range)
@@ -107,9 +121,20 @@ private:
         add(std::move(range));
     }
 
+    Beginning beginningByNames() const
+    {
+        const bool hasLowerBatches = !stretches_.empty() && stretches_.front() != tally_.stretches().data();
+        if (!hasLowerBatches || !isMisnamed(partition_.segments.front())) {
+            return beginningOf(partition_, known_);
+        }
+        PartitionDir rest = partition_;
+        rest.segments.erase(rest.segments.begin());
+        return beginningOf(rest, known_);
+    }
+
     void addBeginning()
     {
-        Beginning beginning = beginningOf(partition_, known_);
+        Beginning beginning = beginningByNames();
         const std::vector<EpochEntry> epochs = checkpointedEpochs(partition_);
         if (partition_.segments.empty() && !epochs.empty() &&
             epochs.front().startOffset <= checkpointedEnd(partition_)) {

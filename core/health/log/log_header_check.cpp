@@ -91,6 +91,7 @@ private:
     void addFault(const Segment& segment, HeaderFaults::Field field, const BatchHeader& header, std::int64_t low,
                   std::int64_t high);
     void checkLastBatch();
+    bool continuesLaterSegment() const;
     void reportWrongName();
     void reportFaults(HeaderFaults& faults);
     void reportMagic();
@@ -328,6 +329,14 @@ void LogHeaderCheck::checkLastBatch()
     }
 }
 
+/// Its name is so low that it sorts before the segment that it follows.
+bool LogHeaderCheck::continuesLaterSegment() const
+{
+    const Segment* const before = context_.partition().segmentOf(first_->baseOffset);
+    return before != nullptr && before->base > segment_->base && before->log.size > 0 &&
+           glanceSegmentEnd(context_.partition(), *before) == first_->baseOffset;
+}
+
 void LogHeaderCheck::reportWrongName()
 {
     if (!first_ || firstIsDamaged_) {
@@ -338,7 +347,7 @@ void LogHeaderCheck::reportWrongName()
     const bool whollyBelow = first_->lastOffset < base;
     const bool continues = first_->baseOffset > base && previousLast_ && *previousLast_ >= base &&
                            *previousLast_ + 1 == first_->baseOffset && context_.compacted() != Tri::Yes;
-    if (!below && !continues) {
+    if (!below && !continues && (first_->pos.value > 0 || !continuesLaterSegment())) {
         return;
     }
     const Tri recovers = context_.recovers(*segment_);
