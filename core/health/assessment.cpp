@@ -261,6 +261,7 @@ private:
             result_.accounts.push_back({one.logDir, one.input, one.name, one.account});
         }
         noteUncompared(one);
+        result_.coverage.remoteSegments |= one.account.count(OffsetState::Tiered) > 0;
         if (!events_.partition) {
             return true;
         }

@@ -86,6 +86,20 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
     return gaps;
 }
 
+std::vector<Text> scopeOf(const Coverage& coverage)
+{
+    std::vector<Text> scope;
+    if (coverage.uncompared != Tri::No) {
+        scope.push_back(sentence(coverage.uncompared == Tri::Yes
+                                     ? CORE_TEXT("core", "Other replicas were not compared.")
+                                     : CORE_TEXT("core", "Other replicas, if any, were not compared.")));
+    }
+    if (coverage.remoteSegments) {
+        scope.push_back(sentence(CORE_TEXT("core", "The segments in tiered storage were not read.")));
+    }
+    return scope;
+}
+
 /// Only single files were given, and they were read completely.
 bool coversItsFiles(Coverage coverage)
 {
@@ -189,8 +203,8 @@ Problem problemOf(std::span<const Finding> findings, const Verdict& verdict, con
         const bool unsettled = std::ranges::any_of(findings, isUnsettled);
         problem.title = sentence(unsettled ? CORE_TEXT("core", "Not fully checked") : titleWithoutFindings(coverage));
         problem.details = verdict.notChecked;
-        if (const Text scope = scopeOf(coverage); verdict.complete && !scope.empty()) {
-            problem.details.push_back(scope);
+        if (verdict.complete) {
+            problem.details.insert(problem.details.end(), verdict.scope.begin(), verdict.scope.end());
         }
         if (const Finding* const notice = leadingNotice(findings, verdict);
             notice != nullptr && !notice->has(Trait::LimitsCoverage)) {
@@ -393,15 +407,6 @@ bool Coverage::isComplete() const
     return progress == Progress::Done && depth != Depth::Glance && partitions > 0 && !filtered && unreadable.empty();
 }
 
-Text scopeOf(const Coverage& coverage)
-{
-    if (coverage.uncompared == Tri::No) {
-        return {};
-    }
-    return sentence(coverage.uncompared == Tri::Yes ? CORE_TEXT("core", "Other replicas were not compared.")
-                                                    : CORE_TEXT("core", "Other replicas, if any, were not compared."));
-}
-
 Rating ratingOf(Severity severity)
 {
     constexpr std::array kRatings{Rating::Blocked, Rating::Blocked,  Rating::Loss,
@@ -426,6 +431,7 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
     const bool anyProblem = std::ranges::any_of(findings, isProblem);
     verdict.complete = coverage.isComplete() && (anyProblem || std::ranges::none_of(findings, isUnsettled));
     verdict.notChecked = notCheckedOf(coverage);
+    verdict.scope = scopeOf(coverage);
     addOpenQuestions(findings, coverage, verdict.notChecked);
     for (const Finding& finding : findings) {
         if (finding.has(Trait::LimitsCoverage) && !isUnsettled(finding)) {

@@ -32,6 +32,7 @@ struct Coverage {
     bool otherReplicas = true;       // one that is not here may have the records that are missing
     std::size_t otherPartitions = 0; // of the same brokers, which were not asked about
     Tri uncompared = Tri::No;        // partitions have replicas on brokers that are not in the case
+    bool remoteSegments = false;     // some offsets are only in tiered storage
 
     void add(const Coverage& other);
     void addUnreadable(const Error& error);
@@ -109,13 +110,12 @@ struct Verdict {
     NextStartup startup;
     Recommendation action;
     std::vector<Text> notChecked;
+    std::vector<Text> scope; // what an all-clear does not cover although every file was read
     bool complete = false; // Coverage::isComplete(), and no question is open
     bool dependsOnSettings = false;
 };
 
 Rating ratingOf(Severity severity);
-/// What an all-clear does not cover although everything was read; may be empty.
-Text scopeOf(const Coverage& coverage);
 
 /// Names this finding, without rating it.
 Problem problemAt(const Finding& cause, const Coverage& coverage);

@@ -19143,12 +19143,6 @@
         <source>Confirm on another replica that this gap has records. A follower also copies the gaps of its leader.</source>
         <translation>请在另一个副本上确认这段空缺中有记录。follower 也会复制 leader 的空缺。</translation>
     </message>
-    <message numerus="yes">
-        <source>%n compacted partitions with a replica that lags behind the others&apos; compaction: missed tombstones would not show. To compare the keys, run seglens check on copies of all replicas.</source>
-        <translation>
-            <numerusform>%n 个压实主题的分区中有副本落后于其他副本的压实进度：即使它错过了墓碑消息也无法发现。要比较键，请对所有副本的拷贝运行 seglens check。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Segment ends in unreadable data</source>
         <translation>日志段末尾的数据无法读取</translation>
@@ -22424,10 +22418,6 @@
         <translation>{broker} 上缺少该目录及其中位于{offsets} 的记录。{intact}</translation>
     </message>
     <message>
-        <source>The offsets in the file, but no records. If they were log start offsets, deleted records can reappear.</source>
-        <translation>文件中的偏移量，但不会丢失记录。如果它们是日志起始偏移量，已删除的记录可能重新出现。</translation>
-    </message>
-    <message>
         <source>The controllers were formatted or started as separate quorums, and joined later.</source>
         <translation>各控制器曾作为不同的仲裁组被格式化或启动，之后才合并。</translation>
     </message>
@@ -24262,6 +24252,58 @@
     <message>
         <source>This needs no repair. After the start, the leader advances the high watermark as soon as the in-sync replicas have fetched from it.</source>
         <translation>这不需要修复。启动后，同步副本一旦从 leader 拉取，leader 就会推进高水位。</translation>
+    </message>
+    <message>
+        <source>%1 Nothing is lost if the remote segments are intact, which Seglens cannot check. This can be undone.</source>
+        <translation>%1只要远程日志段完好，就不会丢失数据，但 Seglens 无法检查这一点。此操作可以撤销。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n compacted partitions with a replica that lags behind the others&apos; compaction: missed tombstones and transaction markers would not show. To compare the keys, run seglens check on copies of all replicas.</source>
+        <translation>
+            <numerusform>%n 个压实主题的分区中有副本落后于其他副本的压实进度：即使它错过了墓碑消息和事务标记也无法发现。要比较键，请对所有副本的拷贝运行 seglens check。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>leader-epoch-checkpoint is missing or empty, but the log has records in tiered storage.</source>
+        <translation>leader-epoch-checkpoint 缺失或为空，但该日志在分层存储中有记录。</translation>
+    </message>
+    <message>
+        <source>records at offsets %1 to %2</source>
+        <translation>偏移量 %1 至 %2 的记录</translation>
+    </message>
+    <message numerus="yes">
+        <source>Rewrite the checkpoint with its %n intact entries</source>
+        <translation>
+            <numerusform>用其中 %n 个完好的条目重写检查点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The broker cannot read it. It uses offset 0 for a partition without an entry.</source>
+        <translation>broker 无法读取它。对于没有条目的分区，broker 使用偏移量 0。</translation>
+    </message>
+    <message>
+        <source>%1 may lack transaction markers from offset %2 on. If a transaction was open there, read_committed consumers can get the wrong outcome for its records in tiered storage.</source>
+        <translation>%1 从偏移量 %2 起可能缺少事务标记。如果当时有未结束的事务，read_committed 消费者读取它在分层存储中的记录时，可能得到错误的事务结果。</translation>
+    </message>
+    <message>
+        <source>Without it, log recovery forgets the transactions that began in tiered storage.</source>
+        <translation>缺少它时，日志恢复会遗忘始于分层存储的事务。</translation>
+    </message>
+    <message>
+        <source>Before the broker starts, replace the file with a copy from another replica, or with the producer snapshot of the previous segment in tiered storage.</source>
+        <translation>在 Broker 启动之前，用另一个副本中的同名文件，或分层存储中前一个日志段的生产者快照替换该文件。</translation>
+    </message>
+    <message>
+        <source>read_committed consumers of {dir} can get aborted records.</source>
+        <translation>{dir} 的 read_committed 消费者可能读到已中止的记录。</translation>
+    </message>
+    <message>
+        <source>The offsets in its malformed lines, but no records. If they were log start offsets, deleted records can reappear.</source>
+        <translation>格式错误的行中的偏移量，但不会丢失记录。如果它们是日志起始偏移量，已删除的记录可能重新出现。</translation>
+    </message>
+    <message>
+        <source>The segments in tiered storage were not read.</source>
+        <translation>未读取分层存储中的日志段。</translation>
     </message>
 </context>
 <context>

@@ -28,6 +28,15 @@ class TestHarmlessSteps : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void anAllClearSaysThatRemoteSegmentsWereNotRead()
+    {
+        const RecordedCase bench("tiered-healthy");
+        const char* const caveat = "The segments in tiered storage were not read.";
+        QVERIFY(mentions(RecordedCase::run("check case").out, caveat));
+        QVERIFY(Json::parse(RecordedCase::run("check case --json").out)["verdict"]["scope"] == Json::array({caveat}));
+        QVERIFY(!mentions(RecordedCase::run("check case/data/p1-0").out, caveat));
+    }
+
     void tieredEpochsComeFromTheUploads_data()
     {
         QTest::addColumn<QByteArray>("content");

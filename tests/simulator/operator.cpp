@@ -208,7 +208,7 @@ public:
             }
             session_.after = problemsOf(answer);
             const std::string scope = answer.value("cluster", answer.value("verdict", Json())).dump();
-            static const std::regex uncompared("not by content|were not compared");
+            static const std::regex uncompared("not by content|were not compared with");
             session_.uncompared = session_.sawOneReplica || (view_ != "files" && std::regex_search(scope, uncompared));
         } catch (const Failed& failure) {
             session_.after = session_.reported;

@@ -46,15 +46,6 @@ void writePartitionUse(JsonWriter& json, const Storage& storage, const Partition
                 partition.nextRoll ? std::optional(rollReasonName(partition.nextRollReason)) : std::nullopt);
 }
 
-void writeSentences(JsonWriter& json, std::string_view name, const std::vector<Text>& sentences)
-{
-    json.key(name).beginArray();
-    for (const Text& text : sentences) {
-        json.value(english(text));
-    }
-    json.endArray();
-}
-
 template <class Items, class Write>
 void writeObjects(JsonWriter& json, std::string_view name, const Items& items, Write write)
 {

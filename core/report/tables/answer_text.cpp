@@ -300,8 +300,8 @@ private:
     std::string scopedTitle() const
     {
         const std::string title = say(CORE_TEXT("core", "%1."), {arg::text(verdict_.problem.title)});
-        const Text scope = verdict_.complete ? scopeOf(assessment_.coverage) : Text();
-        return scope.empty() ? title : spacedAfter(title, say(scope));
+        const bool hasScope = verdict_.complete && !verdict_.scope.empty();
+        return hasScope ? spacedAfter(title, joinedSentences(verdict_.scope)) : title;
     }
 
     /// `shownNotes` are the answer, rather than an aside.

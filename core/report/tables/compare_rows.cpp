@@ -219,11 +219,7 @@ void writeComparison(JsonWriter& json, const Comparison& comparison, const std::
     json.member("outcome", outcomeName(comparison.outcome));
     json.member("keep", keepOf(comparison));
     json.member("sentence", english(comparison.sentence));
-    json.key("reasons").beginArray();
-    for (const Text& reason : comparison.reasons) {
-        json.value(english(reason));
-    }
-    json.endArray();
+    writeSentences(json, "reasons", comparison.reasons);
     for (const std::size_t side : {0U, 1U}) {
         json.key(kKeys[side]);
         writeCopy(json, comparison, comparison.copies[side], names[side]);

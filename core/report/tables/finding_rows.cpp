@@ -135,11 +135,7 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.member("sentence", english(startup.sentence));
     json.member("reason", englishOrNothing(startup.reason));
     json.member("remainingProblems", startup.remaining);
-    json.key("notes").beginArray();
-    for (const Text& note : startup.notes) {
-        json.value(english(note));
-    }
-    json.endArray();
+    writeSentences(json, "notes", startup.notes);
     json.endObject();
     json.key("loss").beginObject();
     json.member("offsets", startup.lostOffsets);
@@ -156,11 +152,8 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.member("sentence", english(sentenceOf(verdict.action)));
     json.endObject();
     json.member("complete", verdict.complete);
-    json.key("notChecked").beginArray();
-    for (const Text& text : verdict.notChecked) {
-        json.value(english(text));
-    }
-    json.endArray();
+    writeSentences(json, "notChecked", verdict.notChecked);
+    writeSentences(json, "scope", verdict.scope);
     json.endObject();
 }
 
@@ -187,11 +180,7 @@ void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
 {
     json.member("title", english(incident.title));
     json.member("certainty", std::string_view(incident.inferred ? "inferred" : "proven"));
-    json.key("why").beginArray();
-    for (const Text& text : incident.why) {
-        json.value(english(text));
-    }
-    json.endArray();
+    writeSentences(json, "why", incident.why);
     json.key("steps").beginArray();
     for (const Step& step : incident.steps) {
         // Whoever runs the steps of one incident after another must not run a repair twice.

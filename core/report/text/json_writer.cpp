@@ -32,4 +32,13 @@ void appendJsonString(std::string& out, std::string_view text)
     }
 }
 
+void writeSentences(JsonWriter& json, std::string_view name, const std::vector<Text>& sentences)
+{
+    json.key(name).beginArray();
+    for (const Text& text : sentences) {
+        json.value(english(text));
+    }
+    json.endArray();
+}
+
 } // namespace core

@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/text.h"
 #include "core/report/text/append.h"
 
 namespace core {
@@ -112,5 +113,8 @@ private:
     std::function<void()> drain_;
     bool comma_ = false;
 };
+
+/// A member with an array of these sentences, in English.
+void writeSentences(JsonWriter& json, std::string_view name, const std::vector<Text>& sentences);
 
 } // namespace core

@@ -177,11 +177,7 @@ void writeTicketMembers(JsonWriter& json, const Report& report)
     json.member("beforeRepair", unlessEmpty(report.beforeRepair ? english(sentenceOf(*report.beforeRepair)) : ""));
     writeObjects(json, "bookmarks", report.bookmarks, writeBookmark);
     writeObjects(json, "checksums", report.checksums, writeChecksum);
-    json.key("omitted").beginArray();
-    for (const Text& text : report.omitted) {
-        json.value(english(text));
-    }
-    json.endArray();
+    writeSentences(json, "omitted", report.omitted);
 }
 
 void writeReportPartition(JsonWriter& json, const Report& report, const ReportPartition& partition)
@@ -229,11 +225,7 @@ void writeReport(JsonWriter& json, const Report& report, const std::function<boo
     json.member("batches", report.scanned.batches);
     json.member("records", report.scanned.records);
     json.endObject();
-    json.key("notLookedAt").beginArray();
-    for (const Text& text : report.verdict.notChecked) {
-        json.value(english(text));
-    }
-    json.endArray();
+    writeSentences(json, "notLookedAt", report.verdict.notChecked);
     json.key("start");
     if (report.start != nullptr) {
         json.beginObject();
