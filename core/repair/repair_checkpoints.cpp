@@ -4,6 +4,7 @@
 #include "core/base/kafka_names.h"
 #include "core/format/java_text.h"
 #include "core/health/account/offset_set.h"
+#include "core/health/account/witnesses.h"
 #include "core/repair/repair_steps.h"
 
 namespace core {
@@ -31,13 +32,39 @@ Text newLogEndReason(Offset logEnd)
 /// A line without a line end may be cut within its offset, and zeros can join the halves of two lines.
 std::vector<PartitionOffset> intactEntries(Bytes file)
 {
+    constexpr std::string_view kNotInTopics("/\0", 2);
     std::vector<PartitionOffset> entries;
     LineReader lines(textOf(file));
     while (const std::optional<TextLine> line = lines.next()) {
         const OffsetCheckpoint alone = readOffsetCheckpoint(bytesOf("0\n1\n" + std::string(line->text)));
-        if (line->endBytes > 0 && !alone.fault && line->text.find('\0') == std::string_view::npos) {
+        if (line->endBytes > 0 && !alone.fault && line->text.find_first_of(kNotInTopics) == std::string_view::npos) {
             entries.push_back(alone.entries.front());
         }
+    }
+    return entries;
+}
+
+/// The broker deletes the records below a log start offset, and cuts the leader epochs to it.
+bool isConfirmedLogStart(const RepairWork& work, const PartitionOffset& entry)
+{
+    const Result<PartitionDir> partition =
+        glancePartition(work.overlay(), entry.topic + '-' + std::to_string(entry.partition), work.stage().root());
+    const std::vector<EpochEntry> epochs =
+        partition ? checkpointedEpochs(partition.value()) : std::vector<EpochEntry>();
+    return !epochs.empty() && epochs.front().startOffset == entry.offset &&
+           entry.offset <= glanceLogEnd(partition.value());
+}
+
+/// A line that can be read may still be stale, or come from one of the other checkpoints. A wrong recovery point or
+/// cleaner point would hide damage, and doing without them only costs time.
+std::vector<PartitionOffset> entriesToKeep(const RepairWork& work, const std::string& file)
+{
+    if (file != kHighWatermarkFile && file != kLogStartFile) {
+        return {};
+    }
+    std::vector<PartitionOffset> entries = intactEntries(work.open(file).bytes());
+    if (file == kLogStartFile) {
+        std::erase_if(entries, [&work](const PartitionOffset& each) { return !isConfirmedLogStart(work, each); });
     }
     return entries;
 }
@@ -70,10 +97,11 @@ void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<
 
 void rewriteCheckpointStep(RepairWork& work, const std::string& file)
 {
-    const std::vector<PartitionOffset> kept = intactEntries(work.open(file).bytes());
+    const std::vector<PartitionOffset> kept = entriesToKeep(work, file);
     if (kept.empty()) {
         work.write(file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
-                   {{CORE_TEXT("core", "The broker cannot read it, and treats an empty checkpoint like a missing one.")}});
+                   {{CORE_TEXT("core",
+                               "The broker cannot read it, and treats an empty checkpoint like a missing one.")}});
         return;
     }
     work.write(file, writeOffsetCheckpoint(kept),

@@ -24298,12 +24298,12 @@
         <translation>{dir} 的 read_committed 消费者可能读到已中止的记录。</translation>
     </message>
     <message>
-        <source>The offsets in its malformed lines, but no records. If they were log start offsets, deleted records can reappear.</source>
-        <translation>格式错误的行中的偏移量，但不会丢失记录。如果它们是日志起始偏移量，已删除的记录可能重新出现。</translation>
-    </message>
-    <message>
         <source>The segments in tiered storage were not read.</source>
         <translation>未读取分层存储中的日志段。</translation>
+    </message>
+    <message>
+        <source>The offsets in the file, but no records. If they were log start offsets, deleted records can reappear.</source>
+        <translation>文件中的偏移量，但不会丢失记录。如果它们是日志起始偏移量，已删除的记录可能重新出现。</translation>
     </message>
 </context>
 <context>

@@ -129,14 +129,24 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, content);
         const DemoCase bench;
-        const std::string file = "case/log-start-offset-checkpoint";
+        const std::string file = "case/replication-offset-checkpoint";
         test::writeFile(file, test::ofText(content.toStdString()));
         QCOMPARE(DemoCase::run("repair case --finding ck-malformed --yes").exitCode, 0);
         QCOMPARE(RecordedCase::text(file), "0\n2\norders 0 554\nprices 0 110\n");
     }
 
-    /// Broker 3 has lost its beginning and the leader epochs that would show it, and the others their end. epochs that
-    /// would show it, and the others their end.
+    void onlyAConfirmedLogStartIsKept()
+    {
+        const DemoCase bench;
+        const std::string file = "case/log-start-offset-checkpoint";
+        test::writeFile("case/orders-0/leader-epoch-checkpoint",
+                        test::ofText("0\n5\n2 600\n4 1178\n6 1700\n8 2295\n10 2793\n")); // after DeleteRecords
+        test::writeFile(file, test::ofText("0\n1\norders 0 600\nprices 0 330\n"));       // the log end of prices-0
+        QCOMPARE(DemoCase::run("repair case --finding ck-malformed --yes").exitCode, 0);
+        QCOMPARE(RecordedCase::text(file), "0\n1\norders 0 600\n");
+    }
+
+    /// Broker 3 has lost its beginning and the leader epochs that would show it, and the others their end.
     void theOnlyCopiesOfTheBeginningStay()
     {
         const RecordedCase bench("healthy-stopped-together");

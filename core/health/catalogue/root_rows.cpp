@@ -52,8 +52,8 @@ const CheckRow kRootRows[] = {
               .cause = CORE_TEXT("core", "A power failure or a manual edit."),
               .effect = BrokerEffect::DirOffline,
               .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the file."),
-                      CORE_TEXT("core", "The offsets in its malformed lines, but no records. If they were log "
-                                        "start offsets, deleted records can reappear.")}},
+                      CORE_TEXT("core", "The offsets in the file, but no records. If they were log start offsets, "
+                                        "deleted records can reappear.")}},
      .variants =
          {{.variant = "read-later",
            .inService = CORE_TEXT(
