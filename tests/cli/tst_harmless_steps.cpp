@@ -58,6 +58,17 @@ private Q_SLOTS:
         QCOMPARE(RecordedCase::text(kTieredEpochFile), kTieredEpochs);
     }
 
+    void emptyEpochsOfATieredLogWithoutBatchesAreAProblem()
+    {
+        const RecordedCase bench("tiered-healthy");
+        fs::rename("case/data/tier-0", "former");
+        fs::create_directory("case/data/tier-0");
+        fs::copy("former/partition.metadata", "case/data/tier-0");
+        test::writeFile("case/data/tier-0/00000000000000011288.log", {});
+        test::writeFile(kTieredEpochFile, test::ofText("0\n0\n"));
+        QVERIFY(mentions(RecordedCase::run("check case --json").out, "lepoch-missing-or-empty"));
+    }
+
     void unknownTieredEpochsHoldTheBroker()
     {
         const RecordedCase bench("tiered-healthy");

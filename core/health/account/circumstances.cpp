@@ -1,6 +1,7 @@
 #include "core/health/account/circumstances.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 #include "core/base/kafka_names.h"
 #include "core/case/listed_files.h"
@@ -113,8 +114,7 @@ std::shared_ptr<RemoteUploads> uploadsIn(const Case& subject, const Broker& brok
     ofCluster.insert(ofCluster.end(), broker.peerLogDirs.begin(), broker.peerLogDirs.end());
     // A description lists the partitions of a topic from 0 on.
     std::size_t described = 0;
-    while (subject.evidence().partitions.contains(std::string(kRemoteLogMetadataTopic) + '-' +
-                                                  std::to_string(described))) {
+    while (subject.evidence().partitions.contains(fmt::format("{}-{}", kRemoteLogMetadataTopic, described))) {
         ++described;
     }
     const ClusterTopic* const topic =

@@ -431,7 +431,8 @@ const CheckRow kLogRows[] = {
                    {Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex, "psnap-missing-for-segment"}},
                   // The neighbours are judged by its name too. What is really wrong with them shows after the rename.
                   {Explains::SamePartition,
-                   {Trait::DanglingEntry | Trait::LeaderEpochs | Trait::BeyondLogEnd | Trait::TxnIndex | Trait::Snapshot,
+                   {Trait::DanglingEntry | Trait::LeaderEpochs | Trait::BeyondLogEnd | Trait::TxnIndex |
+                        Trait::Snapshot,
                     "batch-offset-below-base batch-overlaps-next-segment seg-first-missing seg-active-missing "
                     "idx-orphan epoch-backwards marker-present-but-dirty pid-sequence-gap pid-duplicate "
                     "pid-epoch-backwards"}}},

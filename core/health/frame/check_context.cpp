@@ -380,7 +380,7 @@ void CheckContext::report(FindingDraft finding)
         finding.advise(kCorruptGraylogJournal);
     } else if (finding.severity != Severity::Info && finding.segment && lacksRecords(finding)) {
         const auto isUploaded = [segment = *finding.segment](const CheckContext& any) {
-            return segment < any.replaceableBelow_();
+            return segment < any.known_.uploadedTo && segment < any.replaceableBelow_();
         };
         const bool uploaded = isUploaded(*this);
         relyOn([isUploaded, uploaded](const CheckContext& other) { return isUploaded(other) == uploaded; });

@@ -240,10 +240,12 @@ void LeaderEpochCheck::endSegment(const WalkSummary& /*summary*/)
     }
 }
 
-/// Without metadata: the file lists every epoch before this one, and missed too many elections to have merely lagged.
+/// With ZooKeeper no metadata can tell. The file matches every batch before this one, and lacks too many elections to
+/// have merely lagged.
 bool LeaderEpochCheck::leapsAlone(const Point& last) const
 {
-    return mismatch_.batches == 0 && std::int64_t{last.epoch()} - entries_.back().epoch >= kUnlikelyStep;
+    const bool mayJudge = context_.usesKraft() != Tri::Yes && context_.partition().root->lock != LockState::Held;
+    return mayJudge && mismatch_.batches == 0 && std::int64_t{last.epoch()} - entries_.back().epoch >= kUnlikelyStep;
 }
 
 /// Nothing follows the last batch, so an epoch that jumps there has one neighbour, and the file.
@@ -315,7 +317,7 @@ void LeaderEpochCheck::reportLost()
     const bool tiered = hasTieredBeginning(context_);
     context_.relyOn([tiered](const CheckContext& other) { return hasTieredBeginning(other) == tiered; });
     if (!newest_) {
-        if (tiered && !hasEpochFileWithContent(partition)) {
+        if (tiered && (context_.wasClosed() || !hasEpochFileWithContent(partition))) {
             FindingDraft finding =
                 context_.draft("lepoch-missing-or-empty", Severity::Wrong, nullptr, kLeaderEpochFile);
             context_.report(std::move(finding.variant("no-batches").variant("tiered")));
