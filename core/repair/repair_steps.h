@@ -74,7 +74,7 @@ void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Te
 // repair_checkpoints.cpp
 /// Sets the partition's line in a root checkpoint, or drops it; all other lines stay byte for byte.
 void setCheckpointLine(RepairWork& work, const std::string& file, std::optional<Offset> offset, const Text& why);
-/// A checkpoint that the broker cannot read keeps its intact lines (health checks 10).
+/// A checkpoint that the broker cannot read keeps only the lines that are safe to keep (health checks 10).
 void rewriteCheckpointStep(RepairWork& work, const std::string& file);
 /// Lists as lost what the high watermark or the recovery point show beyond the log end, before those are lowered.
 void nameLostEndStep(RepairWork& work);

@@ -100,7 +100,7 @@ std::pair<QString, bool> fixText(const core::Finding& finding, const core::Accou
                             : RowText::tr("The records can be recovered without a replica."),
                 true};
     }
-    if (range->onOtherReplica || range->uploaded) {
+    if (range->hasCopy()) {
         return {range->uploaded ? RowText::tr("Tiered storage has these records.")
                                 : RowText::tr("The records can be copied from another replica."),
                 true};

@@ -7,7 +7,6 @@
 #include "core/health/producers/marker_evidence.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/io/pages_behind.h"
-#include "core/segment/file_roles.h"
 #include "core/start/start_model.h"
 
 namespace core {
@@ -257,9 +256,8 @@ std::vector<ProducerEntry> openBeforeFirstSegment(const PartitionDir& log)
     }
     const Offset base = log.segments.front().base;
     const Offset start = std::max(epochs.front().startOffset, log.logStartCheckpoint.value_or(Offset{}));
-    const auto file = std::ranges::find_if(
-        log.files, [base](const NamedFile& each) { return liveBase(each.name, FileKind::ProducerSnapshot) == base; });
-    const Result<FileContent> content = file != log.files.end() ? openFile(log, file->entry.name) : Error{};
+    const std::optional<DirEntry>& file = log.segments.front().snapshot;
+    const Result<FileContent> content = file ? openFile(log, file->name) : Error{};
     const Result<ProducerSnapshot> snapshot = content ? readProducerSnapshot(content.value().bytes()) : Error{};
     std::vector<ProducerEntry> open;
     if (snapshot && snapshot.value().crcValid()) {

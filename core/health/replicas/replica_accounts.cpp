@@ -151,10 +151,10 @@ void explainHoles(SurveyedPartition& surveyed, const Case& subject, RemoteUpload
         for (const ReplicaHole& hole : state.holes) {
             (hole.bytes == 0 ? gaps : corrupt).push_back(hole.offsets);
         }
-        const bool mayBeUploaded = !corrupt.empty() && known.uploadedTo;
-        const Offset replaceable =
-            mayBeUploaded ? replaceableBelow(surveyed.files[i].files, uploads, context) : Offset{};
-        state.explained = OffsetSet(std::move(corrupt)).below(replaceable);
+        state.explained = OffsetSet(std::move(corrupt)).below(known.uploadedTo.value_or(Offset{}));
+        if (!state.explained.empty()) {
+            state.explained = state.explained.below(replaceableBelow(surveyed.files[i].files, uploads, context));
+        }
         if (!gaps.empty()) {
             state.explained = state.explained | commonOffsets(OffsetSet(std::move(gaps)),
                                                               explainedOffsets(surveyed.files[i], subject, context));
