@@ -138,17 +138,19 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("position");
         QTest::addColumn<std::set<std::string>>("ids");
+        QTest::addColumn<int>("segments"); // an empty time index is a finding only in a closed segment
         // The indexes depend on a base offset, so its repair includes them.
-        QTest::newRow("base offset") << 3 << std::set<std::string>{"batch-header-outside-crc-damaged"};
-        QTest::newRow("magic") << 16 << std::set<std::string>{"batch-magic-invalid", "tidx-empty-but-timestamps"};
+        QTest::newRow("base offset") << 3 << std::set<std::string>{"batch-header-outside-crc-damaged"} << 3;
+        QTest::newRow("magic") << 16 << std::set<std::string>{"batch-magic-invalid", "tidx-empty-but-timestamps"} << 4;
     }
 
     void headersOfSeveralSegmentsArePatchedTogether()
     {
         QFETCH(int, position);
         QFETCH(std::set<std::string>, ids);
+        QFETCH(int, segments);
         test::PartitionBuilder builder;
-        for (int i = 0; i < 4; ++i) {
+        for (int i = 0; i < segments; ++i) {
             builder.segment().records(2).records(2).records(2);
         }
         const test::FileMap intact = builder.files();
