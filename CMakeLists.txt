@@ -1,5 +1,12 @@
 cmake_minimum_required(VERSION 3.25)
+# A default in the cache must come before project(), which would fill in CMake's own (-O3).
+set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of the Release build")
 project(seglens VERSION 0.4.0 LANGUAGES CXX)
+
+# Without a build type, CMake would not optimize at all.
+if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug or Release" FORCE)
+endif()
 
 option(SEGLENS_GUI "Build the desktop program (needs Qt 6)" ON)
 option(SEGLENS_TESTS "Build the tests (need Qt 6 Test)" ON)

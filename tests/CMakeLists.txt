@@ -26,7 +26,7 @@ function(seglens_test_environment name)
   file(MAKE_DIRECTORY ${home}/run)
   file(CHMOD ${home}/run PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
   set_tests_properties(${SEGLENS_TEST_PREFIX}${name} PROPERTIES
-    TIMEOUT 1800
+    TIMEOUT 1800 SKIP_RETURN_CODE 77
     ENVIRONMENT "HOME=${home};XDG_RUNTIME_DIR=${home}/run;QT_QPA_PLATFORM=offscreen;FONTCONFIG_FILE=${PROJECT_SOURCE_DIR}/tests/ui/fonts.conf;LC_ALL=C.UTF-8;TZ=UTC;QTEST_FUNCTION_TIMEOUT=1800000;UBSAN_OPTIONS=print_stacktrace=1;TSAN_OPTIONS=ignore_noninstrumented_modules=1"
     ENVIRONMENT_MODIFICATION "XDG_CONFIG_HOME=unset:;XDG_CACHE_HOME=unset:;XDG_DATA_HOME=unset:;XDG_STATE_HOME=unset:;NO_COLOR=unset:")
 endfunction()

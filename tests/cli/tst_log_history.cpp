@@ -9,6 +9,7 @@
 #include "core/base/pieces.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
+#include "tests/support/tools.h"
 
 using namespace test;
 
@@ -290,6 +291,9 @@ private Q_SLOTS:
 
     void aRepairedErrorAsksForNoSecondRepair()
     {
+        if (!isInstalled("zstd")) {
+            QSKIP("zstd is not installed");
+        }
         const QTemporaryDir dir;
         const std::string top = dir.path().toStdString();
         QCOMPARE(

@@ -21,6 +21,7 @@
 #include "tests/support/fixtures.h"
 #include "tests/support/paths.h"
 #include "tests/support/source_rules.h"
+#include "tests/support/tools.h"
 
 using namespace Qt::StringLiterals;
 
@@ -107,6 +108,7 @@ QString consoleOutput(const QString& line, const QString& home, FileTimes& times
                    : line + u" failed\n"_s;
     }
     if (program == u"tar") {
+        test::skipSuiteWithout("zstd");
         QDir::setCurrent(home);
         words.replaceInStrings(u"$CASES"_s, QString::fromStdString(test::sourceDir() + "/resources/cases"));
         return QProcess::execute(program, words << u"--warning=no-timestamp"_s) == 0 ? QString() : u"tar failed\n"_s;

@@ -18,6 +18,7 @@
 #include "core/base/shell_word.h"
 #include "tests/support/bytes.h"
 #include "tests/support/paths.h"
+#include "tests/support/tools.h"
 
 namespace test {
 namespace fs = std::filesystem;
@@ -90,6 +91,10 @@ QByteArray textOf(const fs::path& path)
 /// Programs that unpack the same fixture at the same time each work beside it; the first rename wins.
 void unpack(const fs::path& archive, const fs::path& place)
 {
+    // GNU tar runs the decompressor as a program.
+    const std::map<fs::path, const char*> decompressors = {{".zst", "zstd"}, {".xz", "xz"}, {".gz", "gzip"}};
+    skipSuiteWithout(decompressors.at(archive.extension()));
+
     const fs::path beside = fmt::format("{}.{}.tmp", place.string(), getpid());
     fs::remove_all(beside);
     fs::create_directories(beside / "tree");

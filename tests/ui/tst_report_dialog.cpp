@@ -198,7 +198,7 @@ void TestReportDialog::pagesOfThePdf()
     }
     const QString tool = QStandardPaths::findExecutable(u"pdftotext"_s);
     if (tool.isEmpty()) {
-        return; // its words are then seen in the other forms alone
+        QSKIP("pdftotext is not installed.");
     }
     QProcess reader;
     reader.start(tool, {place(u"en.pdf"_s), u"-"_s});

@@ -16,6 +16,7 @@
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
 #include "tests/support/segment_builder.h"
+#include "tests/support/tools.h"
 
 namespace {
 
@@ -156,15 +157,19 @@ private Q_SLOTS:
                  3);
         QVERIFY(test::mentions(test::asText(test::readFile(file)), "\nseglens_read_errors 1\n"));
         fs::remove_all(broker.a); // Qt cannot remove that name
-        QProcess promtool;
-        promtool.setStandardInputFile(QString::fromStdString(file));
-        const std::string fetched = test::sourceDir() + "/build/tools/usr/bin/promtool"; // by packaging/dev
-        promtool.start(QString::fromStdString(fs::exists(fetched) ? fetched : "promtool"),
-                       {QStringLiteral("check"), QStringLiteral("metrics")});
-        QVERIFY2(promtool.waitForFinished(-1), "promtool is not installed");
-        QVERIFY2(promtool.exitCode() == 0, promtool.readAllStandardError().constData());
         QCOMPARE(runCli({"monitor", broker.a, "--format", "prometheus", "-o", broker.a + "/meta.properties"}).exitCode,
                  2);
+
+        const std::string fetched = test::sourceDir() + "/build/tools/usr/bin/promtool"; // by packaging/dev
+        if (!fs::exists(fetched) && !test::isInstalled("promtool")) {
+            QSKIP("promtool is not installed");
+        }
+        QProcess promtool;
+        promtool.setStandardInputFile(QString::fromStdString(file));
+        promtool.start(QString::fromStdString(fs::exists(fetched) ? fetched : "promtool"),
+                       {QStringLiteral("check"), QStringLiteral("metrics")});
+        QVERIFY(promtool.waitForFinished(-1));
+        QVERIFY2(promtool.exitCode() == 0, promtool.readAllStandardError().constData());
     }
 
     void moveKeepsEveryReplica()
