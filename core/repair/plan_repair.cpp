@@ -10,6 +10,7 @@
 #include "core/io/path.h"
 #include "core/payload/cluster_state.h"
 #include "core/repair/case_repair.h"
+#include "core/repair/loss_evidence.h"
 #include "core/repair/place.h"
 #include "core/repair/plan_guard.h"
 #include "core/repair/repair_verbs.h"
@@ -183,7 +184,37 @@ private:
         }
         RebuildRequest wanted = request_.rebuild;
         wanted.settings = settingsOf(partition.value());
-        return planRebuild(partition.value(), wanted, context_);
+        Result<RepairPlan> plan = planRebuild(partition.value(), wanted, context_);
+        const Status announced = plan ? announceErasedLoss(plan.value(), partition.value(), case_, context_) : Done{};
+        if (!announced) {
+            return announced.error();
+        }
+        return plan;
+    }
+
+    /// The repair of an index finding is a rebuild too, and replaces the same evidence.
+    Status announceLossesOfRebuilds(RepairPlan& plan) const
+    {
+        std::set<std::string> rebuiltDirs;
+        for (const PlanStep& step : plan.steps) {
+            const FileKind kind = parseFileName(step.file).kind;
+            const bool isIndex = kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex;
+            if (isIndex && step.kind == StepKind::Write && step.before.exists && step.basePath == step.path()) {
+                rebuiltDirs.insert(step.dir);
+            }
+        }
+
+        const auto root = readRoot(*target_.logDir);
+        for (const std::string& dir : rebuiltDirs) {
+            const auto partition = root ? glancePartition(target_.logDir, dir, root.value()) : root.error();
+            if (!partition) {
+                return partition.error();
+            }
+            if (Status announced = announceErasedLoss(plan, partition.value(), case_, context_); !announced) {
+                return announced;
+            }
+        }
+        return Done{};
     }
 
     Result<RepairOutcome> repairLog(const PartitionDir& partition) const
@@ -263,7 +294,11 @@ private:
                                         : CORE_TEXT("core", "%1 has nothing that this repair can give up");
             return repair.refusal().value_or(makeError(Errc::Refused, why, {arg::path(path())}));
         }
-        return resultOf(work.plan("repair", commandLine(), context_), work.made().after);
+        Result<RepairPlan> plan = work.plan("repair", commandLine(), context_);
+        if (const Status announced = plan ? announceLossesOfRebuilds(plan.value()) : Done{}; !announced) {
+            return announced.error();
+        }
+        return resultOf(std::move(plan), work.made().after);
     }
 
     void take(Result<RepairOutcome> outcome, const std::string& dir)

@@ -15290,6 +15290,10 @@
         <translation>Seglens 没有安全的修复方法：%1。请备份这些文件，在决定保留哪些数据之前不要启动任何 broker。</translation>
     </message>
     <message>
+        <source>The records at %2 of %1 are already missing. This plan replaces the only files that show it.</source>
+        <translation>%1 中%2 的消息已经缺失。此方案会替换唯一能证明这一点的文件。</translation>
+    </message>
+    <message>
         <source>the records at %2 of %1</source>
         <translation>%1 中%2 的记录</translation>
     </message>
@@ -15612,6 +15616,10 @@
     <message>
         <source>Seglens repairs nothing until it can read all replicas. Give this user access to the files that were not read.</source>
         <translation>只要还有副本无法读取，Seglens 就不会进行修复。请授予当前用户读取这些内容的权限。</translation>
+    </message>
+    <message>
+        <source>Do not start a broker yet. A log directory must be moved or formatted first, and the check after that gives the steps for the remaining problems.</source>
+        <translation>暂时不要启动任何 broker。必须先移动或格式化日志目录，之后的检查会列出其余问题的处理步骤。</translation>
     </message>
     <message>
         <source>Fix the first problem and check again to get the repair for this one.</source>
@@ -20760,8 +20768,8 @@
         <translation>为 Kafka 建立专用目录。{file} 不属于 Kafka，保留在原处。</translation>
     </message>
     <message>
-        <source>Point log.dirs to the new directory. Check it, then start the broker.</source>
-        <translation>将 log.dirs 指向新目录。检查该目录，然后启动 broker。</translation>
+        <source>Point log.dirs to the new directory.</source>
+        <translation>将 log.dirs 指向新目录。</translation>
     </message>
     <message>
         <source>Malformed checkpoint file</source>
@@ -23226,6 +23234,14 @@
     <message>
         <source>%1 is another partition</source>
         <translation>%1 是另一个分区</translation>
+    </message>
+    <message>
+        <source>no replica has the batch at offset %1 intact, but in %2 only one bit of it is flipped. A repair of that replica with --restore-bits saves it</source>
+        <translation>没有任何副本完好地保存着偏移量 %1 处的批次，但在 %2 中它只有一个比特翻转。使用 --restore-bits 修复该副本即可保住它</translation>
+    </message>
+    <message>
+        <source>With --restore-bits, repair saves each of these batches that has only one flipped bit.</source>
+        <translation>使用 --restore-bits 时，repair 会保住其中每个只有一个比特翻转的批次。</translation>
     </message>
     <message>
         <source>One flipped bit explains this. With --restore-bits, repair restores it and loses nothing.</source>
@@ -28136,6 +28152,10 @@ Uses Qt %1.</source>
     <message>
         <source>Planning the repair of %1</source>
         <translation>正在为 %1 生成修复方案</translation>
+    </message>
+    <message>
+        <source>Rebuilding %1 replaces the only evidence of missing records</source>
+        <translation>重建 %1 会替换消息缺失的唯一证据</translation>
     </message>
     <message numerus="yes">
         <source>Rebuild %Ln index file(s) of %1, no loss</source>

@@ -3,6 +3,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <filesystem>
+
 #include "core/advice/damaged_records.h"
 #include "core/change/journal.h"
 #include "tests/cli/cli_run.h"
@@ -26,6 +28,27 @@ std::string planOfPictured(std::vector<std::string> options)
     options.insert(options.begin(), {"repair", test::fixture("account/pictured") + "/pictured/data", "--dry-run"});
     return test::runCli(options).out;
 }
+
+/// A partition without its log dir, whose last segment is cut before the batch at offset 14395. Its offset index still
+/// reaches offset 14662, and the snapshot of its last shutdown is at 14717.
+struct CutPartition {
+    CutPartition()
+    {
+        test::copyTree(test::fixture("account/pictured") + "/pictured/replica/orders-0", dir);
+        std::filesystem::resize_file(dir + "/00000000000000014044.log", 21'754);
+    }
+
+    void removeLastSnapshot() const { std::filesystem::remove(dir + "/00000000000000014717.snapshot"); }
+
+    test::CliRun run(std::vector<std::string> args) const
+    {
+        args.insert(args.end(), {dir, "--backup", folder.path().toStdString() + "/backup"});
+        return test::runCli(args);
+    }
+
+    QTemporaryDir folder;
+    std::string dir = folder.path().toStdString() + "/orders-0";
+};
 
 } // namespace
 
@@ -96,6 +119,41 @@ private Q_SLOTS:
         }
         QCOMPARE(damage, "5366 corrupt corrected;7812 missing ;11710 corrupt ;");
         QVERIFY(core::parseJournal(test::ofText(core::journalText(journal))) == journal);
+    }
+
+    void aRebuildNamesTheLossWhoseEvidenceItReplaces()
+    {
+        const CutPartition cut;
+        cut.removeLastSnapshot();
+        const test::CliRun rebuilt = cut.run({"rebuild", "--yes"});
+        QCOMPARE(rebuilt.exitCode, 0);
+        verifyInOrder(rebuilt.out, {"lost: offsets 14395 to 14662", "are already missing", "To revert: "});
+
+        verifyInOrder(cut.run({"check"}).out, {"268 given up"});
+        verifyInOrder(cut.run({"report", "-o", "-"}).out, {"The repair gave up 268 records"});
+
+        QCOMPARE(cut.run({"undo", "--yes"}).exitCode, 0);
+        verifyInOrder(cut.run({"check"}).out, {"268 missing"});
+    }
+
+    /// The window's one click asks for this repair, and stops if the plan lists a loss.
+    void theRepairOfAnIndexNamesThatLossToo()
+    {
+        const CutPartition cut;
+        cut.removeLastSnapshot();
+        verifyInOrder(cut.run({"repair", "--finding", "idx-position-beyond-log", "--lossless", "--dry-run"}).out,
+                      {"lost: offsets 14395 to 14662"});
+    }
+
+    void aLossIsJournaledOnlyWithItsLastEvidence()
+    {
+        const CutPartition cut;
+        const std::string indexes = cut.run({"rebuild", "--yes"}).out;
+        QVERIFY2(test::mentions(indexes, "To revert: ") && !test::mentions(indexes, "lost:"), indexes.c_str());
+        QCOMPARE(cut.run({"check"}).exitCode, 1);
+
+        verifyInOrder(cut.run({"rebuild", "--only", "snapshot", "--yes"}).out, {"lost: offsets 14395 to 14716"});
+        verifyInOrder(cut.run({"check"}).out, {"322 given up"});
     }
 };
 

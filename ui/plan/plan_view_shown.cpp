@@ -213,7 +213,7 @@ void PlanView::refreshAnswer()
             break;
         }
         answer = !summary_->copies.empty() ? tr("Restore the replicas of %1").arg(partitionName())
-                 : count > 0               ? wordReady(way(), partitionName(), count)
+                 : count > 0               ? wordReady(way(), *plan(), partitionName(), count)
                  : isOfCase(way())         ? tr("No repair of files applies to %1").arg(partitionName())
                  : wantsTopicId()          ? tr("The topic id of %1 is needed").arg(partitionName())
                                            : wordNothing(way(), partitionName());

@@ -71,10 +71,13 @@ QString wordPlanning(const RepairRequest& way, const QString& partition)
     }
 }
 
-QString wordReady(const RepairRequest& way, const QString& partition, int steps)
+QString wordReady(const RepairRequest& way, const core::RepairPlan& plan, const QString& partition, int steps)
 {
     switch (way.verb) {
     case Verb::Rebuild:
+        if (losesRecords(plan)) {
+            return Say::tr("Rebuilding %1 replaces the only evidence of missing records").arg(partition);
+        }
         return Say::tr("Rebuild %Ln index file(s) of %1, no loss", nullptr, steps).arg(partition);
     case Verb::Recover:
         return Say::tr("Apply the broker's startup changes to %1: %Ln step(s)", nullptr, steps).arg(partition);

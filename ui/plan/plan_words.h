@@ -22,7 +22,7 @@ QString wordOmissions(const core::RepairPlan& plan, const core::PlanSummary& sum
 
 /// Headlines of the page.
 QString wordPlanning(const RepairRequest& way, const QString& partition);
-QString wordReady(const RepairRequest& way, const QString& partition, int steps);
+QString wordReady(const RepairRequest& way, const core::RepairPlan& plan, const QString& partition, int steps);
 QString wordNothing(const RepairRequest& way, const QString& partition);
 QString wordExecuting(const RepairRequest& way, const QString& partition, int steps);
 QString wordDone(const RepairRequest& way, const QString& partition, int files);

@@ -3,9 +3,11 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
+#include "core/advice/plan_summary.h"
 #include "core/base/escape.h"
 #include "core/change/plan.h"
 #include "core/health/repair_command.h"
+#include "core/repair/loss_evidence.h"
 
 namespace app {
 
@@ -65,6 +67,27 @@ public:
     }
 
 private:
+    core::Result<core::RepairPlan> planOf(const core::PartitionDir& partition, const core::RebuildRequest& request)
+    {
+        core::Result<core::RepairPlan> made = core::planRebuild(partition, request, session_.context());
+        if (!made) {
+            return made;
+        }
+        core::RepairPlan& plan = made.value();
+        const core::RunContext quiet = session_.context().withoutProgress();
+        if (const core::Status announced = core::announceErasedLoss(plan, partition, case_.get(), quiet); !announced) {
+            return announced.error();
+        }
+
+        // A report takes the times of the lost records from the former account. The journal names the loss without it.
+        if (!plan.lost.empty()) {
+            if (const auto summary = core::checkAndSummarize({&plan, 1}, case_.get(), {}, quiet)) {
+                plan.formerLogs = summary.value().formerLogsOf(plan);
+            }
+        }
+        return made;
+    }
+
     bool plan(const Target& target)
     {
         core::RebuildRequest request = request_;
@@ -78,7 +101,7 @@ private:
             }
             request.segments = {*base};
         }
-        core::Result<core::RepairPlan> plan = core::planRebuild(target.partition, request, session_.context());
+        core::Result<core::RepairPlan> plan = planOf(target.partition, request);
         session_.progress().pieceDone(target.logBytes());
         if (!plan) {
             session_.fail(plan.error());

@@ -378,6 +378,7 @@ private:
                 range.witnesses.push_back(witness);
             }
         }
+        range.offsets.to = std::max(range.offsets.to, journaledEnd());
         if (known_.notSent) {
             range.state = OffsetState::NotSent;
         } else if (tally_.endsInCorruption()) {
@@ -388,6 +389,17 @@ private:
             range.state = OffsetState::Present;
         }
         addWithTimes(std::move(range), TimestampMs{-1});
+    }
+
+    /// Without a recovery point, only the indexes show that a log has lost its end. Once a change has replaced them,
+    /// its journal does, until the broker runs and gives these offsets to new records.
+    Offset journaledEnd() const
+    {
+        if (partition_.recoveryPoint || !known_.givenUp.fresh) {
+            return end();
+        }
+        const OffsetSet behindEnd = known_.givenUp.offsets.from(end());
+        return !behindEnd.empty() && behindEnd.first() == end() ? behindEnd.spans().front().to : end();
     }
 
     const std::vector<Witness>& orphans()
