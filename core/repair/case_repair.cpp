@@ -5,6 +5,7 @@
 
 #include "core/health/account/partial_copy.h"
 #include "core/health/incident.h"
+#include "core/health/log/bit_flip.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/repair/repair_verbs.h"
@@ -18,6 +19,8 @@ namespace {
 /// Each round but the last changes files, which takes at most: corrections, restore, bits, restore, derived files,
 /// loss, restore, derived files, the rest. A compacted partition takes a round for each replica.
 constexpr int kMostRounds = 24;
+
+constexpr Offset kBeyondAnyLog{INT64_MAX};
 
 constexpr Traits kOfDerivedFiles =
     Trait::OffsetIndex | Trait::TimeIndex | Trait::TxnIndex | Trait::Snapshot | Trait::LeaderEpochs;
@@ -108,6 +111,71 @@ std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surv
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
     const auto found = std::ranges::find_if(needs, &ReplicaNeeds::manual);
     return found == needs.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - needs.begin()));
+}
+
+/// The base offset of the first batch in `offsets` whose CRC mismatch one flipped bit explains. The findings cannot
+/// tell, because the check only searches the first corrupt batch of each segment.
+Result<std::optional<Offset>> firstBatchWithFlippedBit(const PartitionDir& partition, const OffsetSet& offsets,
+                                                       const RunContext& context)
+{
+    std::optional<Offset> found;
+    const auto search = [&](const WalkBlock& block) {
+        for (const WalkedBatch& batch : block.batches) {
+            const Offset base = batch.header.baseOffset;
+            const auto hasBase = [base](const OffsetSpan& span) { return span.from <= base && base < span.to; };
+            if (!batch.crcValid() && std::ranges::any_of(offsets.spans(), hasBase) && findBitFlip(batch)) {
+                found = base;
+                return false;
+            }
+        }
+        return true;
+    };
+
+    for (const Segment& segment : partition.segments) {
+        const OffsetSet ofSegment({{segment.base, segment.nextBase.value_or(kBeyondAnyLog)}});
+        if (commonOffsets(ofSegment, offsets).empty()) {
+            continue;
+        }
+        const Result<FileContent> log = openFile(partition, segment.log.name);
+        if (!log) {
+            return log.error();
+        }
+        const Result<WalkSummary> walked = walkLog(log.value(), {}, context.withoutProgress(), search);
+        if (found) {
+            break;
+        }
+        if (!walked) {
+            return walked.error();
+        }
+    }
+    return found;
+}
+
+/// The refusal of a restore that would give up a batch which one bit can save, on this replica or on another.
+Result<std::optional<Error>> refusalForFlippedBit(const SurveyedPartition& surveyed, std::size_t replica,
+                                                  const RunContext& context)
+{
+    for (std::size_t holder = 0; holder < surveyed.files.size(); ++holder) {
+        std::vector<OffsetSpan> givenUp = surveyed.comparison.needs[replica].lost;
+        // After a crash, no checkpoint may show the last batches. A restore removes them without counting a loss.
+        if (holder == replica && surveyed.partition.replicas[replica].tail.bytes > 0) {
+            givenUp.push_back({surveyed.comparison.end, kBeyondAnyLog});
+        }
+
+        const ReplicaFiles& files = surveyed.files[holder];
+        const auto batch = firstBatchWithFlippedBit(files.files, OffsetSet(std::move(givenUp)), context);
+        if (!batch) {
+            return batch.error();
+        }
+        if (batch.value()) {
+            return std::optional(
+                makeError(Errc::Refused,
+                          CORE_TEXT("core", "no replica has the batch at offset %1 intact, but in %2 only one bit of "
+                                            "it is flipped. A repair of that replica with --restore-bits saves it"),
+                          {arg::offset(batch.value()->value), arg::path(files.shown)}));
+        }
+    }
+    return std::optional<Error>();
 }
 
 /// The segments whose derived files have a problem, by replica. Nothing stands for the active one.
@@ -300,6 +368,16 @@ std::optional<Error> CaseRepair::refusal(const std::string& dir) const
     return found == refusals_.end() ? std::nullopt : std::optional(found->second);
 }
 
+std::optional<Error> CaseRepair::refusalApartFromBits() const
+{
+    for (const auto& [replica, why] : refusals_) {
+        if (!keptForBits_.contains(replica)) {
+            return why;
+        }
+    }
+    return std::nullopt;
+}
+
 bool CaseRepair::isNamed(const Finding& finding) const
 {
     return request_.ids.empty() || request_.ids.contains(finding.id);
@@ -485,7 +563,22 @@ Result<bool> CaseRepair::restore(RestoreRequest request, Changed& changed)
         !rules_.withCopies && adopters.size() == spread.adopters.size() && surveyed.partition.isComplete();
     std::vector<std::size_t> toChange = spread.adopters;
     toChange.insert(toChange.begin(), replica);
-    const std::optional<Error> obstacle = obstacleToRestore(surveyed, toChange, request.allowed);
+    std::optional<Error> obstacle = obstacleToRestore(surveyed, toChange, request.allowed);
+
+    // --accept-loss has restored every bit that it can before it gives anything up.
+    const bool bitsWereTried = request_.acceptLoss && way_ == Way::Lossy;
+    keptForBits_.erase(at);
+    if (!obstacle && !bitsWereTried) {
+        const Result<std::optional<Error>> forBit = refusalForFlippedBit(surveyed, replica, context_);
+        if (!forBit) {
+            return forBit.error();
+        }
+        obstacle = forBit.value();
+        if (obstacle) {
+            keptForBits_.insert(at);
+        }
+    }
+
     Result<RepairOutcome> outcome = obstacle ? *obstacle : restoreReplica(work.stage(), request, context_);
     if (!outcome) {
         if (outcome.error().code != Errc::Refused) {

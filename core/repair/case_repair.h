@@ -5,7 +5,8 @@
 //   2. Replicas are restored from each other or from the copies of the case, where that loses nothing. Other findings
 //      can result from that damage.
 //   3. A flipped bit is restored although nobody asked for that, if the alternative is to lose its batch. Segments
-//      that are still corrupt are left to tiered storage, if that has them.
+//      that are still corrupt are left to tiered storage, if that has them. If the request allows no bit to be
+//      restored, its batch stays.
 //   4. Each other finding gets its own repair.
 //   5. Only then, and only if the request allows it, corrupt bytes and diverged records are given up,
 //   6. files that cost no record are replaced although some of their content is lost,
@@ -42,6 +43,8 @@ public:
     const std::vector<Finding>& findings() const { return findings_; }
     /// The first reason why a restore was left out, in this partition or in any.
     std::optional<Error> refusal(const std::string& dir = {}) const;
+    /// The same for any partition, but without the restores that only wait for --restore-bits.
+    std::optional<Error> refusalApartFromBits() const;
     /// The last request restored or gave up batches. With --accept-loss, correcting them counts too.
     bool mendedLogs() const { return changedLogs_ || (correctedLogs_ && request_.acceptLoss); }
     /// The last request changed logs only by correcting them from their own files.
@@ -124,6 +127,7 @@ private:
     std::map<std::size_t, std::size_t> assessedNotes_; // by log dir, how many of its changes findings_ reflects
     std::map<std::size_t, LogDirWork> work_;
     std::map<Replica, Error> refusals_;
+    std::set<Replica> keptForBits_; // their last restore was left out because it would drop a batch with a flipped bit
 
     // Of the request in hand.
     RepairRequest request_;

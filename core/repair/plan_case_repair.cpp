@@ -202,10 +202,13 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const Repair
             plans.push_back(std::move(plan).value());
         }
     }
-    // Whoever asks for everything must not take a few lesser repairs for the restore.
+    // Whoever asks for everything must not take a few lesser repairs for the restore. A batch that stays for
+    // --restore-bits does not hold up the other partitions, because the plan names the option that saves it.
     const bool restoredNothing = !request.lossless && request.ids.empty() && !repair.mendedLogs();
-    if (repair.refusal() &&
-        (restoredNothing || std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.isEmpty(); }))) {
+    if (const std::optional<Error> refusal = repair.refusalApartFromBits(); refusal && restoredNothing) {
+        return *refusal;
+    }
+    if (repair.refusal() && std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.isEmpty(); })) {
         return *repair.refusal();
     }
     undoTogether(plans);

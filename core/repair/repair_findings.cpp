@@ -591,6 +591,10 @@ bool mayHaveFlippedBits(const Finding& finding)
 
 Text whyLeft(const Finding& finding)
 {
+    if (finding.count > 1 && mayHaveFlippedBits(finding)) {
+        return sentence(CORE_TEXT(
+            "core", "With --restore-bits, repair saves each of these batches that has only one flipped bit."));
+    }
     return sentence(
         hasOneFlippedBit(finding)
             ? CORE_TEXT("core",

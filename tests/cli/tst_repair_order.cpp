@@ -215,6 +215,84 @@ private Q_SLOTS:
         QVERIFY(RecordedCase::text(kDemoLog) == original);
     }
 
+    void aBitFlippedOnEveryReplicaCostsNoBatch_data()
+    {
+        QTest::addColumn<int>("pos");
+        QTest::addColumn<bool>("checkpointed");
+        QTest::addColumn<QString>("option");
+        QTest::newRow("in the middle") << 2000 << true << "--restore-bits";
+        QTest::newRow("in the last batch") << 5850 << true << "--restore-bits";
+        QTest::newRow("above the high watermark") << 5850 << false << "--restore-bits";
+        QTest::newRow("above the high watermark, loss accepted") << 5850 << false << "--accept-loss";
+    }
+
+    /// The brokers were killed, and orders-1 has only its active segment.
+    void aBitFlippedOnEveryReplicaCostsNoBatch()
+    {
+        QFETCH(int, pos);
+        QFETCH(bool, checkpointed);
+        QFETCH(QString, option);
+        const test::StepBench bench;
+        test::copyTree(test::sourceDir() + "/resources/demo-cluster", "case");
+        const std::vector<std::string> brokers{"case/kafka-1", "case/kafka-2", "case/kafka-3"};
+        const std::string log = "/orders-1/00000000000000000000.log";
+        const std::string intact = RecordedCase::text(brokers.front() + log);
+        for (const std::string& broker : brokers) {
+            flipBit(broker + log, static_cast<std::size_t>(pos));
+            if (!checkpointed) {
+                const std::string file = broker + "/replication-offset-checkpoint";
+                std::string text = RecordedCase::text(file);
+                test::writeFile(file, test::ofText(text.replace(text.find("orders 1 140"), 12, "orders 1 100")));
+            }
+        }
+        const auto before = filesOfCase();
+
+        const CliRun plain = RecordedCase::run("repair case --yes");
+        QVERIFY2(plain.exitCode == 0 && mentions(plain.out, "--restore-bits saves"), (plain.out + plain.err).c_str());
+        for (const std::string& broker : brokers) {
+            QVERIFY(RecordedCase::text(broker + log) == before.at(broker + log));
+        }
+        QVERIFY(!mentions(RecordedCase::run("check case/kafka-1/orders-0").out, "log-torn-tail"));
+
+        QCOMPARE(RecordedCase::run("repair case --yes " + option.toStdString()).exitCode, 0);
+        for (const std::string& broker : brokers) {
+            QVERIFY(RecordedCase::text(broker + log) == intact);
+        }
+    }
+
+    /// After a clean shutdown, in a closed segment. Broker 1 alone has a batch that one bit makes intact.
+    void oneReplicaWithAFlippedBitSavesTheBatchForAll()
+    {
+        const RecordedCase bench("healthy-stopped-together");
+        const std::string log = "/orders-0/00000000000000001020.log";
+        const std::string intact = RecordedCase::text("case/kafka-1" + log);
+        flipBit("case/kafka-1" + log, 100);
+        for (const std::string broker : {"case/kafka-2", "case/kafka-3"}) {
+            flipBit(broker + log, 100);
+            flipBit(broker + log, 101);
+        }
+        const auto before = filesOfCase();
+
+        const CliRun plain = RecordedCase::run("repair case --yes");
+        QVERIFY2(plain.exitCode == 4 && mentions(plain.err, "--restore-bits saves"), (plain.out + plain.err).c_str());
+        QVERIFY(filesOfCase() == before);
+
+        QCOMPARE(RecordedCase::run("repair case --restore-bits --yes").exitCode, 0);
+        for (const std::string broker : {"case/kafka-1", "case/kafka-2", "case/kafka-3"}) {
+            QVERIFY(RecordedCase::text(broker + log) == intact);
+        }
+    }
+
+    void severalFlippedBitsOfTheOnlyReplicaAreOffered()
+    {
+        const DemoCase bench;
+        flipBit(kDemoLog, 100);
+        flipBit(kDemoLog, fs::file_size(kDemoLog) - 5);
+        const std::string flipped = RecordedCase::text(kDemoLog);
+        QVERIFY(mentions(DemoCase::run("repair case --yes").out, "--restore-bits"));
+        QVERIFY(RecordedCase::text(kDemoLog) == flipped);
+    }
+
     void aRenamedDirectoryIsRenamedBack()
     {
         const DemoCase bench;
