@@ -43,6 +43,17 @@ bool lacksRecordsWithoutRepair(const Finding& fix)
     return fix.severity <= Severity::Loss && fix.has(Trait::MissingRecords) && !hasRepair(fix);
 }
 
+/// Whether the finding's steps have the user move, set aside or format the contents of a log directory. No rehearsal
+/// covers such a command, so only a new check can tell what the files need after it.
+bool replacesLogDir(const Finding& fix)
+{
+    const auto movesOrFormats = [](const StepSpec& spec) {
+        const std::string_view command = spec.command;
+        return command == "{move}" || command.starts_with("kafka-storage.sh format ");
+    };
+    return fix.stepsFrom != nullptr && std::ranges::any_of(fix.stepsFrom->steps, movesOrFormats);
+}
+
 /// Who else may have the records of a finding's partition.
 enum class OtherReplicas : std::uint8_t {
     Unknown, // no assignment is known
@@ -74,6 +85,7 @@ public:
                 unrecoverable_.insert(&incident);
             }
         }
+        findReplacedLogDirs();
         for (std::size_t i = 0; i < all_.size(); ++i) {
             addCandidates(i);
         }
@@ -83,12 +95,13 @@ public:
         for (std::size_t i = 0; i < all_.size(); ++i) {
             if (all_[i].front()->kind == Incident::Kind::Problem) {
                 holdIfStartLoses(i, ofProblems.emplace_back(stepsOf(i, repairs)));
+                postponeIfLogDirChanges(i, ofProblems.back());
             } else {
                 assessment_.incidents[i].steps = stepsOf(i, repairs);
             }
         }
         const std::vector<StepBroker> brokers = stepBrokers(ofProblems);
-        assessment_.steps = orderSteps(ofProblems, std::move(repairs), brokers, commands_.check());
+        assessment_.steps = orderSteps(ofProblems, std::move(repairs), brokers, closingCheck());
         for (const Step& step : assessment_.steps) {
             for (const std::size_t i : step.incidents) {
                 assessment_.incidents[i].steps.push_back(step);
@@ -122,6 +135,82 @@ private:
 
     /// Another incident's steps, such as finishing an interrupted change, decide what is still to be repaired.
     bool waitsForAnother() const { return findings_[all_.front().front()->cause].has(Trait::ComesFirst); }
+
+    void findReplacedLogDirs()
+    {
+        // The other problems already wait for a finding that comes first.
+        if (all_.empty() || waitsForAnother()) {
+            return;
+        }
+        for (std::size_t i = 0; i < all_.size(); ++i) {
+            if (all_[i].front()->kind == Incident::Kind::Problem && replacesLogDir(fixOf(i))) {
+                replacingFixes_.push_back(&fixOf(i));
+            }
+        }
+    }
+
+    bool isOnBrokerWithReplacedLogDir(const Incident* incident) const
+    {
+        const std::size_t logDir = findings_[incident->fix].logDir;
+        return logDir < case_.logDirs().size() && std::ranges::any_of(replacingFixes_, [&](const Finding* fix) {
+                   return case_.logDirs()[fix->logDir].broker == case_.logDirs()[logDir].broker;
+               });
+    }
+
+    /// Leaves a problem to the next check if its steps were worked out for files that are about to be moved or
+    /// replaced. Work on the files of other brokers waits too, because one repair command covers all brokers.
+    void postponeIfLogDirChanges(std::size_t incident, std::vector<Step>& steps) const
+    {
+        if (replacingFixes_.empty() || replacesLogDir(fixOf(incident)) ||
+            std::ranges::all_of(steps, &Step::needsCluster)) {
+            return;
+        }
+
+        const bool worksOnFiles = std::ranges::count(steps, StepSpec::Stop, &Step::kind) > 0;
+        const auto isAffected = [this](const Incident* each) { return isOnBrokerWithReplacedLogDir(each); };
+        if (worksOnFiles || std::ranges::any_of(all_[incident], isAffected)) {
+            steps = {{.text = sentence(CORE_TEXT("core", "Do not start a broker yet. A log directory must be moved or "
+                                                         "formatted first, and the check after that gives the steps "
+                                                         "for the remaining problems.")),
+                      .kind = StepSpec::Hold}};
+        }
+    }
+
+    /// Whether this check can be repeated after a move into a subdirectory. The path of a partition in the log
+    /// directory ceases to exist, and an archive does not change.
+    bool inputsSurviveMove(const Finding& fix) const
+    {
+        const auto logDir = case_.logDirs()[fix.logDir].directory->diskPath();
+        const auto isInsideLogDir = [&logDir](const CaseInput& input) {
+            return !input.opened.partitionDir.empty() && input.opened.directory->diskPath() == logDir;
+        };
+        return logDir && std::ranges::none_of(case_.inputs(), isInsideLogDir);
+    }
+
+    /// The check before the start. It covers the whole case if it can, because only the broker's other log directories
+    /// and the other replicas show what a moved log directory lacks.
+    std::string closingCheck() const
+    {
+        constexpr std::string_view kCheckVerb = "seglens check ";
+        std::set<std::string> newDirectories;
+        for (const Finding* const fix : replacingFixes_) {
+            const std::optional<TextArg> checkOfNewDirectory = fix->evidence.find("check");
+            if (!fix->has(Trait::ForeignDirectory) || !checkOfNewDirectory) {
+                continue;
+            }
+            if (!inputsSurviveMove(*fix)) {
+                return checkOfNewDirectory->text;
+            }
+            newDirectories.insert(checkOfNewDirectory->text.substr(kCheckVerb.size()));
+        }
+
+        // A search below the inputs can miss a new directory that has no partitions yet, so the command names it.
+        std::string command = commands_.check();
+        for (const std::string& directory : newDirectories) {
+            command += ' ' + directory;
+        }
+        return command;
+    }
 
     static bool asksForRepairStep(const Finding& fix)
     {
@@ -243,7 +332,7 @@ private:
     void addCandidates(std::size_t incident)
     {
         const Finding& first = fixOf(incident);
-        const bool mayRepair = canBeChanged() && !unread_ && !waitsForAnother();
+        const bool mayRepair = canBeChanged() && !unread_ && !waitsForAnother() && replacingFixes_.empty();
         if (all_[incident].front()->kind != Incident::Kind::Problem || !mayRepair || startupRepairs(first)) {
             return;
         }
@@ -542,6 +631,7 @@ private:
     const std::optional<Error> unread_;
     const std::vector<Repeats> all_; // by index of Assessment::incidents
     std::set<const Incident*> unrecoverable_;
+    std::vector<const Finding*> replacingFixes_; // of the problems whose steps move or format a log directory
     std::vector<RepairCandidate> candidates_;
 };
 

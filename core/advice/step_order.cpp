@@ -70,16 +70,6 @@ Stage stageOf(const std::vector<Step>& steps, std::vector<Step>::const_iterator 
     return at->kind == StepSpec::Export || precedes(StepSpec::Repair) || plainAdvice ? Stage::Prepare : Stage::Manual;
 }
 
-/// It stops a broker, and its last command checks and starts that one, at the place where the files then are.
-bool startsByItself(const std::vector<Step>& steps)
-{
-    const auto has = [&steps](StepSpec::Kind kind) { return std::ranges::count(steps, kind, &Step::kind) > 0; };
-    if (!has(StepSpec::Stop) || has(StepSpec::Check)) {
-        return false;
-    }
-    return steps.back().kind == StepSpec::Own && !steps.back().needsCluster && !steps.back().command.empty();
-}
-
 class StepOrder {
 public:
     StepOrder(std::span<const StepBroker> brokers, const std::string& checkCommand)
@@ -110,7 +100,6 @@ public:
                 addOnce(of(stage), step, incident);
             }
         }
-        startedByAdvice_ = startedByAdvice_ || startsByItself(steps);
     }
 
     std::vector<Step> finish(std::vector<Step> repairs) &&
@@ -237,9 +226,6 @@ private:
         if (check_.incidents.empty()) {
             return;
         }
-        if (startedByAdvice_ && !check_.command.empty()) {
-            return;
-        }
         if (!lastTurn.empty() && !held_ && of(Stage::Start).empty()) {
             check_.text = isClusterDown(lastTurn) ? sentence(CORE_TEXT("core", "Check again, then start the brokers."))
                                                   : sentence(CORE_TEXT("core", "Check again, then start %1."),
@@ -257,7 +243,6 @@ private:
     Step check_;
     std::map<std::size_t, std::set<std::size_t>> stops_; // the incidents of each broker
     std::array<std::vector<Step>, static_cast<std::size_t>(Stage::Running) + 1> stages_;
-    bool startedByAdvice_ = false;
     bool held_ = false;
 };
 

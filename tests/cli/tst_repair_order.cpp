@@ -3,6 +3,8 @@
 
 #include <QTest>
 
+#include <cstring>
+
 #include "core/advice/step_order.h"
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
@@ -522,7 +524,52 @@ private Q_SLOTS:
         fs::create_directories("case/lost+found");
         fs::create_directories("case/other/data");
         const QByteArray steps = QByteArray::fromStdString(RecordedCase::steps().dump());
-        QVERIFY2(steps.count("mkdir") == 1 && steps.count("then start") == 1, steps.constData());
+        QVERIFY2(steps.count("mkdir") == 1 && steps.count("seglens check") == 1, steps.constData());
+    }
+
+    /// The move lists the entries that the new disk has now, so it would leave a restored partition behind.
+    void aLogDirIsMovedBeforeItsReplicasAreRestored()
+    {
+        const RecordedCase bench("jbod-disk-replaced");
+        fs::create_directory("case/kafka-1/d2/lost+found");
+
+        const Json move = RecordedCase::steps();
+        QCOMPARE(kindsOf(move), "stop hold advice advice check ");
+        QCOMPARE(move.back().value("text", ""), "Check again.");
+        const std::string paths = "case case/kafka-1/d2/kafka-logs";
+        QCOMPARE(move.back().value("command", ""), "seglens check " + paths);
+        QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
+
+        QCOMPARE(RecordedCase::follow({{"steps", RecordedCase::steps(paths)}}), "");
+        const std::string log = "/pair-1/00000000000000000000.log";
+        QVERIFY(!fs::exists("case/kafka-1/d2/pair-1"));
+        QVERIFY(RecordedCase::text("case/kafka-1/d2/kafka-logs" + log) == RecordedCase::text("case/kafka-2/d2" + log));
+    }
+
+    void aLogDirIsFormattedBeforeAnyRepair()
+    {
+        const RecordedCase bench("disk-replaced-named-dirs");
+        flipBit("case/kafka-1/solo-0/00000000000000000000.index", 12);
+
+        const Json steps = RecordedCase::steps();
+        QVERIFY2(mentions(steps.dump(), "kafka-storage.sh format") && !RecordedCase::has(steps, "repair"),
+                 steps.dump().c_str());
+        QCOMPARE(steps.back().value("command", ""), "seglens check case");
+    }
+
+    void theCheckAfterAMoveFindsTheFiles()
+    {
+        for (const char* const input : {"case", "case/orders-0"}) {
+            const DemoCase bench;
+            fs::create_directory("case/lost+found");
+            const Json steps = RecordedCase::steps(input);
+            QCOMPARE(kindsOf(steps), "stop hold advice advice check ");
+            QCOMPARE(RecordedCase::follow({{"steps", Json::array({steps.at(2)})}}), "");
+
+            // The demo has a corrupt index, whose repair had to wait.
+            const std::string paths = steps.back().value("command", "").substr(std::strlen("seglens check "));
+            QCOMPARE(kindsOf(RecordedCase::steps(paths)), "stop repair check ");
+        }
     }
 
     void mergedResultsNameHostsAndWhatIsDown()

@@ -37,7 +37,8 @@ constexpr StepList kOwnDirectorySteps{
     {CORE_TEXT("core",
                "Move Kafka's data into a directory of its own. {file} is not Kafka's, so leave it where it is."),
      "{move}"},
-    {CORE_TEXT("core", "Point log.dirs to the new directory. Check it, then start the broker."), "{check}"}};
+    {CORE_TEXT("core", "Point log.dirs to the new directory.")},
+    kCheckStep};
 
 const CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
@@ -150,9 +151,8 @@ const CheckRow kRootRows[] = {
               .inService =
                   CORE_TEXT("core", "The high watermark stays at the log start offset until the leader advances it."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core",
-                                "This needs no repair. After the start, the leader advances the high watermark "
-                                "as soon as the in-sync replicas have fetched from it.")},
+                      CORE_TEXT("core", "This needs no repair. After the start, the leader advances the high watermark "
+                                        "as soon as the in-sync replicas have fetched from it.")},
               .consequence = {CORE_TEXT("core",
                                         "Consumers cannot read {dir} until its leader advances the high watermark.")}},
      .variants = {{.variant = "missing",
