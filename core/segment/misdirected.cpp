@@ -12,6 +12,7 @@ namespace core {
 
 namespace {
 
+constexpr std::uint64_t kPageBytes = 4096;
 constexpr std::uint64_t kMostIslandBytes = std::uint64_t{64} << 10;
 constexpr std::size_t kMostCorruptSpans = 64; // of a segment
 constexpr int kMostIslands = 8;               // of a partition
@@ -27,11 +28,53 @@ bool isIntactFrom(const FileContent& log, std::uint64_t pos)
     return pos >= end;
 }
 
+/// Where a fetch of `offset` would begin, which is a later batch if the offset is gone.
+std::optional<RecordPlace> placeOf(Offset offset, const PartitionDir& partition, const RunContext& context)
+{
+    const Result<LookupResult> found = findOffset(partition, offset, context, {.withTruth = false});
+    return found ? found.value().broker : std::nullopt;
+}
+
+std::optional<BatchHeader> batchHolding(Offset offset, const PartitionDir& partition, const RunContext& context)
+{
+    const std::optional<RecordPlace> place = placeOf(offset, partition, context);
+    if (!place || place->batch.baseOffset > offset) {
+        return std::nullopt;
+    }
+    return place->batch;
+}
+
 std::optional<RecordPlace> twinOf(const BatchHeader& batch, const PartitionDir& other, const RunContext& context)
 {
-    const Result<LookupResult> found = findOffset(other, batch.lastOffset, context, {.withTruth = false});
-    const std::optional<RecordPlace> place = found ? found.value().broker : std::nullopt;
+    const std::optional<RecordPlace> place = placeOf(batch.lastOffset, other, context);
     return place && place->batch.crc == batch.crc && place->batch.size == batch.size ? place : std::nullopt;
+}
+
+/// A log that lacks the offset, after retention for example, does not differ.
+bool differsAt(const BatchHeader& batch, const PartitionDir& other, const RunContext& context)
+{
+    const std::optional<BatchHeader> theirs = batchHolding(batch.lastOffset, other, context);
+    return theirs && theirs->crc != batch.crc;
+}
+
+/// The time index was written for the segment's own batches. If its last entry is true of `other` as well, the two
+/// logs had the same records before the damage.
+bool timeIndexDescribes(const PartitionDir& partition, const Segment& segment, const PartitionDir& other,
+                        const RunContext& context)
+{
+    const Result<FileContent> file = segment.timeIndex ? openFile(partition, segment.timeIndex->name) : Error{};
+    if (!file) {
+        return false;
+    }
+    const TimeIndexView index(file.value(), segment.base);
+    const std::size_t entries = index.entries();
+    if (entries == 0) {
+        return false;
+    }
+
+    const TimeEntry newest = index.at(entries - 1);
+    const std::optional<BatchHeader> theirs = batchHolding(newest.offset, other, context);
+    return theirs && theirs->maxTimestamp == newest.timestamp;
 }
 
 /// The first batch of a neighbouring segment.
@@ -174,10 +217,23 @@ std::optional<MisdirectedBatches> MisdirectedFinder::judge(const Segment& segmen
             return ours && twinOf(*ours, other, context_);
         };
         const bool isCopy = own ? hasTwin(own) : !areDifferentTopics(partition_, other);
-        const bool fitsHere = island.first == 0 && first->baseOffset == segment.base;
-        if (!sameLog && (isCopy || (fitsHere && hasTwin(batchBeside(partition_, segment))))) {
+        const bool beginsSegment = island.first == 0 && first->baseOffset == segment.base;
+        if (!sameLog && (isCopy || (beginsSegment && hasTwin(batchBeside(partition_, segment))))) {
             continue;
         }
+
+        // A twin alone proves nothing against batches that fit their place. Only a single page stays suspect, because
+        // the partitions of a topic have similar offsets, and then the time index can clear it.
+        const bool endsSegment = island.second == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
+        const bool standsLikeTwin = source->base == segment.base && twin->batch.pos == first->pos;
+        const bool fitsItsPlace = beginsSegment || endsSegment || standsLikeTwin;
+        if (!sameLog && fitsItsPlace && !(own && differsAt(*own, other, context_))) {
+            const bool exceedsPage = island.second - island.first > kPageBytes;
+            if (exceedsPage || timeIndexDescribes(partition_, segment, other, context_)) {
+                continue;
+            }
+        }
+
         MisdirectedBatches found{island.first, island.first, joinPath(other.dir, source->log.name)};
         auto at = static_cast<std::uint64_t>(twin->batch.pos.value);
         for (std::optional<BatchHeader> batch = first;

@@ -307,6 +307,61 @@ private Q_SLOTS:
         QVERIFY(isAllClear(original("healthy-scrubbed-per-host")));
     }
 
+    void aTwinDoesNotChangeWhatDamageCosts_data()
+    {
+        QTest::addColumn<int>("zeroedBytes");
+        QTest::addColumn<int>("keptBytes");
+        QTest::newRow("cut") << 0 << 27232;
+        QTest::newRow("cut within the first page") << 0 << 3000;
+        QTest::newRow("cut, and the first page zeroed") << 4096 << 27232;
+    }
+
+    /// gone-0 has the same batches as inside-first-0, but has lost the first segment to retention.
+    void aTwinDoesNotChangeWhatDamageCosts()
+    {
+        QFETCH(int, zeroedBytes);
+        QFETCH(int, keptBytes);
+        const std::string log = "case/inside-first-0/" + segmentName(430, ".log");
+        const auto repairedLog = [&](bool withTwins) {
+            take(original("twin-topics"));
+            if (!withTwins) {
+                for (const std::string twin : {"all-0", "gone-0", "pending-0"}) {
+                    fs::remove_all("case/" + twin);
+                }
+            }
+            ByteVector bytes = readFile(log);
+            zeroRange(bytes, 0, static_cast<std::size_t>(zeroedBytes));
+            cutTo(bytes, static_cast<std::size_t>(keptBytes));
+            writeFile(log, bytes);
+            run("repair case/inside-first-0 --accept-loss --yes");
+            return readFile(log);
+        };
+
+        const ByteVector alone = repairedLog(false);
+        QVERIFY(!alone.empty() && std::ssize(alone) < keptBytes);
+        const ByteVector besideTwins = repairedLog(true);
+        QCOMPARE(besideTwins.size(), alone.size());
+        QVERIFY(besideTwins == alone);
+    }
+
+    void theFirstPageOfAnotherLogIsForeignAlthoughItFits()
+    {
+        take(original("twin-topics"));
+        PartitionBuilder other;
+        SegmentBuilder& segment = other.segment(430);
+        for (int batch = 0; batch < 20; ++batch) {
+            segment.records(5, 60);
+        }
+        const ByteVector foreign = other.files().at(other.path(430, ".log"));
+        writeFile("case/gone-0/" + segmentName(430, ".log"), foreign);
+        fs::remove("case/gone-0/" + segmentName(430, ".index"));
+
+        // No batch of the segment's own is left to compare.
+        const std::string log = "case/inside-first-0/" + segmentName(430, ".log");
+        writeFile(log, ByteVector(foreign.begin(), foreign.begin() + 4096));
+        QCOMPARE(run("check --only batch-misdirected case/inside-first-0").exitCode, 1);
+    }
+
     void aCopyWithoutSegmentsClaimsNoLoss()
     {
         take(original("twin-topics"));
