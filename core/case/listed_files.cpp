@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/pieces.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/io/path_status.h"
 
 namespace core {

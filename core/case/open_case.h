@@ -3,7 +3,7 @@
 // (a log, settings, tool output, or a folder or archive of those), an empty folder, or could not be read.
 
 #include "core/case/case.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 
 namespace core {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/case/case_evidence.h"
 #include "core/case/work_counts.h"
-#include "core/evidence/case_evidence.h"
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/lost_metadata.h"
 #include "core/health/check_cache.h"

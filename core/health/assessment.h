@@ -3,12 +3,12 @@
 //   1. compares the replicas of each partition in view,
 //   2. checks each broker in view and makes its findings agree with the predicted startup (check_log_dir.h),
 //   3. drops what was not asked about or may only result from unread data, and names the rest as in its input,
-//   4. derives the verdict (verdict.h) and the incidents (incident.h). Their steps come from core/advice.
+//   4. derives the verdict (verdict.h) and the incidents (incident.h). Their steps come from core/steps.
 
 #include "core/case/case.h"
-#include "core/health/account/account.h"
 #include "core/health/step.h"
 #include "core/health/verdict.h"
+#include "core/offsets/account.h"
 
 namespace core {
 

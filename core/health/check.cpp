@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/health/account/make_account.h"
 #include "core/health/check_cache.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/frame/batch_places.h"
@@ -17,6 +16,7 @@
 #include "core/health/log/tiered_check.h"
 #include "core/health/producers/snapshot_glance.h"
 #include "core/health/producers/txn_index_glance.h"
+#include "core/offsets/make_account.h"
 #include "core/payload/transaction_log.h"
 #include "core/start/walked_recovery.h"
 

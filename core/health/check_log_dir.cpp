@@ -6,11 +6,8 @@
 #include <utility>
 
 #include "core/base/escape.h"
+#include "core/case/case_evidence.h"
 #include "core/case/listed_files.h"
-#include "core/evidence/case_evidence.h"
-#include "core/health/account/circumstances.h"
-#include "core/health/account/make_account.h"
-#include "core/health/account/partial_copy.h"
 #include "core/health/cached_reads.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/first_minutes.h"
@@ -20,6 +17,9 @@
 #include "core/health/topics/topic_checks.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/syscalls.h"
+#include "core/offsets/circumstances.h"
+#include "core/offsets/make_account.h"
+#include "core/offsets/partial_copy.h"
 #include "core/payload/transaction_log.h"
 #include "core/start/start_node.h"
 #include "core/start/walked_recovery.h"

@@ -5,7 +5,7 @@
 #include <fmt/ranges.h>
 
 #include "core/base/escape.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/segment/setting_value.h"
 

@@ -8,15 +8,15 @@
 #include "core/base/kafka_names.h"
 #include "core/base/pieces.h"
 #include "core/base/shell_word.h"
-#include "core/evidence/broker_settings.h"
-#include "core/evidence/case_evidence.h"
-#include "core/evidence/message_rows.h"
+#include "core/case/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/cluster_check.h"
 #include "core/health/files_on_log.h"
 #include "core/health/history_check.h"
 #include "core/health/settings_check.h"
 #include "core/segment/setting_value.h"
+#include "core/server_log/messages/message_rows.h"
+#include "core/settings/broker_settings.h"
 
 namespace core {
 

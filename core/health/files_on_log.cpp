@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "core/evidence/lost_logs.h"
-#include "core/evidence/message_rows.h"
 #include "core/segment/lookup.h"
+#include "core/server_log/lost_logs.h"
+#include "core/server_log/messages/message_rows.h"
 
 namespace core {
 

@@ -3,7 +3,7 @@
 // bytes, explain a loss that has been made good, and can name a limit that the message only hints at.
 
 #include "core/case/case.h"
-#include "core/evidence/log_reader.h"
+#include "core/server_log/log_reader.h"
 
 namespace core {
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/evidence/case_evidence.h"
-#include "core/health/account/circumstances.h"
+#include "core/case/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/incident.h"
 #include "core/health/log/gap_findings.h"
+#include "core/offsets/circumstances.h"
 
 namespace core {
 

@@ -3,8 +3,8 @@
 // finished one announced, and what a broker logged before it, are history.
 
 #include "core/case/case.h"
-#include "core/evidence/log_reader.h"
 #include "core/health/catalogue/finding.h"
+#include "core/server_log/log_reader.h"
 
 namespace core {
 

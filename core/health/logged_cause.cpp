@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/base/pieces.h"
-#include "core/evidence/case_evidence.h"
-#include "core/evidence/message_rows.h"
+#include "core/case/case_evidence.h"
+#include "core/server_log/messages/message_rows.h"
 
 namespace core {
 

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "core/evidence/log_story.h"
-#include "core/health/account/account_text.h"
-#include "core/health/account/partial_copy.h"
-#include "core/health/account/witnesses.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/incident.h"
 #include "core/health/log/gap_findings.h"
+#include "core/offsets/account_text.h"
+#include "core/offsets/partial_copy.h"
+#include "core/offsets/witnesses.h"
+#include "core/server_log/log_story.h"
 
 namespace core {
 

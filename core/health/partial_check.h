@@ -2,8 +2,8 @@
 // The check of a partition whose segments were not all sent. Each one that is there is checked on its own, since every
 // check across segments and the prediction would take the others for lost.
 
-#include "core/health/account/circumstances.h"
 #include "core/health/check.h"
+#include "core/offsets/circumstances.h"
 
 namespace core {
 

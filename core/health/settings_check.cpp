@@ -5,10 +5,10 @@
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/base/release_rules.h"
-#include "core/evidence/broker_settings.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/segment/setting_value.h"
+#include "core/settings/broker_settings.h"
 
 namespace core {
 

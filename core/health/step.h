@@ -1,6 +1,6 @@
 #pragma once
 // One thing to do about a case. Commands, buttons and report text are made from it, and nothing parses them back.
-// core/advice makes the steps.
+// core/steps makes the steps.
 
 #include <memory>
 

@@ -9,7 +9,7 @@
 #include "core/lab/lab_commands.h"
 #include "core/repair/repair_findings.h"
 #include "core/repair/repair_verbs.h"
-#include "core/repair/restore.h"
+#include "core/repair/restore/restore.h"
 #include "core/start/start_model.h"
 
 namespace core {

@@ -6,10 +6,10 @@
 
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
-#include "core/evidence/case_evidence.h"
-#include "core/evidence/message_rows.h"
+#include "core/case/case_evidence.h"
 #include "core/manual/reference.h"
 #include "core/report/ticket/markup.h"
+#include "core/server_log/messages/message_rows.h"
 
 namespace core {
 

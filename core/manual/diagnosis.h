@@ -1,8 +1,8 @@
 #pragma once
 // Checks whether the files have the problem that a log message reports.
 
-#include "core/evidence/log_story.h"
 #include "core/health/assessment.h"
+#include "core/server_log/log_story.h"
 
 namespace core {
 

@@ -4,10 +4,10 @@
 #include <set>
 
 #include "core/base/pieces.h"
-#include "core/evidence/log_messages.h"
 #include "core/manual/former_names.h"
 #include "core/manual/pages.h"
 #include "core/manual/reference.h"
+#include "core/server_log/messages/log_messages.h"
 
 namespace core {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/evidence/log_messages.h"
 #include "core/health/verdict.h"
+#include "core/server_log/messages/log_messages.h"
 
 namespace core {
 

@@ -3,8 +3,8 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/format/java_text.h"
-#include "core/health/account/offset_set.h"
-#include "core/health/account/witnesses.h"
+#include "core/offsets/offset_set.h"
+#include "core/offsets/witnesses.h"
 #include "core/repair/repair_steps.h"
 
 namespace core {

@@ -4,8 +4,8 @@
 #include <map>
 
 #include "core/base/release_rules.h"
-#include "core/health/account/witnesses.h"
 #include "core/io/growing_content.h"
+#include "core/offsets/witnesses.h"
 
 namespace core {
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fstream>
 
-#include "core/cluster/replica_state.h"
+#include "core/merge/replica_state.h"
 #include "core/report/tables/finding_rows.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"

@@ -5,8 +5,8 @@
 #include <QTest>
 
 #include "core/base/pieces.h"
-#include "core/evidence/log_story.h"
 #include "core/health/catalogue/check_row.h"
+#include "core/server_log/log_story.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"

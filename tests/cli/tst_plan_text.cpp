@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "core/advice/damaged_records.h"
 #include "core/change/journal.h"
+#include "core/report/plan/damaged_records.h"
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"

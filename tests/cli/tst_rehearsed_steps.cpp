@@ -7,9 +7,9 @@
 #include <filesystem>
 #include <fmt/format.h>
 
-#include "core/advice/advise.h"
 #include "core/case/open_case.h"
 #include "core/io/lock.h"
+#include "core/steps/advise.h"
 #include "tests/cli/case_steps.h"
 #include "tests/support/change_bench.h"
 #include "tests/support/paths.h"

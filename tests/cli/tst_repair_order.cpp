@@ -5,10 +5,10 @@
 
 #include <cstring>
 
-#include "core/advice/step_order.h"
 #include "core/base/checksum.h"
 #include "core/format/batch.h"
 #include "core/format/file_name.h"
+#include "core/steps/step_order.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/paths.h"
 

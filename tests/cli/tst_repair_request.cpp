@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "core/repair/plan_repair.h"
+#include "core/repair/planner/plan_repair.h"
 #include "core/segment/open.h"
 #include "tests/cli/same_plan.h"
 #include "tests/support/bytes.h"

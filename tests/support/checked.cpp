@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "core/advice/advise.h"
+#include "core/steps/advise.h"
 #include "tests/support/bytes.h"
 #include "tests/support/walked.h"
 

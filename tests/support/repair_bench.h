@@ -10,9 +10,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "core/repair/plan_repair.h"
 #include "core/change/plan.h"
 #include "core/io/atomic_file.h"
+#include "core/repair/planner/plan_repair.h"
 #include "tests/support/partition_builder.h"
 
 namespace test {

@@ -32,19 +32,24 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/start"},
     {"core/insight", "core/change"},
     {"core/health/catalogue"},
-    {"core/evidence"},
+    {"core/server_log/messages"},
+    {"core/settings"},
+    {"core/server_log"},
     {"core/case"},
-    {"core/health/account"},
+    {"core/offsets"},
+    {"core/replicas"},
     {"core/health/frame"},
     {"core/health/dirs", "core/health/indexes", "core/health/log", "core/health/producers"},
     {"core/health/adoption", "core/health/topics", "core/health/replicas"},
     {"core/health"},
     {"core/repair", "core/operate", "core/scrub"},
-    {"core/advice"},
+    {"core/repair/adopt", "core/repair/restore"},
+    {"core/repair/planner"},
+    {"core/steps", "core/report/plan"},
     {"core/report/text"},
     {"core/report/dump", "core/report/indexes", "core/report/tables"},
     {"core/report/sheets", "core/report/ticket", "core/report/operate"},
-    {"core/cluster"},
+    {"core/merge"},
     {"core/manual"},
     {"core/lab"},
     {"ui/jobs", "ui/look"},
@@ -265,7 +270,7 @@ private:
         }
         const bool makesFindings =
             file.path.starts_with("core/health/") || file.path.starts_with("core/start/start_node.");
-        const bool isTable = file.path.starts_with("core/evidence/") && file.path.ends_with("_messages.cpp");
+        const bool isTable = file.path.starts_with("core/server_log/messages/") && file.path.ends_with("_messages.cpp");
         std::istringstream lines(file.text);
         for (std::string line; std::getline(lines, line);) {
             const auto has = [&line](std::initializer_list<std::string_view> parts) {

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/shown_account.h"

@@ -5,9 +5,9 @@
 #include <array>
 #include <iterator>
 
-#include "core/advice/advise.h"
 #include "core/io/path.h"
 #include "core/report/sheets/marked_place.h"
+#include "core/steps/advise.h"
 #include "ui/document/document.h"
 #include "ui/jobs/free_later.h"
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/health/account/account_text.h"
 #include "core/health/catalogue/marks.h"
 #include "core/health/incident_text.h"
+#include "core/offsets/account_text.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"

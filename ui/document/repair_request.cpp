@@ -4,8 +4,8 @@
 
 #include "core/health/incident.h"
 #include "core/io/path.h"
+#include "core/repair/planner/replica_copies.h"
 #include "core/repair/repair_findings.h"
-#include "core/repair/replica_copies.h"
 
 namespace ui {
 

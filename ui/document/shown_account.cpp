@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/health/account/account_text.h"
-#include "core/health/account/make_account.h"
+#include "core/offsets/account_text.h"
+#include "core/offsets/make_account.h"
 #include "ui/document/document.h"
 
 namespace ui {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/base/text.h"
-#include "core/health/account/account.h"
+#include "core/offsets/account.h"
 
 namespace ui {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "core/base/release_rules.h"
-#include "core/health/account/partial_copy.h"
 #include "core/input/frozen_dir.h"
+#include "core/offsets/partial_copy.h"
 #include "ui/document/document.h"
 #include "ui/document/stored_settings.h"
 #include "ui/look/words.h"

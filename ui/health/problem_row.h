@@ -3,8 +3,8 @@
 
 #include <QString>
 
-#include "core/health/account/account.h"
 #include "core/health/catalogue/finding.h"
+#include "core/offsets/account.h"
 
 namespace ui {
 

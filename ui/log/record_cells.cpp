@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/names.h"
 #include "ui/document/shown_bookmarks.h"

@@ -4,7 +4,7 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "ui/document/document.h"
 #include "ui/document/verdict_words.h"
 #include "ui/look/fonts.h"

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "core/evidence/log_story.h"
+#include "core/server_log/log_story.h"
 #include "ui/chart/timeline_scale.h"
 #include "ui/look/tints.h"
 

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/document/selection.h"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
 #include "ui/look/icons.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"

@@ -4,7 +4,7 @@
 #include <QPointer>
 #include <QWidget>
 
-#include "core/health/account/account.h"
+#include "core/offsets/account.h"
 #include "ui/chart/timeline_scale.h"
 
 namespace ui {

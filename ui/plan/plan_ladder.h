@@ -1,12 +1,12 @@
 #pragma once
-// The three stages of a repair (core/advice/plan_stages.h), one below the other. The user adds replicas to the second,
+// The three stages of a repair (core/report/plan/plan_stages.h), one below the other. The user adds replicas to the second,
 // and ticks the third.
 
 #include <QWidget>
 
 #include <array>
 
-#include "core/advice/plan_stages.h"
+#include "core/report/plan/plan_stages.h"
 
 class QCheckBox;
 

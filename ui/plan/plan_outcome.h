@@ -5,10 +5,10 @@
 #include <optional>
 #include <vector>
 
-#include "core/advice/plan_stages.h"
 #include "core/change/plan.h"
 #include "core/health/check_log_dir.h"
-#include "core/repair/plan_outcome.h"
+#include "core/repair/planner/plan_outcome.h"
+#include "core/report/plan/plan_stages.h"
 #include "ui/document/start_words.h"
 
 namespace ui {

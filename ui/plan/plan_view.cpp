@@ -6,7 +6,7 @@
 #include <QTableView>
 
 #include "core/health/replicas/replica_survey.h"
-#include "core/repair/case_repair.h"
+#include "core/repair/planner/case_repair.h"
 #include "ui/document/actions.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "core/advice/loss_text.h"
+#include "core/steps/loss_text.h"
 #include "ui/look/words.h"
 
 namespace ui {

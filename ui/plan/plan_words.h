@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "core/advice/plan_summary.h"
+#include "core/report/plan/plan_summary.h"
 #include "ui/document/repair_request.h"
 
 namespace ui {

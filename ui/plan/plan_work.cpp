@@ -11,7 +11,7 @@
 #include "core/io/disk_file.h"
 #include "core/io/path.h"
 #include "core/io/system.h"
-#include "core/repair/plan_repair.h"
+#include "core/repair/planner/plan_repair.h"
 #include "core/report/tables/change_rows.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"

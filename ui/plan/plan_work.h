@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "core/advice/plan_summary.h"
 #include "core/case/case.h"
 #include "core/change/executor.h"
 #include "core/health/catalogue/finding.h"
-#include "core/repair/plan_outcome.h"
+#include "core/repair/planner/plan_outcome.h"
+#include "core/report/plan/plan_summary.h"
 #include "core/segment/partition.h"
 #include "core/start/start.h"
 #include "ui/document/repair_request.h"

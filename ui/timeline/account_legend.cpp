@@ -3,7 +3,7 @@
 #include <QAbstractButton>
 #include <QPainter>
 
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/harm_paint.h"
 #include "ui/look/style_paint.h"

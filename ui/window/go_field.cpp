@@ -9,8 +9,8 @@
 #include <QTimer>
 
 #include "core/base/typed_value.h"
-#include "core/evidence/log_story.h"
 #include "core/query/find_query.h"
+#include "core/server_log/log_story.h"
 #include "ui/document/actions.h"
 #include "ui/document/names.h"
 #include "ui/document/navigator.h"

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "app/cli/commands/cli_plan_text.h"
-#include "core/advice/plan_stages.h"
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/change/executor.h"
 #include "core/change/write_copy.h"
 #include "core/io/copy_tree.h"
+#include "core/report/plan/plan_stages.h"
 #include "core/report/tables/change_rows.h"
 
 namespace app {

@@ -5,16 +5,16 @@
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
-#include "core/advice/advise.h"
 #include "core/base/escape.h"
-#include "core/cluster/replica_state.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
+#include "core/merge/replica_state.h"
 #include "core/report/tables/account_json.h"
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/check_text.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/text/readable.h"
 #include "core/segment/open_input.h"
+#include "core/steps/advise.h"
 
 namespace app {
 

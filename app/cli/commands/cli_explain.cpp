@@ -5,7 +5,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/health/repair_command.h"
 #include "core/io/path_status.h"
 #include "core/manual/diagnosis.h"

@@ -4,9 +4,9 @@
 #include "app/cli/frame/cli_account.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
-#include "core/health/account/account_text.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
+#include "core/offsets/account_text.h"
 #include "core/report/sheets/info_sheet.h"
 #include "core/report/tables/account_json.h"
 

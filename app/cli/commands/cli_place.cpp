@@ -3,8 +3,8 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "core/base/escape.h"
 #include "core/health/repair_command.h"
+#include "core/repair/adopt/place_adopted.h"
 #include "core/repair/place.h"
-#include "core/repair/place_adopted.h"
 
 namespace app {
 

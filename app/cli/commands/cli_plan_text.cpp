@@ -1,7 +1,7 @@
 #include "app/cli/commands/cli_plan_text.h"
 
-#include "core/advice/plan_stages.h"
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
+#include "core/report/plan/plan_stages.h"
 #include "core/report/text/readable.h"
 
 namespace app {

@@ -2,7 +2,7 @@
 // What a plan does to the records, for the terminal. Its file changes follow.
 
 #include "app/cli/frame/cli_session.h"
-#include "core/advice/plan_summary.h"
+#include "core/report/plan/plan_summary.h"
 
 namespace app {
 

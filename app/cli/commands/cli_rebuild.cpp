@@ -3,11 +3,11 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
-#include "core/advice/plan_summary.h"
 #include "core/base/escape.h"
 #include "core/change/plan.h"
 #include "core/health/repair_command.h"
-#include "core/repair/loss_evidence.h"
+#include "core/repair/planner/loss_evidence.h"
+#include "core/report/plan/plan_summary.h"
 
 namespace app {
 

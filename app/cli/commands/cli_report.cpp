@@ -6,7 +6,7 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/health/unread_data.h"
 #include "core/io/path_status.h"
 #include "core/report/ticket/report_file.h"

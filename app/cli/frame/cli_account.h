@@ -2,7 +2,7 @@
 // What became of the offsets of a partition, for the commands that do not check it.
 
 #include "app/cli/frame/cli_start_options.h"
-#include "core/health/account/account.h"
+#include "core/offsets/account.h"
 
 namespace app {
 

@@ -3,9 +3,9 @@
 #include <cerrno>
 #include <system_error>
 
-#include "core/advice/case_commands.h"
 #include "core/base/escape.h"
 #include "core/report/sheets/sheet_text.h"
+#include "core/steps/case_commands.h"
 
 namespace app {
 

@@ -5,10 +5,10 @@
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/base/typed_value.h"
-#include "core/evidence/broker_settings.h"
 #include "core/format/java_text.h"
 #include "core/io/saved_text.h"
 #include "core/report/ticket/report_language.h"
+#include "core/settings/broker_settings.h"
 
 namespace app {
 

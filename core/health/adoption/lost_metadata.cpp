@@ -5,7 +5,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/health/adoption/adoption_commands.h"
 #include "core/health/adoption/old_replicas.h"
 #include "core/health/catalogue/finding_draft.h"

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "core/health/replicas/replica_model.h"
+#include "core/replicas/replica_model.h"
 #include "core/segment/partition.h"
 
 namespace core {

@@ -1,5 +1,5 @@
 // Catalogue rows about what logs, settings and the output of Kafka's tools show. The texts of a log message come from
-// its own row in core/evidence.
+// its own row in core/server_log/messages.
 
 #include "core/health/catalogue/check_row.h"
 

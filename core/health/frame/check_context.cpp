@@ -5,10 +5,10 @@
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
-#include "core/health/account/witnesses.h"
 #include "core/input/frozen_dir.h"
 #include "core/insight/remote_uploads.h"
 #include "core/io/path_status.h"
+#include "core/offsets/witnesses.h"
 #include "core/payload/cluster_state.h"
 
 namespace core {

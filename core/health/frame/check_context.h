@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "core/base/release_rules.h"
-#include "core/health/account/offset_tally.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/frame/check_options.h"
+#include "core/offsets/offset_tally.h"
 #include "core/segment/cleanup_policy.h"
 #include "core/segment/walk.h"
 

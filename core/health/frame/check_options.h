@@ -8,8 +8,8 @@
 #include <set>
 #include <string>
 
-#include "core/health/account/circumstances.h"
 #include "core/health/catalogue/check_row.h"
+#include "core/offsets/circumstances.h"
 #include "core/segment/settings.h"
 
 namespace core {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
 
 namespace core {
 

@@ -6,11 +6,11 @@
 #include <limits>
 
 #include "core/format/batch_layout.h"
-#include "core/health/account/witnesses.h"
 #include "core/health/frame/batch_places.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/leader_epoch_glance.h"
 #include "core/health/log/log_damage.h"
+#include "core/offsets/witnesses.h"
 #include "core/start/leader_epochs.h"
 
 namespace core {

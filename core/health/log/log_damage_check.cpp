@@ -6,10 +6,10 @@
 
 #include "core/base/escape.h"
 #include "core/format/batch_layout.h"
-#include "core/health/account/witnesses.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/bit_flip.h"
 #include "core/health/log/log_damage.h"
+#include "core/offsets/witnesses.h"
 #include "core/segment/misdirected.h"
 
 namespace core {

@@ -3,10 +3,10 @@
 
 #include <limits>
 
-#include "core/health/account/make_account.h"
-#include "core/health/account/witnesses.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/offset_ledger.h"
+#include "core/offsets/make_account.h"
+#include "core/offsets/witnesses.h"
 
 namespace core {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/format/producer_snapshot.h"
-#include "core/health/account/witnesses.h"
 #include "core/health/frame/walk_check.h"
+#include "core/offsets/witnesses.h"
 
 namespace core {
 

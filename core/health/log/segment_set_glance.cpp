@@ -4,9 +4,9 @@
 #include <array>
 #include <set>
 
-#include "core/health/account/witnesses.h"
 #include "core/health/log/gap_findings.h"
 #include "core/io/content_parts.h"
+#include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/lookup.h"

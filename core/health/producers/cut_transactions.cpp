@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <map>
 
-#include "core/health/account/witnesses.h"
 #include "core/health/producers/marker_evidence.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/io/pages_behind.h"
+#include "core/offsets/witnesses.h"
 #include "core/start/start_model.h"
 
 namespace core {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/text.h"
-#include "core/health/account/offset_set.h"
+#include "core/offsets/offset_set.h"
 #include "core/segment/partition.h"
 #include "core/segment/txn_marker.h"
 #include "core/start/lost_range.h"

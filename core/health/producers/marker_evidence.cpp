@@ -5,8 +5,8 @@
 #include <set>
 
 #include "core/format/valid_batch.h"
-#include "core/health/account/witnesses.h"
 #include "core/health/producers/txn_index_glance.h"
+#include "core/offsets/witnesses.h"
 #include "core/segment/batch_finder.h"
 
 namespace core {

@@ -4,9 +4,9 @@
 
 #include "core/base/escape.h"
 #include "core/case/broker_disks.h"
-#include "core/health/account/partial_copy.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/offsets/partial_copy.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // The findings about replicas, disks and brokers that must exist and that no comparison of replicas has reported.
 
-#include "core/health/account/expected_replicas.h"
+#include "core/case/expected_replicas.h"
 #include "core/health/dirs/root_check.h"
 
 namespace core {

@@ -4,8 +4,8 @@
 
 #include "core/health/catalogue/partial_metadata.h"
 #include "core/health/log/bit_flip.h"
-#include "core/health/replicas/partition_outcome.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/replicas/partition_outcome.h"
 
 namespace core {
 

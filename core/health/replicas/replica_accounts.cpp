@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <span>
 
-#include "core/health/account/make_account.h"
-#include "core/health/account/witnesses.h"
-#include "core/health/replicas/partition_outcome.h"
+#include "core/offsets/make_account.h"
+#include "core/offsets/witnesses.h"
+#include "core/replicas/partition_outcome.h"
 
 namespace core {
 

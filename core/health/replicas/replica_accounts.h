@@ -2,8 +2,8 @@
 // Between the account of a replica and the comparison with the others. The account says which holes are explained, and
 // the others add offsets that only they show to be missing, and whether they have them.
 
-#include "core/health/account/account.h"
 #include "core/health/replicas/replica_survey.h"
+#include "core/offsets/account.h"
 
 namespace core {
 

@@ -4,9 +4,7 @@
 #include <numeric>
 
 #include "core/base/escape.h"
-#include "core/evidence/case_evidence.h"
-#include "core/health/account/circumstances.h"
-#include "core/health/account/partial_copy.h"
+#include "core/case/case_evidence.h"
 #include "core/health/frame/check_context.h"
 #include "core/health/replicas/absence_findings.h"
 #include "core/health/replicas/metadata_findings.h"
@@ -14,6 +12,8 @@
 #include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/insight/group_table.h"
+#include "core/offsets/circumstances.h"
+#include "core/offsets/partial_copy.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/scrubbed.h"
 

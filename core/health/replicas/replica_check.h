@@ -1,7 +1,7 @@
 #pragma once
 // Finds the replicas of each partition of a case, present and absent, reads them and reports how they differ.
 
-#include "core/health/account/expected_replicas.h"
+#include "core/case/expected_replicas.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/replicas/earlier_reading.h"
 #include "core/health/replicas/replica_survey.h"

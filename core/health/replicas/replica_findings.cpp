@@ -4,8 +4,8 @@
 #include <set>
 
 #include "core/base/escape.h"
+#include "core/case/expected_replicas.h"
 #include "core/format/file_name.h"
-#include "core/health/account/expected_replicas.h"
 #include "core/health/dirs/root_check.h"
 
 namespace core {

@@ -5,7 +5,7 @@
 
 #include "core/health/catalogue/finding.h"
 #include "core/health/producers/lost_markers.h"
-#include "core/health/replicas/partition_outcome.h"
+#include "core/replicas/partition_outcome.h"
 
 namespace core {
 

@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "core/health/account/witnesses.h"
 #include "core/health/producers/lost_markers.h"
-#include "core/health/replicas/replica_model.h"
+#include "core/offsets/witnesses.h"
+#include "core/replicas/replica_model.h"
 #include "core/segment/partition.h"
 #include "core/segment/settings.h"
 

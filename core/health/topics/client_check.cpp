@@ -4,9 +4,9 @@
 
 #include "core/base/escape.h"
 #include "core/base/kafka_commands.h"
-#include "core/health/account/account_text.h"
 #include "core/health/topics/topic_context.h"
 #include "core/insight/distinct.h"
+#include "core/offsets/account_text.h"
 #include "core/segment/setting_value.h"
 
 namespace core {

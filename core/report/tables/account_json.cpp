@@ -1,6 +1,6 @@
 #include "core/report/tables/account_json.h"
 
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
 
 namespace core {
 

@@ -1,7 +1,7 @@
 #pragma once
 // An account as JSON.
 
-#include "core/health/account/account.h"
+#include "core/offsets/account.h"
 #include "core/report/text/json_writer.h"
 
 namespace core {

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
-#include "core/health/account/account_text.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/offsets/account_text.h"
 #include "core/report/tables/check_text.h"
 #include "core/report/text/readable.h"
 

@@ -2,7 +2,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/content_kind.h"
-#include "core/health/account/witnesses.h"
+#include "core/offsets/witnesses.h"
 
 namespace core {
 

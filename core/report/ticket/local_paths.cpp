@@ -4,7 +4,7 @@
 
 #include "core/base/escape.h"
 #include "core/base/shell_word.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/io/path.h"
 
 namespace core {

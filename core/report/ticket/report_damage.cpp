@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <map>
 
-#include "core/advice/damaged_records.h"
 #include "core/format/index.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/insight/record_range.h"
 #include "core/io/path.h"
 #include "core/report/indexes/index_health.h"
+#include "core/report/plan/damaged_records.h"
 #include "core/report/sheets/sheet.h"
 
 namespace core {

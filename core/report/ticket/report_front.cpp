@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/advice/case_commands.h"
 #include "core/report/ticket/report_words.h"
+#include "core/steps/case_commands.h"
 
 namespace core {
 

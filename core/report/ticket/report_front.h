@@ -2,8 +2,8 @@
 // Page 1 of every report: what is lost, the picture, what happened and what was done, what is at risk, the steps, and
 // what was and was not checked.
 
-#include "core/advice/damaged_records.h"
 #include "core/health/step.h"
+#include "core/report/plan/damaged_records.h"
 #include "core/report/ticket/report_blocks.h"
 #include "core/report/ticket/report_timeline.h"
 

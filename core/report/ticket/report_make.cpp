@@ -3,16 +3,16 @@
 #include <span>
 #include <utility>
 
-#include "core/advice/advise.h"
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
-#include "core/evidence/case_evidence.h"
+#include "core/case/case_evidence.h"
 #include "core/input/frozen_dir.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/group_marks.h"
 #include "core/report/ticket/report_indexes.h"
 #include "core/report/ticket/report_parts.h"
 #include "core/report/ticket/report_tables.h"
+#include "core/steps/advise.h"
 
 namespace core {
 

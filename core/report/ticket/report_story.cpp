@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <map>
 
-#include "core/advice/plan_summary.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/io/path_status.h"
+#include "core/report/plan/plan_summary.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_damage.h"
 

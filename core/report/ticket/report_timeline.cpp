@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 #include <set>
 
-#include "core/advice/damaged_records.h"
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
+#include "core/report/plan/damaged_records.h"
 #include "core/report/ticket/svg_parts.h"
 
 namespace core {

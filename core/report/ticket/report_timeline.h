@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/base/id.h"
-#include "core/health/account/account.h"
 #include "core/health/catalogue/finding.h"
+#include "core/offsets/account.h"
 #include "core/report/ticket/report_language.h"
 
 namespace core {

@@ -6,7 +6,7 @@
 #include <atomic>
 
 #include "core/base/kafka_names.h"
-#include "core/repair/plan_repair.h"
+#include "core/repair/planner/plan_repair.h"
 #include "core/repair/repair_work.h"
 #include "tests/support/bytes.h"
 #include "tests/support/partition_builder.h"

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "core/repair/plan_repair.h"
+#include "core/repair/planner/plan_repair.h"
 #include "tests/support/bytes.h"
 #include "tests/support/change_bench.h"
 #include "tests/support/checked.h"

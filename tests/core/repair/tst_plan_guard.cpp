@@ -4,9 +4,9 @@
 #include <QTest>
 
 #include "core/change/plan_after.h"
-#include "core/health/replicas/partition_outcome.h"
-#include "core/repair/plan_guard.h"
-#include "core/repair/plan_repair.h"
+#include "core/repair/planner/plan_guard.h"
+#include "core/repair/planner/plan_repair.h"
+#include "core/replicas/partition_outcome.h"
 #include "tests/support/fixtures.h"
 
 namespace {

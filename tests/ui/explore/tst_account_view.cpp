@@ -4,7 +4,7 @@
 #include <QListWidget>
 #include <QTest>
 
-#include "core/health/account/account_text.h"
+#include "core/offsets/account_text.h"
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/health/health_list.h"

@@ -1,0 +1,195 @@
+#include "core/merge/cluster_output.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "core/report/tables/answer_text.h"
+
+namespace core {
+
+namespace {
+
+std::vector<Text> replicaNotes(const ClusterReport& report)
+{
+    const ReplicaCounts& counts = report.counts;
+    std::vector<Text> notes;
+    if (counts.partitions > counts.single) {
+        notes.push_back(sentence(
+            CORE_TEXT("core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
+    }
+    const auto note = [&notes](std::uint64_t count, Sentence forms, TextArgs args = {}) {
+        if (count > 0) {
+            notes.push_back({forms, std::move(args), static_cast<std::int64_t>(count)});
+        }
+    };
+    note(counts.clusters > 1 ? counts.clusters : 0,
+         {CORE_TEXT_N("core", "%n cluster IDs found: replicas were compared only within a cluster.")});
+    note(counts.single, {CORE_TEXT_N("core", "%n partitions found on one node only: nothing to compare."),
+                         "%n partition found on one node only: nothing to compare."});
+    note(
+        counts.unusable,
+        {CORE_TEXT_N(
+             "core",
+             "%n partitions with a replica that was left out: its log end or leader epochs are corrupt or unreadable."),
+         "%n partition with a replica that was left out: its log end or leader epochs are corrupt or unreadable."});
+    note(counts.withoutEpochs,
+         {CORE_TEXT_N("core", "%n partitions without leader epochs for the common offsets: divergence would not show."),
+          "%n partition without leader epochs for the common offsets: divergence would not show."});
+    note(counts.behindCleaner,
+         {CORE_TEXT_N("core",
+                      "%n compacted partitions with a replica that lags behind the others' compaction: missed "
+                      "tombstones and transaction markers would not show. To compare the keys, run seglens check on "
+                      "copies of all replicas."),
+          "%n compacted partition with a replica that lags behind the others' compaction: missed tombstones and "
+          "transaction markers would not show. To compare the keys, run seglens check on copies of all replicas."});
+    note(counts.running, {CORE_TEXT_N("core", "%n replicas on running brokers: compared up to the high watermark. "
+                                              "Their log end offsets were read at different times and are not judged."),
+                          "%n replica on running brokers: compared up to the high watermark. Their log end offsets "
+                          "were read at different times and are not judged."});
+    if (const RunningLag& lag = report.largestRunningLag; lag.offsets > 0) {
+        note(lag.offsets,
+             {CORE_TEXT_N("core", "Furthest behind is %1 on %2, by %n offsets. Confirm with kafka-topics.sh --describe "
+                                  "--under-replicated-partitions."),
+              "Furthest behind is %1 on %2, by %n offset. Confirm with kafka-topics.sh --describe "
+              "--under-replicated-partitions."},
+             {arg::name(lag.partition), arg::name(report.hosts[lag.host].name)});
+    }
+    return notes;
+}
+
+template <class Strings>
+void writeStrings(JsonWriter& json, std::string_view key, const Strings& strings)
+{
+    json.key(key).beginArray();
+    for (const std::string& text : strings) {
+        json.value(text);
+    }
+    json.endArray();
+}
+
+void writeOptionalText(JsonWriter& json, std::string_view key, std::string_view text)
+{
+    text.empty() ? json.key(key).null() : json.member(key, text);
+}
+
+void writeOptionalText(JsonWriter& json, std::string_view key, const Text& text)
+{
+    writeOptionalText(json, key, text.empty() ? std::string() : english(text));
+}
+
+void writeCause(JsonWriter& json, const ClusterReport& report, const CaseIncident& incident)
+{
+    const std::vector<Finding>& findings = report.assessment.findings;
+    json.member("id", findings[incident.first.cause].id);
+    json.member("severity", severityName(incident.first.severity));
+    json.member("title", report.sources[incident.first.cause].title);
+    json.member("count", report.countOf(incident.findings));
+    writeOptionalText(json, "consequence", incident.title);
+    writeSteps(json.key("steps"), incident.steps);
+    json.key("hosts").beginArray();
+    for (const auto& [host, own] : report.byHost(incident)) {
+        std::set<std::string> dirs;
+        for (const std::size_t i : own) {
+            if (!findings[i].dir.empty() && dirs.size() < kMostPlaces) {
+                dirs.insert(findings[i].dir);
+            }
+        }
+        const Finding& example = findings[own.front()];
+        json.beginObject();
+        json.member("host", report.hosts[host].name);
+        json.member("count", report.countOf(own));
+        writeStrings(json, "dirs", dirs);
+        writeOptionalText(json, "place", report.sources[own.front()].place);
+        json.member("sentence", english(example.sentence));
+        writeOptionalText(json, "cause", example.cause);
+        writeOptionalText(json, "fix", example.repair.how);
+        json.endObject();
+    }
+    json.endArray();
+}
+
+void writeHost(JsonWriter& json, const HostSummary& host)
+{
+    constexpr const char* kStatusNames[] = {"not-checked", "partial", "checked"};
+    json.member("host", host.name);
+    json.member("status", kStatusNames[static_cast<std::size_t>(host.status)]);
+    writeOptionalText(json, "reason", host.reason);
+    writeOptionalText(json, "severity", host.severity ? severityName(*host.severity) : "");
+    writeOptionalText(json, "sentence", host.sentence);
+    writeOptionalText(json, "startup", host.startup);
+    writeOptionalText(json, "action", host.action);
+    writeStrings(json, "notes", host.notes);
+}
+
+void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
+{
+    const Assessment& assessment = report.assessment;
+    const Problem& problem = assessment.verdict.problem;
+    const std::string headline =
+        problem.severity ? english(assessment.incidents.front().title) : english(problem.title) + '.';
+    json.beginObject();
+    writeOptionalText(json, "severity", problem.severity ? severityName(*problem.severity) : "");
+    json.member("sentence", headline + ' ' + english(assessment.summary));
+    json.member("complete", assessment.verdict.complete);
+    json.member("partitions", report.counts.partitions);
+    json.member("replicas", report.counts.replicas);
+    std::vector<std::string> notes;
+    std::ranges::transform(replicaNotes(report), std::back_inserter(notes), readable);
+    writeStrings(json, "notes", notes);
+    json.endObject();
+}
+
+void writeClusterText(DocumentWriter& document, const ClusterReport& report, std::size_t columns, const RowWording& say)
+{
+    const Assessment& assessment = report.assessment;
+    // A fetch must not be left out before its repair, so every problem is listed.
+    const AnswerLayout layout{.originOf =
+                                  [&report](const Finding& each) {
+                                      return FindingOrigin{report.hosts[each.input].name, each.dir};
+                                  },
+                              .read = {say(assessment.summary)},
+                              .columns = columns,
+                              .limit = UINT64_MAX,
+                              .findingsListed = true,
+                              .say = say};
+    for (const TonedLine& line : answerLines(assessment, layout)) {
+        document.line(line.text, line.tone);
+    }
+    std::vector<Text> notes = replicaNotes(report);
+    for (const CaseIncident& incident : assessment.incidents) {
+        if (incident.first.kind != Incident::Kind::Problem) {
+            notes.push_back(sentence(CORE_TEXT("core", "NOTE  %1: %2"),
+                                     {arg::name(report.hosts[assessment.findings[incident.first.cause].input].name),
+                                      arg::text(incident.title)}));
+        }
+    }
+    for (const Text& note : notes) {
+        for (const std::string& line : wrapped(say(note), columns)) {
+            document.line(line, Tone::Dim);
+        }
+    }
+}
+
+} // namespace
+
+void writeClusterReport(DocumentWriter& document, const ClusterReport& report, std::size_t columns,
+                        const RowWording& say)
+{
+    if (document.isText()) {
+        writeClusterText(document, report, columns, say);
+        return;
+    }
+    document.beginRows("causes");
+    for (const CaseIncident& incident : report.assessment.incidents) {
+        document.object([&](JsonWriter& json) { writeCause(json, report, incident); });
+    }
+    document.endRows();
+    document.beginRows("hosts");
+    for (const HostSummary& host : report.hosts) {
+        document.object([&](JsonWriter& json) { writeHost(json, host); });
+    }
+    document.member("cluster", [&](JsonWriter& json) { writeClusterSummary(json, report); });
+    document.member("steps", [&](JsonWriter& json) { writeSteps(json, report.assessment.steps); });
+}
+
+} // namespace core

@@ -1,0 +1,167 @@
+#include "core/offsets/account_text.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace core {
+
+namespace {
+
+struct StateWords {
+    const char* name;
+    const char* count;
+    const char* fate; // %1 is the offset, %2 and %3 are the ends of its range
+};
+
+constexpr auto kStateWords = std::to_array<StateWords>({
+    {"deleted", CORE_TEXT("core", "%1 deleted"),
+     CORE_TEXT("core", "Offset %1 was deleted: the log no longer has offsets %2 to %3.")},
+    {"readable", CORE_TEXT("core", "%1 readable"), CORE_TEXT("core", "Offset %1 is in a valid batch.")},
+    {"present", CORE_TEXT("core", "%1 present"), CORE_TEXT("core", "Offset %1 is in a file that was not read.")},
+    {"tiered", CORE_TEXT("core", "%1 in tiered storage"),
+     CORE_TEXT("core", "Offset %1 is in tiered storage, with offsets %2 to %3.")},
+    {"compacted", CORE_TEXT("core", "%1 removed by compaction"),
+     CORE_TEXT("core", "Offset %1 was removed by log compaction.")},
+    {"given-up", CORE_TEXT("core", "%1 given up in a repair"),
+     CORE_TEXT("core", "Offset %1 was given up in a repair, with offsets %2 to %3.")},
+    {"not-sent", CORE_TEXT("core", "%1 not sent"),
+     CORE_TEXT("core", "Offset %1 is in a .log file that this copy does not include.")},
+    {"corrupt", CORE_TEXT("core", "%1 corrupt"),
+     CORE_TEXT("core", "Offset %1 is corrupt: the bytes of offsets %2 to %3 hold no valid batch.")},
+    {"missing", CORE_TEXT("core", "%1 missing"),
+     CORE_TEXT("core", "Offset %1 is missing: nothing explains why offsets %2 to %3 are gone.")},
+});
+
+struct UnlessWords {
+    const char* name;
+    const char* count;
+    const char* fate;
+};
+
+constexpr auto kUnlessWords = std::to_array<UnlessWords>({
+    {"", "", ""},
+    {"compacted", CORE_TEXT("core", "%1 missing unless compaction removed them"),
+     CORE_TEXT("core", "Offset %1 is missing, with offsets %2 to %3, unless compaction removed them.")},
+    {"not-copied", CORE_TEXT("core", "%1 missing unless this is a partial copy"),
+     CORE_TEXT("core", "Offset %1 is missing, with offsets %2 to %3, unless only the newest segments were copied or "
+                       "the topic is tiered.")},
+});
+
+const StateWords& wordsOf(OffsetState state)
+{
+    return kStateWords.at(static_cast<std::size_t>(state));
+}
+
+Text joinedSentences(const Text& first, const Text& second)
+{
+    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
+}
+
+} // namespace
+
+std::vector<SumPart> sumParts(const Account& account)
+{
+    std::map<std::pair<AccountRange::Unless, OffsetState>, SumPart> byFate;
+    const auto add = [&byFate](SumPart part) {
+        if (part.offsets > 0) {
+            SumPart& known = byFate[{part.unless, part.state}];
+            known = {part.state, part.unless, known.offsets + part.offsets, known.inferred || part.inferred};
+        }
+    };
+    for (const AccountRange& range : account.ranges) {
+        const bool isRead = range.state == OffsetState::Readable;
+        add({range.state, range.unless, range.offsets.size() - range.holes, range.inferred && !isRead});
+        add({range.holeState, AccountRange::Unless::Nothing, range.holes, range.inferred});
+    }
+    std::vector<SumPart> parts;
+    parts.reserve(byFate.size());
+    for (const auto& each : byFate) {
+        parts.push_back(each.second);
+    }
+    return parts;
+}
+
+Text partPhrase(const Account& account, const SumPart& part)
+{
+    const char* words = wordsOf(part.state).count;
+    if (part.unless != AccountRange::Unless::Nothing) {
+        words = kUnlessWords.at(static_cast<std::size_t>(part.unless)).count;
+    } else if (part.state == OffsetState::Deleted && account.byRetention) {
+        words = CORE_TEXT("core", "%1 deleted by retention");
+    }
+    const Text phrase = sentence(words, {arg::count(part.offsets)});
+    // Only a guess that excuses absent records must not pass for a fact. A finding says how sure a loss is.
+    const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
+    return part.inferred && excuses ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(phrase)}) : phrase;
+}
+
+Text sumPhrase(const Account& account)
+{
+    Text sum;
+    for (const SumPart& part : sumParts(account)) {
+        const Text words = partPhrase(account, part);
+        sum = sum.empty() ? words : sentence(CORE_TEXT("core", "%1, %2"), {arg::text(sum), arg::text(words)});
+    }
+    return sum;
+}
+
+Text sumSentence(const Account& account)
+{
+    return account.ranges.empty() ? sentence(CORE_TEXT("core", "Nothing shows that a record was ever written."))
+                                  : sentence(CORE_TEXT("core", "Offsets 0 to %1: %2."),
+                                             {arg::offset((account.end() + -1).value), arg::text(sumPhrase(account))});
+}
+
+Text fateSentence(const Account& account, Offset offset)
+{
+    const AccountRange* const range = account.at(offset);
+    if (range == nullptr) {
+        return sentence(CORE_TEXT("core", "Nothing shows that offset %1 was ever written: the next offset is %2."),
+                        {arg::offset(offset.value), arg::offset(account.end().value)});
+    }
+    const OffsetState state = range->holes > 0 ? range->holeState : range->state;
+    const char* words = wordsOf(state).fate;
+    if (range->unless != AccountRange::Unless::Nothing) {
+        words = kUnlessWords.at(static_cast<std::size_t>(range->unless)).fate;
+    } else if (range->holes > 0 && state != OffsetState::Compacted) {
+        words = CORE_TEXT("core", "Offset %1 is missing, in a segment with more gaps than Seglens lists.");
+    } else if (state == OffsetState::Deleted && account.byRetention) {
+        words = CORE_TEXT("core", "Offset %1 was deleted by retention: the log no longer has offsets %2 to %3.");
+    }
+    Text fate = sentence(words, {arg::offset(offset.value), arg::offset(range->offsets.from.value),
+                                 arg::offset((range->offsets.to + -1).value)});
+    if (range->inferred) {
+        fate = joinedSentences(fate, sentence(CORE_TEXT("core", "The files suggest this, but do not prove it.")));
+    }
+    if (range->uploaded && state != OffsetState::Tiered) {
+        fate = joinedSentences(fate, sentence(CORE_TEXT("core", "Tiered storage has them.")));
+    }
+    if (range->writtenAfter && range->writtenBefore && state >= OffsetState::GivenUp) {
+        fate = joinedSentences(
+            fate, sentence(CORE_TEXT("core", "They were written between %1 and %2."),
+                           {arg::time(range->writtenAfter->value), arg::time(range->writtenBefore->value)}));
+    }
+    return fate;
+}
+
+std::string_view offsetStateName(OffsetState state)
+{
+    return wordsOf(state).name;
+}
+
+std::string_view witnessName(Witness::Kind kind)
+{
+    constexpr std::array kNames{"next-batch",    "segment-name",    "offset-index",  "time-index",     "txn-index",
+                                "snapshot",      "emptied-segment", "cut-segment",   "high-watermark", "recovery-point",
+                                "leader-epochs", "last-upload",     "other-replica", "journal",        "cleanup-policy",
+                                "no-override",   "sequence-gap",    "null-key",      "repeated-key",   "not-cleaned"};
+    return kNames.at(static_cast<std::size_t>(kind));
+}
+
+std::string_view unlessName(AccountRange::Unless unless)
+{
+    return kUnlessWords.at(static_cast<std::size_t>(unless)).name;
+}
+
+} // namespace core

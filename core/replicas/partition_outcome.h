@@ -1,0 +1,38 @@
+#pragma once
+// What becomes of a partition's records when its brokers start, for each replica that can lead. A loss is a difference
+// within one outcome (what existed, what is intact, what a start keeps) or between those before and after a repair.
+
+#include "core/replicas/replica_model.h"
+
+namespace core {
+
+struct PartitionOutcome {
+    /// The start in which this replica is elected. The others truncate to its end.
+    struct Lead {
+        std::size_t replica = 0;
+        std::optional<Offset> cut = {}; // nothing: it reaches the end of the history
+    };
+
+    OffsetSet existed = {};   // by the files of any replica, without the gaps that their accounts explain
+    OffsetSet intact = {};    // on at least one replica
+    Offset acknowledged = {}; // the offsets below were; later ones may have been
+    Offset retainedFrom = {}; // retention has deleted the earlier offsets from some replica
+    std::vector<Lead> leads = {};
+
+    /// No start and no restore brings them back.
+    OffsetSet lost() const { return existed - intact; }
+    /// Intact offsets that at least one order of starting discards.
+    OffsetSet discardable() const;
+    /// Where the others truncate if this replica is elected; nothing if they lose nothing, or it cannot be.
+    std::optional<Offset> cutIfElected(std::size_t replica) const;
+};
+
+PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComparison& comparison);
+
+/// The offsets that were intact and no longer are, or that a start can discard only now.
+OffsetSet lossBetween(const PartitionOutcome& before, const PartitionOutcome& after);
+
+/// The offsets of the partition's history that this replica has intact.
+OffsetSet intactOffsetsOf(const ReplicaState& replica, const ReplicaNeeds& needs);
+
+} // namespace core

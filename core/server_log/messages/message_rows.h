@@ -1,0 +1,81 @@
+#pragma once
+// The tables of log messages and the fixes that they share. The first matching row wins, so a specific message must
+// come before a general one.
+
+#include "core/server_log/messages/log_messages.h"
+
+namespace core {
+
+std::span<const LogMessage> segmentMessages();
+std::span<const LogMessage> directoryMessages();
+std::span<const LogMessage> launchMessages();
+std::span<const LogMessage> writeMessages();
+std::span<const LogMessage> retentionMessages();
+std::span<const LogMessage> brokerMessages();
+std::span<const LogMessage> networkMessages();
+std::span<const LogMessage> clientMessages();
+
+/// Something that a broker does to a partition, and the findings that it can leave behind.
+struct BrokerAct {
+    std::string_view messages;
+    FindingSet leaves;
+    const char* cause; // with the name of the log
+};
+std::span<const BrokerAct> brokerActs();
+
+inline Text withFirstNumber(const char* text, TextArg (*kind)(std::int64_t), const LogValues& values)
+{
+    return values.numbers.empty() ? Text() : sentence(text, {kind(values.numbers.front())});
+}
+
+// These are concluded from the course of a log.
+extern const LogMessage kKilledInRecovery;
+extern const LogMessage kKilledInStartup;
+extern const LogMessage kKilledWhileRunning;
+extern const LogMessage kShutdownWithoutZooKeeper;
+extern const LogMessage kStoppedRepeatedly;
+extern const LogMessage kStillRecovering;
+extern const LogMessage kRestartedEmpty;
+extern const LogMessage kCreatedAnew;
+extern const LogMessage kCreatedAtStart;
+extern const LogMessage kStartedEmpty;
+extern const LogMessage kNewBrokerId;
+extern const LogMessage kVotersMissing;
+extern const LogMessage kMetadataLost;
+extern const LogMessage kDeletedWhenNew;
+extern const LogMessage kDeletedForZeroTime;
+extern const LogMessage kCauseMissing;
+extern const LogMessage kUnknownError;
+// This is concluded from the files.
+extern const LogMessage kChangedOnTheWay;
+
+inline constexpr const char* kSlowRecovery =
+    CORE_TEXT("core", "After an unclean shutdown it reads every segment behind the recovery point, with one thread for "
+                      "each log dir before Kafka 4.0.");
+inline constexpr const char* kFixRebuild = CORE_TEXT(
+    "core", "Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not "
+            "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
+inline constexpr const char* kFixRefetch = CORE_TEXT(
+    "core", "Run seglens check on all replicas. Copy the partition from one that has these offsets and all later "
+            "ones intact. Let the broker replicate it again only while another in-sync replica is the running "
+            "leader. If no replica has the records, copy the valid batches with seglens salvage, but never in the "
+            "metadata log.");
+inline constexpr const char* kFixRescue = CORE_TEXT(
+    "core", "If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
+            "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
+inline constexpr const char* kFixRepair = CORE_TEXT(
+    "core", "Stop the broker and run seglens repair on the log directory. Review the plan before you confirm it.");
+inline constexpr const char* kFixRecovery =
+    CORE_TEXT("core", "Let recovery finish, and give any probe or service timeout enough time for it. To shorten it, "
+                      "raise num.recovery.threads.per.data.dir. Never create the clean shutdown file by hand.");
+inline constexpr const char* kFixNothing = CORE_TEXT("core", "No action is needed if the broker starts afterwards.");
+inline constexpr const char* kFixCompare =
+    CORE_TEXT("core", "Compare the replicas with seglens compare before you change any of them.");
+inline constexpr const char* kFixMetadataLog =
+    CORE_TEXT("core", "Back up __cluster_metadata-0 on every controller, and run seglens check on their log dirs "
+                      "together. Do not delete it: it may be the newest copy.");
+inline constexpr const char* kFixQuorum =
+    CORE_TEXT("core", "Start a majority of the controllers and read their logs. Compare controller.quorum.voters or "
+                      "controller.quorum.bootstrap.servers with the controllers' listeners.");
+
+} // namespace core
