@@ -1,3 +1,11 @@
+// Counts the disks of a broker that are not in the case, and finds those that were replaced.
+//
+// Two sources list a broker's log dirs: log.dirs in its server.properties, by name, and since Kafka 3.7 its
+// registration in the metadata, by directory ID. The settings are preferred for the count. Each given log dir is
+//   - one that the broker registered, or its metadata.log.dir,
+//   - newly formatted: it has an ID that was not registered, or, without a registration, no checkpoint yet,
+//   - or unidentified, and then may be any of the registered ones.
+
 #include "core/case/broker_disks.h"
 
 #include <algorithm>
@@ -16,13 +24,16 @@ bool hasQuorumStateIn(const Directory& logDir)
     return file && file.value();
 }
 
-/// Nothing unless its server.properties lists each of the given log dirs, which a sample file does not.
+/// Returns how many more log dirs the broker's server.properties lists than were given. Returns nothing unless the file
+/// lists each of the given ones, which a sample file does not.
 std::optional<std::size_t> unseenBySettings(const Case& subject, const Broker& broker)
 {
-    const SettingsFile* const file = subject.evidence().propertiesOf(broker.nodeId, subject.brokers().size() == 1);
+    const SettingsFile* const file =
+        subject.evidence().propertiesOf(broker.nodeId, /*alone=*/subject.brokers().size() == 1);
     if (file == nullptr) {
         return std::nullopt;
     }
+
     const std::multiset<std::string> listed = logDirNamesIn(file->properties);
     std::multiset<std::string> given;
     for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(broker.logDirs)) {
@@ -31,101 +42,69 @@ std::optional<std::size_t> unseenBySettings(const Case& subject, const Broker& b
     return std::ranges::includes(listed, given) ? std::optional(listed.size() - given.size()) : std::nullopt;
 }
 
-/// The IDs of the log dirs with which the broker last registered, without those that have failed since.
-std::set<std::string> registeredDirectoryIds(const ClusterState& cluster, std::int32_t node)
+/// Returns the IDs of the log dirs with which the broker last registered, without those that have failed since.
+std::set<std::string> registeredDirectoryIds(const Broker& broker, const ClusterState* cluster)
 {
-    const auto own = cluster.quorum.brokers.find(node);
-    if (own == cluster.quorum.brokers.end()) {
+    if (cluster == nullptr || !broker.nodeId || !cluster->quorum.brokers.contains(*broker.nodeId)) {
         return {};
     }
-    return {own->second.logDirs.begin(), own->second.logDirs.end()};
+    const auto& ids = cluster->quorum.brokers.at(*broker.nodeId).logDirs;
+    return {ids.begin(), ids.end()};
 }
 
-std::size_t commonPrefixOf(std::string_view a, std::string_view b)
+/// Tells whether a log dir that is not among the registered ones was formatted after the broker last ran.
+bool looksNewlyFormatted(const StartIdentity& identity, bool brokerRegisteredIds)
 {
-    return static_cast<std::size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
-}
-
-/// 0: no log dir of the case has a name like the folder's. Otherwise it is higher the closer it is to the broker's.
-std::size_t closenessOf(const Case& subject, const Broker& broker, const std::string& folder)
-{
-    const std::string name = folderNameOf(folder);
-    const auto isAlike = [&name](const CaseLogDir& each) {
-        const std::string other = folderNameOf(each.directory->displayPath(""));
-        return 2 * commonPrefixOf(name, other) >= std::max(name.size(), other.size());
-    };
-    if (std::ranges::none_of(subject.logDirs(), isAlike)) {
-        return 0;
+    if (brokerRegisteredIds) {
+        return !identity.directoryId.empty();
     }
-    std::size_t common = 0;
-    for (const std::size_t i : broker.logDirs) {
-        const CaseLogDir& logDir = subject.logDirs()[i];
-        common = std::max(
-            {common, commonPrefixOf(folder, logDir.path), commonPrefixOf(folder, logDir.directory->displayPath(""))});
-    }
-    return common + 1;
-}
-
-/// ZooKeeper keeps no list of a broker's log dirs. A described replica that is in none of them shows that it has one
-/// more, unless the empty folder can as well be the only log dir of a broker that is not in the case.
-bool lacksDescribedReplica(const Case& subject, const Broker& broker)
-{
-    const auto isWhole = [&subject](const Broker& each) {
-        return each.rootFiles && each.nodeId && !subject.logDirs()[each.logDirs.front()].onlyDirs();
-    };
-    const auto isUnseen = [&subject](std::int32_t node) {
-        return std::ranges::count(subject.brokers(), std::optional(node), &Broker::nodeId) == 0;
-    };
-    const bool alone = std::ranges::count_if(subject.brokers(), isWhole) == 1;
-    bool lacks = false;
-    for (const auto& described : subject.evidence().partitions) {
-        const auto hasIt = [&](std::size_t i) {
-            const auto entry = subject.logDirs()[i].directory->find(described.first);
-            return !entry || entry.value();
-        };
-        if (!isWhole(broker) || (!alone && std::ranges::any_of(described.second.replicas, isUnseen))) {
-            return false;
-        }
-        lacks = lacks || (described.second.hasReplica(*broker.nodeId) && std::ranges::none_of(broker.logDirs, hasIt));
-    }
-    return lacks;
+    // Formatting writes meta.properties, and only a running broker writes checkpoints.
+    return identity.kraft && !identity.recoveryPoints;
 }
 
 } // namespace
 
 BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterState* cluster)
 {
-    std::set<std::string> gone = cluster != nullptr && broker.nodeId ? registeredDirectoryIds(*cluster, *broker.nodeId)
-                                                                     : std::set<std::string>();
-    const bool registered = !gone.empty();
+    std::set<std::string> idsNotFound = registeredDirectoryIds(broker, cluster);
+    const bool registeredIds = !idsNotFound.empty();
+
     BrokerDisks disks;
     std::size_t unidentified = 0;
-    bool anyHasRun = false;
+    bool anyHasCheckpoints = false;
     for (const std::size_t i : broker.logDirs) {
         const Directory& logDir = *subject.logDirs()[i].directory;
         const StartIdentity identity = identityOf(logDir, broker.settings.release);
-        // A metadata.log.dir has no checkpoints, and the broker does not register it.
-        const bool isForMetadata = !identity.recoveryPoints && hasQuorumStateIn(logDir);
-        anyHasRun = anyHasRun || identity.recoveryPoints;
+        anyHasCheckpoints = anyHasCheckpoints || identity.recoveryPoints;
         if (!identity.directoryId.empty()) {
             disks.byDirectoryId.emplace(identity.directoryId, i);
         }
-        if (gone.erase(identity.directoryId) > 0 || isForMetadata) {
+
+        // A metadata.log.dir has no checkpoints, and the broker does not register it.
+        const bool isForMetadata = !identity.recoveryPoints && hasQuorumStateIn(logDir);
+        const bool isRegistered = idsNotFound.erase(identity.directoryId) > 0;
+        if (isRegistered || isForMetadata) {
             continue;
         }
-        const bool isNew = registered ? !identity.directoryId.empty() : identity.kraft && !identity.recoveryPoints;
-        if (isNew && !broker.running) {
+
+        // Nothing can have been formatted after the last run of a broker that is running now.
+        if (looksNewlyFormatted(identity, registeredIds) && !broker.running) {
             disks.formatted.push_back(i);
         } else {
             ++unidentified;
         }
     }
-    if (!registered && !anyHasRun) { // a copy of some root files looks the same
+
+    // Absent checkpoints only count beside a log dir that has some, since a copy of a few root files lacks them too.
+    if (!registeredIds && !anyHasCheckpoints) {
         disks.formatted.clear();
     }
+
     disks.unseen = unseenBySettings(subject, broker);
-    if (!disks.unseen && registered) {
-        disks.unseen = gone.size() - std::min(gone.size(), disks.formatted.size() + unidentified);
+    if (!disks.unseen && registeredIds) {
+        // Each formatted or unidentified log dir accounts for one of the registered IDs that were not found.
+        const std::size_t accountedFor = disks.formatted.size() + unidentified;
+        disks.unseen = idsNotFound.size() - std::min(idsNotFound.size(), accountedFor);
     }
     return disks;
 }
@@ -133,8 +112,8 @@ BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterStat
 std::multiset<std::string> logDirNamesIn(const std::map<std::string, std::string>& settings)
 {
     std::multiset<std::string> names;
-    if (const auto listed = settings.find("log.dirs"); listed != settings.end()) {
-        for (const std::string_view path : piecesOf(listed->second, ",")) {
+    if (settings.contains("log.dirs")) {
+        for (const std::string_view path : piecesOf(settings.at("log.dirs"), ",")) {
             names.insert(folderNameOf(withoutBlanks(path)));
         }
     }
@@ -146,29 +125,6 @@ std::string folderNameOf(std::string_view path)
 {
     path = path.substr(0, path.find_last_not_of('/') + 1);
     return std::string(path.substr(path.rfind('/') + 1));
-}
-
-void Case::assignEmptyDirs()
-{
-    if (emptyDirs_.empty()) {
-        return;
-    }
-    std::map<Broker*, std::size_t> lacking; // how many disks
-    for (Broker& broker : brokers_) {
-        if (broker.inView && !broker.running && (broker.kraft || lacksDescribedReplica(*this, broker))) {
-            lacking[&broker] = disksOf(*this, broker, broker.cluster.get()).unseen.value_or(broker.kraft ? 0 : 1);
-        }
-    }
-    for (const std::string& folder : std::exchange(emptyDirs_, {})) {
-        Broker* owner = nullptr;
-        std::size_t closest = 0;
-        for (const auto& [broker, disks] : lacking) {
-            const std::size_t closeness = broker->emptyDisks.size() < disks ? closenessOf(*this, *broker, folder) : 0;
-            owner = closeness > closest ? broker : owner;
-            closest = std::max(closest, closeness);
-        }
-        (owner != nullptr ? owner->emptyDisks : emptyDirs_).push_back(folder);
-    }
 }
 
 } // namespace core

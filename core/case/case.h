@@ -1,12 +1,12 @@
 #pragma once
-// A case is everything that was given, recognised once:
-//   1. The inputs are taken apart into log dirs. One that is reached twice counts once.
-//   2. The log dirs are grouped into brokers by their meta.properties (core/input/brokers.h).
-//   3. Each broker gets its cluster metadata, from its own metadata log or else from a peer's, then its Kafka version
-//      and its clock. Logs and settings files, given or found beside the data, add to what the user has stated.
-//   4. An empty folder goes to the broker that lacks a disk (broker_disks.h).
-// No other code looks for the metadata log, merges settings or chooses a version. Asking about a part of the input
-// narrows what is in view; the rest stays as context, so the answer about that part does not change.
+// A case is everything that the user gave, recognised once: the log dirs, the brokers that they belong to, and the
+// evidence beside them (server logs, settings files, tool output). No other code looks for the metadata log, merges
+// settings or chooses a Kafka version. case.cpp lists the steps of opening a case, and the file that has each.
+//
+// What the user asked about is "in view". Asking about a part of the input narrows what is in view, and the rest stays
+// in the case as context, so the answer about that part does not change.
+//
+// Log dirs, brokers and inputs refer to each other by their index in Case::logDirs(), brokers() and inputs().
 
 #include "core/case/writer_version.h"
 #include "core/change/known_change.h"
@@ -19,6 +19,7 @@ namespace core {
 
 struct CaseEvidence;
 
+/// Kafka data that the user gave: a file, a partition dir, a log dir, or a set of log dirs in a folder or an archive.
 struct CaseInput {
     Opened opened;                       // if it is one member of a set of log dirs, the others are context
     std::vector<std::string> paths = {}; // as the user gave them, for commands; empty: where the data is on disk
@@ -27,7 +28,7 @@ struct CaseInput {
 /// The part of a log dir that an input asks about.
 struct CaseView {
     std::size_t input = 0;
-    std::string prefix = {};                           // of the log dir's names within that input
+    std::string prefix = {}; // the path of the log dir within that input, such as "broker-1"; empty: it is the input
     std::optional<std::vector<std::string>> dirs = {}; // partition dirs; nothing: all
     std::string file = {};                             // only this file and its segment
 };
@@ -39,21 +40,22 @@ struct ReplicaCopy {
 };
 using ReplicaCopies = std::map<std::string, std::vector<ReplicaCopy>>; // by the partition dir that they are copies of
 
+/// One log dir of a case. It is there once, however many inputs lead to it.
 struct CaseLogDir {
     std::shared_ptr<const Directory> directory;
     std::string path = {}; // within the set that it came from
     std::size_t broker = 0;
-    std::vector<CaseView> views = {};      // empty: it is only context
+    std::vector<CaseView> views = {};      // one for each input that asks about it; empty: it is only context
     std::vector<KnownChange> changes = {}; // that Seglens has made here, oldest first
     std::shared_ptr<const ReplicaCopies> copies = {};
 
-    /// The partition dirs in view; nothing: all.
+    /// Returns the partition dirs in view, or nothing if all are.
     std::optional<std::vector<std::string>> onlyDirs() const;
-    /// The first view that has this partition dir; null if there is none.
+    /// Returns the first view that has this partition dir, or null if there is none.
     const CaseView* viewOf(const std::string& dir) const;
 };
 
-/// An entry of the inventory: something that was given or found, and was not read or only in part.
+/// Something that was given or found, and was not read or only in part.
 struct Unread {
     enum class Kind : std::uint8_t {
         Data,       // it holds log dirs, or may
@@ -65,24 +67,26 @@ struct Unread {
     std::string path = {}; // if it is one of the given paths
 };
 
+/// One node of a Kafka cluster, as far as the case has its log dirs. It may also be a KRaft controller.
 struct Broker {
     std::vector<std::size_t> logDirs = {};
     std::vector<std::size_t> peerLogDirs = {}; // of the other nodes of its cluster
     std::string clusterId = {};                // empty: unknown
     std::optional<std::int32_t> nodeId = {};
     bool kraft = false;
-    bool rootFiles = false;
-    /// The log dir with which the broker began anew. These are then no part of its cluster.
+    bool rootFiles = false; // one of its log dirs has meta.properties, a checkpoint or the like, not only partitions
+    /// Set if the broker began anew with another log dir, which this names. The log dirs that it left behind are no
+    /// part of its cluster.
     std::optional<std::size_t> successor = {};
-    bool inContainer = false;
+    bool inContainer = false; // the name of its log dir ends in the ID of a container
 
     // The rest is only known for a broker that is in view.
     bool inView = false;
     bool running = false;
-    std::shared_ptr<const ClusterState> cluster = {};
-    std::optional<Error> clusterError = {}; // why its own metadata log could not be read
-    std::optional<WriterVersion> writer = {};
-    Settings settings = {}; // as given, with the Kafka version that it is judged by
+    std::shared_ptr<const ClusterState> cluster = {}; // its KRaft metadata, or else a peer's; null: there is none
+    std::optional<Error> clusterError = {};           // why its own metadata log could not be read
+    std::optional<WriterVersion> writer = {};         // the Kafka version that wrote its files
+    Settings settings = {};                           // as given, with the Kafka version that it is judged by
     /// The time that was given, or else the present for a running broker, or else when it last wrote a root file. So
     /// the answer about a copy does not change with the date.
     std::optional<TimestampMs> time = {};
@@ -90,12 +94,14 @@ struct Broker {
     /// Empty folders that are taken for disks of this broker, because it has log dirs that are not in the case.
     std::vector<std::string> emptyDisks = {};
 
+    /// Returns the settings that hold for a topic on this broker, including those in the cluster metadata.
     Settings settingsOf(const std::string& topic) const;
     Settings settingsOf(const PartitionDir& partition) const;
-    /// The time at which the ages in this partition are judged.
+    /// Returns the time at which the ages in this partition are judged.
     TimestampMs timeOf(const PartitionDir& partition) const;
 };
 
+/// A case is cheap to copy, because its directories, metadata and evidence are shared.
 class Case {
 public:
     /// `given` is what the user states: settings, version, time, kind of shutdown, topic IDs and further disks of the
@@ -111,29 +117,32 @@ public:
     const CaseEvidence& evidence() const { return *evidence_; }
     /// False if there are only logs and settings.
     bool hasData() const { return hasData_; }
+    /// Tells whether the user listed all log dirs, or some were found by searching a folder.
     LogDirOrigin origin() const { return origin_; }
     /// All paths as they were given, in their order: data, evidence and those that could not be used. For a case that
     /// did not come from openCase(), or of which the window shows a part, those of the inputs and of the evidence.
     std::vector<std::string> paths() const;
-    /// The inventory. With an entry, the case is not fully checked.
+    /// Lists what was not read. With an entry, the case is not fully checked.
     const std::vector<Unread>& unread() const { return unread_; }
     /// Empty folders beside the log dirs, which may be the lost log dirs of other brokers.
     const std::vector<std::string>& emptyDirs() const { return emptyDirs_; }
-    /// How several inputs were grouped into brokers; empty for one.
+    /// A line for the user that says how several inputs were grouped into brokers; empty for one input.
     const Text& takenAs() const { return takenAs_; }
 
-    /// The first log dir in view if `directory` is none of the case's, as for a set.
+    /// Returns the index of a log dir. If `directory` is none of the case's, as a set of log dirs is not, it returns
+    /// that of the first log dir in view.
     std::size_t indexOf(const Directory* directory = nullptr) const;
     const Broker& brokerOf(std::size_t logDir) const { return brokers_[logDirs_[logDir].broker]; }
     const Broker& brokerOf(const PartitionDir& partition) const { return brokerOf(indexOf(partition.directory.get())); }
     std::vector<std::shared_ptr<const Directory>> directoriesOf(const std::vector<std::size_t>& logDirs) const;
 
-    /// The most advanced copy of the metadata among the nodes of this broker's cluster; null if none has one.
+    /// Returns the most advanced copy of the metadata among the nodes of this broker's cluster; null if none has one.
     std::shared_ptr<const ClusterState> newestMetadata(const Broker& broker, const RunContext& context) const;
 
-    /// What the user gave, plus the context of this log dir: enough to open it as a case of its own.
+    /// Returns what the user gave, plus the settings, metadata and other disks of this log dir's broker. That is enough
+    /// to open the log dir as a case of its own.
     StartOptions contextOf(std::size_t logDir) const;
-    /// The same with the broker's clock and disk, for a prediction.
+    /// Returns the same with the broker's clock and disk, for predicting its startup.
     StartOptions startOptions(std::size_t logDir) const;
 
     /// Reads the journals in this backup folder, as openCase() does. Without that, the case knows of no change.
@@ -143,31 +152,46 @@ public:
     /// For a case that stands for `before` after these plans: takes over its changes, and adds the plans as finished.
     void assumeChanges(const Case& before, std::span<const RepairPlan> plans);
 
-    /// The same files with other statements of the user. Reads nothing.
+    // Each of the following returns a changed copy of the case.
+
+    /// The copy has other statements of the user. Nothing is read.
     Case assuming(StartOptions given) const;
     /// Only these partition dirs stay in view. They are named as in the input. A file widens to its partition.
     Case narrowedTo(const std::vector<std::string>& dirs) const;
     /// Only these log dirs stay in view, each with these partition dirs; nothing: with all that it had in view.
     Case viewing(const std::map<std::size_t, std::optional<std::vector<std::string>>>& logDirs) const;
-    /// The case that `part` would give, without reading it again: a log dir in view, or one of its partition dirs.
+    /// The copy is what opening `part` would give: a log dir in view, or one of its partition dirs. Nothing is read.
     Case showing(CaseInput part) const;
-    /// With copies of the replicas of this log dir.
+    /// The copy knows these copies of the replicas of a log dir.
     Case withCopies(std::size_t logDir, ReplicaCopies copies) const;
-    /// With these directories in the place of their log dirs. `metadataChanged`: the metadata logs are read again.
+    /// These directories replace their log dirs. With `metadataChanged`, the metadata logs are read again.
     Case afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
                       const RunContext& context) const;
-    /// With `changed` in the place of the log dir in view, and only `dirs` of it in view; empty: all.
+    /// `changed` replaces the log dir in view, and only `dirs` of it stay in view; empty: all.
     Case afterChange(std::shared_ptr<const Directory> changed, const std::vector<std::string>& dirs,
                      const RunContext& context) const;
 
 private:
-    void addInput(std::size_t input, std::map<std::string, std::size_t>& known);
+    /// The index of each log dir by a key that is equal for all paths that lead to it.
+    using LogDirsByIdentity = std::map<std::string, std::size_t>;
+
+    // In case_inputs.cpp.
     void gatherEvidence(const CaseEvidence* named, const RunContext& context);
-    void takeInventory();
+    void addLogDirsOf(std::size_t input, LogDirsByIdentity& added);
+    void addOtherDisksOfFirstBroker(LogDirsByIdentity& added);
+    void listEmptyDirs();
+    void listUnread();
+
+    // In case_brokers.cpp.
     void groupBrokers();
-    void readBroker(Broker& broker, const RunContext& context) const;
+    void readClock(std::size_t broker, const RunContext& context);
+    void settleTimesAndSettings();
+
+    // In case_metadata.cpp.
+    void readMetadataAndVersion(Broker& broker, const RunContext& context) const;
     void catchUpWithPeers(const RunContext& context);
-    void applyGiven();
+
+    // In empty_disks.cpp.
     void assignEmptyDirs();
 
     std::vector<CaseInput> inputs_;
@@ -176,7 +200,7 @@ private:
     bool hasData_ = true;
     std::vector<CaseLogDir> logDirs_;
     std::vector<Broker> brokers_;
-    std::vector<std::optional<TimestampMs>> fileTimes_; // by broker
+    std::vector<std::optional<TimestampMs>> ownTimes_; // by broker: its time if the user gives none
     LogDirOrigin origin_ = LogDirOrigin::Listed;
     std::vector<Unread> unread_;
     std::vector<std::string> emptyDirs_;
@@ -184,7 +208,7 @@ private:
     std::string backupRoot_;
 };
 
-/// A case of one log dir, or of a set of them.
+/// Makes a case of one log dir, or of a set of them.
 Case caseOf(std::shared_ptr<const Directory> logDir, StartOptions given = {}, const RunContext& context = {});
 
 } // namespace core

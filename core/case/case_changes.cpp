@@ -1,4 +1,6 @@
-// The changes that Seglens has made to the log dirs of a case.
+// Tells each log dir of a case which changes Seglens has made to it. Every change leaves a journal in the backup
+// folder, which names its log dir by the real path. The checks need these to report an interrupted change, and to stay
+// silent about a loss that the user has accepted.
 
 #include <algorithm>
 
@@ -9,31 +11,35 @@ namespace core {
 
 namespace {
 
-/// An overlay has the path of what it lies on. Empty for memory and archives.
-std::string changedPathOf(const CaseLogDir& logDir)
+/// Returns the path by which a journal would name this log dir. An overlay has the path of what it lies on. A log dir
+/// in memory or in an archive has none.
+std::string pathInJournals(const CaseLogDir& logDir)
 {
     const std::string path = logDir.directory->displayPath("");
     return path.empty() ? path : realPath(path).value_or("");
 }
 
-std::vector<std::string> changedPathsOf(const std::vector<CaseLogDir>& logDirs)
+bool concernsLogDir(const KnownChange& change, const CaseLogDir& logDir, const std::string& path)
 {
-    std::vector<std::string> paths;
-    std::ranges::transform(logDirs, std::back_inserter(paths), changedPathOf);
-    return paths;
+    if (change.logDir != path) {
+        return false;
+    }
+    // Without root files, the other folders beside a partition have nothing to do with it.
+    const auto isInView = [&logDir](const std::string& dir) { return logDir.viewOf(dir) != nullptr; };
+    return logDir.directory->hasRootFiles() || std::ranges::any_of(change.dirs, isInView);
 }
 
-void distribute(const std::vector<KnownChange>& changes, std::vector<CaseLogDir>& logDirs)
+/// Replaces the changes of each log dir by those of `changes` that concern it.
+void distributeChanges(const std::vector<KnownChange>& changes, std::vector<CaseLogDir>& logDirs)
 {
     for (CaseLogDir& logDir : logDirs) {
-        const std::string path = changes.empty() ? std::string() : changedPathOf(logDir);
-        // Without root files, the other folders beside a partition have nothing to do with it.
-        const auto isInView = [&logDir](const std::string& dir) { return logDir.viewOf(dir) != nullptr; };
         logDir.changes.clear();
-        std::ranges::copy_if(changes, std::back_inserter(logDir.changes), [&](const KnownChange& change) {
-            return change.logDir == path &&
-                   (logDir.directory->hasRootFiles() || std::ranges::any_of(change.dirs, isInView));
-        });
+        if (changes.empty()) {
+            continue; // the usual case, which need not resolve any path
+        }
+        const std::string path = pathInJournals(logDir);
+        std::ranges::copy_if(changes, std::back_inserter(logDir.changes),
+                             [&](const KnownChange& change) { return concernsLogDir(change, logDir, path); });
     }
 }
 
@@ -42,9 +48,12 @@ void distribute(const std::vector<KnownChange>& changes, std::vector<CaseLogDir>
 void Case::readChanges(const std::string& backupRoot, const RunContext& context)
 {
     backupRoot_ = backupRoot;
-    if (!backupRoot.empty()) {
-        distribute(knownChanges(changedPathsOf(logDirs_), backupRoot, context.withoutProgress()), logDirs_);
+    if (backupRoot.empty()) {
+        return;
     }
+    std::vector<std::string> paths;
+    std::ranges::transform(logDirs_, std::back_inserter(paths), pathInJournals);
+    distributeChanges(knownChanges(paths, backupRoot, context.withoutProgress()), logDirs_);
 }
 
 void Case::assumeChanges(const Case& before, std::span<const RepairPlan> plans)
@@ -59,7 +68,7 @@ void Case::assumeChanges(const Case& before, std::span<const RepairPlan> plans)
         }
     }
     backupRoot_ = before.backupRoot_;
-    distribute(changes, logDirs_);
+    distributeChanges(changes, logDirs_);
 }
 
 } // namespace core

@@ -1,3 +1,7 @@
+// A schema registry keeps its schemas in a topic (_schemas), which may lie in any log dir of the cluster. So each
+// cluster of the case gets one set of schemas over all its log dirs, and a partition is decoded with that of its own
+// cluster. The set is read on first use.
+
 #include "core/case/case_schemas.h"
 
 #include <algorithm>
@@ -9,59 +13,84 @@
 
 namespace core {
 
-CaseSchemas::CaseSchemas(const Case& of, const std::shared_ptr<const SchemaFiles>& given)
-    : firstInView_(of.logDirs().empty() ? 0 : of.indexOf())
+namespace {
+
+/// The IDs of another cluster's registry mean other schemas. A copy without a cluster ID may be of any cluster.
+std::vector<std::shared_ptr<const Directory>> logDirsOfCluster(const Case& subject, const std::string& clusterId)
 {
-    std::ranges::transform(of.logDirs(), std::back_inserter(logDirs_), &CaseLogDir::directory);
-    std::map<std::string, std::shared_ptr<const SchemaSet>> byCluster;
-    for (std::size_t i = 0; i < logDirs_.size(); ++i) {
-        const std::string& cluster = of.brokerOf(i).clusterId;
-        std::shared_ptr<const SchemaSet>& set = byCluster[cluster];
-        if (set == nullptr) {
-            // The IDs of another cluster's registry mean other schemas. A copy without an ID may be of any cluster.
-            std::vector<std::shared_ptr<const Directory>> own;
-            for (std::size_t k = 0; k < logDirs_.size(); ++k) {
-                const std::string& other = of.brokerOf(k).clusterId;
-                if (cluster.empty() || other.empty() || other == cluster) {
-                    own.push_back(logDirs_[k]);
-                }
-            }
-            set = storedSchemas(std::move(own), given);
+    std::vector<std::shared_ptr<const Directory>> logDirs;
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        const std::string& other = subject.brokerOf(i).clusterId;
+        if (clusterId.empty() || other.empty() || other == clusterId) {
+            logDirs.push_back(subject.logDirs()[i].directory);
         }
-        sets_.push_back(set);
     }
+    return logDirs;
 }
 
-SchemaDecoder CaseSchemas::decoderFor(const PartitionDir& partition, const std::stop_token& stop) const
+/// Decodes a few records at each end of the partition, only so that the decoder reads the schemas that they need.
+void decodeSampleRecords(const SchemaDecoder& decoder, const PartitionDir& partition, const RunContext& context)
 {
-    // The partition may have been opened apart from the case, or through a set of log dirs.
-    const std::string path = partition.directory->displayPath(partition.dir);
-    const auto found = std::ranges::find_if(logDirs_, [&](const std::shared_ptr<const Directory>& logDir) {
-        return logDir->displayPath(lastName(partition.dir)) == path;
-    });
-    const std::size_t logDir =
-        found == logDirs_.end() ? firstInView_ : static_cast<std::size_t>(found - logDirs_.begin());
-    const std::string topic = partition.name ? partition.name->topic : "";
-    return logDir < sets_.size() && !internalTopicOf(topic) ? SchemaDecoder(sets_[logDir], topic, stop)
-                                                            : SchemaDecoder();
-}
+    constexpr std::uint64_t kBytesAtEachEnd = 64 << 10;
+    constexpr int kRecordsAtEachEnd = 4;
 
-Result<SchemaDecoder> CaseSchemas::loadedDecoderFor(const PartitionDir& partition, const RunContext& context) const
-{
-    constexpr std::uint64_t kSampleBytes = 64 << 10;
-    const SchemaDecoder stoppable = decoderFor(partition, context.stop);
     for (const bool tail : {false, true}) {
-        int left = 4;
-        readRecordRange(partition, {.maxBytes = kSampleBytes, .tail = tail}, context,
+        int left = kRecordsAtEachEnd;
+        readRecordRange(partition, {.maxBytes = kBytesAtEachEnd, .tail = tail}, context,
                         [&](const BatchHeader& batch, const Record& record) {
-                            std::string json;
                             if (!batch.isControl()) {
-                                stoppable.appendJson(json, record, RecordPart::Key);
-                                stoppable.appendJson(json, record, RecordPart::Value);
+                                std::string discarded;
+                                decoder.appendJson(discarded, record, RecordPart::Key);
+                                decoder.appendJson(discarded, record, RecordPart::Value);
                             }
                             return --left > 0;
                         });
     }
+}
+
+} // namespace
+
+CaseSchemas::CaseSchemas(const Case& of, const std::shared_ptr<const SchemaFiles>& given)
+    : firstInView_(of.logDirs().empty() ? 0 : of.indexOf())
+{
+    std::map<std::string, std::shared_ptr<const SchemaSet>> byCluster;
+    for (std::size_t i = 0; i < of.logDirs().size(); ++i) {
+        const std::string& clusterId = of.brokerOf(i).clusterId;
+        std::shared_ptr<const SchemaSet>& set = byCluster[clusterId];
+        if (set == nullptr) {
+            set = storedSchemas(logDirsOfCluster(of, clusterId), given);
+        }
+        logDirs_.push_back(of.logDirs()[i].directory);
+        sets_.push_back(set);
+    }
+}
+
+/// Compares paths, because the partition may have been opened apart from the case, or through a set of log dirs.
+std::size_t CaseSchemas::logDirOf(const PartitionDir& partition) const
+{
+    const std::string path = partition.directory->displayPath(partition.dir);
+    for (std::size_t i = 0; i < logDirs_.size(); ++i) {
+        if (logDirs_[i]->displayPath(lastName(partition.dir)) == path) {
+            return i;
+        }
+    }
+    return firstInView_;
+}
+
+SchemaDecoder CaseSchemas::decoderFor(const PartitionDir& partition, const std::stop_token& stop) const
+{
+    // Internal topics have formats of their own (core/payload).
+    const std::string topic = partition.name ? partition.name->topic : "";
+    if (sets_.empty() || internalTopicOf(topic)) {
+        return SchemaDecoder();
+    }
+    return SchemaDecoder(sets_[logDirOf(partition)], topic, stop);
+}
+
+Result<SchemaDecoder> CaseSchemas::loadedDecoderFor(const PartitionDir& partition, const RunContext& context) const
+{
+    // Both decoders share one set of schemas. The one that is returned must not have the stop token of this job.
+    decodeSampleRecords(decoderFor(partition, context.stop), partition, context);
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "stopped"};
     }

@@ -6,17 +6,21 @@
 
 namespace core {
 
-/// Reads nothing by itself, and need not outlive its decoders. The case need not outlive it.
+/// Makes the decoders for the keys and values of a case. It reads nothing by itself, and need not outlive its decoders.
+/// The case need not outlive it.
 class CaseSchemas {
 public:
     explicit CaseSchemas(const Case& of, const std::shared_ptr<const SchemaFiles>& given = {});
 
+    /// Returns a decoder that reads the registry's topic when a record first needs it. `stop` cancels that.
     SchemaDecoder decoderFor(const PartitionDir& partition, const std::stop_token& stop = {}) const;
-    /// For a decoder that outlives the job that makes it: this job reads the registry's topic, if the first or last
-    /// records need it. Error: cancelled.
+    /// Returns a decoder that outlives the job that makes it. This job reads the registry's topic, if the first or last
+    /// records need it. The only error is that it was cancelled.
     Result<SchemaDecoder> loadedDecoderFor(const PartitionDir& partition, const RunContext& context) const;
 
 private:
+    std::size_t logDirOf(const PartitionDir& partition) const;
+
     std::vector<std::shared_ptr<const Directory>> logDirs_;
     std::vector<std::shared_ptr<const SchemaSet>> sets_; // by log dir; those of one cluster share theirs
     std::size_t firstInView_ = 0;

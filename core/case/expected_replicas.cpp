@@ -1,3 +1,9 @@
+// Finds the replicas that a broker must have and has no directory for.
+//   1. Each replica that the metadata or kafka-topics.sh assigns to the broker is looked for in its log dirs.
+//   2. For an absent one, absenceOfAssigned() decides in which log dir it belongs. That matters, because a replica on
+//      a disk that was not given is not lost, and restoring it elsewhere would give the broker a duplicate.
+//   3. Without metadata, the partitions in the high watermark checkpoints are looked for too.
+
 #include "core/case/expected_replicas.h"
 
 #include <algorithm>
@@ -10,26 +16,32 @@ namespace core {
 
 namespace {
 
+bool hasFileOfKind(const std::vector<DirEntry>& files, FileKind kind)
+{
+    return std::ranges::any_of(files, [kind](const DirEntry& file) { return parseFileName(file.name).kind == kind; });
+}
+
 ListedLogDir listingOf(const Directory& directory)
 {
     const auto root = readRoot(directory);
     Result<LogDirListing> listing = listLogDir(directory);
-    if (!root || !listing || dynamic_cast<const LoneFile*>(&directory) != nullptr) {
+    const bool isSingleFile = dynamic_cast<const LoneFile*>(&directory) != nullptr;
+    if (!root || !listing || isSingleFile) {
         return {};
     }
-    std::ranges::sort(listing.value().partitionDirs);
-    ListedLogDir listed{root.value(), std::move(listing.value().partitionDirs)};
-    if (const auto files = listed.has(kClusterMetadataDir) ? directory.names(kClusterMetadataDir) : Error{}) {
-        const auto hasFile = [&files](FileKind kind) {
-            return std::ranges::any_of(files.value(),
-                                       [kind](const DirEntry& file) { return parseFileName(file.name).kind == kind; });
-        };
-        listed.hasUnusedMetadataDir = !hasFile(FileKind::Log);
-        listed.hasQuorumState = hasFile(FileKind::QuorumState);
+
+    ListedLogDir listed{.root = root.value(), .dirs = std::move(listing.value().partitionDirs)};
+    std::ranges::sort(listed.dirs);
+    if (listed.has(kClusterMetadataDir)) {
+        if (const Result<std::vector<DirEntry>> files = directory.names(kClusterMetadataDir)) {
+            listed.hasUnusedMetadataDir = !hasFileOfKind(files.value(), FileKind::Log);
+            listed.hasQuorumState = hasFileOfKind(files.value(), FileKind::QuorumState);
+        }
     }
     return listed;
 }
 
+/// Visits each partition of the cluster, by the metadata or else by the output of kafka-topics.sh --describe.
 void forEachAssignment(const Case& subject, const ClusterState* cluster,
                        const std::function<void(const std::string& dir, const ClusterPartition&)>& visit)
 {
@@ -48,6 +60,25 @@ void forEachAssignment(const Case& subject, const ClusterState* cluster,
     }
 }
 
+/// The metadata has no directory IDs before Kafka 3.7, and has two reserved ones for a disk that it does not know.
+bool namesOneDisk(const std::string& directoryId)
+{
+    return !directoryId.empty() && directoryId != kMigratingDirectory && directoryId != kUnassignedDirectory;
+}
+
+/// A broker that has had a replica in a log dir has written its high watermark there.
+bool hasHighWatermarks(const ListedLogDir& listed)
+{
+    return !listed.root->highWatermarks.entries.empty();
+}
+
+/// Tells whether the partition dir is there with a suffix, as orders-0.ID-delete or orders-0.ID-future.
+bool hasRenamedDir(const ListedLogDir& listed, const std::string& dir)
+{
+    const auto next = std::ranges::lower_bound(listed.dirs, dir + '.');
+    return next != listed.dirs.end() && next->starts_with(dir + '.');
+}
+
 class AbsenceSearch {
 public:
     AbsenceSearch(const Case& subject, const Broker& broker, const ClusterState* cluster, const Listings& listings)
@@ -63,14 +94,18 @@ public:
     {
         found_.unused = broker_.nodeId && !broker_.running &&
                         std::ranges::all_of(broker_.logDirs, [this](std::size_t i) { return isUnused(i); });
+
         forEachAssignment(case_, cluster_, [this](const std::string& dir, const ClusterPartition& state) {
             if (state.hasReplica(broker_.nodeId.value_or(-1)) && isAbsent(dir)) {
                 addAssigned(dir, state);
             }
         });
         if (cluster_ == nullptr) {
-            std::ranges::for_each(broker_.logDirs, [this](std::size_t i) { addCheckpointed(i); });
+            for (const std::size_t logDir : broker_.logDirs) {
+                addCheckpointed(logDir);
+            }
         }
+
         for (const auto& [dir, absence] : found_.all) {
             if (absence.kind != Absence::Kind::Elsewhere) {
                 found_.logDirs.emplace(dir, absence.logDir);
@@ -80,68 +115,98 @@ public:
     }
 
 private:
+    using Kind = Absence::Kind;
+
     /// The names come from files, and must not lead out of the log dir.
     bool isAbsent(const std::string& dir) const
     {
         return dir.find('/') == std::string::npos && !hasPartition(broker_, listings_, dir);
     }
 
-    /// No broker has run on it since it was formatted, although a repair may have restored some of its replicas. A
-    /// metadata log with segments and nothing else may also be a metadata.log.dir, or all that was collected.
+    /// Tells whether the settings or the metadata list a log dir of the broker that was not given.
+    bool lacksListedDisks() const { return disks_.unseen.value_or(0) > 0; }
+
+    /// Tells whether no broker has run on the log dir since it was formatted. A repair may have restored some of its
+    /// replicas since, so partition dirs alone do not disprove that.
     bool isUnused(std::size_t logDir) const
     {
         const ListedLogDir& listed = listings_.at(logDir);
-        if (!listed.root->highWatermarks.entries.empty()) {
+        if (hasHighWatermarks(listed)) {
             return false;
         }
         if (cluster_ == nullptr) {
-            return listed.dirs.empty() || !listed.has(kClusterMetadataDir);
+            return !listed.has(kClusterMetadataDir);
         }
-        const bool isBare = listed.dirs.size() == (listed.hasUnusedMetadataDir ? 1 : 0);
-        const bool isFormatted = std::ranges::count(disks_.formatted, logDir) > 0 && !listed.hasQuorumState;
-        return disks_.unseen.value_or(0) == 0 && (isBare || isFormatted);
+        if (lacksListedDisks()) {
+            return false;
+        }
+
+        // A metadata log with segments and nothing else does not count as bare. It may also be a metadata.log.dir, or
+        // all that was collected.
+        const std::size_t dirsAfterFormatting = listed.hasUnusedMetadataDir ? 1 : 0;
+        const bool isBare = listed.dirs.size() == dirsAfterFormatting;
+        const bool isNewlyFormatted = std::ranges::count(disks_.formatted, logDir) > 0 && !listed.hasQuorumState;
+        return isBare || isNewlyFormatted;
     }
 
-    /// The log dir whose high watermark checkpoint names the partition.
-    std::optional<Absence> checkpointed(const std::string& dir) const
+    /// Returns the absence from the first log dir whose high watermark checkpoint names the partition.
+    std::optional<Absence> absenceByCheckpoint(const std::string& dir) const
     {
         const PartitionDirName name = parsePartitionDirName(dir).value_or(PartitionDirName());
         for (const std::size_t i : broker_.logDirs) {
             if (const auto watermark = listings_.at(i).root->highWatermarks.find(name.topic, name.partition)) {
-                return Absence{.logDir = i, .highWatermark = watermark};
+                return Absence{.kind = Kind::Assigned, .logDir = i, .highWatermark = watermark};
             }
         }
         return std::nullopt;
     }
 
-    /// Nothing for a replica that the broker has not created yet.
-    std::optional<Absence> placeOfAssigned(const std::string& dir, const std::string& directoryId) const
+    /// Returns the absence of a replica whose disk a newly formatted log dir has replaced.
+    Absence absenceWithReplacedDisk() const
     {
-        using Kind = Absence::Kind;
-        std::optional<Absence> named = checkpointed(dir);
-        if (const auto own = disks_.byDirectoryId.find(directoryId); own != disks_.byDirectoryId.end()) {
-            return named && named->logDir == own->second ? named : Absence{.logDir = own->second};
+        const std::size_t logDir = disks_.formatted.empty() ? broker_.logDirs.front() : disks_.formatted.front();
+        // A log dir with high watermarks has been in use, so it is no blank replacement.
+        const bool wasUsed = hasHighWatermarks(listings_.at(logDir));
+        return {.kind = wasUsed ? Kind::Assigned : Kind::WithItsDisk, .logDir = logDir};
+    }
+
+    /// Step 2. `directoryId` is the replica's log dir according to the metadata. Returns nothing for a replica that the
+    /// broker has not created yet.
+    std::optional<Absence> absenceOfAssigned(const std::string& dir, const std::string& directoryId) const
+    {
+        std::optional<Absence> byCheckpoint = absenceByCheckpoint(dir);
+
+        // The metadata names one of the given log dirs. The checkpoint of another one is then outdated.
+        if (disks_.byDirectoryId.contains(directoryId)) {
+            const std::size_t logDir = disks_.byDirectoryId.at(directoryId);
+            if (byCheckpoint && byCheckpoint->logDir == logDir) {
+                return byCheckpoint;
+            }
+            return Absence{.kind = Kind::Assigned, .logDir = logDir};
         }
-        const bool hasAllDisks = disks_.unseen.value_or(0) == 0;
-        if (found_.unused || (hasAllDisks && !named && !disks_.formatted.empty())) {
-            const std::size_t logDir = (disks_.formatted.empty() ? broker_.logDirs : disks_.formatted).front();
-            const bool wasUsed = !listings_.at(logDir).root->highWatermarks.entries.empty();
-            return Absence{wasUsed ? Kind::Assigned : Kind::WithItsDisk, logDir};
+
+        // Either all disks are new, or one is and no other can have had the replica.
+        const bool fitsNoOtherDisk = !lacksListedDisks() && !byCheckpoint;
+        if (found_.unused || (!disks_.formatted.empty() && fitsNoOtherDisk)) {
+            return absenceWithReplacedDisk();
         }
-        // The checkpoint of a disk that a replica has left names it until another one is written there.
-        if (named && (hasAllDisks || !namesOneDisk(directoryId))) {
-            return named;
+
+        // The checkpoint of a disk that a replica has left names it until another one is written there. So it does not
+        // count if the metadata names a disk, and one was not given.
+        const bool mayHaveMovedAway = lacksListedDisks() && namesOneDisk(directoryId);
+        if (byCheckpoint && !mayHaveMovedAway) {
+            return byCheckpoint;
         }
+
+        // The broker tells the controller the directory only after it has created the replica.
         if (directoryId == kUnassignedDirectory) {
             return std::nullopt;
         }
-        const bool isHere = disks_.unseen == std::size_t{0} && !mayBeOnFailedDisk(directoryId);
-        return Absence{isHere ? Kind::Assigned : Kind::Elsewhere, broker_.logDirs.front()};
-    }
 
-    static bool namesOneDisk(const std::string& directoryId)
-    {
-        return !directoryId.empty() && directoryId != kMigratingDirectory && directoryId != kUnassignedDirectory;
+        // Nothing points at a given log dir, so the replica only belongs here if there surely is no other.
+        const bool surelyHasAllDisks = disks_.unseen.has_value() && !lacksListedDisks();
+        const bool belongsHere = surelyHasAllDisks && !mayBeOnFailedDisk(directoryId);
+        return Absence{.kind = belongsHere ? Kind::Assigned : Kind::Elsewhere, .logDir = broker_.logDirs.front()};
     }
 
     /// A disk that is offline is not in the broker's registration, and can come back with its replicas.
@@ -150,14 +215,15 @@ private:
         if (cluster_ == nullptr || !namesOneDisk(directoryId)) {
             return false;
         }
-        const auto own = cluster_->quorum.brokers.find(*broker_.nodeId);
-        return own == cluster_->quorum.brokers.end() || std::ranges::count(own->second.logDirs, directoryId) == 0;
+        const auto& registrations = cluster_->quorum.brokers;
+        const std::int32_t node = *broker_.nodeId;
+        return !registrations.contains(node) || std::ranges::count(registrations.at(node).logDirs, directoryId) == 0;
     }
 
     void addAssigned(const std::string& dir, const ClusterPartition& state)
     {
         const std::int32_t node = *broker_.nodeId;
-        if (std::optional<Absence> absence = placeOfAssigned(dir, state.directoryOf(node))) {
+        if (std::optional<Absence> absence = absenceOfAssigned(dir, state.directoryOf(node))) {
             absence->others = state.replicas;
             std::erase(absence->others, node);
             absence->isBeingAdded = isStillBeingAdded(state, node);
@@ -165,21 +231,26 @@ private:
         }
     }
 
-    /// Deleting or moving a replica rewrites the recovery points, and leaves the directory under another name at first.
+    /// Step 3.
     void addCheckpointed(std::size_t logDir)
     {
         const ListedLogDir& listed = listings_.at(logDir);
         for (const PartitionOffset& entry : listed.root->highWatermarks.entries) {
             const std::string dir = entry.topic + '-' + std::to_string(entry.partition);
+            const bool hadRecords = entry.offset > Offset{0};
+            // What kafka-topics.sh has described was decided in step 1, and may have left this broker.
             const bool isDescribed = broker_.nodeId && case_.evidence().partitions.contains(dir);
-            if (entry.offset <= Offset{0} || isDescribed || !isAbsent(dir)) {
+            if (!hadRecords || isDescribed || !isAbsent(dir)) {
                 continue;
             }
-            const auto next = std::ranges::lower_bound(listed.dirs, dir + '.');
-            const bool isRenamed = next != listed.dirs.end() && next->starts_with(dir + '.');
-            const bool lingers = isRenamed || !listed.root->recoveryPoints.find(entry.topic, entry.partition);
-            found_.all.emplace(
-                dir, Absence{lingers ? Absence::Kind::Lingering : Absence::Kind::Checkpointed, logDir, entry.offset});
+
+            // Deleting or moving a replica rewrites the recovery points, and leaves the directory under another name at
+            // first. Its high watermark stays for longer.
+            const bool mayBeRemovedByBroker =
+                hasRenamedDir(listed, dir) || !listed.root->recoveryPoints.find(entry.topic, entry.partition);
+            found_.all.emplace(dir, Absence{.kind = mayBeRemovedByBroker ? Kind::Lingering : Kind::Checkpointed,
+                                            .logDir = logDir,
+                                            .highWatermark = entry.offset});
         }
     }
 
@@ -220,10 +291,10 @@ bool hasPartition(const Broker& broker, const Listings& listings, const std::str
 AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const ClusterState* cluster,
                               const Listings& listings)
 {
-    // What cannot be listed is reported as such.
-    const bool listed =
+    // A log dir that cannot be listed may have any replica, and is reported as unreadable elsewhere.
+    const bool areAllListed =
         std::ranges::all_of(broker.logDirs, [&](std::size_t i) { return listings.at(i).root != nullptr; });
-    return listed ? AbsenceSearch(subject, broker, cluster, listings).run() : AbsentReplicas();
+    return areAllListed ? AbsenceSearch(subject, broker, cluster, listings).run() : AbsentReplicas();
 }
 
 AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const ClusterState* cluster)
@@ -233,14 +304,19 @@ AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const C
 
 std::optional<Offset> loggedEndOf(const Case& subject, const Broker& broker, const std::string& dir)
 {
+    // The broker may have several log files. Find the last thing that any of them says about the replica.
     const LogMark* last = nullptr;
     for (const LogDigest& log : subject.evidence().logs) {
-        const auto marks = log.marks.find(dir);
-        if (log.nodeId == broker.nodeId && marks != log.marks.end() && !marks->second.empty() &&
-            (last == nullptr || last->at < marks->second.back().at)) {
-            last = &marks->second.back();
+        if (log.nodeId != broker.nodeId || !log.marks.contains(dir)) {
+            continue;
+        }
+        const auto& ofReplica = log.marks.at(dir);
+        if (!ofReplica.empty() && (last == nullptr || last->at < ofReplica.back().at)) {
+            last = &ofReplica.back();
         }
     }
+
+    // An earlier log end offset no longer holds once the replica was removed or created anew.
     const bool showsEnd = last != nullptr && (last->kind == RunEvent::LoadsLog || last->kind == RunEvent::ShowsLogEnd);
     return showsEnd ? std::optional(Offset{last->end}) : std::nullopt;
 }
@@ -249,7 +325,9 @@ std::map<std::int32_t, std::int64_t> replicaCounts(const Case& subject, const Cl
 {
     std::map<std::int32_t, std::int64_t> counts;
     forEachAssignment(subject, cluster, [&counts](const std::string&, const ClusterPartition& state) {
-        std::ranges::for_each(state.replicas, [&counts](std::int32_t node) { ++counts[node]; });
+        for (const std::int32_t node : state.replicas) {
+            ++counts[node];
+        }
     });
     return counts;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The replicas that a broker must have, and which of them have no directory. The witnesses, best first:
+// The replicas that a broker must have, and which of them have no directory. The sources, best first:
 //   1. the newest cluster metadata, which since Kafka 3.7 also names the log dir of each replica,
 //   2. the output of kafka-topics.sh --describe,
 //   3. the broker's checkpoint files, whose entries can outlast a deleted or moved partition.
@@ -10,10 +10,11 @@ namespace core {
 
 struct ClusterPartition;
 
+/// The root files and the names of the partition dirs of one log dir.
 struct ListedLogDir {
     std::shared_ptr<const RootState> root = {}; // null: it cannot be read, or is a single file
     std::vector<std::string> dirs = {};         // sorted
-    bool hasUnusedMetadataDir = false;          // as formatting leaves it
+    bool hasUnusedMetadataDir = false;          // __cluster_metadata-0 has no segment, as after formatting
     bool hasQuorumState = false;                // a KRaft node has run on it
 
     bool has(const std::string& dir) const;
@@ -21,7 +22,9 @@ struct ListedLogDir {
 
 using Listings = std::map<std::size_t, ListedLogDir>; // by log dir
 
+/// Lists these log dirs of the case.
 Listings listingsOf(const Case& subject, const std::vector<std::size_t>& logDirs);
+/// Tells whether any log dir of the broker has this partition dir.
 bool hasPartition(const Broker& broker, const Listings& listings, const std::string& dir);
 
 /// What the files say about a replica without a directory.
@@ -34,12 +37,13 @@ struct Absence {
         Elsewhere     // it is assigned to the broker, and may be in a log dir that was not given
     };
     Kind kind = Kind::Assigned;
-    std::size_t logDir = 0;
-    std::optional<Offset> highWatermark = {};
-    std::vector<std::int32_t> others = {}; // the other brokers that it is assigned to
-    bool isBeingAdded = false;             // by a reassignment, so it may not exist yet
+    std::size_t logDir = 0;                   // in which it belongs; for Elsewhere, the broker's first
+    std::optional<Offset> highWatermark = {}; // from the checkpoint of that log dir
+    std::vector<std::int32_t> others = {};    // the other brokers that it is assigned to
+    bool isBeingAdded = false;                // by a reassignment, so it may not exist yet
 };
 
+/// The replicas of one broker that have no directory.
 struct AbsentReplicas {
     std::map<std::string, Absence> all = {}; // by partition dir
     /// Those that belong in a given log dir, and where. Only these can be restored without making a duplicate.
@@ -47,18 +51,19 @@ struct AbsentReplicas {
     bool unused = false; // the stopped broker's log dirs are as formatting leaves them, so it lacks every replica
 };
 
-/// `listings` has at least the broker's log dirs. `cluster` may be null.
+/// Finds the replicas that the broker lacks. `listings` has at least its log dirs, and `cluster` may be null.
 AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const ClusterState* cluster,
                               const Listings& listings);
+/// Does the same, and lists the log dirs itself.
 AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const ClusterState* cluster);
 
-/// The log end offset of a replica as its broker last logged it. Nothing if no log of the case shows it.
+/// Returns the log end offset of a replica as its broker last logged it, or nothing if no log of the case shows it.
 std::optional<Offset> loggedEndOf(const Case& subject, const Broker& broker, const std::string& dir);
 
-/// How many replicas each node has, by the metadata or else by the description.
+/// Counts the replicas of each node, by the metadata or else by the output of kafka-topics.sh --describe.
 std::map<std::int32_t, std::int64_t> replicaCounts(const Case& subject, const ClusterState* cluster);
 
-/// A reassignment has chosen the node, which has not caught up yet. So it may not have created the replica.
+/// Tells whether a reassignment has chosen the node, which has not caught up yet and may not have created the replica.
 bool isStillBeingAdded(const ClusterPartition& state, std::int32_t node);
 
 } // namespace core

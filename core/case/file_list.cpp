@@ -1,3 +1,14 @@
+// Reads the two forms of a file list line by line:
+//
+//   find -ls:  1234 8 -rw-r--r-- 1 kafka kafka 5120 Mar 4 10:00 /data/orders-0/00000000000000000000.log
+//
+//   ls -lR:    /data/orders-0:
+//              total 8
+//              -rw-r--r-- 1 kafka kafka 5120 Mar 4 10:00 00000000000000000000.log
+//
+// The form of the date depends on the locale and the options. So the size is found by counting from the file mode, and
+// the name is the last word. Only what lies in a directory with the name of a partition dir is kept.
+
 #include "core/case/file_list.h"
 
 #include <algorithm>
@@ -13,31 +24,78 @@ namespace {
 constexpr std::size_t kLongestListLine = 8'192;
 constexpr std::size_t kLongestListedPath = 512;
 
+/// Recognises "-rw-r--r--" for a file, a directory or a link. An eleventh character can mark an ACL or the like.
 bool isFileMode(std::string_view word)
 {
-    return word.size() >= 10 && word.size() <= 11 && std::string_view("-dl").find(word[0]) != std::string_view::npos &&
-           word.substr(1, 9).find_first_not_of("rwxsStT-") == std::string_view::npos;
+    if (word.size() != 10 && word.size() != 11) {
+        return false;
+    }
+    const bool hasType = word.front() == '-' || word.front() == 'd' || word.front() == 'l';
+    return hasType && word.substr(1, 9).find_first_not_of("rwxsStT-") == std::string_view::npos;
 }
 
-/// `find` puts a backslash before a space in a name.
 std::vector<std::string> wordsOfListLine(std::string_view line)
 {
     std::vector<std::string> words(1);
     for (std::size_t i = 0; i < line.size(); ++i) {
-        if (line[i] != ' ' && line[i] != '\t') {
-            words.back() += line[i] == '\\' && i + 1 < line.size() ? line[++i] : line[i];
-        } else if (!words.back().empty()) {
-            words.emplace_back();
+        if (line[i] == ' ' || line[i] == '\t') {
+            if (!words.back().empty()) {
+                words.emplace_back();
+            }
+            continue;
         }
+        if (line[i] == '\\' && i + 1 < line.size()) { // `find` puts a backslash before a space in a name
+            ++i;
+        }
+        words.back() += line[i];
     }
     return words;
 }
 
-std::optional<std::uint64_t> exactSize(const std::string& word)
+/// Returns nothing for a rounded size such as "5.0K".
+std::optional<std::uint64_t> exactNumber(const std::string& word)
 {
-    std::uint64_t size = 0;
-    const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), size);
-    return error == std::errc{} && end == word.data() + word.size() ? std::optional(size) : std::nullopt;
+    std::uint64_t number = 0;
+    const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
+    return error == std::errc{} && end == word.data() + word.size() ? std::optional(number) : std::nullopt;
+}
+
+/// What one line says about a file or a directory.
+struct ListedEntry {
+    std::string name = {}; // `find` shows the whole path
+    bool isDirectory = false;
+    bool isFromFind = false;
+    std::optional<std::uint64_t> inode = {}; // only from `find`
+    std::optional<std::uint64_t> size = {};  // only of a plain file, since that of a link is the length of its target
+};
+
+/// Returns nothing if the words are not those of a line in either form.
+std::optional<ListedEntry> listedEntryOf(const std::vector<std::string>& words)
+{
+    // `find` puts the inode and the number of blocks before the mode.
+    constexpr std::size_t kModeColumnOfFind = 2;
+    // The mode is followed by links, owner, group, size, a date of at least one word, and the name.
+    constexpr std::size_t kSizeAfterMode = 4;
+    constexpr std::size_t kFewestWordsFromMode = 7;
+
+    const auto mode = std::ranges::find_if(words, isFileMode);
+    const auto linkArrow = std::find(mode, words.end(), "->");
+    const auto modeColumn = static_cast<std::size_t>(mode - words.begin());
+    const auto endColumn = static_cast<std::size_t>(linkArrow - words.begin());
+    if (modeColumn > kModeColumnOfFind || endColumn - modeColumn < kFewestWordsFromMode) {
+        return std::nullopt;
+    }
+
+    ListedEntry entry{.name = words[endColumn - 1],
+                      .isDirectory = mode->starts_with('d'),
+                      .isFromFind = modeColumn == kModeColumnOfFind};
+    if (entry.isFromFind) {
+        entry.inode = exactNumber(words.front());
+    }
+    if (mode->starts_with('-')) {
+        entry.size = exactNumber(words[modeColumn + kSizeAfterMode]);
+    }
+    return entry;
 }
 
 } // namespace
@@ -54,63 +112,80 @@ void FileListReader::feed(std::string_view block)
     }
 }
 
-PartitionOnBroker* FileListReader::partitionAt(const std::string& path)
-{
-    const std::string name = lastName(path);
-    if (entries_ > kMostEntries || path.size() > kLongestListedPath || !parsePartitionDirName(name)) {
-        return nullptr;
-    }
-    const std::size_t slash = path.rfind('/');
-    const auto [partition, isNew] =
-        list_.logDirs[slash == std::string::npos ? "" : path.substr(0, slash)].try_emplace(name);
-    entries_ += isNew ? 1 : 0;
-    return &partition->second;
-}
-
 void FileListReader::takeLine(std::string_view line)
 {
     if (line.empty() || line.starts_with("total ")) {
         return;
     }
     const std::vector<std::string> words = wordsOfListLine(line);
-    const auto mode = std::ranges::find_if(words, isFileMode);
-    if (mode == words.end() && line.ends_with(':')) {
+    const bool isHeading = line.ends_with(':') && std::ranges::none_of(words, isFileMode);
+    if (isHeading) {
         heading_ = line.substr(0, line.size() - 1);
         return;
     }
+
     ++lines_;
-    // The mode is followed by links, owner, group, size, a date in any format, the name, and the target of a link.
-    constexpr std::ptrdiff_t kSizeColumn = 4;
-    const auto end = std::find(mode, words.end(), "->");
-    if (mode - words.begin() > 2 || end - mode < kSizeColumn + 3) {
+    const std::optional<ListedEntry> entry = listedEntryOf(words);
+    if (!entry) {
         return;
     }
     ++fileLines_;
-    const std::string& shown = *std::prev(end);
-    const std::string path = shown.find('/') == std::string::npos ? joinPath(heading_, shown) : shown;
-    if (mode->front() == 'd') {
-        // Only `find` begins a line with the inode.
-        if (PartitionOnBroker* const partition = mode - words.begin() == 2 ? partitionAt(path) : nullptr) {
-            partition->inode = exactSize(words.front());
-        }
-        return;
-    }
-    if (PartitionOnBroker* const partition = partitionAt(path.substr(0, std::min(path.rfind('/'), path.size())))) {
-        const FileName name = parseFileName(lastName(path));
-        if (name.kind == FileKind::Log && name.state == FileState::Live && name.base && name.canonical) {
-            partition->logs[*name.base] = mode->front() == '-' ? exactSize(mode[kSizeColumn]) : std::nullopt;
-            ++entries_;
-        } else {
-            ++partition->otherFiles;
-            partition->hasOddLogs |=
-                lastName(path).find(".log") != std::string::npos && name.state != FileState::Deleted;
+
+    const bool isBareName = entry->name.find('/') == std::string::npos;
+    const std::string path = isBareName ? joinPath(heading_, entry->name) : entry->name;
+    if (!entry->isDirectory) {
+        takeFile(path, entry->size);
+    } else if (entry->isFromFind) {
+        // The inode later tells the listed directory itself from a copy of it (listed_files.cpp).
+        if (PartitionOnBroker* const partition = partitionAt(path)) {
+            partition->inode = entry->inode;
         }
     }
 }
 
+void FileListReader::takeFile(const std::string& path, std::optional<std::uint64_t> size)
+{
+    PartitionOnBroker* const partition = partitionAt(path.substr(0, path.rfind('/')));
+    if (partition == nullptr) {
+        return;
+    }
+
+    const std::string file = lastName(path);
+    const FileName name = parseFileName(file);
+    const bool isLiveLog = name.kind == FileKind::Log && name.state == FileState::Live;
+    if (isLiveLog && name.base && name.canonical) {
+        partition->logs[*name.base] = size;
+        ++entries_;
+        return;
+    }
+
+    ++partition->otherFiles;
+    if (file.find(".log") != std::string::npos && name.state != FileState::Deleted) {
+        partition->hasOddLogs = true;
+    }
+}
+
+/// Returns the entry for this directory, which is added if it is new. Returns null if the directory is no partition
+/// dir, or a limit is exceeded.
+PartitionOnBroker* FileListReader::partitionAt(const std::string& path)
+{
+    const std::string name = lastName(path);
+    if (entries_ > kMostEntries || path.size() > kLongestListedPath || !parsePartitionDirName(name)) {
+        return nullptr;
+    }
+
+    const std::size_t slash = path.rfind('/');
+    const std::string logDir = slash == std::string::npos ? "" : path.substr(0, slash);
+    std::map<std::string, PartitionOnBroker>& partitions = list_.logDirs[logDir];
+    if (!partitions.contains(name)) {
+        ++entries_;
+    }
+    return &partitions[name];
+}
+
 std::optional<FileList> FileListReader::finish() &&
 {
-    feed("\n");
+    feed("\n"); // the last line may lack its own
     return entries_ > kMostEntries ? std::nullopt : std::optional(std::move(list_));
 }
 

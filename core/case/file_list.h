@@ -11,15 +11,17 @@
 
 namespace core {
 
+/// What a file list shows of one partition dir.
 struct PartitionOnBroker {
     /// The size of each .log file by its base offset; nothing if the list rounds it.
     std::map<Offset, std::optional<std::uint64_t>> logs = {};
-    std::size_t otherFiles = 0;
+    std::size_t otherFiles = 0;              // indexes, snapshots and all else
     bool hasOddLogs = false;                 // such as 5-old.log, .log.swap or .log.gz, which may hold a segment
     std::optional<std::uint64_t> inode = {}; // of its directory
     friend bool operator==(const PartitionOnBroker&, const PartitionOnBroker&) = default;
 };
 
+/// The partition dirs of one file list.
 struct FileList {
     std::string folder = {}; // in which it was found; empty: it was among the paths
     /// By the path of the log dir on the broker, then by the partition dir.
@@ -32,22 +34,23 @@ public:
     static constexpr std::size_t kMostEntries = 2'000'000;
 
     void feed(std::string_view block);
-    /// Nothing if it has more than kMostEntries partitions and segments.
+    /// Returns the list, or nothing if it has more than kMostEntries partitions and segments.
     std::optional<FileList> finish() &&;
 
-    /// Most of its lines are those of a list, and one is about a partition.
+    /// Tells whether most lines of the sample are those of a list, and one is about a partition.
     static bool recognises(std::string_view sample);
 
 private:
     void takeLine(std::string_view line);
+    void takeFile(const std::string& path, std::optional<std::uint64_t> size);
     PartitionOnBroker* partitionAt(const std::string& path);
 
     FileList list_;
-    std::string line_;
-    std::string heading_; // the directory that `ls -R` is in
-    std::size_t entries_ = 0;
-    std::size_t lines_ = 0;
-    std::size_t fileLines_ = 0;
+    std::string line_;          // as far as it has been fed
+    std::string heading_;       // the directory that `ls -R` is in
+    std::size_t entries_ = 0;   // partitions and segments
+    std::size_t lines_ = 0;     // without blank ones, totals and headings
+    std::size_t fileLines_ = 0; // of those, the ones that show a file or a directory
 };
 
 } // namespace core

@@ -1,7 +1,16 @@
+// Sorts the paths that a user gave, and makes a case of them. The first of these that fits decides what a path is:
+//   1. evidence, if it is a file or a pipe with a log, settings or tool output,
+//   2. data, if Kafka's files are found at or below it,
+//   3. evidence again, if it is a folder or an archive with such files,
+//   4. an empty folder, which may be an unmounted disk,
+//   5. or else unread, with the reason. One such path does not keep the others from being checked.
+
 #include "core/case/open_case.h"
 
 #include <algorithm>
 
+#include "core/case/evidence_search.h"
+#include "core/case/read_evidence.h"
 #include "core/format/file_name.h"
 #include "core/io/text_blocks.h"
 #include "core/segment/open_input.h"
@@ -16,44 +25,41 @@ public:
     PathSorter(const OpenChoices& choices, const RunContext& context, CaseEvidence known)
         : choices_(choices)
         , context_(context)
-        , sorted_{{}, std::move(known)}
+        , sorted_{.inputs = {}, .evidence = std::move(known)}
     {
     }
 
     void add(const std::string& path)
     {
-        GivenPath given = sort(path);
+        GivenPath given = take(path);
         sorted_.evidence.given.push_back(std::move(given));
     }
 
     SortedPaths finish() &&
     {
+        // Beside data, an empty folder is not the end of a failed search, and gets a shorter reason than that has.
         for (GivenPath& given : sorted_.evidence.given) {
-            if (given.role == GivenPath::Role::EmptyFolder && !sorted_.inputs.empty()) {
+            if (given.role == Role::EmptyFolder && !sorted_.inputs.empty()) {
                 given.why = makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no Kafka data"),
                                       {arg::path(given.path)});
             }
         }
         if (choices_.asOneInput && sorted_.inputs.size() > 1) {
-            join();
+            joinIntoOneInput();
         }
         return std::move(sorted_);
     }
 
 private:
-    GivenPath sort(const std::string& path)
+    using Role = GivenPath::Role;
+
+    /// Adds what is behind the path to the inputs or the evidence, and returns what it was.
+    GivenPath take(const std::string& path)
     {
-        using Role = GivenPath::Role;
-        CaseEvidence& evidence = sorted_.evidence;
-        if (choices_.takesEvidence && path != "-" && addEvidenceFile(evidence, path, context_)) {
-            return {path, Role::Evidence};
+        if (std::optional<GivenPath> text = takeAsEvidenceText(path)) {
+            return std::move(*text);
         }
-        if (const int fd = choices_.standardInput; choices_.takesEvidence && path == "-" && fd >= 0 &&
-                                                   continuesWithText(fd, context_) &&
-                                                   !continuesWithPaste(fd, context_)) {
-            const Status added = addPipedEvidence(evidence, fd, context_);
-            return added ? GivenPath{path, Role::Evidence} : GivenPath{path, Role::Unread, added.error()};
-        }
+
         Result<Opened> input = choices_.open ? choices_.open(path) : openInput(path, context_);
         if (!input) {
             return {path, Role::Unread, input.error()};
@@ -64,33 +70,65 @@ private:
                     makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is no file of a partition or a log dir"),
                               {arg::path(path)})};
         }
-        if (opened.match != Opened::Match::Nothing) {
-            sorted_.inputs.push_back({std::move(input).value(), {path}});
-            return {path, Role::Data};
+        if (opened.match == Opened::Match::Nothing) {
+            return takeFolderWithoutData(path, opened);
         }
+        sorted_.inputs.push_back({.opened = std::move(input).value(), .paths = {path}});
+        return {path, Role::Data};
+    }
+
+    /// Step 1. Returns nothing if the path is still to be tried as data.
+    std::optional<GivenPath> takeAsEvidenceText(const std::string& path)
+    {
+        if (!choices_.takesEvidence) {
+            return std::nullopt;
+        }
+        if (path != "-") {
+            const bool added = addEvidenceFile(sorted_.evidence, path, context_);
+            return added ? std::optional(GivenPath{path, Role::Evidence}) : std::nullopt;
+        }
+
+        // Standard input can be read only once, so its first bytes decide. An archive, and bytes that were pasted as
+        // text, are data. Any other text is evidence, or else is lost.
+        const int fd = choices_.standardInput;
+        if (fd < 0 || !continuesWithText(fd, context_) || continuesWithPaste(fd, context_)) {
+            return std::nullopt;
+        }
+        const Status added = addPipedEvidence(sorted_.evidence, fd, context_);
+        return added ? GivenPath{path, Role::Evidence} : GivenPath{path, Role::Unread, added.error()};
+    }
+
+    /// Steps 3 to 5, for a folder or an archive.
+    GivenPath takeFolderWithoutData(const std::string& path, const Opened& opened)
+    {
+        CaseEvidence& evidence = sorted_.evidence;
         if (choices_.takesEvidence && opened.surroundings != nullptr) {
-            const std::uint64_t before = evidence.bytes;
+            const std::uint64_t bytesBefore = evidence.bytes;
             addEvidenceIn(evidence, *opened.surroundings, context_);
-            if (evidence.bytes > before) {
+            if (evidence.bytes > bytesBefore) {
                 evidence.paths.push_back(path);
                 return {path, Role::Evidence};
             }
         }
-        const bool empty = opened.archive == nullptr && isEmptyFolder(*diskDirectory(path, false), "");
-        return {path, empty ? Role::EmptyFolder : Role::Unread,
+
+        const bool isEmpty =
+            opened.archive == nullptr && isEmptyFolder(*diskDirectory(path, /*hasRootFiles=*/false), "");
+        return {path, isEmpty ? Role::EmptyFolder : Role::Unread,
                 makeError(Errc::Unsupported, CORE_TEXT("core", "%1"), {arg::text(opened.takenAs)})};
     }
 
-    void join()
+    void joinIntoOneInput()
     {
-        addEvidenceAround(sorted_.evidence, sorted_.inputs, context_); // the set no longer knows those folders
+        // The joined input no longer knows the folders in which the data was found, so they are searched now.
+        addEvidenceAround(sorted_.evidence, sorted_.inputs, context_);
+
         std::vector<std::pair<std::string, Opened>> parts;
         std::vector<std::string> paths;
         for (const CaseInput& input : sorted_.inputs) {
             parts.emplace_back(input.paths.front(), input.opened);
             paths.push_back(input.paths.front());
         }
-        sorted_.inputs = {{joinInputs(parts), std::move(paths)}};
+        sorted_.inputs = {{.opened = joinInputs(parts), .paths = std::move(paths)}};
     }
 
     const OpenChoices& choices_;
@@ -118,7 +156,8 @@ Case openCase(const std::vector<std::string>& paths, StartOptions given, const R
 
 Case openCase(SortedPaths sorted, StartOptions given, const std::string& backupRoot, const RunContext& context)
 {
-    return withBackupRoot({std::move(sorted.inputs), std::move(given), context, &sorted.evidence}, backupRoot, context);
+    Case opened(std::move(sorted.inputs), std::move(given), context, &sorted.evidence);
+    return withBackupRoot(std::move(opened), backupRoot, context);
 }
 
 Case withBackupRoot(Case subject, const std::string& backupRoot, const RunContext& context)

@@ -6,23 +6,34 @@ namespace core {
 
 std::string optionWords(const std::string& name, const std::string& value)
 {
-    return value.empty() ? "" : " --" + name + (value.starts_with('-') ? "=" : " ") + shellWord(value);
+    if (value.empty()) {
+        return "";
+    }
+    // After a blank, a value that begins with a dash would be taken for the next option.
+    const char* const separator = value.starts_with('-') ? "=" : " ";
+    return " --" + name + separator + shellWord(value);
 }
 
 std::string settingWords(const Settings& settings)
 {
-    std::string broker;
-    std::string topic; // these hold the effective values, and the last option wins
-    for (const std::string& file : settings.files) {
-        broker += optionWords("config-file", file);
+    std::string words;
+    if (settings.isReleaseGiven()) {
+        words += optionWords("release", releaseText(settings.release));
     }
+    for (const std::string& file : settings.files) {
+        words += optionWords("config-file", file);
+    }
+
+    // The last option wins. Settings under a topic's name hold the effective values, so they follow the broker's.
+    std::string ofBroker;
+    std::string ofTopic;
     for (const auto& [name, value] : settings.given) {
         if (settings.sourceOf(name) == SettingSource::Given) {
-            std::string& words = isBrokerSettingName(name) ? broker : topic;
-            words += optionWords("config", std::string(name).append("=").append(value));
+            std::string& group = isBrokerSettingName(name) ? ofBroker : ofTopic;
+            group += optionWords("config", std::string(name).append("=").append(value));
         }
     }
-    return optionWords("release", settings.isReleaseGiven() ? releaseText(settings.release) : "") + broker + topic;
+    return words + ofBroker + ofTopic;
 }
 
 } // namespace core

@@ -1,14 +1,16 @@
 #pragma once
-// Options for the commands of Seglens that it prints, quoted for a shell. Each begins with a space.
+// Options for the commands that Seglens prints for the user to run, quoted for a shell. Each begins with a space, so
+// that they can be appended to a command.
 
 #include "core/case/case.h"
 
 namespace core {
 
-/// Empty without a value.
+/// Returns " --name value", or an empty string if there is no value.
 std::string optionWords(const std::string& name, const std::string& value);
 
-/// --release, --config and --config-file for what the user gave: a command reads the cluster metadata itself.
+/// Returns --release, --config and --config-file for what the user gave. Settings from the cluster metadata are left
+/// out, because the command reads that itself.
 std::string settingWords(const Settings& settings);
 
 } // namespace core

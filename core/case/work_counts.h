@@ -1,5 +1,6 @@
 #pragma once
-// How often this process has done the two expensive things, so that tests can hold the programs to once.
+// Counts how often this process has opened a case and assessed one. Both are expensive, and tests read the counts to
+// make sure that a command or the window does each only once.
 
 #include <atomic>
 #include <cstddef>

@@ -1,5 +1,12 @@
-// A KRaft node states its version when it registers. In ZooKeeper mode nothing does, so the version is bounded by the
-// files that each newer version would have added.
+// A KRaft node states its version when it registers. In ZooKeeper mode nothing does, so the version is bounded by what
+// each newer version would have added to the files:
+//
+//   0.10.1  time indexes
+//   0.11    leader epoch checkpoints, the log start offset checkpoint, and message format 2
+//   2.4     cluster.id in meta.properties
+//   2.8     partition.metadata, although a broker of 2.8 can still be without it
+//   3.7     directory.id in meta.properties, and content in the clean shutdown file
+//   4.0     has no ZooKeeper mode
 
 #include "core/case/writer_version.h"
 
@@ -14,89 +21,144 @@ namespace core {
 
 namespace {
 
-/// A broker adds these files to all its partitions, so a few of them tell.
+using BrokerLogDirs = std::vector<std::shared_ptr<const Directory>>;
+
+/// A broker adds its version's files to all its partitions, so a few of them tell.
 constexpr std::size_t kSampledPartitions = 200;
 
+/// Which kinds of files the log dirs of a broker have.
 struct FilesSeen {
     bool segments = false;
     bool offsetIndexes = false;
-    bool timeIndexes = false; // since 0.10.1
-    bool since011 = false;    // leader epochs, log start offsets or message format 2
-    bool topicIds = false;    // since 2.8
+    bool timeIndexes = false;
+    bool since011 = false; // anything that came with Kafka 0.11 or later
+    bool topicIds = false; // partition.metadata
 
-    void add(const std::shared_ptr<const Directory>& logDir)
+    void addLogDir(const std::shared_ptr<const Directory>& logDir)
     {
         since011 = since011 || logDir->open(kLogStartFile);
         const Result<std::vector<DirEntry>> entries = logDir->names("");
         if (!entries) {
             return;
         }
-        const auto root = std::make_shared<const RootState>();
+
+        const auto noRootFiles = std::make_shared<const RootState>(); // the checkpoints need not be read for this
         std::size_t sampled = 0;
         for (const DirEntry& entry : entries.value()) {
-            if (entry.kind == EntryKind::Directory && !topicIds && sampled++ < kSampledPartitions) {
-                if (const Result<PartitionDir> partition = glancePartition(logDir, entry.name, root)) {
-                    add(partition.value());
-                }
+            // Topic IDs are the newest thing that a partition can show.
+            if (topicIds || sampled == kSampledPartitions) {
+                break;
+            }
+            if (entry.kind != EntryKind::Directory) {
+                continue;
+            }
+            ++sampled;
+            if (const Result<PartitionDir> partition = glancePartition(logDir, entry.name, noRootFiles)) {
+                addPartition(partition.value());
             }
         }
     }
 
-    void add(const PartitionDir& partition)
+    void addPartition(const PartitionDir& partition)
     {
         topicIds = topicIds || partition.metadata;
         since011 = since011 || partition.leaderEpochs || topicIds;
         if (partition.segments.empty()) {
             return;
         }
+
+        // The active segment is the one that the last version has written to.
         const Segment& active = partition.segments.back();
         segments = true;
         offsetIndexes = offsetIndexes || active.index;
         timeIndexes = timeIndexes || active.timeIndex;
-        const std::optional<BatchHeader> first = since011 ? std::nullopt : glanceSegment(partition, active).firstBatch;
-        since011 = since011 || (first && !first->isLegacy());
+        if (!since011) {
+            const std::optional<BatchHeader> first = glanceSegment(partition, active).firstBatch;
+            since011 = first && !first->isLegacy();
+        }
     }
 };
 
-std::optional<WriterVersion> atMost(const char* line)
+WriterVersion atMost(const char* version)
 {
-    return WriterVersion{parseRelease(line).value_or(kNewestRelease)};
+    return {.release = parseRelease(version).value_or(kNewestRelease), .exact = false};
 }
 
-std::optional<WriterVersion> zooKeeperWriter(const std::vector<std::shared_ptr<const Directory>>& logDirs,
-                                             const StartIdentity& identity)
+bool hasCleanShutdownFileWithContent(const std::shared_ptr<const Directory>& logDir)
 {
+    const Result<FileContent> file = logDir->open(kCleanShutdownFile);
+    return file && file.value().size() > 0;
+}
+
+std::optional<WriterVersion> zooKeeperWriter(const BrokerLogDirs& logDirs, const StartIdentity& identity)
+{
+    // Without a node ID, only a log dir that has run without any meta.properties counts, as under the oldest versions.
+    const bool ranWithoutMetaProperties = identity.file == StartIdentity::File::Absent && identity.recoveryPoints;
+    if (!identity.nodeId && !ranWithoutMetaProperties) {
+        return std::nullopt;
+    }
+
     FilesSeen seen;
-    std::ranges::for_each(logDirs, [&seen](const auto& logDir) { seen.add(logDir); });
+    for (const std::shared_ptr<const Directory>& logDir : logDirs) {
+        seen.addLogDir(logDir);
+    }
+
     if (seen.segments && !seen.since011 && !identity.hasClusterId) {
+        // Absent time indexes only count beside offset indexes, since all indexes may have been deleted or left out.
         return atMost(seen.offsetIndexes && !seen.timeIndexes ? "0.10.0" : "0.10");
     }
     if (identity.file != StartIdentity::File::Read) {
-        return std::nullopt; // more likely lost than never written
+        return std::nullopt; // with newer files, meta.properties was more likely lost than never written
     }
     if (!identity.hasClusterId) {
         return atMost("2.3");
     }
-    const bool markerHasContent = std::ranges::any_of(logDirs, [](const auto& logDir) { // since 3.7
-        const Result<FileContent> marker = logDir->open(kCleanShutdownFile);
-        return marker && marker.value().size() > 0;
-    });
-    const bool old = seen.segments && !seen.topicIds && !markerHasContent && identity.directoryId.empty();
-    return atMost(old ? "2.8" : "3.9");
+
+    const bool since37 = std::ranges::any_of(logDirs, hasCleanShutdownFileWithContent) || !identity.directoryId.empty();
+    const bool lacksTopicIds = seen.segments && !seen.topicIds;
+    return atMost(lacksTopicIds && !since37 ? "2.8" : "3.9");
 }
 
 /// A node registers with the newest metadata.version that its Kafka version supports.
 std::optional<WriterVersion> registeredWriter(const ClusterState& cluster, std::int32_t node)
 {
-    const auto level = cluster.features.find(kMetadataVersion);
-    for (const auto* const nodes : {&cluster.quorum.brokers, &cluster.quorum.controllers}) {
-        const auto own = nodes->find(node);
-        if (own == nodes->end() || level == cluster.features.end() || own->second.newestLevel < level->second) {
+    const auto feature = cluster.features.find(kMetadataVersion);
+    if (feature == cluster.features.end()) {
+        return std::nullopt;
+    }
+    const auto& [featureName, levelInUse] = *feature;
+
+    for (const auto* const registrations : {&cluster.quorum.brokers, &cluster.quorum.controllers}) {
+        if (!registrations->contains(node)) {
             continue;
         }
-        if (const std::optional<Release> release = firstReleaseWithLevel(own->second.newestLevel)) {
-            return WriterVersion{std::min(*release, kNewestRelease), true};
+        // No node can run below the level that the cluster uses, so such a registration does not show its version.
+        const auto newestLevel = registrations->at(node).newestLevel;
+        if (newestLevel < levelInUse) {
+            continue;
         }
+        if (const std::optional<Release> release = firstReleaseWithLevel(newestLevel)) {
+            return WriterVersion{.release = std::min(*release, kNewestRelease), .exact = true};
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<WriterVersion> kraftWriter(const StartIdentity& identity, const ClusterState* cluster)
+{
+    if (cluster == nullptr || !identity.nodeId) {
+        return std::nullopt;
+    }
+    if (const std::optional<WriterVersion> registered = registeredWriter(*cluster, *identity.nodeId)) {
+        return registered;
+    }
+
+    // Since 3.7, formatting and every startup add a directory.id.
+    const WriterVersion before37 = atMost("3.6");
+    const std::optional<RequiredRelease> required = requiredRelease(cluster);
+    const bool metadataAllowsThat = !required || required->release <= before37.release;
+    if (identity.kraft && identity.directoryId.empty() && metadataAllowsThat) {
+        return before37;
     }
     return std::nullopt;
 }
@@ -106,34 +168,24 @@ std::optional<WriterVersion> registeredWriter(const ClusterState& cluster, std::
 std::optional<WriterVersion> writerVersionOf(const std::vector<std::shared_ptr<const Directory>>& logDirs,
                                              const ClusterState* cluster)
 {
+    // The first log dir whose meta.properties has a node ID speaks for the broker, or else the last one.
     std::optional<StartIdentity> identity;
     bool kraft = cluster != nullptr;
     for (const std::shared_ptr<const Directory>& logDir : logDirs) {
-        if (logDir->hasRootFiles()) {
-            const StartIdentity own = identityOf(*logDir, kNewestRelease);
-            kraft = kraft || own.kraft || own.metadataLog;
-            identity = identity && identity->nodeId ? identity : own;
+        if (!logDir->hasRootFiles()) {
+            continue;
+        }
+        const StartIdentity own = identityOf(*logDir, kNewestRelease);
+        kraft = kraft || own.kraft || own.metadataLog;
+        if (!identity || !identity->nodeId) {
+            identity = own;
         }
     }
+
     if (!identity) {
         return std::nullopt;
     }
-    if (!kraft) {
-        const bool unnamed = identity->file == StartIdentity::File::Absent && identity->recoveryPoints;
-        return identity->nodeId || unnamed ? zooKeeperWriter(logDirs, *identity) : std::nullopt;
-    }
-    if (cluster == nullptr || !identity->nodeId) {
-        return std::nullopt;
-    }
-    if (const std::optional<WriterVersion> registered = registeredWriter(*cluster, *identity->nodeId)) {
-        return registered;
-    }
-    // Since 3.7, formatting and every startup add a directory.id.
-    const std::optional<RequiredRelease> required = requiredRelease(cluster);
-    const std::optional<WriterVersion> bound = atMost("3.6");
-    return identity->kraft && identity->directoryId.empty() && (!required || required->release <= bound->release)
-               ? bound
-               : std::nullopt;
+    return kraft ? kraftWriter(*identity, cluster) : zooKeeperWriter(logDirs, *identity);
 }
 
 } // namespace core

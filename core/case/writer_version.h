@@ -12,12 +12,14 @@ namespace core {
 
 struct ClusterState;
 
+/// The Kafka version that the files of a broker show.
 struct WriterVersion {
     Release release = {};
     bool exact = false; // otherwise it is the newest version that fits the files
 };
 
-/// Nothing if the files neither show the version nor exclude the newest one. `cluster` may be null.
+/// Returns nothing if the files neither show the version nor exclude the newest one. `logDirs` are those of one broker,
+/// and `cluster` is its metadata or null.
 std::optional<WriterVersion> writerVersionOf(const std::vector<std::shared_ptr<const Directory>>& logDirs,
                                              const ClusterState* cluster);
 

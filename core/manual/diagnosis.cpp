@@ -6,10 +6,11 @@
 
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
-#include "core/case/case_evidence.h"
+#include "core/case/read_evidence.h"
 #include "core/manual/reference.h"
 #include "core/report/ticket/markup.h"
 #include "core/server_log/messages/message_rows.h"
+#include "core/server_log/quote_text.h"
 
 namespace core {
 
@@ -146,18 +147,18 @@ std::string pathMarkdown(const std::string& dir, const std::string& file)
 }
 
 /// Null for a message that did not decide how a run ended.
-const char* standingSentence(Standing standing)
+const char* failureSentence(MessageRole role)
 {
-    switch (standing) {
-    case Standing::EndedStart:
+    switch (role) {
+    case MessageRole::EndedStart:
         return CORE_TEXT("core", "This is why the last start failed.");
-    case Standing::DelaysStart:
+    case MessageRole::DelaysStart:
         return CORE_TEXT("core", "This is why the broker does not become ready.");
-    case Standing::EndedRun:
+    case MessageRole::EndedRun:
         return CORE_TEXT("core", "This is why the broker stopped.");
-    case Standing::TookDirOffline:
+    case MessageRole::TookDirOffline:
         return CORE_TEXT("core", "This took a log dir offline.");
-    case Standing::EndedEarlierRun:
+    case MessageRole::EndedEarlierRun:
         return CORE_TEXT("core", "This ended an earlier run.");
     default:
         return nullptr;
@@ -179,8 +180,8 @@ std::string occurrenceMarkdown(const LogMatch& match, bool alone, const Translat
         out += text.empty() ? "" : (out.empty() ? "" : " ") + markdownEscaped(translate(text));
     };
     const bool pasted = match.last.source.empty();
-    if (const char* const standing = standingSentence(match.standing)) {
-        add(sentence(standing));
+    if (const char* const failure = failureSentence(match.role)) {
+        add(sentence(failure));
     }
     if (match.count > 1 || (pasted && (match.firstLine > 1 || !alone))) {
         add(timesLogged(match));
@@ -342,21 +343,20 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
 std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const Diagnosis> diagnoses,
                             const Translate& translate, const std::function<std::string(std::size_t)>& nextStep)
 {
-    const bool failed =
-        std::ranges::any_of(matches, [](const LogMatch& each) { return standingSentence(each.standing); });
+    const bool failed = std::ranges::any_of(matches, [](const LogMatch& each) { return failureSentence(each.role); });
     std::string out;
     std::string unknown;
     std::string earlier;
     for (const LogMatch& match : matches) {
         const std::string title = markdownEscaped(translate(sentence(match.message->title)));
-        if (!isKnown(match) && standingSentence(match.standing) == nullptr) {
+        if (!isKnown(match) && failureSentence(match.role) == nullptr) {
             unknown += "- " + std::string(withoutBlanks(occurrenceMarkdown(match, false, translate))) + '\n';
             continue;
         }
-        const bool over = match.standing == Standing::Past;
-        const bool passing = over && match.message->course == Course::Transient && matches.size() > 1;
+        const bool over = match.role == MessageRole::Past;
+        const bool passing = over && match.message->runEffect == RunEffect::Transient && matches.size() > 1;
         if ((passing || (failed && (over || match.last.level == LogLevel::Info))) &&
-            standingSentence(match.standing) == nullptr) {
+            failureSentence(match.role) == nullptr) {
             earlier += fmt::format("- {} (`{}`). {}\n", title, match.message->id, translate(timesLogged(match)));
             continue;
         }

@@ -7,17 +7,20 @@
 
 namespace core {
 
-/// Such a log is held in memory to be turned round.
+/// A log with the newest line first is held in memory to be turned round, so only this much of it is read.
 inline constexpr std::size_t kMostReversedBytes = std::size_t{16} << 20;
 
-/// Whether the times in this start of a log run backwards. A few do in any log, and so do logs joined with cat.
+/// Tells whether the times in this start of a log run backwards throughout.
 bool isNewestFirst(std::string_view start);
 
+/// A line with its number in the file, by which a finding refers to it.
 struct NumberedLine {
     std::string_view text;
-    std::int64_t number = 0; // in the file, from 1
+    std::int64_t number = 0; // from 1
 };
-/// The lines as they were logged. A stack trace may be reversed with the rest, or follow its line as usual.
+
+/// Returns the lines of a log with the newest line first in the order in which they were logged. Its stack traces may
+/// be reversed with the rest, or follow their lines as usual.
 std::vector<NumberedLine> inLoggedOrder(std::string_view text);
 
 } // namespace core

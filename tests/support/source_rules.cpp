@@ -32,7 +32,7 @@ const std::vector<std::vector<std::string_view>> kLayers = {
     {"core/start"},
     {"core/insight", "core/change"},
     {"core/health/catalogue"},
-    {"core/server_log/messages"},
+    {"core/server_log/lines", "core/server_log/messages"},
     {"core/settings"},
     {"core/server_log"},
     {"core/case"},

@@ -5,7 +5,7 @@
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
-#include "core/case/case_evidence.h"
+#include "core/case/read_evidence.h"
 #include "core/health/repair_command.h"
 #include "core/io/path_status.h"
 #include "core/manual/diagnosis.h"
@@ -14,6 +14,7 @@
 #include "core/report/tables/finding_rows.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/ticket/markup.h"
+#include "core/server_log/quote_text.h"
 
 namespace app {
 
@@ -216,7 +217,7 @@ private:
                 json.member("count", match.count);
                 json.member("firstLine", match.firstLine);
                 json.member("morePlaces", match.morePlaces);
-                json.member("endedRun", match.standing <= core::Standing::EndedRun);
+                json.member("endedRun", core::keptBrokerDown(match.role));
                 json.member("detail", core::english(core::detailOf(match, match.last)));
             });
         }

@@ -6,6 +6,8 @@
 #include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
 #include "core/io/path.h"
+#include "core/server_log/lines/safe_quote.h"
+#include "core/server_log/quote_text.h"
 
 namespace core {
 

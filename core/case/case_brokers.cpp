@@ -1,0 +1,180 @@
+// The brokers of a case (case.cpp): which log dirs each has, what time it is for it, and which settings it has.
+//
+// Log dirs are grouped by the IDs in their meta.properties (core/input/brokers.h). A server.properties can then join
+// groups, because a disk with a wrong cluster ID looks like a broker of another cluster.
+//
+// A setting is taken from the user's options, or else from a settings file, or else from the server log. The Kafka
+// version is taken from the user's options, or else from the server log, or else from the files.
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/case/broker_disks.h"
+#include "core/case/case.h"
+#include "core/case/case_evidence.h"
+#include "core/input/frozen_dir.h"
+
+namespace core {
+
+namespace {
+
+std::optional<std::int32_t> parsedNodeId(const std::string& text)
+{
+    std::int32_t id = 0;
+    const bool parsed = std::from_chars(text.data(), text.data() + text.size(), id).ec == std::errc{};
+    return parsed ? std::optional(id) : std::nullopt;
+}
+
+/// Joins groups of different clusters into one broker if they have the node ID of this server.properties, and its
+/// log.dirs lists them together.
+void joinByLogDirsSetting(std::vector<BrokerDirs>& groups, const std::vector<CaseLogDir>& logDirs,
+                          const SettingsFile& file)
+{
+    if (!file.nodeId) {
+        return;
+    }
+    std::multiset<std::string> listedNames = logDirNamesIn(file.properties);
+    const auto nameOf = [&logDirs](std::size_t i) { return folderNameOf(logDirs[i].directory->displayPath("")); };
+    // A name that is listed twice, as in /disk1/data and /disk2/data, does not tell which log dir is meant.
+    const auto isListedOnce = [&](std::size_t i) { return listedNames.count(nameOf(i)) == 1; };
+    const auto isOfThisFile = [&](const BrokerDirs& group) {
+        const bool isThisNode = group.nodeId == std::to_string(*file.nodeId) && !group.successor;
+        return isThisNode && std::ranges::all_of(group.logDirs, isListedOnce);
+    };
+
+    const auto first = std::ranges::find_if(groups, isOfThisFile);
+    if (first == groups.end()) {
+        return;
+    }
+
+    // A log dir with the same name in the copy of another cluster is no second disk.
+    for (const std::size_t i : first->logDirs) {
+        listedNames.erase(nameOf(i));
+    }
+
+    for (auto other = std::next(first); other != groups.end();) {
+        if (other->clusterId != first->clusterId && isOfThisFile(*other)) {
+            first->mixedClusters = true;
+            std::ranges::copy(other->logDirs, std::back_inserter(first->logDirs));
+            other = groups.erase(other);
+        } else {
+            ++other;
+        }
+    }
+}
+
+/// Returns when a checkpoint or another root file was last written, which a broker does for as long as it runs.
+std::optional<TimestampMs> newestRootFileTime(const Directory& logDir)
+{
+    if (!logDir.hasRootFiles()) {
+        return std::nullopt;
+    }
+    const Result<std::vector<DirEntry>> entries = logDir.names("");
+    if (!entries) {
+        return std::nullopt;
+    }
+
+    std::optional<TimestampMs> newest;
+    for (const DirEntry& entry : entries.value()) {
+        if (entry.kind != EntryKind::File || !isRootFile(parseFileName(entry.name).kind)) {
+            continue;
+        }
+        // names() leaves out the times, which would cost a system call for every partition.
+        if (const auto found = logDir.find(entry.name); found && found.value()) {
+            newest = std::max(newest, std::optional(TimestampMs{found.value()->mtimeMs}));
+        }
+    }
+    return newest;
+}
+
+/// Chooses the Kafka version that wrote the files, or else the newest, unless the user or a server log has named one.
+void chooseKafkaVersion(Settings& settings, const std::optional<WriterVersion>& writer)
+{
+    const bool isFromServerLog = settings.releaseSource == SettingSource::BrokerFile;
+    if (settings.isReleaseGiven() || isFromServerLog) {
+        return;
+    }
+    if (writer) {
+        settings.release = writer->release;
+        settings.releaseSource = SettingSource::ClusterMetadata;
+    } else {
+        settings.release = kNewestRelease;
+        settings.releaseSource = SettingSource::Default;
+    }
+}
+
+} // namespace
+
+void Case::groupBrokers()
+{
+    std::vector<std::shared_ptr<const Directory>> directories;
+    std::ranges::transform(logDirs_, std::back_inserter(directories), &CaseLogDir::directory);
+    std::vector<BrokerDirs> groups = groupByBroker(directories, origin_);
+
+    const std::size_t groupsByIds = groups.size();
+    for (const SettingsFile& file : evidence_->settings) {
+        joinByLogDirsSetting(groups, logDirs_, file);
+    }
+    // A single input has its own line about its brokers, which was written without the settings.
+    if (groups.size() < groupsByIds && inputs_.size() == 1) {
+        inputs_.front().opened.takenAs = describeBrokers(groups);
+    }
+
+    for (const BrokerDirs& group : groups) {
+        Broker broker{.logDirs = group.logDirs,
+                      .peerLogDirs = peerLogDirs(groups, group),
+                      .clusterId = group.successor ? "" : group.clusterId,
+                      .nodeId = parsedNodeId(group.nodeId),
+                      .kraft = group.kraft,
+                      .successor = group.successor,
+                      .inContainer = !group.container.empty()};
+        for (const std::size_t i : group.logDirs) {
+            logDirs_[i].broker = brokers_.size();
+            broker.rootFiles = broker.rootFiles || logDirs_[i].directory->hasRootFiles();
+            broker.inView = broker.inView || !logDirs_[i].views.empty();
+        }
+        brokers_.push_back(std::move(broker));
+    }
+
+    // Without any root files there were no IDs to group by, and so there is nothing to tell.
+    if (inputs_.size() > 1 && logDirs_.size() > 1 && std::ranges::any_of(brokers_, &Broker::rootFiles)) {
+        takenAs_ = describeBrokers(groups);
+    }
+}
+
+/// Finds out whether the broker is running. Its time is then the present, and otherwise when it last ran.
+void Case::readClock(std::size_t broker, const RunContext& context)
+{
+    bool running = false;
+    std::optional<TimestampMs> lastWrite;
+    for (const std::size_t i : brokers_[broker].logDirs) {
+        running = running || hasRunningBroker(*logDirs_[i].directory);
+        lastWrite = std::max(lastWrite, newestRootFileTime(*logDirs_[i].directory));
+    }
+    brokers_[broker].running = running;
+    ownTimes_[broker] = running ? context.clock() : lastWrite;
+}
+
+/// Reads nothing and starts from given_, so it can be called again when the user's statements or the metadata change.
+void Case::settleTimesAndSettings()
+{
+    for (std::size_t i = 0; i < brokers_.size(); ++i) {
+        Broker& broker = brokers_[i];
+        broker.timeGiven = given_.now.has_value();
+        broker.time = given_.now ? given_.now : ownTimes_[i];
+
+        broker.settings = given_.settings;
+        if (broker.inView) {
+            evidence_->addSettings(broker.settings, broker.nodeId, /*alone=*/brokers_.size() == 1);
+        }
+        chooseKafkaVersion(broker.settings, broker.writer);
+
+        // One server.properties may stand for all brokers, and its ID would be wrong for all but one of them.
+        if (brokers_.size() > 1) {
+            broker.settings.given.erase("node.id");
+            broker.settings.given.erase("broker.id");
+        }
+    }
+}
+
+} // namespace core

@@ -1,0 +1,154 @@
+// The last step of opening a case (case.cpp): decides whose the empty folders beside the log dirs are. A disk that is
+// not mounted, or was replaced, leaves an empty folder, and nothing in it names its broker.
+//   1. For each stopped broker in view, count the disks that it should have and that are not in the case.
+//   2. Give each folder that is named like a log dir to the broker that still lacks a disk and whose paths are most
+//      like the folder's.
+// A folder that no broker takes stays in Case::emptyDirs(). It may be all that is left of another broker.
+
+#include <algorithm>
+
+#include "core/case/broker_disks.h"
+#include "core/case/case.h"
+#include "core/case/case_evidence.h"
+
+namespace core {
+
+namespace {
+
+/// Tells whether a broker has a known ID and is seen with all its partitions, so that an absent one means something.
+bool isSeenWhole(const Case& subject, const Broker& broker)
+{
+    return broker.rootFiles && broker.nodeId && !subject.logDirs()[broker.logDirs.front()].onlyDirs();
+}
+
+/// Tells whether kafka-topics.sh --describe names a broker that is not in the case.
+bool describesAbsentBroker(const Case& subject)
+{
+    const auto isAbsent = [&subject](std::int32_t node) {
+        return std::ranges::count(subject.brokers(), std::optional(node), &Broker::nodeId) == 0;
+    };
+    return std::ranges::any_of(subject.evidence().partitions, [&](const auto& described) {
+        const auto& [dir, partition] = described;
+        return std::ranges::any_of(partition.replicas, isAbsent);
+    });
+}
+
+/// A log dir that cannot be read may have the partition.
+bool mayHavePartitionDir(const Case& subject, const Broker& broker, const std::string& dir)
+{
+    return std::ranges::any_of(broker.logDirs, [&](std::size_t i) {
+        const auto entry = subject.logDirs()[i].directory->find(dir);
+        return !entry || entry.value();
+    });
+}
+
+/// ZooKeeper keeps no list of a broker's log dirs. But if kafka-topics.sh --describe assigns it a replica that is in
+/// none of them, the broker has one more.
+bool lacksDescribedReplica(const Case& subject, const Broker& broker)
+{
+    if (!isSeenWhole(subject, broker)) {
+        return false;
+    }
+
+    // Among the folders of several brokers, the empty one can as well be the only log dir of a broker that is absent.
+    const auto seenWhole =
+        std::ranges::count_if(subject.brokers(), [&subject](const Broker& each) { return isSeenWhole(subject, each); });
+    if (seenWhole > 1 && describesAbsentBroker(subject)) {
+        return false;
+    }
+
+    return std::ranges::any_of(subject.evidence().partitions, [&](const auto& described) {
+        const auto& [dir, partition] = described;
+        return partition.hasReplica(*broker.nodeId) && !mayHavePartitionDir(subject, broker, dir);
+    });
+}
+
+/// Step 1.
+std::size_t countLackingDisks(const Case& subject, const Broker& broker)
+{
+    if (!broker.inView || broker.running) {
+        return 0;
+    }
+    if (broker.kraft) {
+        return disksOf(subject, broker, broker.cluster.get()).unseen.value_or(0);
+    }
+    if (lacksDescribedReplica(subject, broker)) {
+        return disksOf(subject, broker, broker.cluster.get()).unseen.value_or(1);
+    }
+    return 0;
+}
+
+std::size_t commonPrefixLength(std::string_view a, std::string_view b)
+{
+    return static_cast<std::size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
+}
+
+/// Tells whether the folder's name and that of some log dir begin alike for half their length, as "data1" and "data2".
+bool isNamedLikeLogDir(const Case& subject, const std::string& folder)
+{
+    const std::string name = folderNameOf(folder);
+    return std::ranges::any_of(subject.logDirs(), [&name](const CaseLogDir& logDir) {
+        const std::string other = folderNameOf(logDir.directory->displayPath(""));
+        return 2 * commonPrefixLength(name, other) >= std::max(name.size(), other.size());
+    });
+}
+
+/// Returns how many leading characters the folder's path shares with that of one of the broker's log dirs. The folder
+/// is named either within its set of log dirs or in full, so both paths of each log dir are compared.
+std::size_t pathSharedWith(const Case& subject, const Broker& broker, const std::string& folder)
+{
+    std::size_t shared = 0;
+    for (const std::size_t i : broker.logDirs) {
+        const CaseLogDir& logDir = subject.logDirs()[i];
+        shared = std::max(shared, commonPrefixLength(folder, logDir.path));
+        shared = std::max(shared, commonPrefixLength(folder, logDir.directory->displayPath("")));
+    }
+    return shared;
+}
+
+/// Step 2. Returns the index of the broker, and of the first one if several are equally close. `lackingDisks` has the
+/// count of step 1 for each broker.
+std::optional<std::size_t> ownerOfEmptyDir(const Case& subject, const std::vector<std::size_t>& lackingDisks,
+                                           const std::string& folder)
+{
+    std::optional<std::size_t> owner;
+    std::size_t mostShared = 0;
+    for (std::size_t i = 0; i < lackingDisks.size(); ++i) {
+        const Broker& broker = subject.brokers()[i];
+        const bool stillLacksDisk = broker.emptyDisks.size() < lackingDisks[i];
+        if (!stillLacksDisk || !isNamedLikeLogDir(subject, folder)) {
+            continue;
+        }
+        const std::size_t shared = pathSharedWith(subject, broker, folder);
+        if (!owner || shared > mostShared) {
+            owner = i;
+            mostShared = shared;
+        }
+    }
+    return owner;
+}
+
+} // namespace
+
+void Case::assignEmptyDirs()
+{
+    if (emptyDirs_.empty()) {
+        return;
+    }
+
+    std::vector<std::size_t> lackingDisks;
+    std::ranges::transform(brokers_, std::back_inserter(lackingDisks),
+                           [this](const Broker& broker) { return countLackingDisks(*this, broker); });
+
+    std::vector<std::string> withoutOwner;
+    for (const std::string& folder : emptyDirs_) {
+        if (const std::optional<std::size_t> owner = ownerOfEmptyDir(*this, lackingDisks, folder)) {
+            brokers_[*owner].emptyDisks.push_back(folder);
+        } else {
+            withoutOwner.push_back(folder);
+        }
+    }
+    emptyDirs_ = std::move(withoutOwner);
+}
+
+} // namespace core

@@ -1,0 +1,160 @@
+// Recognises evidence by its content, since people rename what they send. The first of these that fits decides:
+//   1. What is not text is no evidence, and any text that the user calls a log is one.
+//   2. The output of --describe, and file lists, have unmistakable lines.
+//   3. A server.properties sets one of a few usual settings, and has no lines of a log.
+//   4. A log has lines with a level, or known messages. A folder holds the logs of many programs, so one that was only
+//      found there must be a broker's.
+//   5. A file that the user named may be a deployment file with the settings of a broker.
+
+#include "core/case/evidence_kind.h"
+
+#include <algorithm>
+
+#include "core/base/pieces.h"
+#include "core/base/plain_text.h"
+#include "core/case/file_list.h"
+#include "core/format/java_text.h"
+#include "core/io/archive_signature.h"
+#include "core/server_log/log_reader.h"
+#include "core/settings/deployment_file.h"
+#include "core/settings/describe_output.h"
+
+namespace core {
+
+namespace {
+
+/// A terminal's colour codes begin with ESC, and zeros come with UTF-16 and log rotation.
+bool isUnusualInText(char c)
+{
+    const bool isControl = static_cast<unsigned char>(c) < ' ';
+    const bool isWhiteSpace = c == '\t' || c == '\n' || c == '\r';
+    return isControl && !isWhiteSpace && c != '\x1b' && c != '\0';
+}
+
+/// A segment starts with the zeros of its base offset, and the rest of a batch header follows. A log that was rotated
+/// by truncation has only zeros there.
+bool startsLikeSegment(std::string_view start)
+{
+    constexpr std::size_t kWithinBatchHeader = 32;
+    return start.starts_with(std::string_view("\0\0", 2)) &&
+           start.substr(0, kWithinBatchHeader).find_first_not_of('\0') != std::string_view::npos;
+}
+
+/// Nearly every server.properties has one of these settings.
+bool setsUsualBrokerSetting(std::string_view line)
+{
+    constexpr std::string_view kUsual[] = {"log.dirs", "log.dir", "process.roles", "log.retention.hours",
+                                           "zookeeper.connect"};
+    const std::string_view name = withoutBlanks(line.substr(0, line.find('=')));
+    const bool isIndented = !line.starts_with(name); // as the settings are that a broker prints in its log
+    return !isIndented && std::ranges::count(kUsual, name) > 0;
+}
+
+/// A start script, or the formatting before it, fails before there is a logger. Its output has no levels or times.
+bool showsFailedLaunch(const LogDigest& log, std::string_view text)
+{
+    const bool hasUncaughtException = containsAnyOf(text, {"Exception in thread \"main\""});
+    return std::ranges::any_of(log.matches, [hasUncaughtException](const LogMatch& match) {
+        return match.message->course == Course::EndsStart ||
+               (hasUncaughtException && match.message->impact == Impact::Problem);
+    });
+}
+
+/// These are the marks of the JVM's unified logging, and of the format before Java 9.
+bool isGarbageCollectionLog(std::string_view text)
+{
+    return containsAnyOf(text, {"][gc", "\nCommandLine flags: "});
+}
+
+/// Step 4. `log` is what the scanner has made of `text`.
+bool isLogEvidence(const LogDigest& log, std::string_view text, EvidenceOrigin origin)
+{
+    const bool hasTimes = log.end.time != 0;
+    const bool hasEntries = log.hasLevels && (hasTimes || log.ofBroker);
+    if (origin == EvidenceOrigin::Found) {
+        return (hasEntries && log.ofBroker) || showsFailedLaunch(log, text);
+    }
+
+    const bool hasMessages = !log.matches.empty() || !log.errors.empty();
+    return hasEntries || hasMessages || isGarbageCollectionLog(text);
+}
+
+/// A renamed meta.properties has a node.id as a deployment file does, and so has a tar file with a corrupt header.
+bool mayBeKafkaData(std::string_view sample, const std::string& text)
+{
+    const bool isMetaProperties = text.starts_with("version=") || containsAnyOf(text, {"\nversion="});
+    const bool hasPadding = containsAnyOf(sample, {std::string_view("\0\0\0\0", 4)});
+    return isMetaProperties || hasPadding;
+}
+
+} // namespace
+
+EvidenceKind kindOfEvidence(std::string_view sample, EvidenceOrigin origin)
+{
+    if (!startsAsText(sample)) {
+        return EvidenceKind::None;
+    }
+    if (origin == EvidenceOrigin::GivenAsLog) {
+        return EvidenceKind::Log;
+    }
+
+    const std::string text = asSingleBytes(sample);
+    if (isDescribeOutput(text)) {
+        return EvidenceKind::DescribeOutput;
+    }
+    if (FileListReader::recognises(text)) {
+        return EvidenceKind::FileList;
+    }
+
+    MessageScanner scanner;
+    scanner.feed(text);
+    const LogDigest log = scanner.finish();
+    const std::string plain = plainText(text);
+
+    // A log that merely contains such a line is still a log.
+    const bool hasLinesOfLog = log.end.time != 0 || log.ofBroker;
+    if (!hasLinesOfLog && std::ranges::any_of(piecesOf(plain, "\r\n"), setsUsualBrokerSetting)) {
+        return EvidenceKind::Properties;
+    }
+    if (isLogEvidence(log, text, origin)) {
+        return EvidenceKind::Log;
+    }
+    if (origin == EvidenceOrigin::Named && !mayBeKafkaData(sample, text) && !propertiesInDeployment(plain).empty()) {
+        return EvidenceKind::Deployment;
+    }
+    return EvidenceKind::None;
+}
+
+bool startsAsText(std::string_view sample)
+{
+    constexpr std::size_t kLookedAt = 512;
+    constexpr std::ptrdiff_t kMostUnusualBytes = 3;
+    const std::string_view start = sample.substr(0, kLookedAt);
+    return std::ranges::count_if(start, isUnusualInText) <= kMostUnusualBytes && !startsLikeSegment(start) &&
+           archiveKind(bytesOf(start)) == ArchiveKind::None;
+}
+
+bool isNamedLikeEvidence(std::string_view path)
+{
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    return containsAnyOf(name, {"server.log", "controller.log", "state-change.log", "log-cleaner.log",
+                                "kafkaServer.out", "kafka.log", "kafka.out", "broker.log", "server.properties",
+                                "broker.properties", "controller.properties", "kafka.properties"});
+}
+
+std::string asSingleBytes(std::string_view text)
+{
+    constexpr const char* kBytesOfMarks = "\xef\xbb\xbf\xfe\xff"; // UTF-8 has the first three, and UTF-16 the last two
+    constexpr std::size_t kLongestMark = 3;
+
+    std::string narrow;
+    std::ranges::copy_if(text, std::back_inserter(narrow), [](char c) { return c != '\0'; });
+    return narrow.erase(0, std::min(narrow.find_first_not_of(kBytesOfMarks), kLongestMark));
+}
+
+bool containsAnyOf(std::string_view text, std::initializer_list<std::string_view> parts)
+{
+    return std::ranges::any_of(parts, [text](std::string_view part) { return text.find(part) != std::string::npos; });
+}
+
+} // namespace core

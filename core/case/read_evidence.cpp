@@ -1,0 +1,178 @@
+// Opens a given path according to what it is, and hands it on: a file or a pipe to an EvidenceReader, and a folder or
+// an archive to the search (evidence_search.h). A pipe is looked for first, because it can only be read once. People
+// pass one with `<(kubectl logs kafka-0)`.
+
+#include "core/case/read_evidence.h"
+
+#include "core/case/evidence_reader.h"
+#include "core/case/evidence_search.h"
+#include "core/io/archive_reader.h"
+#include "core/io/archive_signature.h"
+#include "core/io/disk_file.h"
+#include "core/io/path_status.h"
+#include "core/io/syscalls.h"
+#include "core/io/system.h"
+
+namespace core {
+
+namespace {
+
+/// Reports name the source, and are passed on to others. So an absolute path is reduced to the file's name.
+std::string sourceNameOf(const std::string& path)
+{
+    return path.starts_with('/') ? lastName(path) : path;
+}
+
+/// The result of searching a folder or an archive that was given as logs.
+Status requireMoreLogsThan(std::size_t logsBefore, const CaseEvidence& evidence, const std::string& name)
+{
+    if (evidence.logs.size() == logsBefore) {
+        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no log of a broker"), {arg::path(name)});
+    }
+    return Done{};
+}
+
+/// The only file of an archive is what the user means, so it is taken for a log whoever wrote it. Returns false if the
+/// archive has other files too, or if the file cannot be opened.
+bool addOnlyFileAsLog(CaseEvidence& evidence, const ArchiveTree& archive, const RunContext& context)
+{
+    const std::vector<std::string> files = archive.files();
+    if (files.size() != 1) {
+        return false;
+    }
+    const Result<FileContent> content = archive.open(files.front());
+    if (!content) {
+        return false;
+    }
+    addEvidenceContent(evidence, content.value(), files.front(), EvidenceOrigin::GivenAsLog, context);
+    return true;
+}
+
+Status addLogsOfArchive(CaseEvidence& evidence, const FileContent& content, const std::string& name,
+                        const RunContext& context)
+{
+    Result<ArchiveTree> read = readArchive(content, name, context);
+    if (!read) {
+        return read.error();
+    }
+    const auto archive = std::make_shared<const ArchiveTree>(std::move(read).value());
+
+    const std::size_t logsBefore = evidence.logs.size();
+    if (!addOnlyFileAsLog(evidence, *archive, context)) {
+        addEvidenceIn(evidence, *archiveDirectory(archive, "", /*hasRootFiles=*/false), context);
+    }
+    if (archive->damage()) {
+        evidence.unread.push_back(*archive->damage());
+    }
+    return requireMoreLogsThan(logsBefore, evidence, name);
+}
+
+/// `content` is a log, which may be compressed, or else an archive of logs.
+Status addLogsOfContent(CaseEvidence& evidence, const FileContent& content, const std::string& name,
+                        const RunContext& context)
+{
+    if (addEvidenceContent(evidence, content, sourceNameOf(name), EvidenceOrigin::GivenAsLog, context)) {
+        return Done{};
+    }
+    if (archiveKind(content.bytes(0, kArchiveHeadBytes)) == ArchiveKind::None) {
+        return notTextError(name);
+    }
+    return addLogsOfArchive(evidence, content, name, context);
+}
+
+Status addPipe(CaseEvidence& evidence, int fd, const std::string& name, EvidenceOrigin origin,
+               const RunContext& context)
+{
+    // Plain text goes to the reader as it arrives. What is compressed or an archive is returned whole instead.
+    EvidenceReader reader(evidence, sourceNameOf(name), origin);
+    const Result<FileContent> packed = readPipedText(fd, name, context, reader.sink());
+    if (!packed) {
+        return packed.error();
+    }
+    if (packed.value().size() > 0) {
+        return addLogsOfContent(evidence, packed.value(), name, context);
+    }
+
+    if (!reader.finish(Done{})) {
+        return notTextError(name);
+    }
+    return Done{};
+}
+
+/// A named pipe without a writer reads as empty instead of blocking.
+Status addNamedPipe(CaseEvidence& evidence, const std::string& path, EvidenceOrigin origin, const RunContext& context)
+{
+    const OpenFile pipe = sys::open(path, sys::Open::Read);
+    if (!pipe) {
+        return ioError("open", path, errno);
+    }
+    return addPipe(evidence, pipe.fd(), path, origin, context);
+}
+
+bool addNamedFile(CaseEvidence& evidence, const std::string& path, const RunContext& context)
+{
+    const std::string source = sourceNameOf(path);
+    const Result<FileContent> content = openDiskFile(path);
+    if (!content || !addEvidenceContent(evidence, content.value(), source, EvidenceOrigin::Named, context)) {
+        return false;
+    }
+    noteModifiedTime(evidence, source, path);
+    return true;
+}
+
+} // namespace
+
+bool addEvidenceFile(CaseEvidence& evidence, const std::string& path, const RunContext& context)
+{
+    // A segment or a meta.properties is data, whatever it contains.
+    if (isKafkaFileName(lastName(path))) {
+        return false;
+    }
+
+    const RunContext quiet = context.withoutProgress();
+    const bool added = isOfKind(path, PathKind::Pipe)
+                           ? static_cast<bool>(addNamedPipe(evidence, path, EvidenceOrigin::Named, quiet))
+                           : addNamedFile(evidence, path, quiet);
+    if (added) {
+        evidence.paths.push_back(path);
+    }
+    return added;
+}
+
+Status addPipedEvidence(CaseEvidence& evidence, int fd, const RunContext& context)
+{
+    Status added = addPipe(evidence, fd, "stdin", EvidenceOrigin::Named, context.withoutProgress());
+    if (added) {
+        evidence.paths.emplace_back("-");
+    } else if (added.error().code == Errc::Unsupported) {
+        // Standard input may also be data, so the error names all that it could have been.
+        return makeError(Errc::Unsupported, CORE_TEXT("core", "- is not a supported archive, a log or settings"));
+    }
+    return added;
+}
+
+Status addLogs(CaseEvidence& evidence, const std::string& path, const RunContext& context)
+{
+    if (isOfKind(path, PathKind::Pipe)) {
+        return addNamedPipe(evidence, path, EvidenceOrigin::GivenAsLog, context);
+    }
+
+    if (isOfKind(path, PathKind::Directory)) {
+        const std::size_t logsBefore = evidence.logs.size();
+        addEvidenceIn(evidence, *diskDirectory(path, /*hasRootFiles=*/false), context);
+        return requireMoreLogsThan(logsBefore, evidence, path);
+    }
+
+    const Result<FileContent> content = openDiskFile(path);
+    if (!content) {
+        return content.error();
+    }
+    return addLogsOfContent(evidence, content.value(), path, context);
+}
+
+Status addPipedLogs(CaseEvidence& evidence, int fd, const std::string& name, const RunContext& context)
+{
+    return addPipe(evidence, fd, name, EvidenceOrigin::GivenAsLog, context);
+}
+
+} // namespace core

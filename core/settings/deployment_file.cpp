@@ -1,0 +1,122 @@
+// No YAML or shell syntax is parsed, since people also give fragments. Each line is taken for a key and a value:
+//
+//   export KAFKA_LOG_DIRS=/data        an environment file
+//   -e KAFKA_LOG_DIRS=/data            a line of `docker run`
+//   KAFKA_CFG_LOG_DIRS: /data          a compose file, here with the prefix of Bitnami's image
+//   log.dirs: /data                    the settings of an operator or a Helm chart
+//   - name: KAFKA_LOG_DIRS             a pod, which has the value on the next line
+//     value: /data
+//
+// These files also hold passwords, so only the settings that Seglens uses are taken from them.
+
+#include "core/settings/deployment_file.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "core/base/pieces.h"
+#include "core/settings/broker_settings.h"
+
+namespace core {
+
+namespace {
+
+/// Removes blanks, quotes and the backslash of a continued line from both ends.
+std::string_view withoutQuotes(std::string_view text)
+{
+    constexpr std::string_view kAround = " \t\r\"'\\";
+    text.remove_prefix(std::min(text.find_first_not_of(kAround), text.size()));
+    return text.substr(0, text.find_last_not_of(kAround) + 1);
+}
+
+/// A command line goes on with other variables, and those can be secrets. So a value ends at the first blank, quote or
+/// semicolon, except that a list may have blanks after its commas.
+std::string_view firstValueIn(std::string_view text)
+{
+    constexpr std::string_view kEnds = " \t\"';";
+    const auto isBlankAfterComma = [text](std::size_t at) { return at > 0 && text.substr(at - 1, 2) == ", "; };
+
+    std::size_t end = text.find_first_of(kEnds);
+    while (end != std::string_view::npos && isBlankAfterComma(end)) {
+        end = text.find_first_of(kEnds, end + 1);
+    }
+    return text.substr(0, end);
+}
+
+struct DeploymentLine {
+    std::string_view key;
+    std::string_view value;
+};
+
+DeploymentLine splitDeploymentLine(std::string_view line)
+{
+    const std::size_t comment = line.find(" #");
+    line = withoutQuotes(line.substr(0, comment));
+    for (const std::string_view lead : {"- ", "export ", "-e "}) {
+        if (line.starts_with(lead)) {
+            line = withoutQuotes(line.substr(lead.size()));
+        }
+    }
+
+    const std::size_t separator = line.find_first_of("=:");
+    if (separator == std::string_view::npos) {
+        return {.key = line, .value = {}};
+    }
+    return {.key = withoutQuotes(line.substr(0, separator)),
+            .value = firstValueIn(withoutQuotes(line.substr(separator + 1)))};
+}
+
+/// Returns the name of the setting that a key stands for. The result is empty unless Seglens uses that setting, or the
+/// name is a mistaken one of such a setting.
+std::string settingOfKey(std::string_view key)
+{
+    for (const std::string_view prefix : {"KAFKA_CFG_", "KAFKA_"}) {
+        if (key.starts_with(prefix)) {
+            const std::string name = dottedSettingName(key.substr(prefix.size()));
+            return isUsedSetting(name) || !settingMeantBy(name).empty() ? name : "";
+        }
+    }
+    // A single word such as "listeners" can be a key of any YAML file.
+    const bool hasDot = key.find('.') != std::string_view::npos;
+    return isUsedSetting(key) && hasDot ? std::string(key) : "";
+}
+
+/// Notes the value of a setting. It becomes empty for good once another line gives a different one, or a placeholder.
+void noteValue(std::map<std::string, std::string_view>& values, const std::string& name, std::string_view value)
+{
+    const bool contradicts = values.contains(name) && values.at(name) != value;
+    const bool hasPlaceholder = value.find_first_of("${") != std::string_view::npos;
+    values[name] = contradicts || hasPlaceholder ? std::string_view() : value;
+}
+
+} // namespace
+
+std::string propertiesInDeployment(std::string_view text)
+{
+    constexpr std::size_t kMostBytes = std::size_t{1} << 20;
+
+    // Whether a setting has a single value is only known at the end, so the lines are written in a second pass.
+    std::vector<std::string> settingByLine; // empty for a line without one
+    std::map<std::string, std::string_view> values;
+    std::string_view podVariable; // what the previous line has named
+    for (const std::string_view line : piecesOf(text.substr(0, kMostBytes), "\n")) {
+        const auto [key, value] = splitDeploymentLine(line);
+        const std::string& name = settingByLine.emplace_back(settingOfKey(key == "value" ? podVariable : key));
+        noteValue(values, name, value);
+        podVariable = key == "name" ? value : std::string_view();
+    }
+
+    std::string properties;
+    bool hasSetting = false;
+    for (const std::string& name : settingByLine) {
+        if (!name.empty() && !values.at(name).empty()) {
+            properties.append(name).append("=").append(values.at(name));
+            hasSetting = true;
+        }
+        properties += '\n';
+    }
+    return hasSetting ? properties : "";
+}
+
+} // namespace core

@@ -1,0 +1,166 @@
+// A server.properties is read in three steps:
+//   1. The values are judged as Kafka would read them. An invalid one stops the broker, and so is a finding. A
+//      placeholder instead shows that the file is a template, which no broker reads.
+//   2. The settings that Seglens uses are collected, and so are the names that the broker ignores.
+//   3. The lines with unusable values and ignored names are blanked, so that readConfigFile() can apply the rest.
+
+#include "core/settings/properties_file.h"
+
+#include <algorithm>
+
+#include "core/base/pieces.h"
+#include "core/base/plain_text.h"
+#include "core/format/java_text.h"
+#include "core/format/text_files.h"
+#include "core/io/read_failures.h"
+#include "core/segment/setting_value.h"
+#include "core/server_log/lines/safe_quote.h"
+#include "core/settings/broker_settings.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostPropertyLines = 500'000;
+constexpr std::size_t kMostMistakes = 20; // of invalid values, and of ignored names
+
+/// A template has ${NAME}, {{ name }}, <name>, %NAME% or @NAME@ where its tool puts the value. A mark after a "#" is
+/// part of what was meant as a comment.
+bool isPlaceholder(std::string_view value)
+{
+    const std::size_t mark = value.find_first_of("${<%@");
+    return mark != std::string_view::npos && mark <= value.find('#');
+}
+
+struct ValueVerdicts {
+    std::map<std::string, InvalidSetting> invalid;
+    std::string settingWithPlaceholder; // one of them; empty: the file is no template
+};
+
+/// Step 1.
+ValueVerdicts judgeValues(const std::string& text)
+{
+    // Of several values for one name, the last counts, as for Kafka. meta.properties has the same syntax as this file.
+    std::map<std::string, std::string> written;
+    for (const auto& [name, value] : readMetaProperties(bytesOf(text)).properties) {
+        written[name] = value;
+    }
+    const bool hasConfigProviders = written.contains("config.providers");
+
+    ValueVerdicts verdicts;
+    for (const auto& [name, value] : written) {
+        // The text may be copied from a log, where a broker prints null for what is not set, and lists in brackets.
+        const bool isAsPrinted = bareValue(value) != value;
+        const bool isResolvedByBroker = hasConfigProviders && value.find("${") != std::string::npos;
+        if (isAsPrinted || isResolvedByBroker) {
+            continue;
+        }
+
+        const Text expected = expectedInsteadOf(name, value);
+        if (expected.empty()) {
+            continue;
+        }
+        if (isPlaceholder(value)) {
+            verdicts.settingWithPlaceholder = name;
+        } else if (verdicts.invalid.size() < kMostMistakes) {
+            verdicts.invalid[name] = {.value = safeQuote(value), .expected = expected};
+        }
+    }
+    return verdicts;
+}
+
+void keepProperty(SettingsFile& file, const std::string& name, const std::string& value)
+{
+    const bool hadOtherValue = file.properties.contains(name) && file.properties.at(name) != value;
+    if (hadOtherValue && isUsedSetting(name)) {
+        file.repeated.insert(name);
+    }
+    file.properties[name] = value;
+}
+
+/// Step 2. Returns the names of the settings whose value is invalid or a placeholder.
+std::set<std::string> collectProperties(SettingsFile& file)
+{
+    std::set<std::string> unusable;
+    for (const auto& [name, written] : readMetaProperties(bytesOf(file.text)).properties) {
+        const std::string value = canonicalSetting(name, written);
+        // The marks of a placeholder also occur in valid text, such as a password.
+        const bool isUnfilled = isPlaceholder(value) && !expectedInsteadOf(name, value).empty();
+
+        if (file.invalid.contains(name) || isUnfilled) {
+            unusable.insert(name);
+        } else if (isUsedSetting(name) || name.starts_with("controller.quorum.")) {
+            keepProperty(file, name, value);
+        } else if (file.mistaken.size() < kMostMistakes && !settingMeantBy(name).empty()) {
+            file.mistaken.insert(name);
+        }
+    }
+    return unusable;
+}
+
+/// Step 3. Returns the text with an empty line for each of these settings, so that the other lines keep their numbers.
+std::string withoutSettings(const std::string& text, const std::set<std::string>& names)
+{
+    std::string kept;
+    LineReader lines(text);
+    while (const std::optional<TextLine> line = lines.next()) {
+        const std::string name(withoutBlanks(line->text.substr(0, line->text.find_first_of("=:"))));
+        if (!names.contains(name)) {
+            kept += line->text;
+        }
+        kept += '\n';
+    }
+    // A last line without a newline has got one, but the text must not grow beyond the limit that it has passed.
+    kept.resize(std::min(kept.size(), text.size()));
+    return kept;
+}
+
+std::optional<std::int32_t> nodeIdInProperties(const std::string& text)
+{
+    Settings settings;
+    static_cast<void>(readConfigFile(settings, text)); // what is still invalid is replaced by a later line
+    return configuredNodeId(settings);
+}
+
+} // namespace
+
+std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile file)
+{
+    if (hasMoreLinesThan(kMostPropertyLines, file.text)) {
+        return {makeError(Errc::Unsupported, CORE_TEXT("core", "%1 has too many lines for settings"),
+                          {arg::path(file.source)})};
+    }
+
+    // A no-break space in a value stops Kafka, so the values are judged before the text is cleaned. But a text with
+    // colour codes is what a terminal showed, and not what Kafka reads.
+    if (file.text.find('\x1b') != std::string::npos) {
+        file.text = plainText(file.text);
+    }
+    ValueVerdicts verdicts = judgeValues(file.text);
+    file.invalid = std::move(verdicts.invalid);
+
+    // No broker reads a template, or a backup such as server.properties.bak, that merely lies in the folder.
+    const bool isTemplate = !verdicts.settingWithPlaceholder.empty();
+    const bool isInvalidBackup = !file.invalid.empty() && file.source.find(".properties.") != std::string::npos;
+    if (!file.named && (isTemplate || isInvalidBackup)) {
+        return {};
+    }
+
+    // Ignored names are blanked too. readConfigFile() would apply a topic's setting such as retention.ms, as is right
+    // for --config-file, but in server.properties it has no effect.
+    file.text = plainText(file.text);
+    std::set<std::string> blanked = collectProperties(file);
+    blanked.insert(file.mistaken.begin(), file.mistaken.end());
+    file.text = withoutSettings(file.text, blanked);
+    file.nodeId = nodeIdInProperties(file.text);
+
+    std::vector<Error> unread;
+    if (isTemplate) {
+        unread.push_back(makeError(Errc::Malformed, CORE_TEXT("core", "%1 has a placeholder for %2"),
+                                   {arg::path(file.source), arg::name(verdicts.settingWithPlaceholder)}));
+    }
+    evidence.settings.push_back(std::move(file));
+    return unread;
+}
+
+} // namespace core

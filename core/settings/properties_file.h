@@ -1,0 +1,12 @@
+#pragma once
+// Reads a server.properties. A bad line never hides the others.
+
+#include "core/settings/settings_files.h"
+
+namespace core {
+
+/// Adds the file with its settings and its mistakes, unless it merely lay in a folder and no broker would read it. The
+/// caller has set `source`, `text` and `named`. Returns what could not be read.
+std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile file);
+
+} // namespace core
