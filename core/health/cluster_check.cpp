@@ -196,7 +196,7 @@ private:
     {
         return std::ranges::any_of(case_.evidence().stories, [](const LogStory& story) {
             return std::ranges::any_of(story.matches, [](const LogMatch& match) {
-                return match.message == &logMessage("no-coordinator") && match.standing == Standing::Current;
+                return match.message == &logMessage("no-coordinator") && match.role == MessageRole::Current;
             });
         });
     }

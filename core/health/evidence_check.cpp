@@ -13,9 +13,11 @@
 #include "core/health/cluster_check.h"
 #include "core/health/files_on_log.h"
 #include "core/health/history_check.h"
+#include "core/health/incident.h"
 #include "core/health/settings_check.h"
 #include "core/segment/setting_value.h"
 #include "core/server_log/messages/message_rows.h"
+#include "core/server_log/quote_text.h"
 #include "core/settings/broker_settings.h"
 
 namespace core {
@@ -55,16 +57,16 @@ struct LoggedKind {
     const char* variant = nullptr;
 };
 
-LoggedKind kindOfFailure(Standing standing)
+LoggedKind kindOfFailure(MessageRole role)
 {
-    switch (standing) {
-    case Standing::DelaysStart:
+    switch (role) {
+    case MessageRole::DelaysStart:
         return {Severity::Fatal, "not-ready"};
-    case Standing::EndedRun:
+    case MessageRole::EndedRun:
         return {Severity::Fatal, "stopped"};
-    case Standing::TookDirOffline:
+    case MessageRole::TookDirOffline:
         return {Severity::Offline, "dir-offline"};
-    case Standing::EndedEarlierRun:
+    case MessageRole::EndedEarlierRun:
         return {Severity::Degraded, "restarted"};
     default:
         return {Severity::Fatal};
@@ -80,9 +82,9 @@ LoggedKind kindOfLoggedError(const LogMatch& match)
 {
     const Impact impact = match.last.event == RunEvent::CleanerFailed ? Impact::Compaction : match.message->impact;
     const bool quiet = !match.persists && impact != Impact::Loss &&
-                       (match.message->course == Course::Transient ||
+                       (match.message->runEffect == RunEffect::Transient ||
                         (match.last.level == LogLevel::Info && !match.last.text.empty()));
-    if (match.standing == Standing::Past || impact == Impact::Note || quiet || isUnknownWarning(match)) {
+    if (match.role == MessageRole::Past || impact == Impact::Note || quiet || isUnknownWarning(match)) {
         return {Severity::Info, "note"};
     }
     switch (impact) {
@@ -108,13 +110,13 @@ const char* kindOfNote(const LogMatch& match)
 {
     const LogMessage& message = *match.message;
     if (message.impact == Impact::Note) {
-        return message.findings.empty() ? "routine" : match.standing == Standing::Past ? "past" : "note";
+        return message.findings.empty() ? "routine" : match.role == MessageRole::Past ? "past" : "note";
     }
-    if (match.standing == Standing::Past) {
-        return message.impact == Impact::Startup || message.impact >= Impact::Wrapper ? "routine" : "past";
+    if (match.role == MessageRole::Past) {
+        return message.impact == Impact::Startup || leavesCauseOpen(message.impact) ? "routine" : "past";
     }
     const bool ofClients = message.impact == Impact::Problem || message.impact == Impact::Wrapper;
-    return message.course == Course::Transient && !ofClients ? "note" : "symptom";
+    return message.runEffect == RunEffect::Transient && !ofClients ? "note" : "symptom";
 }
 
 /// Damage that a repair of the files removes can produce this message.
@@ -124,6 +126,18 @@ bool isRepairable(const LogMessage& message)
         const RepairVerb verb = checkRow(check.id).text.fix.verb;
         return verb != RepairVerb::None && verb != RepairVerb::Propose && message.findings.contains(check.id);
     });
+}
+
+/// The number in a line about a deletion: its limit, its offset or how much it removed. No such line has two.
+std::optional<std::int64_t> valueOfDeletion(const LogNumbers& numbers)
+{
+    for (const Quantity quantity : {Quantity::RetentionMs, Quantity::RetentionBytes, Quantity::LogStartOffset,
+                                    Quantity::TruncatedTo, Quantity::Count}) {
+        if (const std::optional<std::int64_t> value = numbers.find(quantity)) {
+            return value;
+        }
+    }
+    return std::nullopt;
 }
 
 class EvidenceCheck {
@@ -346,14 +360,13 @@ private:
                        : sentence(CORE_TEXT("core", "The files confirm this (%1)."), {arg::name(counterpart->id)});
         }
         if (!isIntact(broker) || match.message->impact == Impact::Writes || match.message->impact == Impact::Loss ||
-            match.message->course == Course::Transient) {
+            match.message->runEffect == RunEffect::Transient) {
             return {};
         }
         if (isRepairable(*match.message)) {
             return sentence(CORE_TEXT("core", "The log dirs have no damage that would cause this."));
         }
-        return match.standing <= Standing::TookDirOffline ? sentence(CORE_TEXT("core", "The files are not corrupt."))
-                                                          : Text();
+        return failedLastRun(match.role) ? sentence(CORE_TEXT("core", "The files are not corrupt.")) : Text();
     }
 
     bool isOneOfSeveral(const LogStory& story) const
@@ -401,10 +414,10 @@ private:
     /// One finding for each value of the rule, since topics have their own.
     void tellDeletions(const LogStory& story, const LogMatch& match, const Broker* broker)
     {
-        std::map<std::vector<std::int64_t>, std::vector<const LogQuote*>> byValue;
+        std::map<std::optional<std::int64_t>, std::vector<const LogQuote*>> byValue;
         for (const LogQuote& quote : match.byPartition) {
             if (quote.values.place.dir != kClusterMetadataDir) { // it drops what is uncommitted or in a snapshot
-                byValue[quote.values.numbers].push_back(&quote);
+                byValue[valueOfDeletion(quote.values.numbers)].push_back(&quote);
             }
         }
         for (const auto& [value, quotes] : byValue) {
@@ -460,19 +473,19 @@ private:
         const bool confirmed = counterpart != nullptr && isProblem(*counterpart);
         const LogMatch match =
             confirmed ? logged : heldAgainstFiles(logged, case_, broker, story.ofBroker && isIntact(broker));
-        const bool outdated = (match.standing <= Standing::EndedRun && counterpart == nullptr && broker != nullptr &&
-                               isRepaired(match, broker)) ||
-                              (!confirmed && precedesRepair(match, broker, case_));
-        const bool failure = match.standing < Standing::Current && !outdated;
+        const bool outdated =
+            (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(match, broker)) ||
+            (!confirmed && precedesRepair(match, broker, case_));
+        const bool failure = explainsFailure(match.role) && !outdated;
         const LoggedKind kind = outdated  ? LoggedKind{Severity::Info, "note"}
-                                : failure ? kindOfFailure(match.standing)
+                                : failure ? kindOfFailure(match.role)
                                           : kindOfLoggedError(match);
         // A finding about the files has the exact steps. It leads unless the log shows something worse or proves it.
         const bool joins = confirmed && (kind.severity == Severity::Info ||
                                          ((!counterpart->inferred || counterpart->evidence.find("command")) &&
                                           counterpart->severity <= std::max(kind.severity, Severity::Loss)));
         const char* const fix =
-            fixInsteadOf(match, broker, !confirmed && (outdated || match.standing == Standing::Past));
+            fixInsteadOf(match, broker, !confirmed && (outdated || match.role == MessageRole::Past));
         FindingDraft finding =
             joins ? draftOf("logged-error", {Severity::Info}, story, match, match.last, fix)
                   : draftOf(failure ? "logged-failure" : "logged-error", kind, story, match, match.last, fix);
@@ -500,23 +513,22 @@ private:
 
     void tell(const LogStory& story, const Broker* broker)
     {
-        const bool failed = !story.matches.empty() && story.matches.front().standing < Standing::Current;
+        const bool failed = !story.matches.empty() && explainsFailure(story.matches.front().role);
         for (const LogMatch& match : story.matches) {
             const Impact impact = match.message->impact;
-            const bool routine = match.message->course == Course::Transient
-                                     ? match.standing == Standing::Past || (failed && !match.persists)
+            const bool routine = match.message->runEffect == RunEffect::Transient
+                                     ? match.role == MessageRole::Past || (failed && !match.persists)
                                      : match.last.level == LogLevel::Info &&
                                            (impact == Impact::Note || (impact == Impact::Startup && !match.persists));
             // With nothing else to go by, it is what the reader asks about.
             const bool asked =
                 !case_.hasData() && !failed &&
-                (story.excerpt || (match.standing == Standing::Current && match.last.event == RunEvent::Signal));
-            const bool onlyEcho = failed && impact >= Impact::Wrapper &&
-                                  (match.standing == Standing::Past || match.message == &kKilledInStartup);
+                (story.excerpt || (match.role == MessageRole::Current && match.last.event == RunEvent::Signal));
+            const bool onlyEcho = failed && leavesCauseOpen(impact) &&
+                                  (match.role == MessageRole::Past || match.message == &kKilledInStartup);
             if (impact == Impact::Deletion) {
                 tellDeletions(story, match, broker);
-            } else if (match.standing < Standing::Current || asked ||
-                       !(routine || onlyEcho || isUnknownWarning(match))) {
+            } else if (explainsFailure(match.role) || asked || !(routine || onlyEcho || isUnknownWarning(match))) {
                 tellError(story, match, broker);
             }
         }

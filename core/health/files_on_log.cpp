@@ -4,7 +4,6 @@
 #include <array>
 
 #include "core/segment/lookup.h"
-#include "core/server_log/lost_logs.h"
 #include "core/server_log/messages/message_rows.h"
 
 namespace core {
@@ -30,13 +29,14 @@ void dropLogsThatCameBack(LogMatch& match, const Case& subject, const Broker& br
 {
     std::vector<LogQuote> lost = match.byPartition;
     std::erase_if(lost, [&](const LogQuote& quote) {
+        const LostLog& log = *quote.values.lostLog;
         const std::optional<PartitionDir> replica =
-            canOnlyComeBack(quote) ? replicaOn(broker, quote.values.place.dir, subject) : std::nullopt;
-        return replica && glanceLogEnd(*replica) >= lostEndOf(quote);
+            log.canOnlyComeBack ? replicaOn(broker, quote.values.place.dir, subject) : std::nullopt;
+        return replica && glanceLogEnd(*replica) >= log.endOffset;
     });
     if (lost.empty()) {
-        match.standing = Standing::Past;
-        match.course = sentence(CORE_TEXT("core", "The files have those offsets again."));
+        match.role = MessageRole::Past;
+        match.conclusion = sentence(CORE_TEXT("core", "The files have those offsets again."));
         return;
     }
     match.places.clear();
@@ -64,13 +64,14 @@ bool hasIntactBatch(const PartitionDir& replica, Offset offset, std::int64_t crc
 void blameTheWay(LogMatch& match, const Case& subject)
 {
     const LogValues& values = match.last.values;
-    if (!values.place.offset || values.numbers.empty()) {
+    const std::optional<std::int64_t> storedCrc = values.numbers.find(Quantity::StoredCrc);
+    if (!values.place.offset || !storedCrc) {
         return;
     }
     bool seen = false;
     for (const Broker& broker : subject.brokers()) {
         if (const std::optional<PartitionDir> replica = replicaOn(broker, values.place.dir, subject)) {
-            if (!hasIntactBatch(*replica, *values.place.offset, values.numbers.front())) {
+            if (!hasIntactBatch(*replica, *values.place.offset, *storedCrc)) {
                 return;
             }
             seen = true;
@@ -78,9 +79,10 @@ void blameTheWay(LogMatch& match, const Case& subject)
     }
     if (seen) {
         match.message = &kChangedOnTheWay;
-        match.course = sentence(CORE_TEXT("core", "On disk, the batch with offset %1 is valid, and has the CRC that "
-                                                  "this line calls stored."),
-                                {arg::offset(values.place.offset->value)});
+        match.conclusion =
+            sentence(CORE_TEXT("core", "On disk, the batch with offset %1 is valid, and has the CRC that "
+                                       "this line calls stored."),
+                     {arg::offset(values.place.offset->value)});
     }
 }
 
@@ -107,16 +109,16 @@ void blameMappings(LogMatch& match, const Case& subject, const Broker& broker)
     const std::int64_t segments = segmentsOn(broker, subject);
     if (2 * segments + kMostOtherMappings >= kDefaultMappings) {
         match.message = &logMessage("map-failed");
-        match.course = sentence(CORE_TEXT("core", "The broker has %1 segments, whose indexes need up to %2 memory "
-                                                  "mappings. The default of vm.max_map_count is %3."),
-                                {arg::count(segments), arg::count(2 * segments), arg::count(kDefaultMappings)});
+        match.conclusion = sentence(CORE_TEXT("core", "The broker has %1 segments, whose indexes need up to %2 memory "
+                                                      "mappings. The default of vm.max_map_count is %3."),
+                                    {arg::count(segments), arg::count(2 * segments), arg::count(kDefaultMappings)});
     }
 }
 
 /// The broker itself failed to read bytes that are valid now.
 bool isOverruled(const LogMatch& match, const Case& subject, const Broker& broker)
 {
-    return match.standing == Standing::Current && match.message->impact == Impact::Reads && match.last.ofOwnRead &&
+    return match.role == MessageRole::Current && match.message->impact == Impact::Reads && match.last.ofOwnRead &&
            match.message->findings.traits.hasAny(Trait::CorruptLog) && !match.morePlaces &&
            std::ranges::all_of(
                match.places, [&](const LogPlace& place) { return replicaOn(broker, place.dir, subject).has_value(); });
@@ -139,8 +141,8 @@ LogMatch heldAgainstFiles(LogMatch match, const Case& subject, const Broker* bro
     } else if (host != nullptr && std::ranges::count(kOfMappings, message->id) > 0) {
         blameMappings(match, subject, *host);
     } else if (intact && isOverruled(match, subject, *broker)) {
-        match.standing = Standing::Past;
-    } else if (message == &logMessage("crc-mismatch") && match.standing == Standing::Current) {
+        match.role = MessageRole::Past;
+    } else if (message == &logMessage("crc-mismatch") && match.role == MessageRole::Current) {
         blameTheWay(match, subject);
     }
     return match;

@@ -7,7 +7,7 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/incident.h"
 #include "core/health/log/gap_findings.h"
-#include "core/offsets/circumstances.h"
+#include "core/offsets/gap_causes.h"
 
 namespace core {
 
@@ -65,7 +65,7 @@ bool wasLoggedBefore(const LogMatch& match, const Case& subject, std::size_t log
     if (time <= 0 || time > change.startedMs) {
         return false;
     }
-    const bool ofEarlierRun = match.standing == Standing::EndedEarlierRun;
+    const bool ofEarlierRun = match.role == MessageRole::EndedEarlierRun;
     return time + kMostBehindUtcMs <= change.startedMs || ofEarlierRun || !hasRunSinceChanges(subject, logDir);
 }
 

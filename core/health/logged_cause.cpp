@@ -20,7 +20,8 @@ std::optional<Offset> numberNamed(const Finding& finding, const char* key)
 bool isAtFinding(const LogPlace& place, const LogQuote& quote, const Finding& finding)
 {
     if (!place.segment) {
-        return !quote.values.numbers.empty() && numberNamed(finding, "logEnd") == Offset{quote.values.numbers.front()};
+        const std::optional<std::int64_t> truncatedTo = quote.values.numbers.find(Quantity::TruncatedTo);
+        return truncatedTo && numberNamed(finding, "logEnd") == Offset{*truncatedTo};
     }
     if (const std::optional<Offset> previous = numberNamed(finding, "previous")) {
         return previous == place.segment;

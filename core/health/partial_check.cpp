@@ -90,7 +90,7 @@ bool isTooShortForItsOffsets(const OffsetIndexView& view, const Segment& segment
 }
 
 /// The segments that can settle an open question, by the variant of `segments-needed` that says why.
-std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& whole, const Circumstances& known,
+std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& whole, const GapCauses& known,
                                                             const LogStory* story)
 {
     std::map<std::string_view, std::set<Offset>> needed;
@@ -104,8 +104,7 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
     };
     for (const LogMatch& match : story != nullptr ? std::span(story->matches) : std::span<const LogMatch>()) {
         for (const LogPlace& place : match.places) {
-            if (place.dir != whole.dir || match.standing == Standing::Past ||
-                match.message->impact != Impact::Problem) {
+            if (place.dir != whole.dir || match.role == MessageRole::Past || match.message->impact != Impact::Problem) {
                 continue;
             }
             if (const std::optional<Offset> offset = place.segment ? place.segment : place.offset) {
@@ -134,15 +133,14 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
             next != orphans.end() && next->offset < segment.nextBase
                 ? next->kind == Witness::Kind::Snapshot && indexedEnd(whole, segment) <= next->offset
                 : isTooShortForItsOffsets(index, segment);
-        if (mayEndEarly && known.compacted() != Tri::Yes && indexedEnd(whole, segment) < segment.nextBase) {
+        if (mayEndEarly && known.compacted() != Tristate::Yes && indexedEnd(whole, segment) < segment.nextBase) {
             ask("gap", &segment);
         }
     }
     return needed;
 }
 
-void reportNeeded(const PartitionDir& partition, const Circumstances& known, const LogStory* story,
-                  const FindingSink& sink)
+void reportNeeded(const PartitionDir& partition, const GapCauses& known, const LogStory* story, const FindingSink& sink)
 {
     constexpr std::size_t kMostNamed = 20;
     for (const auto& [why, bases] : neededSegments(withUnsent(partition, known.unsent), known, story)) {
@@ -162,13 +160,13 @@ void reportNeeded(const PartitionDir& partition, const Circumstances& known, con
 
 } // namespace
 
-Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const Circumstances& known, const LogStory* story,
+Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
                                       const CheckOptions& options, const RunContext& context, const FindingSink& sink,
                                       Account& account)
 {
     account = accountOfPartialCopy(partition, known, options.depth != Depth::Glance, context);
     for (const AccountRange& range : account.ranges) {
-        if (range.state == OffsetState::Missing && range.site != AccountRange::Site::InSegment &&
+        if (range.state == OffsetState::Missing && range.location != AccountRange::Location::InSegment &&
             range.unless == AccountRange::Unless::Nothing) {
             FindingDraft finding = draftOfLogDir("seg-not-listed", Severity::Loss, partition.dir, {});
             addMissing(finding, range.offsets);

@@ -148,8 +148,7 @@ private:
             ignored ? used.starts_with("/tmp/") : used == "/tmp/kafka-logs" || used.starts_with("/tmp/kraft-");
         const bool perContainer = used.starts_with(kPerContainer) && used.size() == kPerContainer.size() + 12 &&
                                   used.find_first_not_of("0123456789abcdef", kPerContainer.size()) == std::string::npos;
-        const bool failed =
-            story_ != nullptr && !story_->matches.empty() && story_->matches[0].standing < Standing::Current;
+        const bool failed = story_ != nullptr && !story_->matches.empty() && explainsFailure(story_->matches[0].role);
         if (failed || !(temporary || perContainer)) {
             return;
         }

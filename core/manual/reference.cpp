@@ -12,6 +12,7 @@
 #include "core/format/text_layout.h"
 #include "core/report/tables/field_rows.h"
 #include "core/report/ticket/markup.h"
+#include "core/server_log/messages/patterns.h"
 
 namespace core {
 
@@ -122,7 +123,7 @@ std::string messagesMarkdown(const Translate& translate)
     for (const LogMessage* message : logMessages()) {
         out += fmt::format("### {}\n<!-- names: {} -->\n\n", catalogueText(message->title, translate), message->id);
         for (const std::string_view pattern : message->patterns) {
-            out += fmt::format("- {}\n", markdownEscaped(pattern));
+            out += fmt::format("- {}\n", markdownEscaped(withoutLabels(pattern)));
         }
         out += "\n" + messageMarkdown(*message, translate);
     }
@@ -192,8 +193,8 @@ std::string messagesTable()
 {
     std::string out = "| Message | Kafka versions | Meaning | Fix |\n|---|---|---|---|\n";
     for (const LogMessage* message : logMessages()) {
-        out += fmt::format("| {} | {} | **{}.** {} | {} |\n",
-                           message->patterns.size() == 0 ? "" : markdownEscaped(*message->patterns.begin()),
+        const std::string_view pattern = message->patterns.size() == 0 ? "" : *message->patterns.begin();
+        out += fmt::format("| {} | {} | **{}.** {} | {} |\n", markdownEscaped(withoutLabels(pattern)),
                            message->versions, catalogueText(message->title, inEnglish),
                            catalogueText(message->meaning, inEnglish), catalogueText(message->fix, inEnglish));
     }

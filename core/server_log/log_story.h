@@ -1,11 +1,12 @@
 #pragma once
-// The logs of one broker, read as a story: its runs, how the last one ended and why, and which errors are current.
+// The story of a broker is what all its logs say together: its runs, how the last one ended and why, and which of its
+// errors are current.
 
 #include "core/server_log/log_reader.h"
 
 namespace core {
 
-/// One run of the broker, as far as its log has times.
+/// One run of the broker for a timeline, as far as its log has times.
 struct LoggedRun {
     enum class End : std::uint8_t { ShutDown, Failed, Killed, Unknown };
     std::int64_t from = 0; // as in LogMoment
@@ -17,30 +18,24 @@ struct LoggedRun {
 struct LogStory {
     std::optional<std::int32_t> nodeId = {};
     std::string container = {}; // in a file with several
-    bool ofBroker = false;
-    bool excerpt = false;      // a few lines that someone chose, in which no start finishes
-    bool startedEmpty = false; // the last start loaded no partition
+    bool ofBroker = false;      // of a broker or controller, and not of a client or another program
+    bool excerpt = false;       // a few lines that someone chose, in which no start finishes
+    bool startedEmpty = false;  // the last start loaded no partition
     /// Known messages and unknown errors. What ended the last run comes first, then the rest in order of appearance.
     std::vector<LogMatch> matches = {};
-    std::optional<Release> release = {}; // nothing if it may have changed since it was printed
-    std::map<std::string, std::string> printed = {};
+    std::optional<Release> release = {};             // nothing if it may have changed since it was printed
+    std::map<std::string, std::string> printed = {}; // the broker's settings, as in LogDigest
     std::map<std::string, std::map<std::string, std::string>> topics = {}; // as in LogDigest
     bool usesZooKeeper = false;
     std::vector<LoggedRun> runs = {};
 };
 
-/// One story for each node. A log that names no node belongs to the only one in its folder, unless it is that of
-/// another container.
+/// Returns one story for each node. A log that names no node belongs to the only one in its folder, unless it is that
+/// of another container.
 std::vector<LogStory> storiesOf(const std::vector<LogDigest>& logs);
 
-/// The story of a text. Unknown errors are included only on request, and only beside a known message.
+/// Returns the matches in the story of a text. Unknown errors are included only on request, and only beside a known
+/// message.
 std::vector<LogMatch> scanPastedText(std::string_view text, bool withUnknown = false);
-
-/// "server.log, line 412, 2025-03-04 10:00:00: TEXT. Caused by ..."
-Text sentenceOf(const LogQuote& quote);
-/// The words of a log that sentenceOf() has put into this text or into one within it.
-std::vector<std::string> quotesIn(const Text& text);
-/// What the course of the log and the values of this occurrence add to the meaning of its message; may be empty.
-Text detailOf(const LogMatch& match, const LogQuote& quote);
 
 } // namespace core

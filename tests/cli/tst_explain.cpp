@@ -7,6 +7,8 @@
 #include "core/base/pieces.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/server_log/log_story.h"
+#include "core/server_log/messages/match_entry.h"
+#include "core/server_log/messages/patterns.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
@@ -247,10 +249,10 @@ private Q_SLOTS:
     {
         for (const core::LogMessage* message : core::logMessages()) {
             for (const std::string_view pattern : message->patterns) {
-                if (message->holds != nullptr) { // cli.evidence has lines with its values
+                if (message->onlyIf != nullptr) { // cli.evidence has lines with its values
                     continue;
                 }
-                QByteArray line = QByteArray::fromStdString(std::string(pattern));
+                QByteArray line = QByteArray::fromStdString(core::withoutLabels(pattern));
                 line.replace("*", " x ").replace("{dir}", "t-0").replace("{segment}", "7").replace("{offset}", "9");
                 line.replace("{n}", "3").replace("{count}", "3").replace("{name}", "g").replace("{same}", "g");
                 line.replace("{end}", "");
@@ -258,8 +260,8 @@ private Q_SLOTS:
                 QVERIFY2(matches.size() == 1 && matches[0].message == message, line.constData());
                 for (int indent = 1; indent <= 4; ++indent) { // only every fourth position is looked at
                     const std::string indented = (QByteArray(indent, '#') + line).toStdString();
-                    QVERIFY2(core::matchEntry(indented, true).message ==
-                                 core::matchEntry(line.toStdString(), true).message,
+                    QVERIFY2(core::matchEntry(indented, core::Fallbacks::Try).message ==
+                                 core::matchEntry(line.toStdString(), core::Fallbacks::Try).message,
                              indented.c_str());
                 }
             }

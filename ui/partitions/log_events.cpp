@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/server_log/quote_text.h"
 #include "ui/look/fonts.h"
 #include "ui/look/icons.h"
 #include "ui/look/widgets.h"
@@ -47,7 +48,7 @@ LogEvents::Lane LogEvents::laneOf(const core::LogStory& story)
                                : tr("Other log"),
               story.runs};
     for (const core::LogMatch& match : story.matches) {
-        const bool fatal = match.standing < core::Standing::Current;
+        const bool fatal = core::explainsFailure(match.role);
         if (match.last.at.time > 0 && (fatal || match.last.level >= core::LogLevel::Error)) {
             const QString title = localizedSource(match.message->title);
             lane.marks.push_back({match.last.at.time, fatal ? Look::Block : Look::Slow,

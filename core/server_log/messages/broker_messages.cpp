@@ -1,6 +1,11 @@
-// Log messages about the broker's host, its settings and its cluster.
-
-#include <algorithm>
+// The log messages about a broker's settings and its part in the cluster, and at the end the most general I/O errors.
+//
+// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
+// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
+// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
+// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
+// the line is, and `findings` are the findings about the data files that confirm it.
+// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -8,729 +13,466 @@ namespace core {
 
 namespace {
 
-/// Cancelling a reassignment removes the added replicas too, but gives the lead to another.
-bool electsAddedReplica(const LogValues& values)
-{
-    const auto oldLeader = values.numbers.end() - 2;
-    return *oldLeader >= 0 && std::find(values.numbers.begin(), oldLeader, values.numbers.back()) != oldLeader;
-}
-
-/// The numbers are the new leader and the replicas that the controller had kept as candidates.
-bool electsCandidate(const LogValues& values)
-{
-    return std::ranges::count(values.numbers, values.numbers.front()) > 1;
-}
-
-Text recordsAheadOfLeader(const LogValues& values)
-{
-    const std::vector<std::int64_t>& ends = values.numbers; // of the leader and the follower
-    if (ends.size() < 2 || ends[0] < 0 || ends[0] >= ends[1]) {
-        return {};
-    }
-    return sentence(CORE_TEXT("core", "The leader lacks offsets %1 to %2, which are up to %3 records."),
-                    {arg::offset(ends[0]), arg::offset(ends[1] - 1), arg::count(ends[1] - ends[0])});
-}
-
+/// Healthy brokers log the same lines with short durations.
 bool tookMinutes(const LogValues& values)
 {
     constexpr std::int64_t kTwoMinutesMs = 120'000;
-    return values.numbers.back() >= kTwoMinutesMs;
+    return values.numbers.at(Quantity::DurationMs) >= kTwoMinutesMs;
 }
 
 const LogMessage kBrokerMessages[] = {
-    {"removed-below-tmp",
-     {"NoSuchFileException: /tmp/*/0000", "NoSuchFileException: /tmp/*-checkpoint",
-      "NoSuchFileException: /var/tmp/*/0000", "FileNotFoundException: /tmp/*/0000*(No such file",
-      "FileNotFoundException: /tmp/*-checkpoint*(No such file", "NoSuchFileException: /tmp/kafka-logs",
-      "NoSuchFileException: /tmp/kraft-"},
-     "0.8+",
-     "",
-     {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
-     CORE_TEXT("core", "Another program removed files from a log directory below /tmp"),
-     CORE_TEXT("core", "systemd-tmpfiles, tmpwatch and reboots clean /tmp, and the default of log.dirs is there."),
-     CORE_TEXT("core", "With the broker stopped, move the log directory out of /tmp and set log.dirs to the new place. "
-                       "The removed records can only come back from another replica."),
-     Impact::Fallback},
-    {"network-file-system",
-     {"Stale file handle", "Stale NFS file handle", "Device or resource busy", "DirectoryNotEmptyException",
-      "Transport endpoint is not connected"},
-     "0.8+",
-     "",
-     {.ids = "fs-nfs-leftover"},
-     CORE_TEXT("core", "A file on network storage is busy or has disappeared"),
-     CORE_TEXT("core", "NFS and similar file systems keep a deleted file while it is open, and lose open files when "
-                       "the server restarts."),
-     CORE_TEXT("core", "Mount the volume again and restart the broker. To prevent it, move the log directory to a "
-                       "local disk or a block volume.")},
-    {"disk-error",
-     {"Input/output error", "Read-only file system", "Structure needs cleaning", "只读文件系统", "输入/输出错误"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The disk or its file system failed"),
-     CORE_TEXT("core",
-               "The operating system refused a read or write. The volume is broken, detached or mounted read-only."),
-     CORE_TEXT("core", "Look at dmesg, df and the mount options. Repair or replace the volume, and run seglens check "
-                       "on it before the broker starts. Copy a failing disk with ddrescue first.")},
-    {"mapped-file-fault",
-     {"fault occurred in a*unsafe memory access"},
-     "0.8+",
-     "",
-     {.ids = "fs-disk-full"},
-     CORE_TEXT("core", "A memory-mapped index lost its storage"),
-     CORE_TEXT("core",
-               "Usually the disk is full. Otherwise it has failed, or the file was truncated while it was mapped."),
-     CORE_TEXT(
-         "core",
-         "Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it before the broker starts.")},
-    {"segment-position-overflow",
-     {"Failed to read `*from position 214748"},
-     "0.10.2–2.0",
-     "",
-     {},
-     CORE_TEXT("core", "A position in a segment of almost 2 GiB overflows"),
-     CORE_TEXT("core", "segment.bytes is at its maximum, and old Kafka versions read beyond the end of such a segment. "
-                       "The file is intact."),
-     CORE_TEXT("core", "Lower segment.bytes to 1 GiB for new segments. Upgrade Kafka to read the existing ones."),
-     Impact::Reads},
-    {"short-segment",
-     {"Failed to read `*but reached end of file"},
-     "0.10.2+",
-     "",
-     {Trait::CorruptLog | Trait::DanglingEntry},
-     CORE_TEXT("core", "A read went beyond the end of a segment"),
-     CORE_TEXT("core", "The .log file is shorter than its index or the broker expects. It was truncated while the "
-                       "broker was running, or the index points past its end."),
-     CORE_TEXT("core", "Run seglens check on the partition. If the files are intact, restart the broker so that it "
-                       "reads their sizes again."),
-     Impact::Reads},
-    {"response-exhausts-memory",
-     {},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A client runs out of memory for a response"),
-     CORE_TEXT(
-         "core",
-         "Usually it speaks plaintext to a TLS port, and reads the TLS alert as a size of about 352 million bytes."),
-     CORE_TEXT("core", "Set security.protocol of the client to that of the listener, for a tool with --command-config. "
-                       "If they agree, lower fetch.max.bytes or raise its heap.")},
-    {"request-exhausts-memory",
-     {},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker runs out of memory for incoming requests"),
-     CORE_TEXT("core", "It allocates as much as a request announces, up to socket.request.max.bytes. TLS on a "
-                       "plaintext listener announces about 369 million bytes."),
-     CORE_TEXT("core", "If socket.request.max.bytes was raised, set it back to 104857600, and correct the client that "
-                       "uses TLS on a plaintext port. Otherwise raise -Xmx, or set queued.max.request.bytes.")},
-    {"out-of-direct-memory",
-     {"OutOfMemoryError: Direct buffer memory", "OutOfMemoryError: Cannot reserve *direct buffer"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The JVM ran out of direct memory"),
-     CORE_TEXT("core", "Each network and fetcher thread keeps a buffer as large as its largest request. A TLS or HTTP "
-                       "client on a plaintext listener can also cause it."),
-     CORE_TEXT("core", "Raise -XX:MaxDirectMemorySize and remove -XX:+DisableExplicitGC, or lower the fetch and "
-                       "request sizes. Then restart the process.")},
-    {"cleaner-buffer-exceeds-heap",
-     {},
-     "0.8.1+",
-     "",
-     {},
-     CORE_TEXT("core", "The heap is too small for the log cleaner's buffer"),
-     CORE_TEXT("core", "The broker allocates log.cleaner.dedupe.buffer.size, 128 MiB by default, when it starts."),
-     CORE_TEXT("core", "Raise -Xmx in KAFKA_HEAP_OPTS, or lower log.cleaner.dedupe.buffer.size. A container without "
-                       "-Xmx gets only a quarter of its memory limit."),
-     Impact::Problem,
-     nullptr,
-     Course::Lasting},
-    {"out-of-memory",
-     {"OutOfMemoryError"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The JVM ran out of memory"),
-     CORE_TEXT("core",
-               "The heap or direct memory is exhausted. The usual reasons are too many partitions or producer IDs for "
-               "the heap, old consumers whose fetches must be converted, or a TLS client on a plaintext listener."),
-     CORE_TEXT("core",
-               "Raise -Xmx in KAFKA_HEAP_OPTS, and keep it well below the memory limit of the host or container."),
-     Impact::Problem,
-     nullptr,
-     Course::Lasting},
-    {"truncation-refused",
-     {"log truncation is not allowed for partition {dir}, *latest offset {n} is less than *latest offset {n}",
-      "log truncation is not allowed for topic *latest offset {n} is less than *latest offset {n}",
-      "log truncation is not allowed"},
-     "0.8.2–2.0",
-     "",
-     {Trait::Replicas},
-     CORE_TEXT("core", "The follower has records that its leader has lost"),
-     CORE_TEXT("core", "The leader came back with a shorter log, typically after a power failure. The follower stops "
-                       "instead of discarding records, and may have their only copy."),
-     CORE_TEXT("core", "Back up the follower's partition directory. To keep the records, stop the leader and run "
-                       "seglens check on both brokers' log dirs, which prints the repair. Deleting that directory or "
-                       "enabling unclean.leader.election.enable lets the follower start, but discards them."),
-     Impact::Replication,
-     recordsAheadOfLeader},
-    {"leader-cannot-move",
-     {"under strategy PreferredReplica", "is either not alive or not in the isr", "PREFERRED_LEADER_NOT_AVAILABLE",
-      "under strategy ControlledShutdown", "No other replicas in ISR"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The leadership of a partition cannot move to another replica"),
-     CORE_TEXT("core", "The replica that should take over is down or not in the ISR. The partition keeps its leader "
-                       "for as long as that broker runs."),
-     CORE_TEXT("core",
-               "Compare Replicas and Isr in kafka-topics --describe, and read the log of the broker that is missing."),
-     Impact::Note},
-    {"leader-elected",
-     {"Changed partition {dir} from OfflinePartition to OnlinePartition",
-      "changed partition {dir} from OfflinePartition to OnlinePartition"},
-     "0.8–3.9",
-     "",
-     {},
-     CORE_TEXT("core", "A partition has a leader again"),
-     CORE_TEXT("core", "An in-sync replica has come back, or the controller has chosen another."),
-     CORE_TEXT("core", "Nothing to do."),
-     Impact::Note},
-    {"no-leader",
-     {"Failed to elect leader for partition {dir}", "No replica in ISR for partition {dir}",
-      "No broker in ISR for partition {dir}", "No replica for partition {dir}*is alive",
-      "Cannot trigger unclean leader election for offline partition {dir}", "NoReplicaOnlineException",
-      "No assigned replica is alive"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A partition has no leader"),
-     CORE_TEXT("core", "No in-sync replica is running, so nobody can read from or write to the partition."),
-     CORE_TEXT("core", "Start a broker that kafka-topics --describe lists under Isr, or in Kafka 4 under Elr. If it "
-                       "came back with a new ID, restore its old volume. An unclean election is the last resort: it "
-                       "discards the records that the new leader lacks."),
-     Impact::Unavailable,
-     nullptr,
-     Course::Lasting},
-    {"leader-not-available",
-     {"partitions have leader brokers without a matching listener", "LEADER_NOT_AVAILABLE",
-      "There is no leader for this topic-partition", "LeaderNotAvailableException", "LeaderNotAvailableError",
-      "Broker: Leader not available", "currently no leader for this partition", "LISTENER_NOT_FOUND"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A client is told that a partition has no leader"),
-     CORE_TEXT("core", "Its in-sync replicas are down, or the controller cannot reach the broker at its advertised "
-                       "address. For a few seconds after a topic is created this is normal."),
-     CORE_TEXT("core", "Run kafka-topics --describe. If the leader is none or -1, start a broker listed under Isr, "
-                       "with its old ID and volume. Otherwise correct advertised.listeners."),
-     Impact::Unavailable,
-     nullptr,
-     Course::Transient},
-    {"reassignment-completed",
-     {"UNCLEAN partition change for {dir}*addingReplicas: [{n}] -> []*leader: {n} -> {n}",
-      "UNCLEAN partition change for {dir}*addingReplicas: [{n}, {n}] -> []*leader: {n} -> {n}",
-      "UNCLEAN partition change for {dir}*addingReplicas: [{n}, {n}, {n}] -> []*leader: {n} -> {n}"},
-     "3.3+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "A reassignment has moved the leader"),
-     CORE_TEXT("core", "Kafka calls this unclean if the new leader joins the ISR in the same step. It had caught up, "
-                       "so nothing is lost."),
-     CORE_TEXT("core", "Nothing to do."),
-     Impact::Note,
-     nullptr,
-     Course::Plain,
-     electsAddedReplica},
-    {"last-leader-elected",
-     {"UNCLEAN partition change for {dir}*leader: *-> {n}*, lastKnownElr: [{n}] ->",
-      "UNCLEAN partition change for {dir}*leader: *-> {n}*, elr: [{n}] ->",
-      "UNCLEAN partition change for {dir}*leader: *-> {n}*, elr: [{n}, {n}] ->",
-      "UNCLEAN partition change for {dir}*leader: *-> {n}*, elr: [{n}, {n}, {n}] ->"},
-     "4.0+",
-     "",
-     {},
-     CORE_TEXT("core", "The last known leader, or an eligible replica, was elected"),
-     CORE_TEXT("core", "Kafka calls this unclean because the ISR was empty, as after a crash of all replicas. That "
-                       "replica had all committed records, unless a power failure took the end of its log. Followers "
-                       "would then log a truncation below the high watermark."),
-     CORE_TEXT("core", "Nothing to do."),
-     Impact::Note,
-     nullptr,
-     Course::Plain,
-     electsCandidate},
-    {"unclean-election",
-     {"UNCLEAN partition change for {dir}", "There's potential data loss"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A replica outside the ISR became leader"),
-     CORE_TEXT("core",
-               "Records that only the previous ISR had are discarded when those replicas follow the new leader."),
-     CORE_TEXT("core", "Back up the partition on the previous leader before that broker starts again, then compare the "
-                       "replicas with seglens compare."),
-     Impact::Loss},
-    {"leader-epoch-went-back",
-     {"Received a PartitionLeaderEpoch assignment for an epoch < latestEpoch",
-      "Received a PartitionLeaderEpoch assignment for an offset"},
-     "0.11–2.0",
-     "",
-     {Trait::LeaderEpochs},
-     CORE_TEXT("core", "A batch has an older leader epoch than the log"),
-     CORE_TEXT("core", "leader-epoch-checkpoint has a higher epoch than the leader uses. The topic or the data in "
-                       "ZooKeeper was recreated, or the partition was copied from another cluster."),
-     CORE_TEXT("core", "Run seglens check to compare the leader epoch checkpoint with the batches."),
-     Impact::Replication},
-    {"reassignment-running",
-     {"There is an existing assignment running", "there is an existing partition assignment",
-      "ReassignmentInProgressException", "A partition reassignment is in progress"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "An earlier reassignment has not finished"),
-     CORE_TEXT("core", "It ends when all new replicas are in the ISR. A target broker that is down, or a throttle "
-                       "below the rate of writes, keeps it running."),
-     CORE_TEXT("core", "Find it with kafka-reassign-partitions --list. Start its target brokers, raise its throttle, "
-                       "or end it with --cancel.")},
-    {"controlled-shutdown-failed",
-     {"Proceeding to do an unclean shutdown as all", "waiting for the controller to approve controlled shutdown",
-      "Error during controlled shutdown"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker stopped without handing over its partitions"),
-     CORE_TEXT("core", "The controller did not answer, or a partition had no other in-sync replica. This is expected "
-                       "when a whole cluster is stopped."),
-     CORE_TEXT("core", "Stop brokers one at a time, while no partition is under-replicated, and before ZooKeeper or "
-                       "the controllers."),
-     Impact::Note},
-    {"broker-id-in-use",
-     {"DuplicateBrokerRegistrationException", "DUPLICATE_BROKER_REGISTRATION",
-      "A broker is already registered on the path", "Error while creating ephemeral at /brokers/ids",
-      "NodeExistsException: KeeperErrorCode = NodeExists", "conflict in /brokers/ids",
-      "This broker ID is already in use"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker's ID is still registered"),
-     CORE_TEXT("core", "Two brokers have the same ID, or the session of the previous run has not expired yet."),
-     CORE_TEXT("core", "Wait for the session timeout, 18 seconds by default with ZooKeeper and 9 with KRaft, and start "
-                       "again. If it persists, find the other process with this node.id or broker.id."),
-     Impact::Startup},
-    {"cluster-id-rejected",
-     {"INCONSISTENT_CLUSTER_ID", "clusterId in the request does not match"},
-     "2.8+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "The nodes have different cluster IDs"),
-     CORE_TEXT(
+    // --- Joining the cluster ---
+
+    {.id = "broker-id-in-use",
+     .patterns = {"DuplicateBrokerRegistrationException", "DUPLICATE_BROKER_REGISTRATION",
+                  "A broker is already registered on the path", "Error while creating ephemeral at /brokers/ids",
+                  "NodeExistsException: KeeperErrorCode = NodeExists", "conflict in /brokers/ids",
+                  "This broker ID is already in use"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The broker's ID is still registered"),
+     .meaning =
+         CORE_TEXT("core", "Two brokers have the same ID, or the session of the previous run has not expired yet."),
+     .fix = CORE_TEXT("core",
+                      "Wait for the session timeout, 18 seconds by default with ZooKeeper and 9 with KRaft, and start "
+                      "again. If it persists, find the other process with this node.id or broker.id."),
+     .impact = Impact::Startup},
+
+    {.id = "cluster-id-rejected",
+     .patterns = {"INCONSISTENT_CLUSTER_ID", "clusterId in the request does not match"},
+     .versions = "2.8+ (KRaft)",
+     .title = CORE_TEXT("core", "The nodes have different cluster IDs"),
+     .meaning = CORE_TEXT(
          "core",
          "This node was formatted with another cluster ID than the quorum, for example with a newly generated one."),
-     CORE_TEXT("core", "Compare cluster.id in meta.properties on all nodes. Format a node again, with the ID of the "
-                       "others, only if it holds no data."),
-     Impact::Startup},
-    {"zookeeper-unreachable",
-     {"ZooKeeperClientTimeoutException", "ZkTimeoutException", "Timed out waiting for connection while in state",
-      "Unable to connect to zookeeper server", "Unable to canonicalize address", "Session 0x0 for se",
-      "Timed out waiting for connection to Zookeeper", "KeeperErrorCode = ConnectionLoss",
-      "Socket error occurred: *Connection refused", "from server sessionid 0x0,"},
-     "0.8–3.9",
-     "",
-     {},
-     CORE_TEXT("core", "ZooKeeper cannot be reached"),
-     CORE_TEXT("core", "The broker got no session with ZooKeeper. This says nothing about the broker's files."),
-     CORE_TEXT("core", "Check that ZooKeeper is running and has a quorum, and that zookeeper.connect can be resolved "
-                       "and reached from the broker's host."),
-     Impact::Startup},
-    {"address-not-local",
-     {"Socket server failed to bind*Cannot assign requested address", "BindException: Cannot assign requested address",
-      "Socket server failed to bind*Unresolved address", "无法指定被请求的地址"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "listeners names an address that this host does not have"),
-     CORE_TEXT("core", "A public address behind NAT, or that of a container's host, cannot be bound."),
-     CORE_TEXT("core", "Leave out the host in listeners, as in PLAINTEXT://:9092, and put the external address into "
-                       "advertised.listeners."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"port-in-use",
-     {"Socket server failed to bind", "BindException", "Port already in use"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The port of a listener is in use"),
-     CORE_TEXT("core", "Another process has the port, often a broker that is still running."),
-     CORE_TEXT("core", "Find the process with ss -ltnp and stop it, or choose another port in listeners."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"address-in-use",
-     {"advertised listeners are already registered by broker"},
-     "0.10+",
-     "",
-     {},
-     CORE_TEXT("core", "Another broker advertises the same address"),
-     CORE_TEXT("core", "Clients reach each partition at the address of its leader, so brokers cannot share one, not "
-                       "even behind a load balancer."),
-     CORE_TEXT("core", "Give each broker its own host name or port in advertised.listeners. If the other ID is this "
-                       "broker's previous one, set broker.id to it.")},
-    {"keystore-without-key",
-     {"No available authentication scheme", "no cipher suites in common", "Invalid PEM keystore configs",
-      "algid parse error"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "The TLS listener has no usable private key"),
-     CORE_TEXT("core", "No keystore is set for this listener, it holds only certificates, or its PEM key is not in the "
-                       "PKCS#8 format."),
-     CORE_TEXT("core", "Check that ssl.keystore.location is in effect and that keytool -list shows a PrivateKeyEntry. "
-                       "Convert a PEM key with openssl pkcs8 -topk8.")},
-    {"certificate-not-trusted",
-     {"provided settings can't connect to a server SSLEngine"},
-     "1.1+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker does not trust its own certificate"),
-     CORE_TEXT("core", "At startup it tests its keystore against its truststore. The certificate has expired, its CA "
-                       "is missing there, or it may not be used as a client certificate."),
-     CORE_TEXT("core", "Look at both stores with keytool -list -v. Renew the certificate, or add its whole chain to "
-                       "the keystore and its CA to the truststore."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"meta-address-advertised",
-     {"cannot use the nonroutable meta-address"},
-     "0.10+",
-     "",
-     {},
-     CORE_TEXT("core", "A listener would be advertised as 0.0.0.0"),
-     CORE_TEXT("core", "Without advertised.listeners, the addresses in listeners are advertised. In Kafka 3.9.0 that "
-                       "also holds for the controller listener."),
-     CORE_TEXT("core", "Put host names that clients can reach into advertised.listeners, and write NAME://:PORT "
-                       "instead of 0.0.0.0 in listeners."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"topic-setting-invalid",
-     {},
-     "0.9–3.9",
-     "",
-     {},
-     CORE_TEXT("core", "A topic has an invalid setting in ZooKeeper"),
-     CORE_TEXT("core",
-               "The broker reads the settings of all topics when it starts. server.properties is not at fault."),
-     CORE_TEXT("core",
-               "Find the topic below /config/topics with zookeeper-shell, and correct or remove that setting there.")},
-    {"dynamic-setting-invalid",
-     {"configs of {n} could not be applied", "Cluster default configs could not be applied",
-      "Error updating node with new configuration", "Error updating cluster with new configuration",
-      "Error updating topic *with new configuration", "Dynamic password config"},
-     "1.1+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker cannot apply a dynamic setting"),
-     CORE_TEXT("core", "It was set with kafka-configs and is stored in the cluster, so editing server.properties or "
-                       "restarting does not remove it."),
-     CORE_TEXT("core", "Find it with kafka-configs --describe, and correct it or remove it with --delete-config."),
-     Impact::Problem,
-     nullptr,
-     Course::Lasting},
-    {"listeners-invalid",
-     {"Exiting Kafka*IllegalArgumentException: *listener", "Error creating broker listeners from",
-      "requirement failed: *listener", "BrokerEndPointNotAvailableException",
-      "No security protocol defined for listener", "not found in listener.security.protocol.map",
-      "Listeners are not identical across brokers"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "The listener settings are invalid or do not fit together"),
-     CORE_TEXT("core", "Each listener is written NAME://HOST:PORT, with a name and port of its own and an entry in "
-                       "listener.security.protocol.map."),
-     CORE_TEXT("core", "Correct the setting that the message names. advertised.listeners must include "
-                       "inter.broker.listener.name, and the controller needs a listener of its own.")},
-    {"broker-id-reserved",
-     {"than reserved.broker.max.id"},
-     "0.9–3.9",
-     "",
-     {},
-     CORE_TEXT("core", "broker.id is in the range of generated IDs"),
-     CORE_TEXT("core", "In ZooKeeper mode, IDs above reserved.broker.max.id, 1000 by default, cannot be set by hand."),
-     CORE_TEXT("core", "To keep this ID, set broker.id.generation.enable=false.")},
-    {"plug-in-setting",
-     {"ConfigException: *\"bootstrap.servers\"", "ConfigException: Invalid url in bootstrap.servers"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A client has no valid bootstrap.servers"),
-     CORE_TEXT("core", "That is not a setting of the broker. In a broker's log it is that of a client inside a "
-                       "plug-in, such as a metrics reporter."),
-     CORE_TEXT("core", "Set it as HOST:PORT. A plug-in has its own prefix for it, as in "
-                       "cruise.control.metrics.reporter.bootstrap.servers.")},
-    {"version-setting-unknown",
-     {"` is not a valid version", "is not a valid version. The minimum version"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A setting names a Kafka version that these binaries do not know"),
-     CORE_TEXT(
+     .fix = CORE_TEXT("core",
+                      "Compare cluster.id in meta.properties on all nodes. Format a node again, with the ID of the "
+                      "others, only if it holds no data."),
+     .impact = Impact::Startup},
+
+    {.id = "zookeeper-unreachable",
+     .patterns = {"ZooKeeperClientTimeoutException", "ZkTimeoutException",
+                  "Timed out waiting for connection while in state", "Unable to connect to zookeeper server",
+                  "Unable to canonicalize address", "Session 0x0 for se",
+                  "Timed out waiting for connection to Zookeeper", "KeeperErrorCode = ConnectionLoss",
+                  "Socket error occurred: *Connection refused", "from server sessionid 0x0,"},
+     .versions = "0.8–3.9",
+     .title = CORE_TEXT("core", "ZooKeeper cannot be reached"),
+     .meaning =
+         CORE_TEXT("core", "The broker got no session with ZooKeeper. This says nothing about the broker's files."),
+     .fix = CORE_TEXT("core",
+                      "Check that ZooKeeper is running and has a quorum, and that zookeeper.connect can be resolved "
+                      "and reached from the broker's host."),
+     .impact = Impact::Startup},
+
+    // --- Listeners, security and other settings ---
+
+    {.id = "address-not-local",
+     .patterns = {"Socket server failed to bind*Cannot assign requested address",
+                  "BindException: Cannot assign requested address", "Socket server failed to bind*Unresolved address",
+                  "无法指定被请求的地址"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "listeners names an address that this host does not have"),
+     .meaning = CORE_TEXT("core", "A public address behind NAT, or that of a container's host, cannot be bound."),
+     .fix = CORE_TEXT("core",
+                      "Leave out the host in listeners, as in PLAINTEXT://:9092, and put the external address into "
+                      "advertised.listeners."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "port-in-use",
+     .patterns = {"Socket server failed to bind", "BindException", "Port already in use"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The port of a listener is in use"),
+     .meaning = CORE_TEXT("core", "Another process has the port, often a broker that is still running."),
+     .fix = CORE_TEXT("core", "Find the process with ss -ltnp and stop it, or choose another port in listeners."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "address-in-use",
+     .patterns = {"advertised listeners are already registered by broker"},
+     .versions = "0.10+",
+     .title = CORE_TEXT("core", "Another broker advertises the same address"),
+     .meaning = CORE_TEXT("core",
+                          "Clients reach each partition at the address of its leader, so brokers cannot share one, not "
+                          "even behind a load balancer."),
+     .fix = CORE_TEXT("core",
+                      "Give each broker its own host name or port in advertised.listeners. If the other ID is this "
+                      "broker's previous one, set broker.id to it."),
+     .impact = Impact::Problem},
+
+    {.id = "keystore-without-key",
+     .patterns = {"No available authentication scheme", "no cipher suites in common", "Invalid PEM keystore configs",
+                  "algid parse error"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "The TLS listener has no usable private key"),
+     .meaning = CORE_TEXT(
+         "core", "No keystore is set for this listener, it holds only certificates, or its PEM key is not in the "
+                 "PKCS#8 format."),
+     .fix = CORE_TEXT("core",
+                      "Check that ssl.keystore.location is in effect and that keytool -list shows a PrivateKeyEntry. "
+                      "Convert a PEM key with openssl pkcs8 -topk8."),
+     .impact = Impact::Problem},
+
+    {.id = "certificate-not-trusted",
+     .patterns = {"provided settings can't connect to a server SSLEngine"},
+     .versions = "1.1+",
+     .title = CORE_TEXT("core", "The broker does not trust its own certificate"),
+     .meaning = CORE_TEXT(
+         "core", "At startup it tests its keystore against its truststore. The certificate has expired, its CA "
+                 "is missing there, or it may not be used as a client certificate."),
+     .fix = CORE_TEXT("core",
+                      "Look at both stores with keytool -list -v. Renew the certificate, or add its whole chain to "
+                      "the keystore and its CA to the truststore."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "meta-address-advertised",
+     .patterns = {"cannot use the nonroutable meta-address"},
+     .versions = "0.10+",
+     .title = CORE_TEXT("core", "A listener would be advertised as 0.0.0.0"),
+     .meaning = CORE_TEXT(
+         "core", "Without advertised.listeners, the addresses in listeners are advertised. In Kafka 3.9.0 that "
+                 "also holds for the controller listener."),
+     .fix = CORE_TEXT("core", "Put host names that clients can reach into advertised.listeners, and write NAME://:PORT "
+                              "instead of 0.0.0.0 in listeners."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    // No pattern: refinedByFrames() in stack_frames.cpp chooses this row by the stack trace.
+    {.id = "topic-setting-invalid",
+     .versions = "0.9–3.9",
+     .title = CORE_TEXT("core", "A topic has an invalid setting in ZooKeeper"),
+     .meaning = CORE_TEXT(
+         "core", "The broker reads the settings of all topics when it starts. server.properties is not at fault."),
+     .fix = CORE_TEXT(
+         "core", "Find the topic below /config/topics with zookeeper-shell, and correct or remove that setting there."),
+     .impact = Impact::Problem},
+
+    {.id = "dynamic-setting-invalid",
+     .patterns = {"configs of {n} could not be applied", "Cluster default configs could not be applied",
+                  "Error updating node with new configuration", "Error updating cluster with new configuration",
+                  "Error updating topic *with new configuration", "Dynamic password config"},
+     .versions = "1.1+",
+     .title = CORE_TEXT("core", "The broker cannot apply a dynamic setting"),
+     .meaning = CORE_TEXT("core",
+                          "It was set with kafka-configs and is stored in the cluster, so editing server.properties or "
+                          "restarting does not remove it."),
+     .fix =
+         CORE_TEXT("core", "Find it with kafka-configs --describe, and correct it or remove it with --delete-config."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Lasting},
+
+    {.id = "listeners-invalid",
+     .patterns = {"Exiting Kafka*IllegalArgumentException: *listener", "Error creating broker listeners from",
+                  "requirement failed: *listener", "BrokerEndPointNotAvailableException",
+                  "No security protocol defined for listener", "not found in listener.security.protocol.map",
+                  "Listeners are not identical across brokers"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "The listener settings are invalid or do not fit together"),
+     .meaning =
+         CORE_TEXT("core", "Each listener is written NAME://HOST:PORT, with a name and port of its own and an entry in "
+                           "listener.security.protocol.map."),
+     .fix = CORE_TEXT("core", "Correct the setting that the message names. advertised.listeners must include "
+                              "inter.broker.listener.name, and the controller needs a listener of its own."),
+     .impact = Impact::Problem},
+
+    {.id = "broker-id-reserved",
+     .patterns = {"than reserved.broker.max.id"},
+     .versions = "0.9–3.9",
+     .title = CORE_TEXT("core", "broker.id is in the range of generated IDs"),
+     .meaning = CORE_TEXT(
+         "core", "In ZooKeeper mode, IDs above reserved.broker.max.id, 1000 by default, cannot be set by hand."),
+     .fix = CORE_TEXT("core", "To keep this ID, set broker.id.generation.enable=false."),
+     .impact = Impact::Problem},
+
+    {.id = "plug-in-setting",
+     .patterns = {"ConfigException: *\"bootstrap.servers\"", "ConfigException: Invalid url in bootstrap.servers"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A client has no valid bootstrap.servers"),
+     .meaning =
+         CORE_TEXT("core", "That is not a setting of the broker. In a broker's log it is that of a client inside a "
+                           "plug-in, such as a metrics reporter."),
+     .fix = CORE_TEXT("core", "Set it as HOST:PORT. A plug-in has its own prefix for it, as in "
+                              "cruise.control.metrics.reporter.bootstrap.servers."),
+     .impact = Impact::Problem},
+
+    {.id = "version-setting-unknown",
+     .patterns = {"` is not a valid version", "is not a valid version. The minimum version"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A setting names a Kafka version that these binaries do not know"),
+     .meaning = CORE_TEXT(
          "core",
          "inter.broker.protocol.version or log.message.format.version is newer than the installed Kafka, or misspelt."),
-     CORE_TEXT("core", "Make sure that the service starts the new binaries. Lower the setting only if no broker has "
-                       "run with it yet.")},
-    {"invalid-setting",
-     {"config.ConfigException", "Exiting Kafka*requirement failed", "Exception in thread \"main\"*requirement failed",
-      "Duplicate log directory found: ", "joptsimple.UnrecognizedOptionException", "does not appear to be a valid UUID",
-      "controller.quorum.voters is not set on this controller", "Found unexpected metadata location",
-      "Should not have ZK migrations enabled"},
-     "0.9+",
-     "",
-     {.ids = "setting-invalid"},
-     CORE_TEXT("core", "A setting is missing or invalid"),
-     CORE_TEXT("core", "Kafka rejected its configuration. The message names the setting or its value. A comment or "
-                       "quotes on the same line count as part of the value."),
-     CORE_TEXT("core", "Correct that setting in the properties file, or in the environment variable that sets it.")},
-    {"kerberos-failed",
-     {"KrbException", "GSSException", "Clock skew too great", "the client is being asked for a password",
-      "Unable to obtain password from user", "Server not found in Kerberos database"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "Kerberos authentication fails"),
-     CORE_TEXT("core", "The keytab is unreadable or outdated, the principal does not match the host name, the KDC "
-                       "cannot be reached, or the clocks differ by minutes."),
-     CORE_TEXT("core", "Run kinit -kt with that keytab and principal as the same user. Compare the host in the "
-                       "principal with advertised.listeners, and synchronize the clocks.")},
-    {"authorizer-failed",
-     {},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "The authorizer cannot load its ACLs"),
-     CORE_TEXT("core", "The store has an ACL that this Kafka version cannot read, usually one that a newer broker or "
-                       "tool has written."),
-     CORE_TEXT("core", "Upgrade this broker, or remove the ACL that the exception names with the newer kafka-acls.")},
-    {"security-setting",
-     {"entry in the JAAS configuration", "Failed to load SSL keystore", "keystore password was incorrect",
-      "javax.security.auth.login.LoginException", "No serviceName defined in either JAAS",
-      "Modification time of key store could not be obtained", "Failed to load PEM SSL keystore",
-      "while loading Zookeeper JAAS", "Unable to locate a login configuration"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A keystore or JAAS configuration cannot be loaded"),
-     CORE_TEXT("core", "A listener uses TLS or SASL, but its file, password or login entry is missing or wrong."),
-     CORE_TEXT("core", "Check the ssl.* and sasl.* settings of every listener, including the controller listener, and "
-                       "that the broker may read those files.")},
-    {"node-not-authorized",
-     {"ClusterAuthorizationException", "CLUSTER_AUTHORIZATION_FAILED", "AuthorizerNotReadyException",
-      "KeeperErrorCode = NoAuth", "KeeperException$NoAuthException", "Cluster authorization failed",
-      "LeaderAndIsrResponseData(errorCode=31"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A node or client is not authorized for the cluster"),
-     CORE_TEXT("core", "The authorizer or an ACL in ZooKeeper rejects its principal. On a plaintext listener that is "
-                       "User:ANONYMOUS."),
-     CORE_TEXT("core", "Add the principals of brokers and controllers to super.users. For ZooKeeper, use the "
-                       "credentials that created its nodes."),
-     Impact::Startup},
-    {"topic-missing",
-     {"Error while fetching metadata*=UNKNOWN_TOPIC_OR_PARTITION",
-      "reported a recoverable issue*=UNKNOWN_TOPIC_OR_PARTITION", "Subscribed topic not available"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A client asks for a topic that does not exist"),
-     CORE_TEXT("core", "The topic was deleted, is misspelt or is in another cluster, and it is not created "
-                       "automatically. For a few seconds after its creation this is normal."),
-     CORE_TEXT("core", "Create the topic, or correct its name or bootstrap.servers in the client."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"leader-changed",
-     {"NotLeaderOrFollowerException",
-      "NotLeaderForPartitionException",
-      "NotLeaderForPartitionError",
-      "UnknownTopicOrPartitionException",
-      "UnknownTopicOrPartitionError",
-      "FencedLeaderEpochException",
-      "UnknownLeaderEpochException",
-      "NOT_LEADER_OR_FOLLOWER",
-      "NOT_LEADER_FOR_PARTITION",
-      "UNKNOWN_TOPIC_OR_PARTITION",
-      "UNKNOWN_TOPIC_ID",
-      "UnknownTopicIdException",
-      "Broker: Unknown topic or partition",
-      "Broker: Not leader for partition",
-      "NotAssignedReplicaException",
-      "ReplicaNotAvailableException",
-      "This server does not host this topic",
-      "This server is not the leader for that",
-      "the broker is not the current leader",
-      "not the leader for some partition",
-      "FENCED_LEADER_EPOCH",
-      "UNKNOWN_LEADER_EPOCH",
-      "OFFSET_NOT_AVAILABLE",
-      "Will await the new LeaderAndIsr state",
-      "since the new leader -1 is unavailable",
-      "is not online or is no longer the leader"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A request went to a broker that does not lead the partition"),
-     CORE_TEXT("core", "This is normal for a few seconds after a leader change, and after a topic is created or "
-                       "deleted. The request is retried."),
-     CORE_TEXT(
+     .fix = CORE_TEXT("core",
+                      "Make sure that the service starts the new binaries. Lower the setting only if no broker has "
+                      "run with it yet."),
+     .impact = Impact::Problem},
+
+    {.id = "invalid-setting",
+     .patterns = {"config.ConfigException", "Exiting Kafka*requirement failed",
+                  "Exception in thread \"main\"*requirement failed",
+                  "Duplicate log directory found: ", "joptsimple.UnrecognizedOptionException",
+                  "does not appear to be a valid UUID", "controller.quorum.voters is not set on this controller",
+                  "Found unexpected metadata location", "Should not have ZK migrations enabled"},
+     .versions = "0.9+",
+     .findings = {.ids = "setting-invalid"},
+     .title = CORE_TEXT("core", "A setting is missing or invalid"),
+     .meaning =
+         CORE_TEXT("core", "Kafka rejected its configuration. The message names the setting or its value. A comment or "
+                           "quotes on the same line count as part of the value."),
+     .fix =
+         CORE_TEXT("core", "Correct that setting in the properties file, or in the environment variable that sets it."),
+     .impact = Impact::Problem},
+
+    {.id = "kerberos-failed",
+     .patterns = {"KrbException", "GSSException", "Clock skew too great", "the client is being asked for a password",
+                  "Unable to obtain password from user", "Server not found in Kerberos database"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "Kerberos authentication fails"),
+     .meaning =
+         CORE_TEXT("core", "The keytab is unreadable or outdated, the principal does not match the host name, the KDC "
+                           "cannot be reached, or the clocks differ by minutes."),
+     .fix = CORE_TEXT("core", "Run kinit -kt with that keytab and principal as the same user. Compare the host in the "
+                              "principal with advertised.listeners, and synchronize the clocks."),
+     .impact = Impact::Problem},
+
+    // No pattern: messageOfFrames() in stack_frames.cpp chooses this row by the stack trace.
+    {.id = "authorizer-failed",
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "The authorizer cannot load its ACLs"),
+     .meaning = CORE_TEXT(
+         "core", "The store has an ACL that this Kafka version cannot read, usually one that a newer broker or "
+                 "tool has written."),
+     .fix = CORE_TEXT("core",
+                      "Upgrade this broker, or remove the ACL that the exception names with the newer kafka-acls."),
+     .impact = Impact::Problem},
+
+    {.id = "security-setting",
+     .patterns = {"entry in the JAAS configuration", "Failed to load SSL keystore", "keystore password was incorrect",
+                  "javax.security.auth.login.LoginException", "No serviceName defined in either JAAS",
+                  "Modification time of key store could not be obtained", "Failed to load PEM SSL keystore",
+                  "while loading Zookeeper JAAS", "Unable to locate a login configuration"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A keystore or JAAS configuration cannot be loaded"),
+     .meaning =
+         CORE_TEXT("core", "A listener uses TLS or SASL, but its file, password or login entry is missing or wrong."),
+     .fix = CORE_TEXT("core",
+                      "Check the ssl.* and sasl.* settings of every listener, including the controller listener, and "
+                      "that the broker may read those files."),
+     .impact = Impact::Problem},
+
+    {.id = "node-not-authorized",
+     .patterns = {"ClusterAuthorizationException", "CLUSTER_AUTHORIZATION_FAILED", "AuthorizerNotReadyException",
+                  "KeeperErrorCode = NoAuth", "KeeperException$NoAuthException", "Cluster authorization failed",
+                  "LeaderAndIsrResponseData(errorCode=31"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A node or client is not authorized for the cluster"),
+     .meaning = CORE_TEXT(
+         "core", "The authorizer or an ACL in ZooKeeper rejects its principal. On a plaintext listener that is "
+                 "User:ANONYMOUS."),
+     .fix = CORE_TEXT("core", "Add the principals of brokers and controllers to super.users. For ZooKeeper, use the "
+                              "credentials that created its nodes."),
+     .impact = Impact::Startup},
+
+    // --- Missing topics, leader changes and slow loading ---
+
+    {.id = "topic-missing",
+     .patterns = {"Error while fetching metadata*=UNKNOWN_TOPIC_OR_PARTITION",
+                  "reported a recoverable issue*=UNKNOWN_TOPIC_OR_PARTITION", "Subscribed topic not available"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A client asks for a topic that does not exist"),
+     .meaning = CORE_TEXT("core", "The topic was deleted, is misspelt or is in another cluster, and it is not created "
+                                  "automatically. For a few seconds after its creation this is normal."),
+     .fix = CORE_TEXT("core", "Create the topic, or correct its name or bootstrap.servers in the client."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "leader-changed",
+     .patterns = {"NotLeaderOrFollowerException",
+                  "NotLeaderForPartitionException",
+                  "NotLeaderForPartitionError",
+                  "UnknownTopicOrPartitionException",
+                  "UnknownTopicOrPartitionError",
+                  "FencedLeaderEpochException",
+                  "UnknownLeaderEpochException",
+                  "NOT_LEADER_OR_FOLLOWER",
+                  "NOT_LEADER_FOR_PARTITION",
+                  "UNKNOWN_TOPIC_OR_PARTITION",
+                  "UNKNOWN_TOPIC_ID",
+                  "UnknownTopicIdException",
+                  "Broker: Unknown topic or partition",
+                  "Broker: Not leader for partition",
+                  "NotAssignedReplicaException",
+                  "ReplicaNotAvailableException",
+                  "This server does not host this topic",
+                  "This server is not the leader for that",
+                  "the broker is not the current leader",
+                  "not the leader for some partition",
+                  "FENCED_LEADER_EPOCH",
+                  "UNKNOWN_LEADER_EPOCH",
+                  "OFFSET_NOT_AVAILABLE",
+                  "Will await the new LeaderAndIsr state",
+                  "since the new leader -1 is unavailable",
+                  "is not online or is no longer the leader"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "A request went to a broker that does not lead the partition"),
+     .meaning =
+         CORE_TEXT("core", "This is normal for a few seconds after a leader change, and after a topic is created or "
+                           "deleted. The request is retried."),
+     .fix = CORE_TEXT(
          "core",
          "If it repeats for minutes, look up the leader with kafka-topics --describe, and read that broker's log."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"slow-recovery",
-     {"Loaded {n} logs in {n}ms", "Logs loading complete in {n} ms"},
-     "0.10.1+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker took minutes to load its logs"),
-     kSlowRecovery,
-     CORE_TEXT("core",
-               "Let the broker finish its shutdowns. To shorten recovery, raise num.recovery.threads.per.data.dir."),
-     Impact::Problem,
-     nullptr,
-     Course::Plain,
-     tookMinutes},
-    {"offsets-load-slowly",
-     {"Finished loading offsets and group metadata from {dir} in {n} milli",
-      "Finished loading of metadata from {dir} with epoch {n} in {n}ms"},
-     "0.10.2+",
-     "",
-     {.ids = "compaction-pending"},
-     CORE_TEXT("core", "A coordinator took minutes to load its groups"),
-     CORE_TEXT("core", "Its groups can neither join nor commit meanwhile. __consumer_offsets is too large, usually "
-                       "because log compaction has stopped."),
-     CORE_TEXT("core", "Check log.cleaner.enable and log-cleaner.log, and run seglens check on the log directory."),
-     Impact::Problem,
-     nullptr,
-     Course::Plain,
-     tookMinutes},
-    {"offsets-not-loaded",
-     {"Error loading offsets from {dir}", "Failed to load metadata from {dir}",
-      "Error loading transactions from transaction log {dir}"},
-     "0.9+",
-     "",
-     {Trait::CorruptLog, "batch-undecodable"},
-     CORE_TEXT("core", "A coordinator cannot load its partition"),
-     CORE_TEXT("core", "The groups or transactions in this partition have no coordinator or lose their state. A batch "
-                       "is corrupt, or was written by a newer Kafka version."),
-     CORE_TEXT("core",
-               "Run seglens check on this partition on all its replicas, and move the leadership to an intact one."),
-     Impact::Wrapper,
-     nullptr,
-     Course::Lasting},
-    {"fetcher-gave-up",
-     {"Partition {dir} marked as failed", "Unexpected error occurred while processing data for partition {dir}",
-      "Unexpected error occurred during truncation for {dir}", "ReplicaFetcher*Error due to",
-      "Error due to (kafka.server.ReplicaFetcher", "Error processing data for partition",
-      "Failed to truncate {dir} at offset"},
-     "0.8+",
-     "",
-     {Trait::CorruptLog | Trait::Replicas},
-     CORE_TEXT("core", "A follower stopped replicating a partition"),
-     CORE_TEXT("core", "The replica fetcher hit an error. The partition stays under-replicated until its leader "
-                       "changes or this broker restarts."),
-     CORE_TEXT("core",
-               "Run seglens check on the log dirs of the leader and this follower together, then restart this broker."),
-     Impact::Wrapper,
-     nullptr,
-     Course::Lasting},
-    {"leader-not-a-voter",
-     {"since it is not one of the voters"},
-     "2.8+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "The quorum's leader is not in this node's list of voters"),
-     CORE_TEXT("core", "The nodes disagree on controller.quorum.voters, typically after controllers were added."),
-     CORE_TEXT("core", "Give all brokers and controllers the same controller.quorum.voters, and restart those that had "
-                       "another. Do not delete the metadata log.")},
-    {"raft-failed",
-     {"Unexpected error in raft IO thread"},
-     "3.4+ (KRaft)",
-     "",
-     {Trait::HealedByQuorum},
-     CORE_TEXT("core", "The replication of the metadata log failed"),
-     CORE_TEXT("core", "The node stops when it cannot read or append to __cluster_metadata-0, or finds that its state "
-                       "contradicts the quorum."),
-     kFixMetadataLog,
-     Impact::Wrapper},
-    {"quorum-unreachable",
-     {"unable to register with the controller quorum", "Unable to register the broker because the RPC got timed out",
-      "while waiting for the controller to acknowledge that we are caught up",
-      "while waiting for the initial broker metadata", "RaftManager id=*could not be established",
-      "UNKNOWN_SERVER_ERROR in VOTE response"},
-     "2.8+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "The controller quorum cannot be reached"),
-     CORE_TEXT("core", "No controller answered as leader. Fewer than a majority of the controllers run, or their "
-                       "addresses or security settings are wrong."),
-     kFixQuorum,
-     Impact::Waiting},
-    {"metadata-not-applied",
-     {"Unable to apply *record at offset", "Error loading metadata log record", "Error replaying metadata log record",
-      "Error loading snapshot", "Error while loading snapshot", "Error applying topics delta",
-      "Error publishing broker metadata", "Error generating new metadata image", "Unhandled fault in MetadataLoader",
-      "Unhandled error publishing the new metadata", "exception while completing controller activation"},
-     "3.3+ (KRaft)",
-     "",
-     {Trait::HealedByQuorum, "kraft-duplicate-topic"},
-     CORE_TEXT("core", "A record of the metadata log cannot be applied"),
-     CORE_TEXT("core", "The record contradicts the earlier ones, or this Kafka version does not know it. The node's "
-                       "metadata log may have a gap or come from another history."),
-     kFixMetadataLog,
-     Impact::Wrapper,
-     nullptr,
-     Course::Lasting},
-    {"segment-closed",
-     {"Error while flushing log for*ClosedChannelException", "Error while *in dir *ClosedChannelException",
-      "Error while *in dir *ClosedByInterruptException", "Error while flushing log for*NoSuchFileException*-future",
-      "Error while flushing log for*NoSuchFileException*-delete"},
-     "0.10+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker used a file that it had already closed or moved"),
-     CORE_TEXT("core", "A flush or read raced with the deletion or move of its partition, or followed an earlier I/O "
-                       "error. By itself it does not mean that the disk is broken."),
-     CORE_TEXT(
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "slow-recovery",
+     .patterns = {"Loaded {n} logs in {n:tookMs}ms", "Logs loading complete in {n:tookMs} ms"},
+     .versions = "0.10.1+",
+     .title = CORE_TEXT("core", "The broker took minutes to load its logs"),
+     .meaning = kSlowRecovery,
+     .fix = CORE_TEXT(
+         "core", "Let the broker finish its shutdowns. To shorten recovery, raise num.recovery.threads.per.data.dir."),
+     .impact = Impact::Problem,
+     .onlyIf = tookMinutes},
+
+    {.id = "offsets-load-slowly",
+     .patterns = {"Finished loading offsets and group metadata from {dir} in {n:tookMs} milli",
+                  "Finished loading of metadata from {dir} with epoch {n} in {n:tookMs}ms"},
+     .versions = "0.10.2+",
+     .findings = {.ids = "compaction-pending"},
+     .title = CORE_TEXT("core", "A coordinator took minutes to load its groups"),
+     .meaning =
+         CORE_TEXT("core", "Its groups can neither join nor commit meanwhile. __consumer_offsets is too large, usually "
+                           "because log compaction has stopped."),
+     .fix =
+         CORE_TEXT("core", "Check log.cleaner.enable and log-cleaner.log, and run seglens check on the log directory."),
+     .impact = Impact::Problem,
+     .onlyIf = tookMinutes},
+
+    // --- Failures of a coordinator, a follower or the metadata log ---
+
+    {.id = "offsets-not-loaded",
+     .patterns = {"Error loading offsets from {dir}", "Failed to load metadata from {dir}",
+                  "Error loading transactions from transaction log {dir}"},
+     .versions = "0.9+",
+     .findings = {.traits = Trait::CorruptLog, .ids = "batch-undecodable"},
+     .title = CORE_TEXT("core", "A coordinator cannot load its partition"),
+     .meaning = CORE_TEXT(
+         "core", "The groups or transactions in this partition have no coordinator or lose their state. A batch "
+                 "is corrupt, or was written by a newer Kafka version."),
+     .fix = CORE_TEXT(
+         "core", "Run seglens check on this partition on all its replicas, and move the leadership to an intact one."),
+     .impact = Impact::Wrapper,
+     .runEffect = RunEffect::Lasting},
+
+    {.id = "fetcher-gave-up",
+     .patterns = {"Partition {dir} marked as failed",
+                  "Unexpected error occurred while processing data for partition {dir}",
+                  "Unexpected error occurred during truncation for {dir}", "ReplicaFetcher*Error due to",
+                  "Error due to (kafka.server.ReplicaFetcher", "Error processing data for partition",
+                  "Failed to truncate {dir} at offset"},
+     .versions = "0.8+",
+     .findings = {.traits = Trait::CorruptLog | Trait::Replicas},
+     .title = CORE_TEXT("core", "A follower stopped replicating a partition"),
+     .meaning =
+         CORE_TEXT("core", "The replica fetcher hit an error. The partition stays under-replicated until its leader "
+                           "changes or this broker restarts."),
+     .fix = CORE_TEXT(
+         "core",
+         "Run seglens check on the log dirs of the leader and this follower together, then restart this broker."),
+     .impact = Impact::Wrapper,
+     .runEffect = RunEffect::Lasting},
+
+    {.id = "leader-not-a-voter",
+     .patterns = {"since it is not one of the voters"},
+     .versions = "2.8+ (KRaft)",
+     .title = CORE_TEXT("core", "The quorum's leader is not in this node's list of voters"),
+     .meaning =
+         CORE_TEXT("core", "The nodes disagree on controller.quorum.voters, typically after controllers were added."),
+     .fix = CORE_TEXT("core",
+                      "Give all brokers and controllers the same controller.quorum.voters, and restart those that had "
+                      "another. Do not delete the metadata log."),
+     .impact = Impact::Problem},
+
+    {.id = "raft-failed",
+     .patterns = {"Unexpected error in raft IO thread"},
+     .versions = "3.4+ (KRaft)",
+     .findings = {.traits = Trait::HealedByQuorum},
+     .title = CORE_TEXT("core", "The replication of the metadata log failed"),
+     .meaning = CORE_TEXT(
+         "core", "The node stops when it cannot read or append to __cluster_metadata-0, or finds that its state "
+                 "contradicts the quorum."),
+     .fix = kFixMetadataLog,
+     .impact = Impact::Wrapper},
+
+    {.id = "quorum-unreachable",
+     .patterns = {"unable to register with the controller quorum",
+                  "Unable to register the broker because the RPC got timed out",
+                  "while waiting for the controller to acknowledge that we are caught up",
+                  "while waiting for the initial broker metadata", "RaftManager id=*could not be established",
+                  "UNKNOWN_SERVER_ERROR in VOTE response"},
+     .versions = "2.8+ (KRaft)",
+     .title = CORE_TEXT("core", "The controller quorum cannot be reached"),
+     .meaning =
+         CORE_TEXT("core", "No controller answered as leader. Fewer than a majority of the controllers run, or their "
+                           "addresses or security settings are wrong."),
+     .fix = kFixQuorum,
+     .impact = Impact::Waiting},
+
+    {.id = "metadata-not-applied",
+     .patterns = {"Unable to apply *record at offset", "Error loading metadata log record",
+                  "Error replaying metadata log record", "Error loading snapshot", "Error while loading snapshot",
+                  "Error applying topics delta", "Error publishing broker metadata",
+                  "Error generating new metadata image", "Unhandled fault in MetadataLoader",
+                  "Unhandled error publishing the new metadata", "exception while completing controller activation"},
+     .versions = "3.3+ (KRaft)",
+     .findings = {.traits = Trait::HealedByQuorum, .ids = "kraft-duplicate-topic"},
+     .title = CORE_TEXT("core", "A record of the metadata log cannot be applied"),
+     .meaning = CORE_TEXT("core",
+                          "The record contradicts the earlier ones, or this Kafka version does not know it. The node's "
+                          "metadata log may have a gap or come from another history."),
+     .fix = kFixMetadataLog,
+     .impact = Impact::Wrapper,
+     .runEffect = RunEffect::Lasting},
+
+    // --- I/O errors of which only the exception is known ---
+
+    {.id = "segment-closed",
+     .patterns = {"Error while flushing log for*ClosedChannelException", "Error while *in dir *ClosedChannelException",
+                  "Error while *in dir *ClosedByInterruptException",
+                  "Error while flushing log for*NoSuchFileException*-future",
+                  "Error while flushing log for*NoSuchFileException*-delete"},
+     .versions = "0.10+",
+     .title = CORE_TEXT("core", "The broker used a file that it had already closed or moved"),
+     .meaning = CORE_TEXT(
+         "core", "A flush or read raced with the deletion or move of its partition, or followed an earlier I/O "
+                 "error. By itself it does not mean that the disk is broken."),
+     .fix = CORE_TEXT(
          "core",
          "Make sure that neither the log nor dmesg shows an earlier I/O error. Upgrade Kafka if it happens again."),
-     Impact::Fallback},
-    {"file-missing",
-     {"java.nio.file.NoSuchFileException", "FileNotFoundException*(No such file or directory)"},
-     "0.8+",
-     "",
-     {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
-     CORE_TEXT("core", "A file that Kafka expected is missing"),
-     CORE_TEXT("core",
-               "If it is in a log directory, a cleanup job, a person or a second broker removed it while the broker "
-               "was running, or the volume was unmounted. SMB shares such as Azure Files also cause it."),
-     CORE_TEXT("core", "Check the path and the mount, and stop whatever deletes files there. Free space only by "
-                       "lowering retention. seglens check shows whether records are missing."),
-     Impact::Fallback},
-    {"io-error",
-     {"java.nio.file.FileSystemException", "java.nio.file.FileAlreadyExistsException"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A file operation failed"),
-     CORE_TEXT(
+     .impact = Impact::Fallback},
+
+    {.id = "file-missing",
+     .patterns = {"java.nio.file.NoSuchFileException", "FileNotFoundException*(No such file or directory)"},
+     .versions = "0.8+",
+     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
+     .title = CORE_TEXT("core", "A file that Kafka expected is missing"),
+     .meaning = CORE_TEXT(
+         "core", "If it is in a log directory, a cleanup job, a person or a second broker removed it while the broker "
+                 "was running, or the volume was unmounted. SMB shares such as Azure Files also cause it."),
+     .fix = CORE_TEXT("core", "Check the path and the mount, and stop whatever deletes files there. Free space only by "
+                              "lowering retention. seglens check shows whether records are missing."),
+     .impact = Impact::Fallback},
+
+    {.id = "io-error",
+     .patterns = {"java.nio.file.FileSystemException", "java.nio.file.FileAlreadyExistsException"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "A file operation failed"),
+     .meaning = CORE_TEXT(
          "core",
          "The operating system refused it. The exception gives the reason, in the language of the broker's host."),
-     CORE_TEXT("core", "Check the free space, the owner of the files, the mount and dmesg."),
-     Impact::Fallback},
+     .fix = CORE_TEXT("core", "Check the free space, the owner of the files, the mount and dmesg."),
+     .impact = Impact::Fallback},
 };
 
 } // namespace

@@ -1,4 +1,10 @@
-// Log messages about consumers, groups and transactions, and about clients that wait in vain.
+// The log messages about consumers, groups and transactions, and about clients that wait in vain.
+//
+// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
+// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
+// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
+// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
+// the line is, and `findings` are the findings about the data files that confirm it.
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -7,242 +13,254 @@ namespace core {
 namespace {
 
 const LogMessage kClientMessages[] = {
-    {"undecodable-for-consumer",
-     {"Error deserializing key/value for partition {dir} at offset {offset}", "RecordDeserializationException",
-      "Unknown magic byte!", "Error deserializing *for partition {dir} at offset {offset}",
-      "Error deserializing Avro message", "Tolerance exceeded in error handler*SerializationException",
-      "Deserialization exception handler is set to fail"},
-     "0.10+",
-     "",
-     {},
-     CORE_TEXT("core", "A consumer cannot deserialize a record"),
-     CORE_TEXT("core", "The record is stored intact, but is not in the format that the consumer expects. The consumer "
-                       "stops at it on every attempt."),
-     CORE_TEXT("core", "Look at the record with seglens find --offset. Correct the deserializer, or move the group "
-                       "past that offset, which skips the record."),
-     Impact::Reads},
-    {"poll-too-slow",
-     {"consumer poll timeout has expired", "CommitFailedError", "Application maximum poll interval",
-      "Commit cannot be completed since the group has already",
-      "Offset commit cannot be completed since the consumer is not", "Maximum application poll interval",
-      "consumer.CommitFailedException", "CommitFailedException: Commit cannot",
-      "CommitFailedException: Offset commit cannot"},
-     "0.10.1+",
-     "",
-     {},
-     CORE_TEXT("core", "A consumer polls too rarely and is removed from its group"),
-     CORE_TEXT("core", "Processing one batch took longer than max.poll.interval.ms. Its commit then fails, so the "
-                       "group reads the same records again."),
-     CORE_TEXT("core", "Lower max.poll.records or raise max.poll.interval.ms in the consumer.")},
-    {"member-timed-out",
-     {"has failed, removing it from the group", "because the member session expired", "Heartbeat session expired",
-      "on heartbeat expiration", "Consumer group session timed out", "removed dynamic members who haven't joined",
-      "UNKNOWN_MEMBER_ID", "coordinator is not aware of this member", "ILLEGAL_GENERATION",
-      "Specified group generation id is not valid", "Broker: Unknown member", "UnknownMemberId"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A consumer stopped sending heartbeats and was removed from its group"),
-     CORE_TEXT("core", "It crashed, was paused or lost its connection for session.timeout.ms. Each removal makes the "
-                       "group rebalance, which interrupts consumption."),
-     CORE_TEXT("core", "Look for restarts and long pauses in that consumer's log, or raise its session.timeout.ms and "
-                       "max.poll.interval.ms."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"group-refuses-member",
-     {"InconsistentGroupProtocolException", "INCONSISTENT_GROUP_PROTOCOL", "Inconsistent group protocol",
-      "FencedInstanceIdException", "FENCED_INSTANCE_ID", "UnreleasedInstanceIdException",
-      "supported protocols are incompatible", "another consumer with the same group.instance.id"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A consumer conflicts with another member of its group"),
-     CORE_TEXT("core",
-               "The members have no assignment strategy in common, or two of them have the same group.instance.id."),
-     CORE_TEXT("core", "Give each application its own group.id, its members the same partition.assignment.strategy, "
-                       "and each its own group.instance.id.")},
-    {"group-limit",
-     {"InvalidSessionTimeout", "INVALID_SESSION_TIMEOUT", "Invalid session timeout",
-      "session timeout is not within the range", "GroupMaxSizeReachedException", "GROUP_MAX_SIZE_REACHED"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker's limits keep a consumer out of its group"),
-     CORE_TEXT("core", "Its session.timeout.ms is outside group.min.session.timeout.ms and "
-                       "group.max.session.timeout.ms, or the group has reached group.max.size."),
-     CORE_TEXT("core", "Change the consumer's setting, or that limit on the brokers.")},
-    {"offsets-unstable",
-     {"still have unstable offsets", "UNSTABLE_OFFSET_COMMIT", "There are unstable offsets"},
-     "2.5+",
-     "",
-     {},
-     CORE_TEXT("core", "A consumer waits for offsets of an open transaction"),
-     CORE_TEXT("core", "It cannot start until the transaction that committed them ends. If that takes longer than "
-                       "transaction.timeout.ms, the transaction hangs."),
-     CORE_TEXT("core", "Run seglens check on the coordinator's log directory, which finds hanging transactions."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"transaction-still-ending",
-     {"CONCURRENT_TRANSACTIONS", "another concurrent operation on the same transaction"},
-     "0.11+",
-     "",
-     {},
-     CORE_TEXT("core", "A producer waits for its previous transaction to end"),
-     CORE_TEXT("core", "For a moment this is normal. If it lasts, the coordinator cannot write the marker to one of "
-                       "the transaction's partitions."),
-     CORE_TEXT("core", "Look for partitions without a leader or below min.insync.replicas in kafka-topics --describe, "
-                       "including __transaction_state."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"commit-timed-out",
-     {"Offset commit failed on partition *timed out", "Offset commit failed*REQUEST_TIMED_OUT",
-      "expired before successfully committing offsets"},
-     "0.10+",
-     "",
-     {},
-     CORE_TEXT("core", "Offset commits time out"),
-     CORE_TEXT("core", "A commit waits for all in-sync replicas of its __consumer_offsets partition. The coordinator "
-                       "or one of its followers is slow or cut off."),
-     CORE_TEXT("core", "Look at the load and the ISR changes of those brokers. Commit less often, or raise "
-                       "offsets.commit.timeout.ms."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"coordinator-loading",
-     {"COORDINATOR_LOAD_IN_PROGRESS", "CoordinatorLoadInProgress", "Coordinator load in progress",
-      "The coordinator is loading", "coordinator is still loading", "still loading offsets after a leader change"},
-     "0.9+",
-     "",
-     {.ids = "compaction-pending"},
-     CORE_TEXT("core", "The coordinator is still loading its groups or transactions"),
-     CORE_TEXT("core", "For a few seconds after a leader change this is normal. It takes minutes if __consumer_offsets "
-                       "is large, because log compaction has stopped."),
-     CORE_TEXT("core", "Check log.cleaner.enable and log-cleaner.log, and run seglens check on the log directory."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"no-coordinator",
-     {"Sent auto-creation request for *__consumer_offsets", "Sent auto-creation request for *__transaction_state",
-      "COORDINATOR_NOT_AVAILABLE", "CoordinatorNotAvailable", "The coordinator is not available",
-      "Coordinator not available", "Group coordinator not available", "NOT_COORDINATOR", "Broker: Not coordinator",
-      "This is not the correct coordinator", "while awaiting InitProducerId",
-      "Timeout expired while initializing transactional state", "not coordinated by this broker",
-      "Marking the coordinator *dead", "Group coordinator *is unavailable or invalid", "NotCoordinator"},
-     "0.9+",
-     "",
-     {.ids = "setting-offsets-replicas described-unavailable"},
-     CORE_TEXT("core", "Groups or transactions find no coordinator"),
-     CORE_TEXT("core", "Their partition of __consumer_offsets or __transaction_state has no reachable leader, takes "
-                       "long to load because it is not compacted, or cannot be created with 3 replicas."),
-     CORE_TEXT("core",
-               "Describe that topic with kafka-topics. If it is missing in a cluster of one or two brokers, lower "
-               "offsets.topic.replication.factor, transaction.state.log.replication.factor and "
-               "transaction.state.log.min.isr. Otherwise check that its leaders run, can be reached and compact it."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"transaction-timed-out",
-     {"Completed rollback of ongoing transaction for transactionalId {name}",
-      "Completed rollback ongoing transaction of transactionalId: {name}"},
-     "0.11+",
-     "",
-     {},
-     CORE_TEXT("core", "The coordinator aborted a transaction that timed out"),
-     CORE_TEXT("core", "It was open for longer than the producer's transaction.timeout.ms. The producer is fenced at "
-                       "its next request, as if another had its transactional.id."),
-     CORE_TEXT("core", "If the producer had not crashed, let it commit sooner, or raise its transaction.timeout.ms up "
-                       "to transaction.max.timeout.ms.")},
-    {"transaction-refused",
-     {"InvalidTxnStateException", "INVALID_TXN_STATE", "InvalidPidMappingException", "INVALID_PRODUCER_ID_MAPPING",
-      "The transaction timeout is larger than the maximum", "transactional operation in an invalid state",
-      "not currently assigned to its transactional id", "INVALID_TRANSACTION_TIMEOUT"},
-     "0.11+",
-     "",
-     {},
-     CORE_TEXT("core", "The coordinator refuses a transaction"),
-     CORE_TEXT("core", "The transaction has timed out, its transactional.id has expired, or transaction.timeout.ms "
-                       "exceeds the broker's transaction.max.timeout.ms."),
-     CORE_TEXT("core", "Create a new producer. Set transaction.timeout.ms above its longest transaction, but no higher "
-                       "than transaction.max.timeout.ms."),
-     Impact::Writes},
-    {"producer-timed-out",
-     {"Expiring {n} record(s) for {dir}", "Failed to update metadata after", "not present in metadata after",
-      "Local: Message timed out", "Failed to allocate *within the configured max blocking time"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A producer gave up waiting for the cluster"),
-     CORE_TEXT("core", "The topic does not exist, its leader cannot be reached at its advertised address, or the "
-                       "producer sends faster than the cluster accepts. These records may not be stored."),
-     CORE_TEXT("core", "Look up the leader with kafka-topics --describe, and check that the client can reach its "
-                       "address in advertised.listeners."),
-     Impact::Writes},
-    {"no-committed-offset",
-     {"Found no committed offset for partition {dir}", "NoOffsetForPartitionException"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A group has no committed offset"),
-     CORE_TEXT("core", "The group is new, has never committed, or its offsets have expired. It starts from "
-                       "auto.offset.reset, by default at the log end, and skips the earlier records."),
-     CORE_TEXT(
+    {.id = "undecodable-for-consumer",
+     .patterns = {"Error deserializing key/value for partition {dir} at offset {offset}",
+                  "RecordDeserializationException", "Unknown magic byte!",
+                  "Error deserializing *for partition {dir} at offset {offset}", "Error deserializing Avro message",
+                  "Tolerance exceeded in error handler*SerializationException",
+                  "Deserialization exception handler is set to fail"},
+     .versions = "0.10+",
+     .title = CORE_TEXT("core", "A consumer cannot deserialize a record"),
+     .meaning = CORE_TEXT(
+         "core", "The record is stored intact, but is not in the format that the consumer expects. The consumer "
+                 "stops at it on every attempt."),
+     .fix =
+         CORE_TEXT("core", "Look at the record with seglens find --offset. Correct the deserializer, or move the group "
+                           "past that offset, which skips the record."),
+     .impact = Impact::Reads},
+
+    {.id = "poll-too-slow",
+     .patterns = {"consumer poll timeout has expired", "CommitFailedError", "Application maximum poll interval",
+                  "Commit cannot be completed since the group has already",
+                  "Offset commit cannot be completed since the consumer is not", "Maximum application poll interval",
+                  "consumer.CommitFailedException", "CommitFailedException: Commit cannot",
+                  "CommitFailedException: Offset commit cannot"},
+     .versions = "0.10.1+",
+     .title = CORE_TEXT("core", "A consumer polls too rarely and is removed from its group"),
+     .meaning =
+         CORE_TEXT("core", "Processing one batch took longer than max.poll.interval.ms. Its commit then fails, so the "
+                           "group reads the same records again."),
+     .fix = CORE_TEXT("core", "Lower max.poll.records or raise max.poll.interval.ms in the consumer."),
+     .impact = Impact::Problem},
+
+    {.id = "member-timed-out",
+     .patterns = {"has failed, removing it from the group", "because the member session expired",
+                  "Heartbeat session expired", "on heartbeat expiration", "Consumer group session timed out",
+                  "removed dynamic members who haven't joined", "UNKNOWN_MEMBER_ID",
+                  "coordinator is not aware of this member", "ILLEGAL_GENERATION",
+                  "Specified group generation id is not valid", "Broker: Unknown member", "UnknownMemberId"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A consumer stopped sending heartbeats and was removed from its group"),
+     .meaning = CORE_TEXT(
+         "core", "It crashed, was paused or lost its connection for session.timeout.ms. Each removal makes the "
+                 "group rebalance, which interrupts consumption."),
+     .fix = CORE_TEXT("core",
+                      "Look for restarts and long pauses in that consumer's log, or raise its session.timeout.ms and "
+                      "max.poll.interval.ms."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "group-refuses-member",
+     .patterns = {"InconsistentGroupProtocolException", "INCONSISTENT_GROUP_PROTOCOL", "Inconsistent group protocol",
+                  "FencedInstanceIdException", "FENCED_INSTANCE_ID", "UnreleasedInstanceIdException",
+                  "supported protocols are incompatible", "another consumer with the same group.instance.id"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A consumer conflicts with another member of its group"),
+     .meaning = CORE_TEXT(
+         "core", "The members have no assignment strategy in common, or two of them have the same group.instance.id."),
+     .fix = CORE_TEXT("core",
+                      "Give each application its own group.id, its members the same partition.assignment.strategy, "
+                      "and each its own group.instance.id."),
+     .impact = Impact::Problem},
+
+    {.id = "group-limit",
+     .patterns = {"InvalidSessionTimeout", "INVALID_SESSION_TIMEOUT", "Invalid session timeout",
+                  "session timeout is not within the range", "GroupMaxSizeReachedException", "GROUP_MAX_SIZE_REACHED"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "The broker's limits keep a consumer out of its group"),
+     .meaning = CORE_TEXT("core", "Its session.timeout.ms is outside group.min.session.timeout.ms and "
+                                  "group.max.session.timeout.ms, or the group has reached group.max.size."),
+     .fix = CORE_TEXT("core", "Change the consumer's setting, or that limit on the brokers."),
+     .impact = Impact::Problem},
+
+    {.id = "offsets-unstable",
+     .patterns = {"still have unstable offsets", "UNSTABLE_OFFSET_COMMIT", "There are unstable offsets"},
+     .versions = "2.5+",
+     .title = CORE_TEXT("core", "A consumer waits for offsets of an open transaction"),
+     .meaning =
+         CORE_TEXT("core", "It cannot start until the transaction that committed them ends. If that takes longer than "
+                           "transaction.timeout.ms, the transaction hangs."),
+     .fix =
+         CORE_TEXT("core", "Run seglens check on the coordinator's log directory, which finds hanging transactions."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "transaction-still-ending",
+     .patterns = {"CONCURRENT_TRANSACTIONS", "another concurrent operation on the same transaction"},
+     .versions = "0.11+",
+     .title = CORE_TEXT("core", "A producer waits for its previous transaction to end"),
+     .meaning = CORE_TEXT("core",
+                          "For a moment this is normal. If it lasts, the coordinator cannot write the marker to one of "
+                          "the transaction's partitions."),
+     .fix = CORE_TEXT("core",
+                      "Look for partitions without a leader or below min.insync.replicas in kafka-topics --describe, "
+                      "including __transaction_state."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "commit-timed-out",
+     .patterns = {"Offset commit failed on partition *timed out", "Offset commit failed*REQUEST_TIMED_OUT",
+                  "expired before successfully committing offsets"},
+     .versions = "0.10+",
+     .title = CORE_TEXT("core", "Offset commits time out"),
+     .meaning = CORE_TEXT(
+         "core", "A commit waits for all in-sync replicas of its __consumer_offsets partition. The coordinator "
+                 "or one of its followers is slow or cut off."),
+     .fix = CORE_TEXT("core", "Look at the load and the ISR changes of those brokers. Commit less often, or raise "
+                              "offsets.commit.timeout.ms."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "coordinator-loading",
+     .patterns = {"COORDINATOR_LOAD_IN_PROGRESS", "CoordinatorLoadInProgress", "Coordinator load in progress",
+                  "The coordinator is loading", "coordinator is still loading",
+                  "still loading offsets after a leader change"},
+     .versions = "0.9+",
+     .findings = {.ids = "compaction-pending"},
+     .title = CORE_TEXT("core", "The coordinator is still loading its groups or transactions"),
+     .meaning = CORE_TEXT(
+         "core", "For a few seconds after a leader change this is normal. It takes minutes if __consumer_offsets "
+                 "is large, because log compaction has stopped."),
+     .fix =
+         CORE_TEXT("core", "Check log.cleaner.enable and log-cleaner.log, and run seglens check on the log directory."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "no-coordinator",
+     .patterns = {"Sent auto-creation request for *__consumer_offsets",
+                  "Sent auto-creation request for *__transaction_state", "COORDINATOR_NOT_AVAILABLE",
+                  "CoordinatorNotAvailable", "The coordinator is not available", "Coordinator not available",
+                  "Group coordinator not available", "NOT_COORDINATOR", "Broker: Not coordinator",
+                  "This is not the correct coordinator", "while awaiting InitProducerId",
+                  "Timeout expired while initializing transactional state", "not coordinated by this broker",
+                  "Marking the coordinator *dead", "Group coordinator *is unavailable or invalid", "NotCoordinator"},
+     .versions = "0.9+",
+     .findings = {.ids = "setting-offsets-replicas described-unavailable"},
+     .title = CORE_TEXT("core", "Groups or transactions find no coordinator"),
+     .meaning = CORE_TEXT("core",
+                          "Their partition of __consumer_offsets or __transaction_state has no reachable leader, takes "
+                          "long to load because it is not compacted, or cannot be created with 3 replicas."),
+     .fix = CORE_TEXT(
+         "core", "Describe that topic with kafka-topics. If it is missing in a cluster of one or two brokers, lower "
+                 "offsets.topic.replication.factor, transaction.state.log.replication.factor and "
+                 "transaction.state.log.min.isr. Otherwise check that its leaders run, can be reached and compact it."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "transaction-timed-out",
+     .patterns = {"Completed rollback of ongoing transaction for transactionalId {name}",
+                  "Completed rollback ongoing transaction of transactionalId: {name}"},
+     .versions = "0.11+",
+     .title = CORE_TEXT("core", "The coordinator aborted a transaction that timed out"),
+     .meaning = CORE_TEXT(
+         "core", "It was open for longer than the producer's transaction.timeout.ms. The producer is fenced at "
+                 "its next request, as if another had its transactional.id."),
+     .fix = CORE_TEXT("core",
+                      "If the producer had not crashed, let it commit sooner, or raise its transaction.timeout.ms up "
+                      "to transaction.max.timeout.ms."),
+     .impact = Impact::Problem},
+
+    {.id = "transaction-refused",
+     .patterns = {"InvalidTxnStateException", "INVALID_TXN_STATE", "InvalidPidMappingException",
+                  "INVALID_PRODUCER_ID_MAPPING", "The transaction timeout is larger than the maximum",
+                  "transactional operation in an invalid state", "not currently assigned to its transactional id",
+                  "INVALID_TRANSACTION_TIMEOUT"},
+     .versions = "0.11+",
+     .title = CORE_TEXT("core", "The coordinator refuses a transaction"),
+     .meaning =
+         CORE_TEXT("core", "The transaction has timed out, its transactional.id has expired, or transaction.timeout.ms "
+                           "exceeds the broker's transaction.max.timeout.ms."),
+     .fix = CORE_TEXT("core",
+                      "Create a new producer. Set transaction.timeout.ms above its longest transaction, but no higher "
+                      "than transaction.max.timeout.ms."),
+     .impact = Impact::Writes},
+
+    {.id = "producer-timed-out",
+     .patterns = {"Expiring {n} record(s) for {dir}", "Failed to update metadata after",
+                  "not present in metadata after", "Local: Message timed out",
+                  "Failed to allocate *within the configured max blocking time"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A producer gave up waiting for the cluster"),
+     .meaning =
+         CORE_TEXT("core", "The topic does not exist, its leader cannot be reached at its advertised address, or the "
+                           "producer sends faster than the cluster accepts. These records may not be stored."),
+     .fix =
+         CORE_TEXT("core", "Look up the leader with kafka-topics --describe, and check that the client can reach its "
+                           "address in advertised.listeners."),
+     .impact = Impact::Writes},
+
+    {.id = "no-committed-offset",
+     .patterns = {"Found no committed offset for partition {dir}", "NoOffsetForPartitionException"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A group has no committed offset"),
+     .meaning = CORE_TEXT("core", "The group is new, has never committed, or its offsets have expired. It starts from "
+                                  "auto.offset.reset, by default at the log end, and skips the earlier records."),
+     .fix = CORE_TEXT(
          "core",
          "Set auto.offset.reset=earliest to read them. seglens groups shows whether the group had offsets before."),
-     Impact::Note},
-    {"read-failed",
-     {"Error processing fetch *on partition {dir}", "Received exception when fetching the next record from {dir}"},
-     "0.8+",
-     "",
-     {Trait::CorruptLog | Trait::OffsetIndex, "batch-undecodable"},
-     CORE_TEXT("core", "A partition cannot be read at some offset"),
-     CORE_TEXT("core", "The consumer or follower retries the same offset and makes no progress. A segment or its index "
-                       "may be corrupt."),
-     CORE_TEXT("core", "Run seglens check --depth decode on the leader's files."),
-     Impact::Wrapper},
-    {"broker-internal-error",
-     {"UnknownServerException", "Unknown error fetching data for topic-partition",
-      "The server experienced an unexpected error", "Unknown broker error", "Unexpected (unknown?) server error",
-      "Error: UNKNOWN_SERVER_ERROR"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A request failed inside the broker"),
-     CORE_TEXT("core", "The client is not told why. Only the broker's log has the exception."),
-     CORE_TEXT("core", "Run seglens check on the server.log of the partition's leader, or of the coordinator or "
-                       "controller, for this time."),
-     Impact::Wrapper},
-    {"request-timed-out",
-     {"RequestTimedOutError", "REQUEST_TIMED_OUT", "The request timed out", "Broker: Request timed out",
-      "Timed out *Request in flight", "Disconnecting from node {n} due to request timeout",
-      "TimeoutException: Timeout of {n}ms expired", "Timeout expired while fetching topic metadata"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A broker does not answer in time"),
-     CORE_TEXT("core", "It is overloaded or paused, waits for a slow follower, or cannot be reached with this address "
-                       "and security.protocol."),
-     CORE_TEXT("core", "If no request succeeds, check advertised.listeners and security.protocol. Otherwise read that "
-                       "broker's log and GC log for this time."),
-     Impact::Waiting,
-     nullptr,
-     Course::Transient},
-    {"group-rebalances",
-     {"Preparing to rebalance group {name}", "REBALANCE_IN_PROGRESS", "RebalanceInProgress", "group is rebalancing",
-      "group is already rebalancing", "Group rebalance in progress"},
-     "0.11+",
-     "",
-     {},
-     CORE_TEXT("core", "Rebalances interrupt a consumer group"),
-     CORE_TEXT("core", "Each member that joins, leaves or changes its subscription causes one. If they do not end, "
-                       "members restart, exceed max.poll.interval.ms or subscribe to different topics."),
-     CORE_TEXT("core", "The coordinator's log gives the reason for each one. Keep consumers open between polls, and "
-                       "give each application its own group.id."),
-     Impact::Wrapper,
-     nullptr,
-     Course::Transient},
+     .impact = Impact::Note},
+
+    {.id = "read-failed",
+     .patterns = {"Error processing fetch *on partition {dir}",
+                  "Received exception when fetching the next record from {dir}"},
+     .versions = "0.8+",
+     .findings = {.traits = Trait::CorruptLog | Trait::OffsetIndex, .ids = "batch-undecodable"},
+     .title = CORE_TEXT("core", "A partition cannot be read at some offset"),
+     .meaning = CORE_TEXT(
+         "core", "The consumer or follower retries the same offset and makes no progress. A segment or its index "
+                 "may be corrupt."),
+     .fix = CORE_TEXT("core", "Run seglens check --depth decode on the leader's files."),
+     .impact = Impact::Wrapper},
+
+    {.id = "broker-internal-error",
+     .patterns = {"UnknownServerException", "Unknown error fetching data for topic-partition",
+                  "The server experienced an unexpected error", "Unknown broker error",
+                  "Unexpected (unknown?) server error", "Error: UNKNOWN_SERVER_ERROR"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "A request failed inside the broker"),
+     .meaning = CORE_TEXT("core", "The client is not told why. Only the broker's log has the exception."),
+     .fix = CORE_TEXT("core", "Run seglens check on the server.log of the partition's leader, or of the coordinator or "
+                              "controller, for this time."),
+     .impact = Impact::Wrapper},
+
+    {.id = "request-timed-out",
+     .patterns = {"RequestTimedOutError", "REQUEST_TIMED_OUT", "The request timed out", "Broker: Request timed out",
+                  "Timed out *Request in flight", "Disconnecting from node {n} due to request timeout",
+                  "TimeoutException: Timeout of {n}ms expired", "Timeout expired while fetching topic metadata"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A broker does not answer in time"),
+     .meaning = CORE_TEXT(
+         "core", "It is overloaded or paused, waits for a slow follower, or cannot be reached with this address "
+                 "and security.protocol."),
+     .fix = CORE_TEXT("core",
+                      "If no request succeeds, check advertised.listeners and security.protocol. Otherwise read that "
+                      "broker's log and GC log for this time."),
+     .impact = Impact::Waiting,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "group-rebalances",
+     .patterns = {"Preparing to rebalance group {name}", "REBALANCE_IN_PROGRESS", "RebalanceInProgress",
+                  "group is rebalancing", "group is already rebalancing", "Group rebalance in progress"},
+     .versions = "0.11+",
+     .title = CORE_TEXT("core", "Rebalances interrupt a consumer group"),
+     .meaning =
+         CORE_TEXT("core", "Each member that joins, leaves or changes its subscription causes one. If they do not end, "
+                           "members restart, exceed max.poll.interval.ms or subscribe to different topics."),
+     .fix = CORE_TEXT("core",
+                      "The coordinator's log gives the reason for each one. Keep consumers open between polls, and "
+                      "give each application its own group.id."),
+     .impact = Impact::Wrapper,
+     .runEffect = RunEffect::Transient},
 };
 
 } // namespace

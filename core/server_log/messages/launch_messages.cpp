@@ -1,4 +1,11 @@
-// Messages of the JVM, of start scripts, and about the mode and quorum that a node is started with.
+// The messages with which a node fails to launch: those of the JVM, of start scripts and container images, and about
+// the mode (ZooKeeper or KRaft) and the quorum that it is started with.
+//
+// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
+// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
+// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
+// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
+// the line is, and `findings` are the findings about the data files that confirm it.
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -7,354 +14,374 @@ namespace core {
 namespace {
 
 const LogMessage kLaunchMessages[] = {
-    {"host-out-of-memory",
-     {"insufficient memory for the Java Runtime", "Could not reserve enough space for", "Out of memory: Kill*(java)",
-      "cgroup out of memory: Kill*(java)", "OOMKilled{end}", "Failed with result 'oom-kill'",
-      "os::commit_memory(*failed"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The system has no more memory for the JVM"),
-     CORE_TEXT("core", "The heap and the JVM's other memory exceed what the host or container has, or the process has "
-                       "reached its limit of memory mappings."),
-     CORE_TEXT("core", "Raise the memory limit, or lower -Xmx and -Xms in KAFKA_HEAP_OPTS to about half of it. If "
-                       "memory was free and a mapping of a few KiB failed, raise vm.max_map_count instead."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsRun},
-    {"thread-limit",
-     {"unable to create native thread", "unable to create new native thread", "pthread_create failed"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The JVM cannot start another thread"),
-     CORE_TEXT("core",
-               "The limit on processes of the user or container is reached, or no memory is left outside the heap."),
-     CORE_TEXT("core", "Raise ulimit -u, TasksMax or the container's PID limit. A larger heap does not help.")},
-    {"jvm-crashed",
-     {"A fatal error has been detected by the Java Runtime", "SIGBUS (0x7) at pc"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The JVM crashed"),
-     CORE_TEXT("core", "SIGBUS means that a mapped index lost its storage: the disk is full or failed, or the file was "
-                       "truncated. SIGSEGV and SIGILL point to the JVM, a native library or the CPU type."),
-     CORE_TEXT("core", "Read the signal and the problematic frame in hs_err_pid*.log. For SIGBUS, look at df and "
-                       "dmesg; otherwise update the JVM or the image."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsRun},
-    {"wrong-java",
-     {"UnsupportedClassVersionError", "Unsupported major.minor version", "java: not found", "java: command not found",
-      "bin/java: No such file", "CgroupInfo.getMountPoint()", "missing `server' JVM"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "Java is missing or too old"),
-     CORE_TEXT("core", "Brokers of Kafka 4 need Java 17, and those of Kafka 2 and 3 need Java 8. Old builds of Java "
-                       "also fail on the cgroups of new Linux kernels."),
-     CORE_TEXT("core",
-               "Point JAVA_HOME of the service at a current build of a supported Java version, or use a newer image."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"jvm-option",
-     {"Unrecognized VM option", "Unrecognized option: ", "Invalid -Xlog option", "Error opening log file",
-      "Invalid maximum heap size", "Invalid initial heap size", "Initial heap size set to a larger value",
-      "Error opening zip file or JAR manifest missing", "processing of -javaagent failed",
-      "Error: Could not create the Java Virtual Machine", "java.lang.instrument ASSERTION FAILED"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The JVM rejects one of its options"),
-     CORE_TEXT("core", "An option is unknown to this Java version, or a GC log or an agent such as the JMX exporter "
-                       "cannot be opened. Kafka's files were not touched."),
-     CORE_TEXT("core", "Correct it in KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS or KAFKA_GC_LOG_OPTS, "
-                       "and let the broker's user write to LOG_DIR."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"kafka-not-on-classpath",
-     {"Could not find or load main class", "Classpath is empty. Please build"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "Java does not find Kafka's classes"),
-     CORE_TEXT("core", "The installation is the source release, is incomplete or unreadable, or has a space in its "
-                       "path or in CLASSPATH."),
-     CORE_TEXT("core", "Install the binary release in a path without spaces, or pull the image again. Check that no "
-                       "volume hides its libs folder."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"service-command-missing",
-     {"kafka.service: Main process exited, code=exited, status=127",
-      "kafka.service: main process exited, code=exited, status=127",
-      "kafka.service: Main process exited, code=exited, status=203",
-      "kafka.service: main process exited, code=exited, status=203"},
-     "systemd",
-     "",
-     {},
-     CORE_TEXT("core", "systemd cannot run the start script or Java"),
-     CORE_TEXT("core", "Status 127 means that a command was not found, and 203 that ExecStart cannot be executed. A "
-                       "service does not get the PATH of a login shell."),
-     CORE_TEXT("core",
-               "Check the path in ExecStart, and set JAVA_HOME and a complete PATH with Environment= in the unit."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"windows-script",
-     {"'wmic' is not recognized", "The input line is too long"},
-     "Windows",
-     "",
-     {},
-     CORE_TEXT("core", "The Windows start script fails"),
-     CORE_TEXT("core", "Its class path exceeds the limit of a command line if Kafka's folder has a long path. It also "
-                       "calls wmic, which new versions of Windows lack."),
-     CORE_TEXT("core", "Move Kafka to a short path, directly below the drive. To do without wmic, set KAFKA_HEAP_OPTS "
-                       "before the start."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"terminal-closed",
-     {"Terminating process due to signal SIGHUP"},
-     "1.0+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker stopped because its terminal was closed"),
-     CORE_TEXT("core", "A process that is started from a shell gets SIGHUP when that session ends."),
-     CORE_TEXT("core", "Run the broker as a service, or start it with -daemon.")},
-    {"stopped-by-signal",
-     {"Terminating process due to signal"},
-     "1.0+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker was stopped from outside"),
-     CORE_TEXT("core", "It got a signal from a person, systemd, Docker or Kubernetes. Kafka itself did not fail."),
-     CORE_TEXT("core",
-               "If nobody meant to stop it, find the sender in kubectl describe pod, docker events or journalctl."),
-     Impact::Note},
-    {"properties-unreadable",
-     {"NoSuchFileException: *server.properties", "FileNotFoundException: *server.properties (No such",
-      "Malformed \\uxxxx encoding"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The properties file cannot be read"),
-     CORE_TEXT("core", "Its path is wrong, or a backslash in one of its values was read as an escape."),
-     CORE_TEXT("core",
-               "Pass its absolute path to the start script, and write Windows paths in it with forward slashes.")},
-    {"jmx-port-in-use",
-     {"ExportException: Port already in use"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The JMX port is in use"),
-     CORE_TEXT("core",
-               "Kafka's tools and a second broker inherit JMX_PORT from the environment of the running broker."),
-     CORE_TEXT("core", "Unset JMX_PORT and KAFKA_JMX_OPTS for a tool, and give each broker its own port.")},
-    {"authorizer-removed",
-     {"ClassNotFoundException: kafka.security.auth"},
-     "3.0+",
-     "",
-     {},
-     CORE_TEXT("core", "This Kafka version does not have the configured authorizer"),
-     CORE_TEXT("core", "Kafka 3.0 removed SimpleAclAuthorizer, and Kafka 4.0 removed AclAuthorizer."),
-     CORE_TEXT("core",
-               "Set authorizer.class.name to org.apache.kafka.metadata.authorizer.StandardAuthorizer in KRaft mode, or "
-               "to kafka.security.authorizer.AclAuthorizer with ZooKeeper. Without it, no ACL is enforced.")},
-    {"license-invalid",
-     {"Failed to start license store", "InvalidLicenseException", "A valid license must be configured"},
-     "Confluent Server",
-     "",
-     {},
-     CORE_TEXT("core", "Confluent Server finds no valid license"),
-     CORE_TEXT("core",
-               "The trial of 30 days has ended, or the license topic _confluent-command cannot be created or read."),
-     CORE_TEXT(
+    // --- The JVM, start scripts, signals and container images ---
+
+    {.id = "host-out-of-memory",
+     .patterns = {"insufficient memory for the Java Runtime", "Could not reserve enough space for",
+                  "Out of memory: Kill*(java)", "cgroup out of memory: Kill*(java)", "OOMKilled{end}",
+                  "Failed with result 'oom-kill'", "os::commit_memory(*failed"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The system has no more memory for the JVM"),
+     .meaning = CORE_TEXT(
+         "core", "The heap and the JVM's other memory exceed what the host or container has, or the process has "
+                 "reached its limit of memory mappings."),
+     .fix =
+         CORE_TEXT("core", "Raise the memory limit, or lower -Xmx and -Xms in KAFKA_HEAP_OPTS to about half of it. If "
+                           "memory was free and a mapping of a few KiB failed, raise vm.max_map_count instead."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsRun},
+
+    {.id = "thread-limit",
+     .patterns = {"unable to create native thread", "unable to create new native thread", "pthread_create failed"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The JVM cannot start another thread"),
+     .meaning = CORE_TEXT(
+         "core", "The limit on processes of the user or container is reached, or no memory is left outside the heap."),
+     .fix = CORE_TEXT("core", "Raise ulimit -u, TasksMax or the container's PID limit. A larger heap does not help."),
+     .impact = Impact::Problem},
+
+    {.id = "jvm-crashed",
+     .patterns = {"A fatal error has been detected by the Java Runtime", "SIGBUS (0x7) at pc"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The JVM crashed"),
+     .meaning = CORE_TEXT(
+         "core", "SIGBUS means that a mapped index lost its storage: the disk is full or failed, or the file was "
+                 "truncated. SIGSEGV and SIGILL point to the JVM, a native library or the CPU type."),
+     .fix =
+         CORE_TEXT("core", "Read the signal and the problematic frame in hs_err_pid*.log. For SIGBUS, look at df and "
+                           "dmesg; otherwise update the JVM or the image."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsRun},
+
+    {.id = "wrong-java",
+     .patterns = {"UnsupportedClassVersionError", "Unsupported major.minor version", "java: not found",
+                  "java: command not found", "bin/java: No such file", "CgroupInfo.getMountPoint()",
+                  "missing `server' JVM"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "Java is missing or too old"),
+     .meaning = CORE_TEXT("core",
+                          "Brokers of Kafka 4 need Java 17, and those of Kafka 2 and 3 need Java 8. Old builds of Java "
+                          "also fail on the cgroups of new Linux kernels."),
+     .fix = CORE_TEXT(
          "core",
-         "Set confluent.license. With fewer than three brokers, lower confluent.license.topic.replication.factor.")},
-    {"service-link",
-     {"Invalid value tcp://", "is deprecated. Please use KAFKA_ADVERTISED_LISTENERS", "For input string: \"tcp://"},
-     "Kubernetes",
-     "",
-     {},
-     CORE_TEXT("core", "The image mistakes a Kubernetes variable for a Kafka setting"),
-     CORE_TEXT("core", "A Service named kafka sets KAFKA_PORT=tcp://... in every pod, and the image turns that into "
-                       "the broker's port."),
-     CORE_TEXT(
+         "Point JAVA_HOME of the service at a current build of a supported Java version, or use a newer image."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "jvm-option",
+     .patterns = {"Unrecognized VM option", "Unrecognized option: ", "Invalid -Xlog option", "Error opening log file",
+                  "Invalid maximum heap size", "Invalid initial heap size", "Initial heap size set to a larger value",
+                  "Error opening zip file or JAR manifest missing", "processing of -javaagent failed",
+                  "Error: Could not create the Java Virtual Machine", "java.lang.instrument ASSERTION FAILED"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The JVM rejects one of its options"),
+     .meaning = CORE_TEXT("core",
+                          "An option is unknown to this Java version, or a GC log or an agent such as the JMX exporter "
+                          "cannot be opened. Kafka's files were not touched."),
+     .fix = CORE_TEXT("core",
+                      "Correct it in KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS or KAFKA_GC_LOG_OPTS, "
+                      "and let the broker's user write to LOG_DIR."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "kafka-not-on-classpath",
+     .patterns = {"Could not find or load main class", "Classpath is empty. Please build"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "Java does not find Kafka's classes"),
+     .meaning =
+         CORE_TEXT("core", "The installation is the source release, is incomplete or unreadable, or has a space in its "
+                           "path or in CLASSPATH."),
+     .fix = CORE_TEXT("core",
+                      "Install the binary release in a path without spaces, or pull the image again. Check that no "
+                      "volume hides its libs folder."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "service-command-missing",
+     .patterns = {"kafka.service: Main process exited, code=exited, status=127",
+                  "kafka.service: main process exited, code=exited, status=127",
+                  "kafka.service: Main process exited, code=exited, status=203",
+                  "kafka.service: main process exited, code=exited, status=203"},
+     .versions = "systemd",
+     .title = CORE_TEXT("core", "systemd cannot run the start script or Java"),
+     .meaning = CORE_TEXT("core",
+                          "Status 127 means that a command was not found, and 203 that ExecStart cannot be executed. A "
+                          "service does not get the PATH of a login shell."),
+     .fix = CORE_TEXT(
+         "core", "Check the path in ExecStart, and set JAVA_HOME and a complete PATH with Environment= in the unit."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "windows-script",
+     .patterns = {"'wmic' is not recognized", "The input line is too long"},
+     .versions = "Windows",
+     .title = CORE_TEXT("core", "The Windows start script fails"),
+     .meaning = CORE_TEXT(
+         "core", "Its class path exceeds the limit of a command line if Kafka's folder has a long path. It also "
+                 "calls wmic, which new versions of Windows lack."),
+     .fix = CORE_TEXT("core",
+                      "Move Kafka to a short path, directly below the drive. To do without wmic, set KAFKA_HEAP_OPTS "
+                      "before the start."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    // SIGHUP must come before the next row, which takes any signal.
+    {.id = "terminal-closed",
+     .patterns = {"Terminating process due to signal SIGHUP"},
+     .versions = "1.0+",
+     .title = CORE_TEXT("core", "The broker stopped because its terminal was closed"),
+     .meaning = CORE_TEXT("core", "A process that is started from a shell gets SIGHUP when that session ends."),
+     .fix = CORE_TEXT("core", "Run the broker as a service, or start it with -daemon."),
+     .impact = Impact::Problem},
+
+    // The story drops this message if something else ended the last run.
+    {.id = "stopped-by-signal",
+     .patterns = {"Terminating process due to signal"},
+     .versions = "1.0+",
+     .title = CORE_TEXT("core", "The broker was stopped from outside"),
+     .meaning =
+         CORE_TEXT("core", "It got a signal from a person, systemd, Docker or Kubernetes. Kafka itself did not fail."),
+     .fix = CORE_TEXT(
+         "core", "If nobody meant to stop it, find the sender in kubectl describe pod, docker events or journalctl."),
+     .impact = Impact::Note},
+
+    {.id = "properties-unreadable",
+     .patterns = {"NoSuchFileException: *server.properties", "FileNotFoundException: *server.properties (No such",
+                  "Malformed \\uxxxx encoding"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The properties file cannot be read"),
+     .meaning = CORE_TEXT("core", "Its path is wrong, or a backslash in one of its values was read as an escape."),
+     .fix = CORE_TEXT(
+         "core", "Pass its absolute path to the start script, and write Windows paths in it with forward slashes."),
+     .impact = Impact::Problem},
+
+    {.id = "jmx-port-in-use",
+     .patterns = {"ExportException: Port already in use"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The JMX port is in use"),
+     .meaning = CORE_TEXT(
+         "core", "Kafka's tools and a second broker inherit JMX_PORT from the environment of the running broker."),
+     .fix = CORE_TEXT("core", "Unset JMX_PORT and KAFKA_JMX_OPTS for a tool, and give each broker its own port."),
+     .impact = Impact::Problem},
+
+    {.id = "authorizer-removed",
+     .patterns = {"ClassNotFoundException: kafka.security.auth"},
+     .versions = "3.0+",
+     .title = CORE_TEXT("core", "This Kafka version does not have the configured authorizer"),
+     .meaning = CORE_TEXT("core", "Kafka 3.0 removed SimpleAclAuthorizer, and Kafka 4.0 removed AclAuthorizer."),
+     .fix = CORE_TEXT(
+         "core",
+         "Set authorizer.class.name to org.apache.kafka.metadata.authorizer.StandardAuthorizer in KRaft mode, or "
+         "to kafka.security.authorizer.AclAuthorizer with ZooKeeper. Without it, no ACL is enforced."),
+     .impact = Impact::Problem},
+
+    {.id = "license-invalid",
+     .patterns = {"Failed to start license store", "InvalidLicenseException", "A valid license must be configured"},
+     .versions = "Confluent Server",
+     .title = CORE_TEXT("core", "Confluent Server finds no valid license"),
+     .meaning = CORE_TEXT(
+         "core", "The trial of 30 days has ended, or the license topic _confluent-command cannot be created or read."),
+     .fix = CORE_TEXT(
+         "core",
+         "Set confluent.license. With fewer than three brokers, lower confluent.license.topic.replication.factor."),
+     .impact = Impact::Problem},
+
+    {.id = "service-link",
+     .patterns = {"Invalid value tcp://", "is deprecated. Please use KAFKA_ADVERTISED_LISTENERS",
+                  "For input string: \"tcp://"},
+     .versions = "Kubernetes",
+     .title = CORE_TEXT("core", "The image mistakes a Kubernetes variable for a Kafka setting"),
+     .meaning = CORE_TEXT("core",
+                          "A Service named kafka sets KAFKA_PORT=tcp://... in every pod, and the image turns that into "
+                          "the broker's port."),
+     .fix = CORE_TEXT(
          "core",
          "Set enableServiceLinks: false in the pod, or rename the Service. Outside Kubernetes, remove that variable."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"container-setting",
-     {"ERROR ==> ", "Command [*dub ensure*FAILED", "environment variable is not set", "environment variable not set",
-      "environment variable \"*\" is not set", "No listener or advertised hostname configuration",
-      "ERROR: missing mandatory config", "KRaft requires KAFKA_"},
-     "Container images",
-     "",
-     {},
-     CORE_TEXT("core", "The image's start script rejects its environment"),
-     CORE_TEXT("core", "A variable is missing or invalid, so Kafka itself was never started."),
-     CORE_TEXT("core", "Set the variable that the line names. If the image is tagged latest, it may have moved to "
-                       "Kafka 4, which has no ZooKeeper mode: pin the previous version."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"wrong-metadata-mode",
-     {"Missing required configuration*process.roles", "appears to be for a legacy cluster",
-      "Found unexpected version in *meta.properties", "Expected version 1, but got 0", "Expected version 0, but got 1",
-      "Unexpected version in *meta.properties"},
-     "2.8+",
-     "",
-     {},
-     CORE_TEXT("core", "ZooKeeper mode and KRaft mode are mixed up"),
-     CORE_TEXT("core", "The configuration, the log directory and the Kafka version are not all for the same mode. "
-                       "Kafka 4 has only KRaft mode."),
-     CORE_TEXT("core",
-               "For existing data, go back to the version and configuration that last ran, and migrate with Kafka 3.9. "
-               "Do not format the log directory or edit meta.properties. For a new cluster, set process.roles.")},
-    {"already-formatted",
-     {"is already formatted. Use --ignore-formatted"},
-     "2.8+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "The log directory is already formatted"),
-     CORE_TEXT("core", "kafka-storage format refuses a directory that has meta.properties. A start script that formats "
-                       "every time fails from the second start on."),
-     CORE_TEXT("core", "Add --ignore-formatted to that command. Do not delete the directory."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"jbod-unsupported",
-     {"(aka JBOD) are not supported", "Cannot enable ZooKeeper migration with multiple log directories"},
-     "3.7+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "The cluster's metadata.version does not allow several log dirs"),
-     CORE_TEXT("core", "KRaft supports several log dirs on one broker from metadata.version 3.7-IV2 on."),
-     CORE_TEXT("core", "Remove the new directory from log.dirs, raise metadata.version with kafka-features, and add it "
-                       "again. Before a migration, raise inter.broker.protocol.version instead.")},
-    {"voters-changed",
-     {"Configured voter set: *is different from the voter set"},
-     "2.8–3.7 (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "controller.quorum.voters differs from the stored voters"),
-     CORE_TEXT("core", "Controllers were added or removed in the configuration, as when a Helm chart is scaled. A "
-                       "static quorum cannot change its voters."),
-     CORE_TEXT("core",
-               "Set controller.quorum.voters back to the stored IDs, and add new nodes only as brokers. Deleting "
-               "quorum-state lets the node start, but new, empty voters can then outvote it and erase the metadata.")},
-    {"voter-mismatch",
-     {"INCONSISTENT_VOTER_SET", "INVALID_VOTER_KEY", "didn't match the receiver's replica key"},
-     "2.8+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "The controllers disagree about who the voters are"),
-     CORE_TEXT("core", "controller.quorum.voters differs between the nodes, an address in it leads to another node, or "
-                       "a controller was formatted again and has a new directory ID."),
-     CORE_TEXT("core", "Compare node.id and controller.quorum.voters on all controllers, and run seglens check on "
-                       "their log dirs together."),
-     Impact::Startup},
-    {"migration-waits",
-     {"waiting for brokers to register", "Still waiting for ZK brokers", "returned error BROKER_ID_NOT_REGISTERED",
-      "Still waiting for all controller nodes ready", "cannot register KRaft brokers until"},
-     "3.4–3.9",
-     "",
-     {},
-     CORE_TEXT("core", "The migration to KRaft waits for brokers to register"),
-     CORE_TEXT("core", "It starts only when every broker that has replicas in ZooKeeper is registered with the "
-                       "controllers. A controller that is not in migration mode refuses them."),
-     CORE_TEXT("core", "Run every broker in ZooKeeper mode, without process.roles, until the migration has completed. "
-                       "Set zookeeper.metadata.migration.enable=true and the quorum's address on them and on separate "
-                       "controllers. Reassign the replicas of brokers that no longer exist."),
-     Impact::Startup},
-    {"metadata-log-has-gap",
-     {"Inconsistent snapshot state", "Snapshot expected since next offset of",
-      "which is below the current high watermark"},
-     "3.0+ (KRaft)",
-     "",
-     {},
-     CORE_TEXT("core", "The metadata log does not fit its snapshot or its leader"),
-     CORE_TEXT("core", "A snapshot or segment of __cluster_metadata-0 is missing, or the other controllers lost their "
-                       "storage and began a new history."),
-     kFixMetadataLog},
-    {"zookeeper-data-corrupt",
-     {"Unable to load database on disk", "No snapshot found, but there are log entries",
-      "exiting abnormally*EOFException"},
-     "ZooKeeper",
-     "",
-     {},
-     CORE_TEXT("core", "ZooKeeper cannot load its data"),
-     CORE_TEXT("core", "Its snapshot or transaction log is incomplete or missing, typically after a full disk, or "
-                       "because only one of dataDir and dataLogDir is persistent."),
-     CORE_TEXT("core", "Back up both directories. If the other servers have a quorum, empty the version-2 folders on "
-                       "this one. Otherwise restore them: an empty ZooKeeper knows none of Kafka's topics."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"zookeeper-went-back",
-     {"Refusing session request for client*as it has seen zxid"},
-     "ZooKeeper",
-     "",
-     {},
-     CORE_TEXT("core", "A ZooKeeper server has older data than its client has seen"),
-     CORE_TEXT("core", "The server lost its data or is behind the other servers, and refuses the client's session."),
-     CORE_TEXT("core", "Check that its dataDir is persistent and that it has joined the quorum. Restore lost data "
-                       "before you restart the brokers."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"zookeeper-without-quorum",
-     {"Cannot open channel to {n} at election address", "ZooKeeperServer not running", "myid file is missing",
-      "My id {n} not in the peer list", "instance is not currently serving requests"},
-     "ZooKeeper",
-     "",
-     {},
-     CORE_TEXT("core", "A ZooKeeper server does not reach the others"),
-     CORE_TEXT("core",
-               "Without a majority of its servers, ZooKeeper serves no broker. While they start, this is normal."),
-     CORE_TEXT("core", "Start the other servers. Compare the server.N lines with each myid file, and open their two "
-                       "ports between the hosts."),
-     Impact::Startup},
-    {"zookeeper-packet-too-large",
-     {"Packet len*is out of range", "IOException: Len error", "Unreasonable length = "},
-     "0.8–3.9",
-     "",
-     {},
-     CORE_TEXT("core", "A ZooKeeper message exceeds jute.maxbuffer"),
-     CORE_TEXT("core", "A node has very many children, such as topics, ACLs or notifications. A length above 300 "
-                       "million means instead that the other side is not ZooKeeper, or uses TLS."),
-     CORE_TEXT("core", "Check the port in zookeeper.connect. If it is right, raise -Djute.maxbuffer on the ZooKeeper "
-                       "servers and the brokers.")},
-    {"reporter-in-wrong-setting",
-     {"cannot be cast to kafka.metrics.KafkaMetricsReporter",
-      "cannot be cast to class kafka.metrics.KafkaMetricsReporter"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A metrics reporter is listed in the wrong setting"),
-     CORE_TEXT("core", "kafka.metrics.reporters takes only reporters for the older Yammer interface."),
-     CORE_TEXT("core", "Move the class to metric.reporters."),
-     Impact::Problem,
-     nullptr,
-     Course::EndsStart},
-    {"class-missing",
-     {"java.lang.ClassNotFoundException", "java.lang.NoClassDefFoundError", "java.lang.NoSuchMethodError",
-      "java.lang.NoSuchFieldError", "java.lang.AbstractMethodError", "java.lang.UnsatisfiedLinkError",
-      "java.lang.IncompatibleClassChangeError", "cannot be cast to org.apache.kafka.",
-      "cannot be cast to class org.apache.kafka."},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A class or library is missing or has another version"),
-     CORE_TEXT("core", "A plug-in such as a metrics reporter or authorizer is not on the class path, or jars of two "
-                       "versions are mixed, as after an upgrade into the same folder."),
-     CORE_TEXT("core", "Add the plug-in's jar for this Kafka version, or correct the setting that names the class. "
-                       "Look for duplicates in libs and CLASSPATH."),
-     Impact::Fallback},
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "container-setting",
+     .patterns = {"ERROR ==> ", "Command [*dub ensure*FAILED", "environment variable is not set",
+                  "environment variable not set", "environment variable \"*\" is not set",
+                  "No listener or advertised hostname configuration", "ERROR: missing mandatory config",
+                  "KRaft requires KAFKA_"},
+     .versions = "Container images",
+     .title = CORE_TEXT("core", "The image's start script rejects its environment"),
+     .meaning = CORE_TEXT("core", "A variable is missing or invalid, so Kafka itself was never started."),
+     .fix =
+         CORE_TEXT("core", "Set the variable that the line names. If the image is tagged latest, it may have moved to "
+                           "Kafka 4, which has no ZooKeeper mode: pin the previous version."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    // --- KRaft mode and its quorum ---
+
+    {.id = "wrong-metadata-mode",
+     .patterns = {"Missing required configuration*process.roles", "appears to be for a legacy cluster",
+                  "Found unexpected version in *meta.properties", "Expected version 1, but got 0",
+                  "Expected version 0, but got 1", "Unexpected version in *meta.properties"},
+     .versions = "2.8+",
+     .title = CORE_TEXT("core", "ZooKeeper mode and KRaft mode are mixed up"),
+     .meaning =
+         CORE_TEXT("core", "The configuration, the log directory and the Kafka version are not all for the same mode. "
+                           "Kafka 4 has only KRaft mode."),
+     .fix = CORE_TEXT(
+         "core",
+         "For existing data, go back to the version and configuration that last ran, and migrate with Kafka 3.9. "
+         "Do not format the log directory or edit meta.properties. For a new cluster, set process.roles."),
+     .impact = Impact::Problem},
+
+    // RunTracker forgets this message if the broker starts afterwards.
+    {.id = "already-formatted",
+     .patterns = {"is already formatted. Use --ignore-formatted"},
+     .versions = "2.8+ (KRaft)",
+     .title = CORE_TEXT("core", "The log directory is already formatted"),
+     .meaning = CORE_TEXT(
+         "core", "kafka-storage format refuses a directory that has meta.properties. A start script that formats "
+                 "every time fails from the second start on."),
+     .fix = CORE_TEXT("core", "Add --ignore-formatted to that command. Do not delete the directory."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "jbod-unsupported",
+     .patterns = {"(aka JBOD) are not supported", "Cannot enable ZooKeeper migration with multiple log directories"},
+     .versions = "3.7+ (KRaft)",
+     .title = CORE_TEXT("core", "The cluster's metadata.version does not allow several log dirs"),
+     .meaning = CORE_TEXT("core", "KRaft supports several log dirs on one broker from metadata.version 3.7-IV2 on."),
+     .fix = CORE_TEXT("core",
+                      "Remove the new directory from log.dirs, raise metadata.version with kafka-features, and add it "
+                      "again. Before a migration, raise inter.broker.protocol.version instead."),
+     .impact = Impact::Problem},
+
+    {.id = "voters-changed",
+     .patterns = {"Configured voter set: *is different from the voter set"},
+     .versions = "2.8–3.7 (KRaft)",
+     .title = CORE_TEXT("core", "controller.quorum.voters differs from the stored voters"),
+     .meaning =
+         CORE_TEXT("core", "Controllers were added or removed in the configuration, as when a Helm chart is scaled. A "
+                           "static quorum cannot change its voters."),
+     .fix = CORE_TEXT(
+         "core", "Set controller.quorum.voters back to the stored IDs, and add new nodes only as brokers. Deleting "
+                 "quorum-state lets the node start, but new, empty voters can then outvote it and erase the metadata."),
+     .impact = Impact::Problem},
+
+    {.id = "voter-mismatch",
+     .patterns = {"INCONSISTENT_VOTER_SET", "INVALID_VOTER_KEY", "didn't match the receiver's replica key"},
+     .versions = "2.8+ (KRaft)",
+     .title = CORE_TEXT("core", "The controllers disagree about who the voters are"),
+     .meaning = CORE_TEXT(
+         "core", "controller.quorum.voters differs between the nodes, an address in it leads to another node, or "
+                 "a controller was formatted again and has a new directory ID."),
+     .fix =
+         CORE_TEXT("core", "Compare node.id and controller.quorum.voters on all controllers, and run seglens check on "
+                           "their log dirs together."),
+     .impact = Impact::Startup},
+
+    {.id = "migration-waits",
+     .patterns = {"waiting for brokers to register", "Still waiting for ZK brokers",
+                  "returned error BROKER_ID_NOT_REGISTERED", "Still waiting for all controller nodes ready",
+                  "cannot register KRaft brokers until"},
+     .versions = "3.4–3.9",
+     .title = CORE_TEXT("core", "The migration to KRaft waits for brokers to register"),
+     .meaning =
+         CORE_TEXT("core", "It starts only when every broker that has replicas in ZooKeeper is registered with the "
+                           "controllers. A controller that is not in migration mode refuses them."),
+     .fix = CORE_TEXT("core",
+                      "Run every broker in ZooKeeper mode, without process.roles, until the migration has completed. "
+                      "Set zookeeper.metadata.migration.enable=true and the quorum's address on them and on separate "
+                      "controllers. Reassign the replicas of brokers that no longer exist."),
+     .impact = Impact::Startup},
+
+    {.id = "metadata-log-has-gap",
+     .patterns = {"Inconsistent snapshot state", "Snapshot expected since next offset of",
+                  "which is below the current high watermark"},
+     .versions = "3.0+ (KRaft)",
+     .title = CORE_TEXT("core", "The metadata log does not fit its snapshot or its leader"),
+     .meaning = CORE_TEXT(
+         "core", "A snapshot or segment of __cluster_metadata-0 is missing, or the other controllers lost their "
+                 "storage and began a new history."),
+     .fix = kFixMetadataLog,
+     .impact = Impact::Problem},
+
+    // --- ZooKeeper ---
+
+    {.id = "zookeeper-data-corrupt",
+     .patterns = {"Unable to load database on disk", "No snapshot found, but there are log entries",
+                  "exiting abnormally*EOFException"},
+     .versions = "ZooKeeper",
+     .title = CORE_TEXT("core", "ZooKeeper cannot load its data"),
+     .meaning =
+         CORE_TEXT("core", "Its snapshot or transaction log is incomplete or missing, typically after a full disk, or "
+                           "because only one of dataDir and dataLogDir is persistent."),
+     .fix = CORE_TEXT("core",
+                      "Back up both directories. If the other servers have a quorum, empty the version-2 folders on "
+                      "this one. Otherwise restore them: an empty ZooKeeper knows none of Kafka's topics."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "zookeeper-went-back",
+     .patterns = {"Refusing session request for client*as it has seen zxid"},
+     .versions = "ZooKeeper",
+     .title = CORE_TEXT("core", "A ZooKeeper server has older data than its client has seen"),
+     .meaning = CORE_TEXT("core",
+                          "The server lost its data or is behind the other servers, and refuses the client's session."),
+     .fix =
+         CORE_TEXT("core", "Check that its dataDir is persistent and that it has joined the quorum. Restore lost data "
+                           "before you restart the brokers."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "zookeeper-without-quorum",
+     .patterns = {"Cannot open channel to {n} at election address", "ZooKeeperServer not running",
+                  "myid file is missing", "My id {n} not in the peer list",
+                  "instance is not currently serving requests"},
+     .versions = "ZooKeeper",
+     .title = CORE_TEXT("core", "A ZooKeeper server does not reach the others"),
+     .meaning = CORE_TEXT(
+         "core", "Without a majority of its servers, ZooKeeper serves no broker. While they start, this is normal."),
+     .fix = CORE_TEXT("core",
+                      "Start the other servers. Compare the server.N lines with each myid file, and open their two "
+                      "ports between the hosts."),
+     .impact = Impact::Startup},
+
+    {.id = "zookeeper-packet-too-large",
+     .patterns = {"Packet len*is out of range", "IOException: Len error", "Unreasonable length = "},
+     .versions = "0.8–3.9",
+     .title = CORE_TEXT("core", "A ZooKeeper message exceeds jute.maxbuffer"),
+     .meaning =
+         CORE_TEXT("core", "A node has very many children, such as topics, ACLs or notifications. A length above 300 "
+                           "million means instead that the other side is not ZooKeeper, or uses TLS."),
+     .fix = CORE_TEXT("core",
+                      "Check the port in zookeeper.connect. If it is right, raise -Djute.maxbuffer on the ZooKeeper "
+                      "servers and the brokers."),
+     .impact = Impact::Problem},
+
+    // --- Plug-ins ---
+
+    {.id = "reporter-in-wrong-setting",
+     .patterns = {"cannot be cast to kafka.metrics.KafkaMetricsReporter",
+                  "cannot be cast to class kafka.metrics.KafkaMetricsReporter"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "A metrics reporter is listed in the wrong setting"),
+     .meaning = CORE_TEXT("core", "kafka.metrics.reporters takes only reporters for the older Yammer interface."),
+     .fix = CORE_TEXT("core", "Move the class to metric.reporters."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::EndsStart},
+
+    {.id = "class-missing",
+     .patterns = {"java.lang.ClassNotFoundException", "java.lang.NoClassDefFoundError", "java.lang.NoSuchMethodError",
+                  "java.lang.NoSuchFieldError", "java.lang.AbstractMethodError", "java.lang.UnsatisfiedLinkError",
+                  "java.lang.IncompatibleClassChangeError", "cannot be cast to org.apache.kafka.",
+                  "cannot be cast to class org.apache.kafka."},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "A class or library is missing or has another version"),
+     .meaning = CORE_TEXT("core",
+                          "A plug-in such as a metrics reporter or authorizer is not on the class path, or jars of two "
+                          "versions are mixed, as after an upgrade into the same folder."),
+     .fix =
+         CORE_TEXT("core", "Add the plug-in's jar for this Kafka version, or correct the setting that names the class. "
+                           "Look for duplicates in libs and CLASSPATH."),
+     .impact = Impact::Fallback},
 };
 
 } // namespace

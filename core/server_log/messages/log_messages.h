@@ -1,148 +1,100 @@
 #pragma once
-// The messages that brokers, clients and Kafka's tools print, and how one entry of a log is matched against them.
+// The messages that brokers, clients and Kafka's tools print, each with what it means and how it is fixed. The rows are
+// in the *_messages.cpp of this folder, and match_entry.h finds the row for a line.
 
 #include <initializer_list>
-#include <optional>
 #include <span>
-#include <string>
 #include <string_view>
-#include <vector>
 
-#include "core/base/id.h"
 #include "core/base/text.h"
 #include "core/health/catalogue/traits.h"
+#include "core/server_log/messages/log_values.h"
+#include "core/server_log/messages/logged_paths.h"
 
 namespace core {
 
 /// What a message means for the people who use the cluster, if it did not end the broker's run.
 enum class Impact : std::uint8_t {
-    Problem, // it can also be the reason why a run ended
-    Startup, // it keeps the broker from becoming ready, and is harmless once that has happened
-    Loss,
-    Unavailable, // a partition or topic
-    Writes,
-    Reads,
-    Replication,
-    Compaction,
-    Deletion, // intended, but it answers where records went
-    Note,
+    Problem,     // something is wrong; it can also be the reason why a run ended
+    Startup,     // it keeps the broker from becoming ready, and is harmless once that has happened
+    Loss,        // records are gone
+    Unavailable, // a partition or topic is not served
+    Writes,      // writes are rejected
+    Reads,       // a consumer or follower cannot read on
+    Replication, // a follower does not keep up with its leader
+    Compaction,  // log compaction has stopped
+    Deletion,    // intended, but it answers where records went
+    Note,        // no problem by itself
+
     // These match only if no other message does, and in this order.
-    Fallback, // only its exception is known. Does not match INFO and WARN lines
+    Fallback, // only its exception is known; it does not match INFO and WARN lines
     Wrapper,  // its cause is another message
     Waiting   // like Startup, but its cause may be another message
 };
 
-/// How a message relates to the run in which it is logged.
-enum class Course : std::uint8_t {
-    Plain,
+/// Whether such a message tells that something failed, but leaves the cause to another message.
+constexpr bool leavesCauseOpen(Impact impact)
+{
+    return impact == Impact::Wrapper || impact == Impact::Waiting;
+}
+
+/// Whether such a message matches a line only if no more specific one does.
+constexpr bool isCatchAll(Impact impact)
+{
+    return impact == Impact::Fallback || leavesCauseOpen(impact);
+}
+
+/// Whether such a message can be the reason why a broker does not become ready.
+constexpr bool delaysStart(Impact impact)
+{
+    return impact == Impact::Startup || impact == Impact::Waiting;
+}
+
+/// How long the effect of a message lasts within the run in which it is logged.
+enum class RunEffect : std::uint8_t {
+    Plain,     // it is a problem for as long as it is logged
     Transient, // healthy clusters log it for a moment, so it is a problem only if it persists
     Lasting,   // it is logged once, also during a startup that succeeds, and its effect stays
-    EndsStart, // the process ends without a word from Kafka, like the next
-    EndsRun
+    EndsStart, // the process ends before it is ready, without a word from Kafka
+    EndsRun    // the process ends at any time, without a word from Kafka
 };
 
-/// What a message says about its location. Any part may be missing.
-struct LogPlace {
-    std::string dir = {};
-    std::string file = {};
-    std::optional<Offset> segment = {};
-    std::optional<Offset> offset = {};
-    friend bool operator==(const LogPlace&, const LogPlace&) = default;
-};
-
-struct LogValues {
-    LogPlace place = {};
-    std::vector<std::int64_t> numbers = {};
-    std::string name = {};
-};
-
+/// One row of the tables of messages.
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the rows are written in this order
 struct LogMessage {
-    const char* id;
-    /// Kafka's own words, starting with literal text and having eight literal bytes in a row. "*" skips text;
-    /// {segment}, {offset} and {dir} capture a base offset, an offset and a partition, {n} any number and {count} one
-    /// above zero; {end} ends the text. Occurrences with different words for {name} are counted apart, and the most
-    /// frequent one is told; {same} is that word again. Without patterns, it is concluded from a stack trace or the
-    /// course of the log.
-    std::initializer_list<std::string_view> patterns;
-    const char* versions;
-    std::string_view file; // the suffix or name of the file concerned; empty: whichever the message names
-    FindingSet findings;   // those that confirm it; empty: the files cannot
-    const char* title;     // CORE_TEXT, like the next two
-    const char* meaning;
-    const char* fix;
+    /// The name in JSON, in `seglens explain` and for logMessage().
+    const char* id = nullptr;
+    /// Kafka's own words, in the notation of patterns.h. A message without patterns is concluded from a stack trace or
+    /// from other lines.
+    std::initializer_list<std::string_view> patterns = {};
+    /// The Kafka versions or other programs that print it. This is only shown, and does not limit the matching.
+    const char* versions = nullptr;
+    /// The suffix or the name of the file concerned. If empty, it is whichever file the line names.
+    std::string_view file = {};
+    /// The findings about the data files that confirm the message. If empty, the files cannot.
+    FindingSet findings = {};
+
+    // What the user reads, each as CORE_TEXT.
+    const char* title = nullptr;
+    const char* meaning = nullptr;
+    const char* fix = nullptr;
+
     Impact impact = Impact::Problem;
-    Text (*detail)(const LogValues&) = nullptr; // what follows from the values of one occurrence; may be empty
-    Course course = Course::Plain;
-    bool (*holds)(const LogValues&) = nullptr; // a line matches only with these values
+    /// Words what follows from the values of one occurrence. The text may be empty.
+    Text (*detail)(const LogValues&) = nullptr;
+    RunEffect runEffect = RunEffect::Plain;
+    /// If set, a line matches only if this accepts its values.
+    bool (*onlyIf)(const LogValues&) = nullptr;
 };
 
+/// Returns all messages, in the order in which a line is tried against them: the most specific first.
 std::span<const LogMessage* const> logMessages();
+
+/// Returns the position of a message in logMessages().
+std::ptrdiff_t rankOfMessage(const LogMessage* message);
+
+/// Returns the message with this id, which must exist. It searches all rows, so code that runs for each line keeps the
+/// result.
 const LogMessage& logMessage(std::string_view id);
-
-/// The stages of a broker's run in their order, then what can end it.
-enum class RunEvent : std::uint8_t {
-    None,
-    Launched,
-    Starting,
-    StartingServer,
-    StartingBroker,
-    LoadingLogs,
-    LoadedLogs,
-    Ready,
-    Signal,
-    Stopping,
-    StopsWithoutZooKeeper,
-    ShutDown,
-    StartFailed,
-    Halted,
-    DirFailed,
-    CleanerFailed,
-    HasLogs,
-    Joined,     // it has registered in ZooKeeper
-    OldCluster, // which has had a controller before
-    LoadedNothing,
-    NewLogDir,
-    ControllerRole,
-    NoVoters,
-    NewMetadata,
-    PrintsClusterId,
-    PrintsSettings,
-    PrintsTopic,
-    PrintsVersion,
-    // What happens to one partition.
-    CreatesLog,
-    LoadsLog,
-    ShowsLogEnd,
-    FetchesFromStart,
-    RemovesLog
-};
-
-struct EntryMatch {
-    const LogMessage* message = nullptr;
-    LogValues values = {};
-    RunEvent event = RunEvent::None;
-    LogValues ofEvent = {};
-};
-
-/// `entry` is a line with the exceptions of its stack trace. The first matching row of the tables wins.
-EntryMatch matchEntry(std::string_view entry, bool withFallbacks);
-/// The message itself, unless the place that threw its exception tells more.
-const LogMessage* refinedByFrames(const LogMessage* message, std::string_view frames);
-/// For an unknown exception that ends a start: the message for the part of Kafka that threw it; null if there is none.
-const LogMessage* messageOfFrames(std::string_view frames);
-/// The longest part of a pattern of the message that is in `text`; may be empty.
-std::string_view decisiveWords(const LogMessage& message, std::string_view text);
-/// Adds the first path and partition of the entry to what the pattern captured.
-void completePlace(LogPlace& place, const LogMessage& message, std::string_view entry);
-
-/// Removes the partition at the start of `text` and returns it as "orders-0", however that Kafka version writes it.
-/// Empty if the word there is none.
-std::string takePartition(std::string_view& text);
-
-/// Unlike parseFileName(), this does not take "server.log" for a segment.
-bool isKafkaFileName(std::string_view name);
-/// The file and partition that a path names; empty if it is not a Kafka file.
-LogPlace placeOfPath(std::string_view path);
 
 } // namespace core

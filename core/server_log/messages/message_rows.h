@@ -1,34 +1,45 @@
 #pragma once
-// The tables of log messages and the fixes that they share. The first matching row wins, so a specific message must
-// come before a general one.
+// The tables of log messages, and the texts that their rows share.
 
 #include "core/server_log/messages/log_messages.h"
+#include "core/server_log/messages/run_event.h"
 
 namespace core {
 
+// Each table is in the *_messages.cpp of its name. A line is tried against them in this order.
 std::span<const LogMessage> segmentMessages();
 std::span<const LogMessage> directoryMessages();
 std::span<const LogMessage> launchMessages();
 std::span<const LogMessage> writeMessages();
 std::span<const LogMessage> retentionMessages();
+std::span<const LogMessage> hostMessages();
+std::span<const LogMessage> leaderMessages();
 std::span<const LogMessage> brokerMessages();
 std::span<const LogMessage> networkMessages();
 std::span<const LogMessage> clientMessages();
 
-/// Something that a broker does to a partition, and the findings that it can leave behind.
+/// The words with which a broker logs one kind of event.
+struct EventRow {
+    RunEvent event;
+    std::initializer_list<std::string_view> patterns;
+};
+std::span<const EventRow> eventRows();
+
+/// Something that a broker does to a partition, and the findings about the data files that it can leave behind.
 struct BrokerAct {
-    std::string_view messages;
+    std::string_view messages; // the ids of the messages that log it, separated by spaces
     FindingSet leaves;
-    const char* cause; // with the name of the log
+    const char* cause; // replaces the likely cause of such a finding; %1 is the name of the log file
 };
 std::span<const BrokerAct> brokerActs();
 
-inline Text withFirstNumber(const char* text, TextArg (*kind)(std::int64_t), const LogValues& values)
+/// Returns `text` with the number as its %1, or an empty text if the line did not have that number.
+inline Text sentenceIfLogged(const char* text, TextArg (*format)(std::int64_t), std::optional<std::int64_t> number)
 {
-    return values.numbers.empty() ? Text() : sentence(text, {kind(values.numbers.front())});
+    return number ? sentence(text, {format(*number)}) : Text();
 }
 
-// These are concluded from the course of a log.
+// The messages that no single line states (concluded_messages.cpp).
 extern const LogMessage kKilledInRecovery;
 extern const LogMessage kKilledInStartup;
 extern const LogMessage kKilledWhileRunning;
@@ -46,9 +57,9 @@ extern const LogMessage kDeletedWhenNew;
 extern const LogMessage kDeletedForZeroTime;
 extern const LogMessage kCauseMissing;
 extern const LogMessage kUnknownError;
-// This is concluded from the files.
 extern const LogMessage kChangedOnTheWay;
 
+// A meaning and the fixes that several rows share.
 inline constexpr const char* kSlowRecovery =
     CORE_TEXT("core", "After an unclean shutdown it reads every segment behind the recovery point, with one thread for "
                       "each log dir before Kafka 4.0.");

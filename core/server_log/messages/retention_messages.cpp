@@ -1,4 +1,11 @@
-// Log messages about what removes records, and about retention and log compaction that have stopped.
+// The log messages about what removes records, and about retention and log compaction that have stopped.
+//
+// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
+// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
+// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
+// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
+// the line is, and `findings` are the findings about the data files that confirm it.
+// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -6,6 +13,7 @@ namespace core {
 
 namespace {
 
+/// Kafka creates its internal topics automatically in every cluster.
 bool namesUserTopic(const LogValues& values)
 {
     return !values.name.starts_with("__");
@@ -13,299 +21,332 @@ bool namesUserTopic(const LogValues& values)
 
 Text timeLimit(const LogValues& values)
 {
-    return withFirstNumber(CORE_TEXT("core", "retention.ms was %1."), arg::duration, values);
+    return sentenceIfLogged(CORE_TEXT("core", "retention.ms was %1."), arg::duration,
+                            values.numbers.find(Quantity::RetentionMs));
 }
 
 Text sizeLimit(const LogValues& values)
 {
-    return withFirstNumber(CORE_TEXT("core", "retention.bytes was %1."), arg::size, values);
+    return sentenceIfLogged(CORE_TEXT("core", "retention.bytes was %1."), arg::size,
+                            values.numbers.find(Quantity::RetentionBytes));
 }
 
 Text newLogStart(const LogValues& values)
 {
-    return withFirstNumber(CORE_TEXT("core", "The records below offset %1 are gone."), arg::offset, values);
+    return sentenceIfLogged(CORE_TEXT("core", "The records below offset %1 are gone."), arg::offset,
+                            values.numbers.find(Quantity::LogStartOffset));
 }
 
 Text newLogEnd(const LogValues& values)
 {
-    return withFirstNumber(CORE_TEXT("core", "Its records from offset %1 on were removed."), arg::offset, values);
+    return sentenceIfLogged(CORE_TEXT("core", "Its records from offset %1 on were removed."), arg::offset,
+                            values.numbers.find(Quantity::TruncatedTo));
 }
 
-/// The numbers are the time of the file, its largest timestamp and, in newer versions, retention.ms.
+/// Whether the records of a deleted segment had long expired when they were written. A new replica also writes records
+/// that are about to expire, so they must be older than twice retention.ms and an hour.
 bool expiredOnArrival(const LogValues& values)
 {
     constexpr std::int64_t kHourMs = 3'600'000;
     constexpr std::int64_t kYearMs = kHourMs * 24 * 365;
-    const std::vector<std::int64_t>& numbers = values.numbers;
-    // A new replica also writes records that are about to expire.
-    return numbers[1] >= 0 && numbers[0] > numbers[1] &&
-           (numbers[0] - numbers[1] - kHourMs) / 2 > (numbers.size() > 2 ? numbers[2] : 10 * kYearMs);
+    const std::int64_t written = values.numbers.at(Quantity::LastModified);
+    const std::int64_t newest = values.numbers.at(Quantity::LargestTimestamp);
+    if (newest < 0 || written <= newest) {
+        return false;
+    }
+
+    // Older Kafka versions do not log retention.ms in this line.
+    const std::int64_t retentionMs = values.numbers.find(Quantity::RetentionMs).value_or(10 * kYearMs);
+    const std::int64_t ageMs = written - newest;
+    return (ageMs - kHourMs) / 2 > retentionMs;
 }
 
 Text ageOnArrival(const LogValues& values)
 {
     return sentence(CORE_TEXT("core", "The segment was written at %1, but its newest timestamp is %2."),
-                    {arg::time(values.numbers[0]), arg::time(values.numbers[1])});
+                    {arg::time(values.numbers.at(Quantity::LastModified)),
+                     arg::time(values.numbers.at(Quantity::LargestTimestamp))});
 }
 
 const LogMessage kRetentionMessages[] = {
-    {"future-timestamp",
-     {"contains future timestamp(s)"},
-     "4.x",
-     "",
-     {.ids = "ts-far-future"},
-     CORE_TEXT("core", "Retention cannot delete a segment with a timestamp in the future"),
-     CORE_TEXT("core", "The segment and all later ones stay until that time has passed, so the disk fills. A producer "
-                       "has a wrong clock, or sent microseconds."),
-     CORE_TEXT("core", "Correct the producer. To free the space, set retention.bytes on the topic, which deletes the "
-                       "oldest records. seglens retention shows the segment.")},
-    {"cleaner-buffer-too-small",
-     {"Unable to build the offset map for segment", "but offset map can fit only",
-      "Attempt to add a new entry to a full offset map"},
-     "0.8.1+",
-     "",
-     {.ids = "compaction-pending"},
-     CORE_TEXT("core", "The cleaner's buffer is too small for the keys of one segment"),
-     CORE_TEXT("core", "The cleaner thread exits, and no topic is compacted until the broker restarts. "
-                       "__consumer_offsets keeps growing, and groups take longer and longer to load."),
-     CORE_TEXT("core", "Raise log.cleaner.dedupe.buffer.size or lower log.cleaner.threads, and restart the broker."),
-     Impact::Compaction},
-    {"cleaner-batch-too-large",
-     {"This log contains a message larger than maximum allowable size"},
-     "0.8.1–2.0",
-     "",
-     {},
-     CORE_TEXT("core", "The log cleaner failed on a batch larger than max.message.bytes"),
-     CORE_TEXT("core",
-               "The limit was lowered after the batch was written, or the batch grew when it was compressed again."),
-     CORE_TEXT("core", "Raise message.max.bytes on the brokers above the largest batch, and restart this broker."),
-     Impact::Compaction},
-    {"cleaner-state-race",
-     {"cannot be aborted and paused since it is in", "cannot be resumed since it is",
-      "In-progress partition *cannot be in"},
-     "0.8.1+",
-     "",
-     {},
-     CORE_TEXT("core", "The log cleaner's state of a partition is inconsistent"),
-     CORE_TEXT("core", "A truncation, deletion or move raced with log compaction. The state is only in memory, and no "
-                       "file is corrupt."),
-     CORE_TEXT("core", "Restart this broker. Upgrade Kafka if it happens again.")},
-    {"cleaner-offset-overflow",
-     {"can not be safely converted to relative offset"},
-     "0.10.2 to 1.1",
-     "",
-     {.ids = "batch-offset-overflow"},
-     CORE_TEXT("core", "A segment spans more offsets than its index can hold"),
-     CORE_TEXT("core", "Old log cleaners merged segments that are more than 2147483647 offsets apart, usually in "
-                       "__consumer_offsets. Compaction stops at that segment."),
-     CORE_TEXT("core", "Upgrade to Kafka 2.0 or later, which splits such segments."),
-     Impact::Compaction},
-    {"snapshot-missing-for-upload",
-     {"\"producerStateSnapshotFile\" is null", "producerSnapshotIndex can not be null"},
-     "3.6+",
-     "",
-     {},
-     CORE_TEXT("core", "Tiered storage cannot upload a segment without its producer snapshot"),
-     CORE_TEXT("core", "Each upload needs the .snapshot file at the end of the segment. Segments from before Kafka 2.8 "
-                       "and restored ones can lack it. Later segments wait, so the disk fills."),
-     CORE_TEXT(
+    // --- What keeps retention, log compaction or a deletion from working ---
+
+    {.id = "future-timestamp",
+     .patterns = {"contains future timestamp(s)"},
+     .versions = "4.x",
+     .findings = {.ids = "ts-far-future"},
+     .title = CORE_TEXT("core", "Retention cannot delete a segment with a timestamp in the future"),
+     .meaning = CORE_TEXT(
+         "core", "The segment and all later ones stay until that time has passed, so the disk fills. A producer "
+                 "has a wrong clock, or sent microseconds."),
+     .fix = CORE_TEXT("core",
+                      "Correct the producer. To free the space, set retention.bytes on the topic, which deletes the "
+                      "oldest records. seglens retention shows the segment."),
+     .impact = Impact::Problem},
+
+    {.id = "cleaner-buffer-too-small",
+     .patterns = {"Unable to build the offset map for segment", "but offset map can fit only",
+                  "Attempt to add a new entry to a full offset map"},
+     .versions = "0.8.1+",
+     .findings = {.ids = "compaction-pending"},
+     .title = CORE_TEXT("core", "The cleaner's buffer is too small for the keys of one segment"),
+     .meaning = CORE_TEXT("core", "The cleaner thread exits, and no topic is compacted until the broker restarts. "
+                                  "__consumer_offsets keeps growing, and groups take longer and longer to load."),
+     .fix = CORE_TEXT("core",
+                      "Raise log.cleaner.dedupe.buffer.size or lower log.cleaner.threads, and restart the broker."),
+     .impact = Impact::Compaction},
+
+    {.id = "cleaner-batch-too-large",
+     .patterns = {"This log contains a message larger than maximum allowable size"},
+     .versions = "0.8.1–2.0",
+     .title = CORE_TEXT("core", "The log cleaner failed on a batch larger than max.message.bytes"),
+     .meaning = CORE_TEXT(
+         "core", "The limit was lowered after the batch was written, or the batch grew when it was compressed again."),
+     .fix =
+         CORE_TEXT("core", "Raise message.max.bytes on the brokers above the largest batch, and restart this broker."),
+     .impact = Impact::Compaction},
+
+    {.id = "cleaner-state-race",
+     .patterns = {"cannot be aborted and paused since it is in", "cannot be resumed since it is",
+                  "In-progress partition *cannot be in"},
+     .versions = "0.8.1+",
+     .title = CORE_TEXT("core", "The log cleaner's state of a partition is inconsistent"),
+     .meaning = CORE_TEXT(
+         "core", "A truncation, deletion or move raced with log compaction. The state is only in memory, and no "
+                 "file is corrupt."),
+     .fix = CORE_TEXT("core", "Restart this broker. Upgrade Kafka if it happens again."),
+     .impact = Impact::Problem},
+
+    {.id = "cleaner-offset-overflow",
+     .patterns = {"can not be safely converted to relative offset"},
+     .versions = "0.10.2 to 1.1",
+     .findings = {.ids = "batch-offset-overflow"},
+     .title = CORE_TEXT("core", "A segment spans more offsets than its index can hold"),
+     .meaning =
+         CORE_TEXT("core", "Old log cleaners merged segments that are more than 2147483647 offsets apart, usually in "
+                           "__consumer_offsets. Compaction stops at that segment."),
+     .fix = CORE_TEXT("core", "Upgrade to Kafka 2.0 or later, which splits such segments."),
+     .impact = Impact::Compaction},
+
+    {.id = "snapshot-missing-for-upload",
+     .patterns = {"\"producerStateSnapshotFile\" is null", "producerSnapshotIndex can not be null"},
+     .versions = "3.6+",
+     .title = CORE_TEXT("core", "Tiered storage cannot upload a segment without its producer snapshot"),
+     .meaning = CORE_TEXT(
+         "core", "Each upload needs the .snapshot file at the end of the segment. Segments from before Kafka 2.8 "
+                 "and restored ones can lack it. Later segments wait, so the disk fills."),
+     .fix = CORE_TEXT(
          "core",
-         "Move the leadership to a replica that has the snapshot, or wait until retention has deleted that segment.")},
-    {"topic-deletion-disabled",
-     {"Topic deletion is disabled", "TopicDeletionDisabledException", "TOPIC_DELETION_DISABLED",
-      "since topic deletion is disabled", "since delete topic is disabled"},
-     "0.8.2+",
-     "",
-     {},
-     CORE_TEXT("core", "Topics cannot be deleted, because delete.topic.enable is false"),
-     CORE_TEXT("core", "That was the default before Kafka 1.0. The topic and its files stay."),
-     CORE_TEXT(
+         "Move the leadership to a replica that has the snapshot, or wait until retention has deleted that segment."),
+     .impact = Impact::Problem},
+
+    {.id = "topic-deletion-disabled",
+     .patterns = {"Topic deletion is disabled", "TopicDeletionDisabledException", "TOPIC_DELETION_DISABLED",
+                  "since topic deletion is disabled", "since delete topic is disabled"},
+     .versions = "0.8.2+",
+     .title = CORE_TEXT("core", "Topics cannot be deleted, because delete.topic.enable is false"),
+     .meaning = CORE_TEXT("core", "That was the default before Kafka 1.0. The topic and its files stay."),
+     .fix = CORE_TEXT(
          "core",
-         "Set delete.topic.enable=true on all brokers and controllers, restart them, and delete the topic again.")},
-    {"topic-deletion-waits",
-     {"Halted deletion of topics", "Not retrying deletion of topic", "is already marked for deletion",
-      "' is marked for deletion"},
-     "0.8.2–3.9",
-     "",
-     {},
-     CORE_TEXT("core", "The deletion of a topic waits for one of its replicas"),
-     CORE_TEXT("core", "In ZooKeeper mode it ends only when every replica is deleted. A broker or log directory that "
-                       "is down, or a reassignment, holds it up."),
-     CORE_TEXT("core", "Start every broker that kafka-topics --describe lists under Replicas. If all of them are "
-                       "running, restart the controller.")},
-    {"cleaner-dropped-keyless",
-     {"invalid messages during compaction"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "Log compaction removed records without a key"),
-     CORE_TEXT("core", "They were written before the topic's cleanup.policy became compact."),
-     CORE_TEXT("core", "If that was not intended, copy any replica that is not compacted yet. Then set "
-                       "cleanup.policy=delete on the topic, with a retention.ms that keeps its records."),
-     Impact::Loss},
-    {"deleted-on-arrival",
-     {"lastModifiedTime={n}, largestRecordTimestamp=Some({n})) due to *retention time {n}ms",
-      "lastModifiedTime={n}, largestRecordTimestamp={n}) due to *retention time {n}ms",
-      "lastModifiedTime={n}, largestTime={n})"},
-     "2.4+",
-     "",
-     {},
-     CORE_TEXT("core", "Retention deletes new records at once, because their timestamps are old"),
-     CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
-     CORE_TEXT(
+         "Set delete.topic.enable=true on all brokers and controllers, restart them, and delete the topic again."),
+     .impact = Impact::Problem},
+
+    {.id = "topic-deletion-waits",
+     .patterns = {"Halted deletion of topics", "Not retrying deletion of topic", "is already marked for deletion",
+                  "' is marked for deletion"},
+     .versions = "0.8.2–3.9",
+     .title = CORE_TEXT("core", "The deletion of a topic waits for one of its replicas"),
+     .meaning = CORE_TEXT(
+         "core", "In ZooKeeper mode it ends only when every replica is deleted. A broker or log directory that "
+                 "is down, or a reassignment, holds it up."),
+     .fix =
+         CORE_TEXT("core", "Start every broker that kafka-topics --describe lists under Replicas. If all of them are "
+                           "running, restart the controller."),
+     .impact = Impact::Problem},
+
+    // --- What removed records, topics or committed offsets ---
+
+    {.id = "cleaner-dropped-keyless",
+     .patterns = {"invalid messages during compaction"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "Log compaction removed records without a key"),
+     .meaning = CORE_TEXT("core", "They were written before the topic's cleanup.policy became compact."),
+     .fix = CORE_TEXT("core", "If that was not intended, copy any replica that is not compacted yet. Then set "
+                              "cleanup.policy=delete on the topic, with a retention.ms that keeps its records."),
+     .impact = Impact::Loss},
+
+    // Lines whose timestamps are not unusually old fall through to the rows below.
+    {.id = "deleted-on-arrival",
+     .patterns =
+         {"lastModifiedTime={n:modified}, largestRecordTimestamp=Some({n:largest})) due to *retention time "
+          "{n:retentionMs}ms",
+          "lastModifiedTime={n:modified}, largestRecordTimestamp={n:largest}) due to *retention time {n:retentionMs}ms",
+          "lastModifiedTime={n:modified}, largestTime={n:largest})"},
+     .versions = "2.4+",
+     .title = CORE_TEXT("core", "Retention deletes new records at once, because their timestamps are old"),
+     .meaning = CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
+     .fix = CORE_TEXT(
          "core",
          "Correct the producer's timestamps, which are in milliseconds, or set message.timestamp.type=LogAppendTime or "
          "a longer retention.ms on the topic. Then send the records again."),
-     Impact::Loss,
-     ageOnArrival,
-     Course::Plain,
-     expiredOnArrival},
-    {"deleted-by-time",
-     {"due to log retention time {n}ms breach", "due to retention time {n}ms breach"},
-     "1.0+",
-     "",
-     {},
-     CORE_TEXT("core", "Retention deleted segments because of their age"),
-     CORE_TEXT("core", "A segment is deleted when its newest timestamp is older than retention.ms. The producer's "
-                       "timestamps count, so old ones expire at once."),
-     CORE_TEXT("core", "If the records were recent, correct the producer's timestamps. Otherwise raise retention.ms. "
-                       "They do not come back."),
-     Impact::Deletion,
-     timeLimit},
-    {"deleted-by-size",
-     {"due to log retention size {n} breach", "due to retention size {n} breach",
-      "due to retention size in bytes {n} breach"},
-     "1.0+",
-     "",
-     {},
-     CORE_TEXT("core", "Retention deleted segments because of the size of the partition"),
-     CORE_TEXT(
+     .impact = Impact::Loss,
+     .detail = ageOnArrival,
+     .onlyIf = expiredOnArrival},
+
+    {.id = "deleted-by-time",
+     .patterns = {"due to log retention time {n:retentionMs}ms breach",
+                  "due to retention time {n:retentionMs}ms breach"},
+     .versions = "1.0+",
+     .title = CORE_TEXT("core", "Retention deleted segments because of their age"),
+     .meaning =
+         CORE_TEXT("core", "A segment is deleted when its newest timestamp is older than retention.ms. The producer's "
+                           "timestamps count, so old ones expire at once."),
+     .fix = CORE_TEXT("core",
+                      "If the records were recent, correct the producer's timestamps. Otherwise raise retention.ms. "
+                      "They do not come back."),
+     .impact = Impact::Deletion,
+     .detail = timeLimit},
+
+    {.id = "deleted-by-size",
+     .patterns = {"due to log retention size {n:retentionBytes} breach",
+                  "due to retention size {n:retentionBytes} breach",
+                  "due to retention size in bytes {n:retentionBytes} breach"},
+     .versions = "1.0+",
+     .title = CORE_TEXT("core", "Retention deleted segments because of the size of the partition"),
+     .meaning = CORE_TEXT(
          "core",
          "The oldest segments are deleted when a partition exceeds retention.bytes, however young their records are."),
-     CORE_TEXT("core", "To keep more records, raise the topic's retention.bytes. Deleted records do not come back."),
-     Impact::Deletion,
-     sizeLimit},
-    {"deleted-by-request",
-     {"Incremented log start offset to {n} due to client delete records request"},
-     "2.6+",
-     "",
-     {},
-     CORE_TEXT("core", "A client deleted records"),
-     CORE_TEXT("core", "A DeleteRecords request raised the log start offset. It comes from kafka-delete-records, an "
-                       "admin client, or Kafka Streams for its repartition topics."),
-     CORE_TEXT("core", "If this was not intended, copy the partition at once: the segments stay on disk only until the "
-                       "next retention check."),
-     Impact::Deletion,
-     newLogStart},
-    {"follower-truncated",
-     {"] Truncating to offset {n}"},
-     "1.1+",
-     "",
-     {},
-     CORE_TEXT("core", "A follower truncated its log to match a new leader"),
-     CORE_TEXT("core", "The new leader did not have these records. They were written with acks=0 or 1 or were never "
-                       "acknowledged, unless the election was unclean or that leader lost its files."),
-     CORE_TEXT("core",
-               "To prevent such a loss, produce with acks=all and set min.insync.replicas=2 on three replicas."),
-     Impact::Deletion,
-     newLogEnd},
-    {"topic-auto-created",
-     {"Sent auto-creation request for Set({name}", "Sent auto-creation request for [{name}",
-      "Auto creation of topic {name} with"},
-     "0.10.2+",
-     "",
-     {},
-     CORE_TEXT("core", "A topic was created automatically"),
-     CORE_TEXT("core",
-               "A client asked for a topic that did not exist. It got num.partitions and default.replication.factor."),
-     CORE_TEXT("core", "If that is not intended, create topics beforehand and set auto.create.topics.enable=false."),
-     Impact::Note,
-     nullptr,
-     Course::Plain,
-     namesUserTopic},
-    {"topic-came-back",
-     {},
-     "0.10.2+",
-     "",
-     {},
-     CORE_TEXT("core", "A deleted topic was created again automatically"),
-     CORE_TEXT("core", "A client still asks for it, and auto.create.topics.enable is true. The new topic is empty and "
-                       "has the default settings."),
-     CORE_TEXT(
+     .fix = CORE_TEXT("core",
+                      "To keep more records, raise the topic's retention.bytes. Deleted records do not come back."),
+     .impact = Impact::Deletion,
+     .detail = sizeLimit},
+
+    {.id = "deleted-by-request",
+     .patterns = {"Incremented log start offset to {n:logStart} due to client delete records request"},
+     .versions = "2.6+",
+     .title = CORE_TEXT("core", "A client deleted records"),
+     .meaning = CORE_TEXT("core",
+                          "A DeleteRecords request raised the log start offset. It comes from kafka-delete-records, an "
+                          "admin client, or Kafka Streams for its repartition topics."),
+     .fix = CORE_TEXT("core",
+                      "If this was not intended, copy the partition at once: the segments stay on disk only until the "
+                      "next retention check."),
+     .impact = Impact::Deletion,
+     .detail = newLogStart},
+
+    {.id = "follower-truncated",
+     .patterns = {"] Truncating to offset {n:truncatedTo}"},
+     .versions = "1.1+",
+     .title = CORE_TEXT("core", "A follower truncated its log to match a new leader"),
+     .meaning = CORE_TEXT("core",
+                          "The new leader did not have these records. They were written with acks=0 or 1 or were never "
+                          "acknowledged, unless the election was unclean or that leader lost its files."),
+     .fix = CORE_TEXT("core",
+                      "To prevent such a loss, produce with acks=all and set min.insync.replicas=2 on three replicas."),
+     .impact = Impact::Deletion,
+     .detail = newLogEnd},
+
+    {.id = "topic-auto-created",
+     .patterns = {"Sent auto-creation request for Set({name}", "Sent auto-creation request for [{name}",
+                  "Auto creation of topic {name} with"},
+     .versions = "0.10.2+",
+     .title = CORE_TEXT("core", "A topic was created automatically"),
+     .meaning = CORE_TEXT(
          "core",
-         "Stop the clients and monitors that use it, or set auto.create.topics.enable=false. Then delete it again.")},
-    {"partition-deleted",
-     {"Log for partition {dir} is renamed to *is scheduled for deletion"},
-     "0.10.2+",
-     "",
-     {},
-     CORE_TEXT("core", "A partition was deleted from this broker"),
-     CORE_TEXT("core", "Its topic was deleted, or the replica was reassigned to another broker."),
-     CORE_TEXT("core", "If this was not intended, copy the directory that ends in -delete at once. It is removed after "
-                       "file.delete.delay.ms, 60 seconds by default."),
-     Impact::Deletion},
-    {"offsets-expired",
-     {"Removed {count} expired offsets", "Expired offsets from group '"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "Committed offsets expired"),
-     CORE_TEXT("core", "The offsets of a group are removed after offsets.retention.minutes without members or commits. "
-                       "Its consumers then start from auto.offset.reset."),
-     CORE_TEXT("core", "Raise offsets.retention.minutes for groups that pause that long. seglens groups shows what "
-                       "__consumer_offsets still has."),
-     Impact::Deletion},
-    {"cleaner-stopped",
-     {"kafka-log-cleaner-thread-*Error due to"},
-     "0.8.1+",
-     "",
-     {Trait::CorruptLog, "batch-undecodable batch-offset-overflow compaction-pending"},
-     CORE_TEXT("core", "The log cleaner thread died"),
-     CORE_TEXT(
+         "A client asked for a topic that did not exist. It got num.partitions and default.replication.factor."),
+     .fix = CORE_TEXT("core",
+                      "If that is not intended, create topics beforehand and set auto.create.topics.enable=false."),
+     .impact = Impact::Note,
+     .onlyIf = namesUserTopic},
+
+    // No pattern: message_in_context.cpp puts this row in the place of topic-auto-created if the topic was deleted
+    // before.
+    {.id = "topic-came-back",
+     .versions = "0.10.2+",
+     .title = CORE_TEXT("core", "A deleted topic was created again automatically"),
+     .meaning = CORE_TEXT(
+         "core", "A client still asks for it, and auto.create.topics.enable is true. The new topic is empty and "
+                 "has the default settings."),
+     .fix = CORE_TEXT(
+         "core",
+         "Stop the clients and monitors that use it, or set auto.create.topics.enable=false. Then delete it again."),
+     .impact = Impact::Problem},
+
+    {.id = "partition-deleted",
+     .patterns = {"Log for partition {dir} is renamed to *is scheduled for deletion"},
+     .versions = "0.10.2+",
+     .title = CORE_TEXT("core", "A partition was deleted from this broker"),
+     .meaning = CORE_TEXT("core", "Its topic was deleted, or the replica was reassigned to another broker."),
+     .fix = CORE_TEXT("core",
+                      "If this was not intended, copy the directory that ends in -delete at once. It is removed after "
+                      "file.delete.delay.ms, 60 seconds by default."),
+     .impact = Impact::Deletion},
+
+    {.id = "offsets-expired",
+     .patterns = {"Removed {count} expired offsets", "Expired offsets from group '"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "Committed offsets expired"),
+     .meaning = CORE_TEXT(
+         "core", "The offsets of a group are removed after offsets.retention.minutes without members or commits. "
+                 "Its consumers then start from auto.offset.reset."),
+     .fix =
+         CORE_TEXT("core", "Raise offsets.retention.minutes for groups that pause that long. seglens groups shows what "
+                           "__consumer_offsets still has."),
+     .impact = Impact::Deletion},
+
+    // --- Background tasks that fail ---
+
+    {.id = "cleaner-stopped",
+     .patterns = {"kafka-log-cleaner-thread-*Error due to"},
+     .versions = "0.8.1+",
+     .findings = {.traits = Trait::CorruptLog, .ids = "batch-undecodable batch-offset-overflow compaction-pending"},
+     .title = CORE_TEXT("core", "The log cleaner thread died"),
+     .meaning = CORE_TEXT(
          "core",
          "It compacts no topic until the broker restarts, so compacted topics and __consumer_offsets keep growing."),
-     CORE_TEXT("core", "The lines before this error name the partition. Check it with seglens check PARTITION --depth "
-                       "decode, fix it, and restart the broker."),
-     Impact::Wrapper},
-    {"retention-failed",
-     {"Uncaught exception in scheduled task*kafka-log-retention"},
-     "0.8+",
-     "",
-     {Trait::CorruptLog | Trait::TimeIndex},
-     CORE_TEXT("core", "The retention check fails, so the disk fills"),
-     CORE_TEXT("core",
-               "An exception in one partition ends each check, and the partitions after it keep their old segments."),
-     CORE_TEXT("core", "Run seglens check on the log directory, fix what it finds, and restart the broker."),
-     Impact::Wrapper},
-    {"tiered-storage-failed",
-     {"Error occurred while copying log segments of partition", "RemoteStorageException",
-      "Error building remote log auxiliary state", "Error occurred while reading the remote",
-      "Unable to fetch data from remote storage"},
-     "3.6+",
-     "",
-     {},
-     CORE_TEXT("core", "A request to the remote storage fails"),
-     CORE_TEXT("core", "Local segments are deleted only after their upload, so failing uploads fill the disk."),
-     CORE_TEXT("core", "Check the credentials, the bucket and the network of the remote storage plug-in. The broker "
-                       "retries by itself."),
-     Impact::Wrapper},
+     .fix = CORE_TEXT("core",
+                      "The lines before this error name the partition. Check it with seglens check PARTITION --depth "
+                      "decode, fix it, and restart the broker."),
+     .impact = Impact::Wrapper},
+
+    {.id = "retention-failed",
+     .patterns = {"Uncaught exception in scheduled task*kafka-log-retention"},
+     .versions = "0.8+",
+     .findings = {.traits = Trait::CorruptLog | Trait::TimeIndex},
+     .title = CORE_TEXT("core", "The retention check fails, so the disk fills"),
+     .meaning = CORE_TEXT(
+         "core", "An exception in one partition ends each check, and the partitions after it keep their old segments."),
+     .fix = CORE_TEXT("core", "Run seglens check on the log directory, fix what it finds, and restart the broker."),
+     .impact = Impact::Wrapper},
+
+    {.id = "tiered-storage-failed",
+     .patterns = {"Error occurred while copying log segments of partition", "RemoteStorageException",
+                  "Error building remote log auxiliary state", "Error occurred while reading the remote",
+                  "Unable to fetch data from remote storage"},
+     .versions = "3.6+",
+     .title = CORE_TEXT("core", "A request to the remote storage fails"),
+     .meaning =
+         CORE_TEXT("core", "Local segments are deleted only after their upload, so failing uploads fill the disk."),
+     .fix = CORE_TEXT("core",
+                      "Check the credentials, the bucket and the network of the remote storage plug-in. The broker "
+                      "retries by itself."),
+     .impact = Impact::Wrapper},
 };
 
 } // namespace
 
+// message_in_context.cpp puts this in the place of deleted-by-time if the partition is far younger than retention.ms.
 const LogMessage kDeletedWhenNew = {
-    "deleted-when-new",
-    {},
-    "1.0+",
-    "",
-    {},
-    CORE_TEXT("core",
-              "Retention deleted records of a partition that had just been created, so their timestamps are old"),
-    CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
-    CORE_TEXT("core", "Unless this is a new replica of an old partition, correct the producer's timestamps, or set "
-                      "message.timestamp.type=LogAppendTime or a longer retention.ms on the topic."),
-    Impact::Deletion,
-    timeLimit};
+    .id = "deleted-when-new",
+    .versions = "1.0+",
+    .title = CORE_TEXT(
+        "core", "Retention deleted records of a partition that had just been created, so their timestamps are old"),
+    .meaning = CORE_TEXT("core", "Retention uses the timestamps in the records, not the time when they were written."),
+    .fix =
+        CORE_TEXT("core", "Unless this is a new replica of an old partition, correct the producer's timestamps, or set "
+                          "message.timestamp.type=LogAppendTime or a longer retention.ms on the topic."),
+    .impact = Impact::Deletion,
+    .detail = timeLimit};
 
 std::span<const LogMessage> retentionMessages()
 {

@@ -1,4 +1,11 @@
-// Log messages about writes and topics that a broker refuses.
+// The log messages about writes and topics that a broker refuses, in the words of the broker and of its clients.
+//
+// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
+// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
+// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
+// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
+// the line is, and `findings` are the findings about the data files that confirm it.
+// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -8,211 +15,227 @@ namespace {
 
 Text requiredReplicas(const LogValues& values)
 {
-    return withFirstNumber(CORE_TEXT("core", "min.insync.replicas is %1."), arg::number, values);
+    return sentenceIfLogged(CORE_TEXT("core", "min.insync.replicas is %1."), arg::number,
+                            values.numbers.find(Quantity::MinIsr));
 }
 
 const LogMessage kWriteMessages[] = {
-    {"not-enough-replicas",
-     {"is insufficient to satisfy the min.isr requirement of {n}",
-      "Number of insync replicas for partition *below required minimum", "NotEnoughReplicas", "NOT_ENOUGH_REPLICAS",
-      "fewer in-sync replicas than required", "Broker: Not enough in-sync replicas"},
-     "0.8.2+",
-     "",
-     {.ids = "topic-min-isr-unreachable setting-min-isr"},
-     CORE_TEXT("core", "Fewer replicas are in sync than min.insync.replicas requires"),
-     CORE_TEXT("core", "The leader rejects writes with acks=all. Followers are down or behind, or the topic has fewer "
-                       "replicas than the setting requires."),
-     CORE_TEXT("core", "Compare Replicas and Isr in kafka-topics --describe, and start or check the brokers that Isr "
-                       "lacks. If the topic has too few replicas, add some, or lower min.insync.replicas for it, which "
-                       "makes acknowledged writes less durable."),
-     Impact::Writes,
-     requiredReplicas},
-    {"group-too-large",
-     {"Appending metadata message for group*RecordTooLarge",
-      "Appending metadata message for group*RecordBatchTooLarge"},
-     "0.10+",
-     "",
-     {},
-     CORE_TEXT("core", "A group cannot form, because its assignment is too large for __consumer_offsets"),
-     CORE_TEXT("core", "All members and their partitions are stored in one record. When that write fails, the group "
-                       "rebalances again."),
-     CORE_TEXT("core",
-               "Raise max.message.bytes of __consumer_offsets, or reduce the members and subscriptions of the group.")},
-    {"group-not-stored",
-     {"when storing group assignment", "Appending metadata message for group", "Failed to persist metadata for group"},
-     "0.10+",
-     "",
-     {},
-     CORE_TEXT("core", "A group's assignment cannot be written to __consumer_offsets"),
-     CORE_TEXT("core", "The group rebalances again each time. That partition has too few replicas in sync or a slow "
-                       "follower, or the assignment exceeds its max.message.bytes."),
-     CORE_TEXT("core", "Compare Replicas and Isr of __consumer_offsets in kafka-topics --describe, and read the logs "
-                       "of its followers. For a very large group, raise its max.message.bytes."),
-     Impact::Problem,
-     nullptr,
-     Course::Transient},
-    {"no-broker-alive",
-     {"Number of alive brokers '0'", "larger than available brokers: 0", "All brokers are currently fenced"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The cluster knows no running broker"),
-     CORE_TEXT("core", "No broker has registered yet, or the controller cannot reach them at their advertised "
-                       "addresses. For a few seconds at startup this is normal."),
-     CORE_TEXT("core", "Make advertised.listeners reachable from the broker itself, also inside its container. A tool "
-                       "with --zookeeper needs the chroot of zookeeper.connect."),
-     Impact::Unavailable},
-    {"replication-factor-too-high",
-     {"larger than available brokers", "The target replication factor of",
-      "does not meet the required replication factor", "InvalidReplicationFactorException",
-      "InvalidReplicationFactorError", "INVALID_REPLICATION_FACTOR"},
-     "0.8+",
-     "",
-     {.ids = "setting-offsets-replicas"},
-     CORE_TEXT("core", "A topic needs more replicas than there are brokers"),
-     CORE_TEXT("core", "The topic cannot be created. If it is __consumer_offsets or __transaction_state, no group or "
-                       "transaction finds its coordinator."),
-     CORE_TEXT("core", "Start the missing brokers. In a cluster of one or two, lower offsets.topic.replication.factor, "
-                       "transaction.state.log.replication.factor and transaction.state.log.min.isr, or for a "
-                       "_confluent topic its confluent.*.replication.factor."),
-     Impact::Unavailable},
-    {"fetch-size-too-small",
-     {"whose size is larger than the fetch size", "is greater than replica.fetch.max.bytes",
-      "Found a message larger than the maximum fetch size"},
-     "0.8–0.10.0",
-     "",
-     {},
-     CORE_TEXT("core", "A batch is larger than the fetch size"),
-     CORE_TEXT("core",
-               "An old consumer or follower never gets past a batch that exceeds its fetch size. The batch is intact."),
-     CORE_TEXT("core", "Raise max.partition.fetch.bytes, fetch.message.max.bytes or replica.fetch.max.bytes to the "
-                       "topic's max.message.bytes."),
-     Impact::Reads},
-    {"batch-exceeds-segment",
-     {"RecordBatchTooLargeException", "RECORD_LIST_TOO_LARGE", "larger than the configured segment size",
-      "larger than configured server segment size", "exceeds the maximum configured segment size"},
-     "0.8.2+",
-     "",
-     {},
-     CORE_TEXT("core", "A batch is larger than a whole segment"),
-     CORE_TEXT("core", "The topic's segment.bytes is below its max.message.bytes, and a batch must fit into one "
-                       "segment. The broker logs nothing for this."),
-     CORE_TEXT("core", "Raise segment.bytes of the topic above max.message.bytes, or send smaller batches."),
-     Impact::Writes},
-    {"record-too-large",
-     {"RecordTooLargeException", "MessageSizeTooLargeException", "MessageSizeTooLargeError", "MESSAGE_TOO_LARGE",
-      "Message size too large", "larger than the max message size the server will accept",
-      "which exceeds the maximum configured"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A batch exceeds the size limit"),
-     CORE_TEXT("core", "The batch is larger than the topic's max.message.bytes, the broker's message.max.bytes or the "
-                       "producer's own limit."),
-     CORE_TEXT("core", "Send smaller or compressed batches, or raise max.message.bytes of the topic together with the "
-                       "producer's max.request.size."),
-     Impact::Writes},
-    {"record-without-key",
-     {"Compacted topic cannot accept message without key"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "A compacted topic rejects records without a key"),
-     CORE_TEXT("core", "Log compaction keeps the last record of each key, so every record needs one."),
-     CORE_TEXT("core", "Give every record a key, or set cleanup.policy=delete on the topic, after which retention "
-                       "deletes its old records."),
-     Impact::Writes},
-    {"record-rejected",
-     {"is out of range. The timestamp should be within", "InvalidTimestampException", "INVALID_TIMESTAMP",
-      "timestamp of the message is out of acceptable range", "Broker: Invalid timestamp"},
-     "0.9+",
-     "",
-     {},
-     CORE_TEXT("core", "The timestamp of a record is too far from the broker's time"),
-     CORE_TEXT("core", "It must lie within message.timestamp.before.max.ms and message.timestamp.after.max.ms, which "
-                       "is one hour since Kafka 4.0."),
-     CORE_TEXT("core", "Check the clocks, and that the producer's timestamps are in milliseconds. If they are "
-                       "intended, raise that limit on the topic."),
-     Impact::Writes},
-    {"record-invalid",
-     {"Broker failed to validate record", "This record has failed the validation on broker",
-      "records have been rejected"},
-     "0.11+",
-     "",
-     {},
-     CORE_TEXT("core", "The broker rejects a record as invalid"),
-     CORE_TEXT("core", "Usually the topic is compacted and the record has no key. An invalid timestamp or sequence "
-                       "number and schema validation give the same error."),
-     CORE_TEXT("core", "Compare the producer's keys with the topic's cleanup.policy. A newer client or broker names "
-                       "the reason in its exception."),
-     Impact::Writes},
-    {"invalid-topic-name",
-     {"InvalidTopicException", "INVALID_TOPIC_EXCEPTION", "Broker: Invalid topic", "collides with existing topic",
-      "operation on an invalid topic"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "A topic name is not allowed"),
-     CORE_TEXT("core", "A name has up to 249 ASCII letters, digits, dots, dashes and underscores, and must differ from "
-                       "others in more than dots and underscores. Clients may not write to Kafka's internal topics."),
-     CORE_TEXT("core", "Correct the name in the client. Look for spaces, quotes and commas around it.")},
-    {"policy-violation",
-     {"PolicyViolationException", "POLICY_VIOLATION", "Broker: Policy violation",
-      "do not satisfy the configured policy"},
-     "0.10.2+",
-     "",
-     {},
-     CORE_TEXT("core", "A policy of the cluster forbids the request"),
-     CORE_TEXT("core", "A plug-in or a managed service limits topics, settings or writes. Kafka itself gives this "
-                       "error for deleting records of a compacted topic."),
-     CORE_TEXT("core", "Read the rest of the message, and compare the request with the limits of the service.")},
-    {"unknown-producer-id",
-     {"UnknownProducerIdException", "UNKNOWN_PRODUCER_ID", "could not locate the producer metadata",
-      "Found no record of producerId", "Broker: Unknown Producer Id"},
-     "0.11+",
-     "",
-     {},
-     CORE_TEXT("core", "The leader has no state for this producer ID"),
-     CORE_TEXT(
+    {.id = "not-enough-replicas",
+     .patterns = {"is insufficient to satisfy the min.isr requirement of {n:minIsr}",
+                  "Number of insync replicas for partition *below required minimum", "NotEnoughReplicas",
+                  "NOT_ENOUGH_REPLICAS", "fewer in-sync replicas than required", "Broker: Not enough in-sync replicas"},
+     .versions = "0.8.2+",
+     .findings = {.ids = "topic-min-isr-unreachable setting-min-isr"},
+     .title = CORE_TEXT("core", "Fewer replicas are in sync than min.insync.replicas requires"),
+     .meaning = CORE_TEXT(
+         "core", "The leader rejects writes with acks=all. Followers are down or behind, or the topic has fewer "
+                 "replicas than the setting requires."),
+     .fix = CORE_TEXT("core",
+                      "Compare Replicas and Isr in kafka-topics --describe, and start or check the brokers that Isr "
+                      "lacks. If the topic has too few replicas, add some, or lower min.insync.replicas for it, which "
+                      "makes acknowledged writes less durable."),
+     .impact = Impact::Writes,
+     .detail = requiredReplicas},
+
+    {.id = "group-too-large",
+     .patterns = {"Appending metadata message for group*RecordTooLarge",
+                  "Appending metadata message for group*RecordBatchTooLarge"},
+     .versions = "0.10+",
+     .title = CORE_TEXT("core", "A group cannot form, because its assignment is too large for __consumer_offsets"),
+     .meaning = CORE_TEXT("core",
+                          "All members and their partitions are stored in one record. When that write fails, the group "
+                          "rebalances again."),
+     .fix = CORE_TEXT(
+         "core",
+         "Raise max.message.bytes of __consumer_offsets, or reduce the members and subscriptions of the group."),
+     .impact = Impact::Problem},
+
+    {.id = "group-not-stored",
+     .patterns = {"when storing group assignment", "Appending metadata message for group",
+                  "Failed to persist metadata for group"},
+     .versions = "0.10+",
+     .title = CORE_TEXT("core", "A group's assignment cannot be written to __consumer_offsets"),
+     .meaning = CORE_TEXT("core",
+                          "The group rebalances again each time. That partition has too few replicas in sync or a slow "
+                          "follower, or the assignment exceeds its max.message.bytes."),
+     .fix = CORE_TEXT("core",
+                      "Compare Replicas and Isr of __consumer_offsets in kafka-topics --describe, and read the logs "
+                      "of its followers. For a very large group, raise its max.message.bytes."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Transient},
+
+    {.id = "no-broker-alive",
+     .patterns = {"Number of alive brokers '0'", "larger than available brokers: 0",
+                  "All brokers are currently fenced"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The cluster knows no running broker"),
+     .meaning =
+         CORE_TEXT("core", "No broker has registered yet, or the controller cannot reach them at their advertised "
+                           "addresses. For a few seconds at startup this is normal."),
+     .fix = CORE_TEXT("core",
+                      "Make advertised.listeners reachable from the broker itself, also inside its container. A tool "
+                      "with --zookeeper needs the chroot of zookeeper.connect."),
+     .impact = Impact::Unavailable},
+
+    {.id = "replication-factor-too-high",
+     .patterns = {"larger than available brokers", "The target replication factor of",
+                  "does not meet the required replication factor", "InvalidReplicationFactorException",
+                  "InvalidReplicationFactorError", "INVALID_REPLICATION_FACTOR"},
+     .versions = "0.8+",
+     .findings = {.ids = "setting-offsets-replicas"},
+     .title = CORE_TEXT("core", "A topic needs more replicas than there are brokers"),
+     .meaning = CORE_TEXT(
+         "core", "The topic cannot be created. If it is __consumer_offsets or __transaction_state, no group or "
+                 "transaction finds its coordinator."),
+     .fix = CORE_TEXT("core",
+                      "Start the missing brokers. In a cluster of one or two, lower offsets.topic.replication.factor, "
+                      "transaction.state.log.replication.factor and transaction.state.log.min.isr, or for a "
+                      "_confluent topic its confluent.*.replication.factor."),
+     .impact = Impact::Unavailable},
+
+    {.id = "fetch-size-too-small",
+     .patterns = {"whose size is larger than the fetch size", "is greater than replica.fetch.max.bytes",
+                  "Found a message larger than the maximum fetch size"},
+     .versions = "0.8–0.10.0",
+     .title = CORE_TEXT("core", "A batch is larger than the fetch size"),
+     .meaning = CORE_TEXT(
+         "core",
+         "An old consumer or follower never gets past a batch that exceeds its fetch size. The batch is intact."),
+     .fix =
+         CORE_TEXT("core", "Raise max.partition.fetch.bytes, fetch.message.max.bytes or replica.fetch.max.bytes to the "
+                           "topic's max.message.bytes."),
+     .impact = Impact::Reads},
+
+    {.id = "batch-exceeds-segment",
+     .patterns = {"RecordBatchTooLargeException", "RECORD_LIST_TOO_LARGE", "larger than the configured segment size",
+                  "larger than configured server segment size", "exceeds the maximum configured segment size"},
+     .versions = "0.8.2+",
+     .title = CORE_TEXT("core", "A batch is larger than a whole segment"),
+     .meaning =
+         CORE_TEXT("core", "The topic's segment.bytes is below its max.message.bytes, and a batch must fit into one "
+                           "segment. The broker logs nothing for this."),
+     .fix = CORE_TEXT("core", "Raise segment.bytes of the topic above max.message.bytes, or send smaller batches."),
+     .impact = Impact::Writes},
+
+    {.id = "record-too-large",
+     .patterns = {"RecordTooLargeException", "MessageSizeTooLargeException", "MessageSizeTooLargeError",
+                  "MESSAGE_TOO_LARGE", "Message size too large",
+                  "larger than the max message size the server will accept", "which exceeds the maximum configured"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "A batch exceeds the size limit"),
+     .meaning = CORE_TEXT(
+         "core", "The batch is larger than the topic's max.message.bytes, the broker's message.max.bytes or the "
+                 "producer's own limit."),
+     .fix = CORE_TEXT("core",
+                      "Send smaller or compressed batches, or raise max.message.bytes of the topic together with the "
+                      "producer's max.request.size."),
+     .impact = Impact::Writes},
+
+    {.id = "record-without-key",
+     .patterns = {"Compacted topic cannot accept message without key"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A compacted topic rejects records without a key"),
+     .meaning = CORE_TEXT("core", "Log compaction keeps the last record of each key, so every record needs one."),
+     .fix =
+         CORE_TEXT("core", "Give every record a key, or set cleanup.policy=delete on the topic, after which retention "
+                           "deletes its old records."),
+     .impact = Impact::Writes},
+
+    {.id = "record-rejected",
+     .patterns = {"is out of range. The timestamp should be within", "InvalidTimestampException", "INVALID_TIMESTAMP",
+                  "timestamp of the message is out of acceptable range", "Broker: Invalid timestamp"},
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "The timestamp of a record is too far from the broker's time"),
+     .meaning = CORE_TEXT(
+         "core", "It must lie within message.timestamp.before.max.ms and message.timestamp.after.max.ms, which "
+                 "is one hour since Kafka 4.0."),
+     .fix = CORE_TEXT("core", "Check the clocks, and that the producer's timestamps are in milliseconds. If they are "
+                              "intended, raise that limit on the topic."),
+     .impact = Impact::Writes},
+
+    {.id = "record-invalid",
+     .patterns = {"Broker failed to validate record", "This record has failed the validation on broker",
+                  "records have been rejected"},
+     .versions = "0.11+",
+     .title = CORE_TEXT("core", "The broker rejects a record as invalid"),
+     .meaning =
+         CORE_TEXT("core", "Usually the topic is compacted and the record has no key. An invalid timestamp or sequence "
+                           "number and schema validation give the same error."),
+     .fix = CORE_TEXT("core",
+                      "Compare the producer's keys with the topic's cleanup.policy. A newer client or broker names "
+                      "the reason in its exception."),
+     .impact = Impact::Writes},
+
+    {.id = "invalid-topic-name",
+     .patterns = {"InvalidTopicException", "INVALID_TOPIC_EXCEPTION", "Broker: Invalid topic",
+                  "collides with existing topic", "operation on an invalid topic"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "A topic name is not allowed"),
+     .meaning = CORE_TEXT(
+         "core", "A name has up to 249 ASCII letters, digits, dots, dashes and underscores, and must differ from "
+                 "others in more than dots and underscores. Clients may not write to Kafka's internal topics."),
+     .fix = CORE_TEXT("core", "Correct the name in the client. Look for spaces, quotes and commas around it."),
+     .impact = Impact::Problem},
+
+    {.id = "policy-violation",
+     .patterns = {"PolicyViolationException", "POLICY_VIOLATION", "Broker: Policy violation",
+                  "do not satisfy the configured policy"},
+     .versions = "0.10.2+",
+     .title = CORE_TEXT("core", "A policy of the cluster forbids the request"),
+     .meaning =
+         CORE_TEXT("core", "A plug-in or a managed service limits topics, settings or writes. Kafka itself gives this "
+                           "error for deleting records of a compacted topic."),
+     .fix = CORE_TEXT("core", "Read the rest of the message, and compare the request with the limits of the service."),
+     .impact = Impact::Problem},
+
+    {.id = "unknown-producer-id",
+     .patterns = {"UnknownProducerIdException", "UNKNOWN_PRODUCER_ID", "could not locate the producer metadata",
+                  "Found no record of producerId", "Broker: Unknown Producer Id"},
+     .versions = "0.11+",
+     .title = CORE_TEXT("core", "The leader has no state for this producer ID"),
+     .meaning = CORE_TEXT(
          "core",
          "The producer state expired, or retention deleted the producer's last batch. No stored record is corrupt."),
-     CORE_TEXT("core", "Create a new producer; clients of Kafka 2.5 and later recover by themselves. For producers "
-                       "that write rarely, raise producer.id.expiration.ms and retention.ms."),
-     Impact::Writes},
-    {"producer-fenced",
-     {"ProducerFencedException", "InvalidProducerEpochException", "PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH",
-      "Producer attempted to produce with an old epoch", "Producer attempted an operation with an old epoch",
-      "There is a newer producer with the same transactionalId", "has been fenced by a newer instance"},
-     "0.11+",
-     "",
-     {},
-     CORE_TEXT("core", "The producer was fenced"),
-     CORE_TEXT("core", "Another producer uses the same transactional.id, or the coordinator aborted a transaction that "
-                       "exceeded transaction.timeout.ms."),
-     CORE_TEXT(
+     .fix =
+         CORE_TEXT("core", "Create a new producer; clients of Kafka 2.5 and later recover by themselves. For producers "
+                           "that write rarely, raise producer.id.expiration.ms and retention.ms."),
+     .impact = Impact::Writes},
+
+    {.id = "producer-fenced",
+     .patterns = {"ProducerFencedException", "InvalidProducerEpochException", "PRODUCER_FENCED",
+                  "INVALID_PRODUCER_EPOCH", "Producer attempted to produce with an old epoch",
+                  "Producer attempted an operation with an old epoch",
+                  "There is a newer producer with the same transactionalId", "has been fenced by a newer instance"},
+     .versions = "0.11+",
+     .title = CORE_TEXT("core", "The producer was fenced"),
+     .meaning = CORE_TEXT(
+         "core", "Another producer uses the same transactional.id, or the coordinator aborted a transaction that "
+                 "exceeded transaction.timeout.ms."),
+     .fix = CORE_TEXT(
          "core",
          "Give each running producer its own transactional.id, and commit sooner or raise transaction.timeout.ms."),
-     Impact::Writes},
-    {"topic-must-be-compacted",
-     {"is required to have 'cleanup.policy=compact'", "retention policy of the schema topic"},
-     "Connect, Schema Registry",
-     "",
-     {},
-     CORE_TEXT("core", "An application's state topic is not compacted"),
-     CORE_TEXT("core", "The application keeps its state in this topic and refuses to start, because retention would "
-                       "delete that state. The topic was probably created automatically."),
-     CORE_TEXT("core", "Set cleanup.policy=compact on the topic with kafka-configs. Records that retention has already "
-                       "deleted do not come back.")},
-    {"append-failed",
-     {"Error processing append operation on partition {dir}"},
-     "0.8+",
-     "",
-     {},
-     CORE_TEXT("core", "The leader rejected a write"),
-     CORE_TEXT("core", "The producer got an error for this batch. The exception names the reason."),
-     CORE_TEXT("core", "If only one producer is affected, check its client library and compression. If only one "
-                       "partition is, run seglens check on it."),
-     Impact::Wrapper},
+     .impact = Impact::Writes},
+
+    {.id = "topic-must-be-compacted",
+     .patterns = {"is required to have 'cleanup.policy=compact'", "retention policy of the schema topic"},
+     .versions = "Connect, Schema Registry",
+     .title = CORE_TEXT("core", "An application's state topic is not compacted"),
+     .meaning = CORE_TEXT("core",
+                          "The application keeps its state in this topic and refuses to start, because retention would "
+                          "delete that state. The topic was probably created automatically."),
+     .fix = CORE_TEXT("core",
+                      "Set cleanup.policy=compact on the topic with kafka-configs. Records that retention has already "
+                      "deleted do not come back."),
+     .impact = Impact::Problem},
+
+    {.id = "append-failed",
+     .patterns = {"Error processing append operation on partition {dir}"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The leader rejected a write"),
+     .meaning = CORE_TEXT("core", "The producer got an error for this batch. The exception names the reason."),
+     .fix = CORE_TEXT("core", "If only one producer is affected, check its client library and compression. If only one "
+                              "partition is, run seglens check on it."),
+     .impact = Impact::Wrapper},
 };
 
 } // namespace

@@ -1,0 +1,247 @@
+// A log can repeat one message millions of times, so no occurrence is stored as such. Each message has one LogMatch,
+// with a count, the times as bursts, the partitions that it names, and two quotes: the last one, and the one that ended
+// a run. Unknown errors are grouped by their first words and counted in the same way. Every list has a limit, so that
+// memory does not grow with the log.
+
+#include "core/server_log/match_counter.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "core/server_log/messages/message_rows.h"
+#include "core/server_log/recurrence.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMaxQuotedBytes = 2'048;
+constexpr std::size_t kMaxErrorKinds = 20;
+constexpr std::size_t kMaxBursts = 128;
+constexpr std::ptrdiff_t kMaxNamesOfMessage = 32;
+
+/// Returns the match for the message and its {name}, which is created at its first occurrence.
+LogMatch& matchForMessage(const EntryMatch& found, std::vector<LogMatch>& matches)
+{
+    const auto existing = std::ranges::find_if(
+        matches, [&](const LogMatch& each) { return each.message == found.message && each.kind == found.values.name; });
+    if (existing != matches.end()) {
+        return *existing;
+    }
+
+    // Make room by dropping the name of this message that has not occurred for the longest time.
+    if (std::ranges::count(matches, found.message, &LogMatch::message) == kMaxNamesOfMessage) {
+        const auto dropOrder = [&](const LogMatch& each) {
+            const bool isOtherMessage = each.message != found.message;
+            return std::tuple(isOtherMessage, each.last.at);
+        };
+        matches.erase(std::ranges::min_element(matches, {}, dropOrder));
+    }
+    return matches.emplace_back(LogMatch{.message = found.message, .kind = found.values.name});
+}
+
+/// Returns the name of the exception and the first words that have no digit. Offsets, partitions and IDs are thus left
+/// out, so that the repeats of an error count as one kind.
+std::string kindOfError(const LoggedEntry& entry)
+{
+    constexpr int kWords = 6;
+    constexpr std::size_t kLongestKind = 200;
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+
+    const std::string_view cause = entry.cause();
+    std::string kind(cause.substr(0, std::min(cause.find(':'), kLongestKind)));
+    std::string_view text = entry.message().substr(0, kLongestKind);
+    for (int words = 0; words < kWords && !text.empty();) {
+        const std::string_view word = text.substr(0, text.find(' '));
+        text.remove_prefix(std::min(word.size() + 1, text.size()));
+        if (!word.empty() && std::ranges::none_of(word, isDigit)) {
+            kind.append(" ").append(word);
+            ++words;
+        }
+    }
+    return kind;
+}
+
+/// Returns the match for this kind of unknown error, which is created at its first occurrence.
+LogMatch& matchForUnknownError(const LoggedEntry& entry, const RunTracker& runs, LogDigest& digest)
+{
+    std::string kind = kindOfError(entry);
+    std::vector<LogMatch>& errors = digest.errors;
+    if (const auto existing = std::ranges::find(errors, kind, &LogMatch::kind); existing != errors.end()) {
+        return *existing;
+    }
+
+    // Make room by dropping the oldest kind. One that ended the current run goes last, since it may be the answer.
+    if (errors.size() == kMaxErrorKinds) {
+        const auto dropOrder = [&](const LogMatch& each) {
+            const bool endedThisRun = each.ending && each.ending->at > runs.lastStart();
+            return std::tuple(endedThisRun, each.last.at);
+        };
+        const auto dropped = std::ranges::min_element(errors, {}, dropOrder);
+        digest.otherErrors += dropped->count;
+        errors.erase(dropped);
+    }
+    return errors.emplace_back(LogMatch{.message = &kUnknownError, .kind = std::move(kind)});
+}
+
+/// A burst never spans two phases of a run, because a line of the startup is judged differently from a later one.
+void addToBursts(std::vector<LogBurst>& bursts, const LogMoment& at, const RunTracker& runs)
+{
+    constexpr std::int64_t kPauseMs = 5'000;
+    if (!bursts.empty()) {
+        LogBurst& latest = bursts.back();
+        if (latest.last >= runs.phaseBegan() && at.time - latest.last.time < kPauseMs) {
+            latest.last = at;
+            ++latest.count;
+            return;
+        }
+    }
+    if (bursts.size() == kMaxBursts) {
+        bursts.erase(bursts.begin());
+    }
+    bursts.push_back({.first = at, .last = at});
+}
+
+/// Whether the entry is an INFO line that only follows from the error just before it. The error is the better quote.
+bool echoesError(const LoggedEntry& entry, const LogQuote& previous)
+{
+    constexpr std::int64_t kEchoMs = 1'000;
+    const bool followsAtOnce = entry.at.time != 0 && entry.at.time - previous.at.time < kEchoMs;
+    return entry.level == LogLevel::Info && isErrorOrFatal(previous.level) && followsAtOnce;
+}
+
+/// Searching an entry for its partition is slow. A log can consist of INFO lines about groups and connections, whose
+/// answers name no partition, so those are not searched.
+bool needsPlace(const LogMessage& message, LogLevel level)
+{
+    const bool answerNamesNoPartition =
+        message.findings.empty() && (message.impact == Impact::Problem || leavesCauseOpen(message.impact));
+    return level != LogLevel::Info || !answerNamesNoPartition;
+}
+
+/// Only the ReplicaManager reads the broker's own files. A fetcher reports what its leader has sent.
+bool isFromReplicaManager(const LoggedEntry& entry)
+{
+    return containsText(entry.text, "[ReplicaManager broker=") || containsText(entry.text, "[Replica Manager on");
+}
+
+/// Overwrites `match.last` in place, which reuses the memory of its strings.
+void quoteEntry(LogMatch& match, EntryMatch found, const LoggedEntry& entry)
+{
+    LogQuote& quote = match.last;
+    quote.at = entry.at;
+    quote.level = entry.level;
+    quote.event = found.event;
+    quote.text = entry.message().substr(0, kMaxQuotedBytes);
+    quote.cause = entry.cause().substr(0, kMaxQuotedBytes);
+    quote.values = std::move(found.values);
+    quote.ofOwnRead = match.message->impact == Impact::Reads && isFromReplicaManager(entry);
+    if (needsPlace(*match.message, entry.level)) {
+        completePlace(quote.values.place, *match.message, entry.text);
+    }
+}
+
+/// A broker logs one failure several times on its way down. The first of those lines is kept, unless a later one adds
+/// the exception.
+bool replacesEnding(const LoggedEntry& entry, const LogQuote& ending, const RunTracker& runs)
+{
+    constexpr std::int64_t kOneFailureMs = 60'000;
+    const bool isAnotherFailure = ending.at < runs.lastStart() || entry.at.time > ending.at.time + kOneFailureMs;
+    const bool addsCause = ending.cause.empty() && entry.hasCause();
+    return isAnotherFailure || addsCause;
+}
+
+void countOccurrence(LogMatch& match, EntryMatch found, const LoggedEntry& entry, const RunTracker& runs)
+{
+    ++match.count;
+    if (match.count == 1) {
+        match.firstLine = entry.at.lineInFile();
+    }
+    match.over = false;
+    addToBursts(match.bursts, entry.at, runs);
+    if (match.count > 1 && echoesError(entry, match.last)) {
+        return;
+    }
+
+    quoteEntry(match, std::move(found), entry);
+    const LogQuote& quote = match.last;
+    if (failsRun(quote.event) && (!match.ending || replacesEnding(entry, *match.ending, runs))) {
+        match.ending = quote;
+    }
+
+    // Each topic has its own retention, so a deletion keeps a quote for each partition.
+    const std::optional<std::size_t> index = addPlaceTo(match, quote.values.place);
+    if (index && match.message->impact == Impact::Deletion) {
+        match.byPartition.resize(match.places.size());
+        match.byPartition[*index] = quote;
+    }
+}
+
+} // namespace
+
+std::optional<std::size_t> addPlaceTo(LogMatch& match, const LogPlace& place)
+{
+    const auto index = static_cast<std::size_t>(std::ranges::find(match.places, place) - match.places.begin());
+    if (index == kMostPlacesOfMatch) {
+        match.morePlaces = true;
+        return std::nullopt;
+    }
+    if (index == match.places.size()) {
+        match.places.push_back(place);
+    }
+    return index;
+}
+
+void MatchCounter::countKnown(EntryMatch found, const LoggedEntry& entry, const RunTracker& runs, LogDigest& digest)
+{
+    trackLeaders(found, digest);
+    LogMatch& match = matchForMessage(found, digest.matches);
+    countOccurrence(match, std::move(found), entry, runs);
+}
+
+void MatchCounter::countUnknown(EntryMatch found, const LoggedEntry& entry, const RunTracker& runs, LogDigest& digest)
+{
+    countOccurrence(matchForUnknownError(entry, runs, digest), std::move(found), entry, runs);
+}
+
+/// A partition that has a leader again is taken out of the message no-leader, which is over when none is left.
+void MatchCounter::trackLeaders(const EntryMatch& found, LogDigest& digest)
+{
+    static const LogMessage* const noLeader = &logMessage("no-leader");
+    static const LogMessage* const elected = &logMessage("leader-elected");
+    constexpr std::size_t kMaxLeaderless = 20'000;
+
+    const LogPlace& place = found.values.place;
+    if (found.message == noLeader) {
+        // An empty name stands for the partitions beyond the limit. It stays, so the outage never counts as over.
+        leaderless_.insert(leaderless_.size() < kMaxLeaderless ? place.dir : "");
+    } else if (found.message == elected && leaderless_.erase(place.dir) > 0) {
+        LogMatch& outage = *std::ranges::find(digest.matches, noLeader, &LogMatch::message);
+        std::erase(outage.places, place);
+        outage.over = leaderless_.empty();
+    }
+}
+
+void MatchCounter::keepBusiestNames(LogDigest& digest)
+{
+    constexpr std::int64_t kJustNowMs = 600'000;
+    const auto weightOf = [&](const LogMatch& match) {
+        const bool goesOn = match.last.at.time + kJustNowMs >= digest.end.time;
+        const std::int64_t minutes = recurrenceOf(match.bursts, kWholeLog).minutes;
+        return std::tuple(goesOn, minutes, match.count);
+    };
+
+    std::vector<LogMatch> kept;
+    for (LogMatch& match : digest.matches) {
+        match.kind.clear();
+        const auto rival = std::ranges::find(kept, match.message, &LogMatch::message);
+        if (rival == kept.end()) {
+            kept.push_back(std::move(match));
+        } else if (weightOf(match) > weightOf(*rival)) {
+            *rival = std::move(match);
+        }
+    }
+    digest.matches = std::move(kept);
+}
+
+} // namespace core

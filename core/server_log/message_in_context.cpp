@@ -1,0 +1,117 @@
+// Kafka logs the same words for different situations. An automatic creation may bring back a deleted topic, a failed
+// fetch may be an ordinary leader change, and retention may have been misled by timestamps. Each rule here recognises
+// one such situation from the earlier lines, and replaces the message with one that names it.
+//
+// This runs for every entry, so each message is looked up only once.
+
+#include "core/server_log/message_in_context.h"
+
+#include <algorithm>
+
+#include "core/server_log/messages/message_rows.h"
+#include "core/server_log/messages/stack_frames.h"
+
+namespace core {
+
+namespace {
+
+/// Returns null if the log has not had the message so far.
+const LogMatch* earlierMatchOf(const LogMessage* message, const LogDigest& digest)
+{
+    const auto match = std::ranges::find(digest.matches, message, &LogMatch::message);
+    return match == digest.matches.end() ? nullptr : &*match;
+}
+
+bool wasTopicDeleted(std::string_view topic, const LogDigest& digest)
+{
+    static const LogMessage* const deletion = &logMessage("partition-deleted");
+    const auto isOfTopic = [topic](const LogPlace& place) {
+        return std::string_view(place.dir).substr(0, place.dir.rfind('-')) == topic;
+    };
+    const LogMatch* const deleted = earlierMatchOf(deletion, digest);
+    return deleted != nullptr && std::ranges::any_of(deleted->places, isOfTopic);
+}
+
+/// Returns when the partition of the entry was last created, or nothing if the log does not show it.
+std::optional<LogMoment> creationOfPartition(const LogMessage& message, const LoggedEntry& entry,
+                                             const LogDigest& digest)
+{
+    LogPlace place;
+    completePlace(place, message, entry.text);
+    const auto partition = digest.marks.find(place.dir);
+    if (partition == digest.marks.end()) {
+        return std::nullopt;
+    }
+    const auto& [dir, marks] = *partition;
+    const auto created = std::ranges::find(marks.rbegin(), marks.rend(), RunEvent::CreatesLog, &LogMark::kind);
+    return created == marks.rend() ? std::nullopt : std::optional(created->at);
+}
+
+/// Whether retention has deleted records by their age from a partition that is far younger than retention.ms.
+bool deletesNewRecords(const EntryMatch& found, const LoggedEntry& entry, const LogDigest& digest)
+{
+    constexpr std::int64_t kNewMs = 900'000; // three retention checks
+    const std::optional<LogMoment> created = creationOfPartition(*found.message, entry, digest);
+    if (!created || created->time == 0) {
+        return false;
+    }
+    const std::int64_t ageMs = entry.at.time - created->time;
+    return ageMs < std::min(kNewMs, found.values.numbers.at(Quantity::RetentionMs) / 2);
+}
+
+/// Whether the largest timestamp 0 of a deleted segment came from zeros at the end of its time index. A segment takes
+/// its timestamp from the index only at startup. Later, a 0 comes from a producer.
+bool trustedZerosOfIndex(const EntryMatch& found, const LoggedEntry& entry, const LogDigest& digest,
+                         const RunTracker& runs)
+{
+    constexpr std::int64_t kFirstChecksMs = 900'000;
+    if (found.values.numbers.at(Quantity::LargestTimestamp) != 0) {
+        return false;
+    }
+    const std::optional<LogMoment> created = creationOfPartition(*found.message, entry, digest);
+    if (created && *created > runs.lastStart()) { // no index of it was loaded
+        return false;
+    }
+    const bool startIsUnknown = runs.lastStart().time == 0;
+    return startIsUnknown || entry.at.time - runs.phaseBegan().time < kFirstChecksMs;
+}
+
+} // namespace
+
+const LogMessage* messageInContext(const EntryMatch& found, const LoggedEntry& entry, const LogDigest& digest,
+                                   const RunTracker& runs)
+{
+    static const LogMessage* const autoCreated = &logMessage("topic-auto-created");
+    static const LogMessage* const fetcherGaveUp = &logMessage("fetcher-gave-up");
+    static const LogMessage* const leaderChanged = &logMessage("leader-changed");
+    static const LogMessage* const deletedByTime = &logMessage("deleted-by-time");
+    static const LogMessage* const deletedOnArrival = &logMessage("deleted-on-arrival");
+
+    if (found.message == nullptr) {
+        const bool exceptionEndsStart = found.event == RunEvent::StartFailed && entry.hasException;
+        return exceptionEndsStart ? messageOfFrames(entry.frames) : nullptr;
+    }
+
+    if (found.message == autoCreated) {
+        return wasTopicDeleted(found.values.name, digest) ? &logMessage("topic-came-back") : autoCreated;
+    }
+
+    // A follower also marks a partition as failed while it waits for the new leader epoch. That is only a WARN right
+    // after a leader change, whereas a real failure also logs an ERROR.
+    if (found.message == fetcherGaveUp && entry.level == LogLevel::Warn) {
+        constexpr std::int64_t kAtOnceMs = 10'000;
+        const LogMatch* const change = earlierMatchOf(leaderChanged, digest);
+        const bool awaitsLeader = change != nullptr && entry.at.time - change->last.at.time <= kAtOnceMs;
+        return awaitsLeader ? leaderChanged : fetcherGaveUp;
+    }
+
+    if (found.message == deletedByTime && deletesNewRecords(found, entry, digest)) {
+        return &kDeletedWhenNew;
+    }
+    if (found.message == deletedOnArrival && trustedZerosOfIndex(found, entry, digest, runs)) {
+        return &kDeletedForZeroTime;
+    }
+    return entry.hasException ? refinedByFrames(found.message, entry.frames) : found.message;
+}
+
+} // namespace core

@@ -1,0 +1,250 @@
+// The messages that no single line of a log states. Seglens concludes them from the sequence of starts and stops, or
+// from the data files, and the comment on each says where.
+//
+// Each is a LogMessage like a row of the other tables; log_messages.h explains every field. `title`, `meaning` and
+// `fix` are shown to the user, `impact` decides how serious it is, and `findings` are the findings about the data files
+// that confirm it. A new one is declared in message_rows.h and listed in logMessages().
+
+#include "core/server_log/messages/message_rows.h"
+
+namespace core {
+
+namespace {
+
+Text endOfLostLog(const LogValues& values)
+{
+    if (!values.lostLog || values.lostLog->endOffset == Offset{0}) {
+        return {};
+    }
+    return sentence(CORE_TEXT("core", "%1 had reached offset %2, and was then created again, empty."),
+                    {arg::path(values.place.dir), arg::offset(values.lostLog->endOffset.value)});
+}
+
+constexpr const char* kFixLostLogDir =
+    CORE_TEXT("core", "Look for the old directory or volume, and back it up. Check that log.dirs is on the persistent "
+                      "volume. Only partitions with an in-sync replica on another broker come back by themselves.");
+
+} // namespace
+
+// Concluded in run_failures.cpp.
+const LogMessage kKilledInRecovery = {
+    .id = "killed-in-recovery",
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "It is killed or stopped during log recovery"),
+    .meaning =
+        CORE_TEXT("core", "A liveness probe, a service timeout or a memory limit ends the process before its logs are "
+                          "loaded, and the next startup recovers them again."),
+    .fix = CORE_TEXT("core", "Give it more time: add a startupProbe or raise failureThreshold in Kubernetes, or raise "
+                             "TimeoutStartSec with systemd. If it was OOMKilled, raise the memory limit. A higher "
+                             "num.recovery.threads.per.data.dir shortens recovery. Do not delete files."),
+    .impact = Impact::Problem};
+
+// Concluded in run_failures.cpp. The patterns are for lines that say so outright.
+const LogMessage kKilledInStartup = {
+    .id = "killed-in-startup",
+    .patterns = {"Kafka server is still starting up, cannot shut down", "failed startup probe", "failed liveness probe",
+                 "start operation timed out"},
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "It is killed or stopped before it is ready"),
+    .meaning = CORE_TEXT(
+        "core", "A liveness probe, a service timeout or a memory limit ends the process. The lines before that "
+                "show what it was waiting for."),
+    .fix = CORE_TEXT(
+        "core", "Find out what stops it with kubectl describe pod or journalctl, and raise that timeout or limit."),
+    .impact = Impact::Wrapper};
+
+// Concluded in restarts.cpp.
+const LogMessage kKilledWhileRunning = {
+    .id = "killed-while-running",
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "The broker was killed without a clean shutdown"),
+    .meaning =
+        CORE_TEXT("core", "The process was ended by a memory limit, a power failure or a shutdown timeout that is too "
+                          "short. Each time, the next startup runs log recovery."),
+    .fix = CORE_TEXT("core",
+                     "Look in the logs of its host or container for the reason, such as an out-of-memory kill or a "
+                     "reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in "
+                     "Kubernetes, TimeoutStopSec with systemd."),
+    .impact = Impact::Problem};
+
+// Concluded in restarts.cpp.
+const LogMessage kShutdownWithoutZooKeeper = {
+    .id = "shutdown-without-zookeeper",
+    .versions = "0.8–3.9",
+    .title = CORE_TEXT("core", "The shutdown hung because ZooKeeper could not be reached"),
+    .meaning = CORE_TEXT(
+        "core", "A broker needs ZooKeeper to shut down, and waits for it. If the process is ended meanwhile, the "
+                "next startup runs log recovery."),
+    .fix = CORE_TEXT("core", "Stop the brokers before ZooKeeper, and wait until they have exited. If one hangs, start "
+                             "ZooKeeper again and let it finish."),
+    .impact = Impact::Problem};
+
+// Concluded in restarts.cpp.
+const LogMessage kStoppedRepeatedly = {
+    .id = "stopped-repeatedly",
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "The broker is repeatedly stopped from outside"),
+    .meaning = CORE_TEXT(
+        "core", "It becomes ready each time and then gets a signal, from a failing liveness probe, an operator "
+                "that rolls it, or a person."),
+    .fix = CORE_TEXT("core",
+                     "Find the sender in kubectl describe pod, the operator's log or journalctl. A probe must use the "
+                     "port and security settings of a listener."),
+    .impact = Impact::Problem};
+
+// Concluded in restarts.cpp.
+const LogMessage kStillRecovering = {.id = "still-recovering",
+                                     .versions = "0.8+",
+                                     .title = CORE_TEXT("core", "The broker is still loading its logs"),
+                                     .meaning = kSlowRecovery,
+                                     .fix = kFixRecovery,
+                                     .impact = Impact::Problem};
+
+// Concluded in lost_logs.cpp, or in empty_start.cpp if the log names no partition that was lost.
+const LogMessage kRestartedEmpty = {
+    .id = "restarted-empty",
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "The broker restarted with an empty log directory"),
+    .meaning = CORE_TEXT("core",
+                         "It had partitions before and loaded none. log.dirs is not on a persistent volume, lies below "
+                         "/tmp or has changed, or the disk was replaced."),
+    .fix = kFixLostLogDir,
+    .impact = Impact::Loss,
+    .detail = endOfLostLog};
+
+// Concluded in lost_logs.cpp.
+const LogMessage kCreatedAnew = {
+    .id = "created-anew",
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "A partition's directory vanished while the broker was stopped"),
+    .meaning =
+        CORE_TEXT("core", "The broker had the partition in an earlier run and logged no deletion. One of its disks was "
+                          "replaced or not mounted, or the directory was removed by hand."),
+    .fix = kFixLostLogDir,
+    .impact = Impact::Loss,
+    .detail = endOfLostLog};
+
+// Concluded in empty_start.cpp.
+const LogMessage kCreatedAtStart = {
+    .id = "created-at-start",
+    .versions = "0.8+",
+    .findings = {.ids = "setting-log-dir"},
+    .title = CORE_TEXT("core",
+                       "The broker started with an empty log directory, and created the partitions of existing topics"),
+    .meaning =
+        CORE_TEXT("core", "The cluster had assigned them to it before this start, so its log directory was probably "
+                          "replaced."),
+    .fix = CORE_TEXT("core",
+                     "If the topics had records, check that log.dirs is on the persistent volume, and look for the old "
+                     "directory. Add the logs of earlier runs to see what was lost."),
+    .impact = Impact::Note};
+
+// Concluded in empty_start.cpp.
+const LogMessage kStartedEmpty = {
+    .id = "started-empty",
+    .versions = "0.8+",
+    .findings = {.ids = "setting-log-dir"},
+    .title = CORE_TEXT("core", "The broker created its log directory, and has no partitions"),
+    .meaning = CORE_TEXT("core", "That is normal for a new broker. One that had topics before has lost its volume."),
+    .fix = CORE_TEXT(
+        "core",
+        "If it had topics before, look for the old volume. Keep log.dirs and ZooKeeper's data on persistent volumes."),
+    .impact = Impact::Note};
+
+// Concluded in empty_start.cpp.
+const LogMessage kNewBrokerId = {
+    .id = "broker-id-generated",
+    .versions = "0.9–3.9",
+    .title = CORE_TEXT("core", "The broker came back under a new ID, without its partitions"),
+    .meaning = CORE_TEXT(
+        "core", "broker.id is not set and the log directory was empty, as in a recreated container, so a new ID "
+                "was generated. The partitions are still assigned to the old one and have no leader."),
+    .fix = CORE_TEXT("core",
+                     "Point log.dirs at the old directory, on a persistent volume: it holds the old ID. If it is "
+                     "gone, back up the other replicas first: partitions without a leader come back empty on all of "
+                     "them. Then remove the new meta.properties, and set broker.id to the ID that kafka-topics "
+                     "--describe lists under Replicas, with broker.id.generation.enable=false."),
+    .impact = Impact::Unavailable};
+
+// Concluded in run_failures.cpp.
+const LogMessage kVotersMissing = {
+    .id = "voters-missing",
+    .versions = "3.9+ (KRaft)",
+    .findings = {.ids = "quorum-voters-missing"},
+    .title = CORE_TEXT("core", "The controller knows no voters"),
+    .meaning = CORE_TEXT(
+        "core", "A static quorum needs controller.quorum.voters. controller.quorum.bootstrap.servers replaces it "
+                "only in a dynamic quorum."),
+    .fix = CORE_TEXT("core",
+                     "If the cluster has run before, set controller.quorum.voters as it was then, and do not format "
+                     "anything. Format a new cluster with --standalone or --initial-controllers."),
+    .impact = Impact::Problem};
+
+// Concluded in empty_start.cpp.
+const LogMessage kMetadataLost = {
+    .id = "metadata-lost",
+    .versions = "0.8+",
+    .findings = {.ids = "kraft-metadata-reset"},
+    .title = CORE_TEXT("core", "The cluster's metadata is new, but the broker has older partitions"),
+    .meaning = CORE_TEXT(
+        "core", "ZooKeeper or the controllers lost their data, or the broker joined another cluster. The topics "
+                "are unknown there, although their files are on disk."),
+    .fix = CORE_TEXT(
+        "core",
+        "Stop the broker and back up its log dirs. Correct zookeeper.connect, or restore the data of ZooKeeper or the "
+        "controllers. If ZooKeeper's is gone for good, create the topics again with the same replica assignment and "
+        "settings. From Kafka 2.8 on, also remove their partition.metadata while the broker is stopped."),
+    .impact = Impact::Loss};
+
+// Concluded in message_in_context.cpp.
+const LogMessage kDeletedForZeroTime = {
+    .id = "deleted-for-zero-time",
+    .versions = "2.4+",
+    .title = CORE_TEXT("core", "Retention deleted new records, because a time index ended in zeros"),
+    .meaning = CORE_TEXT("core",
+                         "At startup the broker takes a segment's largest timestamp from the last entry of its time "
+                         "index, and zeros mean 1970. They remain where the file system does not let the broker shrink "
+                         "the index, as on some network and container mounts. This recurs at every restart."),
+    .fix = CORE_TEXT("core",
+                     "Copy the .deleted files at once, if they are still there. This can recur at every restart, so "
+                     "run seglens check before each start, and seglens repair if it finds such an index. To end it, "
+                     "move log.dirs to a local file system."),
+    .impact = Impact::Loss};
+
+// Concluded from the data files, in core/health/files_on_log.cpp.
+const LogMessage kChangedOnTheWay = {
+    .id = "changed-on-the-way",
+    .versions = "0.8+",
+    .file = ".log",
+    .title = CORE_TEXT("core", "A batch is intact on disk, but arrived corrupt"),
+    .meaning = CORE_TEXT("core",
+                         "Its bytes changed on the way: in the memory of the broker or the reader, or on the network."),
+    .fix =
+        CORE_TEXT("core", "Repair nothing here. Let the consumer or follower read the offset again. If it fails again, "
+                          "check the replica that it reads from, if that is another one, and then the memory, network "
+                          "cards and proxies on the way."),
+    .impact = Impact::Reads};
+
+// Concluded in run_failures.cpp. The patterns are for lines that only report the end of the process.
+const LogMessage kCauseMissing = {
+    .id = "cause-missing",
+    .patterns = {"kafka.service: Main process exited, code=exited, status=1/",
+                 "kafka.service: main process exited, code=exited, status=1/", "kafka entered FATAL state",
+                 "Back-off restarting failed container", "Graceful shutdown of RaftClient failed"},
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "These lines show the end of the process, but not its cause"),
+    .meaning = CORE_TEXT("core", "The cause is in the first ERROR line of that run, or in the exception below it."),
+    .fix = CORE_TEXT("core", "Check the whole server.log, or the output of kubectl logs --previous, docker logs or "
+                             "journalctl, with its stack traces."),
+    .impact = Impact::Wrapper};
+
+// MatchCounter counts each error that matches no row under this message.
+const LogMessage kUnknownError = {
+    .id = "unknown-error",
+    .versions = "0.8+",
+    .title = CORE_TEXT("core", "Seglens does not know this error"),
+    .meaning = CORE_TEXT("core", "The line matches no known message, so Seglens cannot say whether it matters."),
+    .fix = CORE_TEXT("core", "Read the lines around it, and search Kafka's issue tracker for the quoted words."),
+    .impact = Impact::Fallback};
+
+} // namespace core

@@ -1,0 +1,87 @@
+// The lines that mark the progress of a broker's run, or of one of its partitions. They are not explained to the user.
+// They tell where runs begin and end, and what became of each partition.
+//
+// Each row gives the event (run_event.h) for a line that contains one of its patterns. The first matching row wins. In
+// a pattern, "*" skips text and braces read a value (patterns.h). Several patterns in a row are the words of different
+// Kafka versions or components. A line can match both a row here and one in the tables of messages.
+
+#include "core/server_log/messages/message_rows.h"
+
+namespace core {
+
+namespace {
+
+const EventRow kEventRows[] = {
+    // Failures come first, so that they win over anything else in their line.
+    {.event = RunEvent::StartFailed,
+     .patterns = {"Fatal error during Kafka", "Fatal error during broker startup",
+                  "Fatal error during controller startup", "Exiting Kafka", "Exception in thread \"main\"",
+                  "error in one of the threads during logs loading", "Shutting down because we were unable to register",
+                  "Error starting LogManager", "writable] FAILED"}},
+    {.event = RunEvent::Halted,
+     .patterns = {"Shutdown broker because", "Encountered fatal fault", "Halting because", "Halting broker because",
+                  "Halting due to", "Exiting because", "Terminating due to java.lang.OutOfMemoryError"}},
+    {.event = RunEvent::DirFailed,
+     .patterns = {"Stopping serving logs in dir", "Stopping serving replicas in dir", "LogDirFailureChannel"}},
+    {.event = RunEvent::CleanerFailed, .patterns = {") as uncleanable", "kafka-log-cleaner-thread-*Error due to"}},
+    {.event = RunEvent::Launched,
+     .patterns = {"Registered kafka:type=kafka.Log4jController", "===> Launching kafka ..."}},
+    {.event = RunEvent::Starting, .patterns = {"Registered signal handlers for"}},
+    {.event = RunEvent::StartingServer,
+     .patterns = {" starting (kafka.server.KafkaServer)", "Connecting to zookeeper on"}},
+    {.event = RunEvent::ControllerRole, .patterns = {"] Starting controller"}},
+    {.event = RunEvent::StartingBroker, .patterns = {"] Starting broker"}},
+    {.event = RunEvent::LoadingLogs, .patterns = {"Loading logs"}},
+    {.event = RunEvent::CreatesLog, .patterns = {"Created log for partition {dir}"}},
+    {.event = RunEvent::LoadsLog,
+     .patterns = {"Completed load of Log(dir={dir}*logEndOffset={n:logEnd}",
+                  "partition={dir}*Completed load of log *log end offset {n:logEnd}",
+                  "Completed load of log {dir}*log end offset {n:logEnd}"}},
+    // This row takes the lines about a loaded log from which the row above can read no log end offset.
+    {.event = RunEvent::HasLogs, .patterns = {"Completed load of Log(", "Completed load of log "}},
+    {.event = RunEvent::ShowsLogEnd,
+     .patterns = {"partition={dir}] Writing producer snapshot at offset {n:logEnd}",
+                  "partition={dir}] Wrote producer snapshot at offset {n:logEnd}",
+                  "partition={dir}*Rolled new log segment at offset {n:logEnd}"}},
+    {.event = RunEvent::FetchesFromStart,
+     .patterns = {"partition={dir}*Truncating to 0 has no effect", "Truncating log {dir} to offset 0",
+                  "Truncating {dir} to 0 has no"}},
+    {.event = RunEvent::RemovesLog,
+     .patterns = {"Log for partition {dir} is renamed to", "Log for partition {dir} is marked stray",
+                  "Deleted log for partition {dir} in "}},
+    {.event = RunEvent::Joined, .patterns = {"Registered broker {n} at path"}},
+    {.event = RunEvent::NewLogDir, .patterns = {" not found, creating it"}},
+    // This row must come before the next, which takes any number.
+    {.event = RunEvent::LoadedNothing, .patterns = {"Loaded 0 logs in"}},
+    {.event = RunEvent::LoadedLogs, .patterns = {"Loaded {n} logs in", "Logs loading complete"}},
+    {.event = RunEvent::Ready,
+     .patterns = {"Kafka Server started", "[KafkaServer id={n}] started", "[Kafka Server {n}], started"}},
+    {.event = RunEvent::Signal, .patterns = {"Terminating process due to signal"}},
+    {.event = RunEvent::Stopping,
+     .patterns = {"[KafkaServer id={n}] shutting down", "[Kafka Server {n}], shutting down",
+                  "[BrokerServer id={n}] shutting down"}},
+    {.event = RunEvent::ShutDown, .patterns = {"shut down completed", "App info kafka.server for"}},
+    // A pattern cannot contain an opening brace, so matchEntry() checks that the set is empty.
+    {.event = RunEvent::NoVoters, .patterns = {"Starting voters are VoterSet(voters=*}) "}},
+    // The first controller epoch, no topics, or an empty metadata log. The next row takes any later epoch.
+    {.event = RunEvent::NewMetadata,
+     .patterns = {"Epoch incremented to 1 ", "incremented epoch to 1 ", "list of topics in the cluster: Set()",
+                  "list of topics in the cluster: HashSet()", "The metadata log appears to be empty"}},
+    {.event = RunEvent::OldCluster, .patterns = {"Epoch incremented to {n} ", "incremented epoch to {n} "}},
+    {.event = RunEvent::PrintsClusterId, .patterns = {"Cluster ID = "}},
+    {.event = RunEvent::PrintsSettings, .patterns = {"KafkaConfig values:"}},
+    {.event = RunEvent::PrintsTopic,
+     .patterns = {"Updating topic *with new configuration", "Creating topic *with configuration",
+                  "Processing override for entityPath: topics/"}},
+    {.event = RunEvent::PrintsVersion,
+     .patterns = {"Kafka version: ", "Kafka version : ", "environment:java.class.path=*kafka_2."}},
+};
+
+} // namespace
+
+std::span<const EventRow> eventRows()
+{
+    return kEventRows;
+}
+
+} // namespace core

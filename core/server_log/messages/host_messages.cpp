@@ -1,0 +1,165 @@
+// The log messages about the broker's host: its disks, its files and its memory.
+//
+// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
+// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
+// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
+// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
+// the line is, and `findings` are the findings about the data files that confirm it.
+
+#include "core/server_log/messages/message_rows.h"
+
+namespace core {
+
+namespace {
+
+const LogMessage kHostMessages[] = {
+    // --- Disks and files ---
+
+    {.id = "removed-below-tmp",
+     .patterns = {"NoSuchFileException: /tmp/*/0000", "NoSuchFileException: /tmp/*-checkpoint",
+                  "NoSuchFileException: /var/tmp/*/0000", "FileNotFoundException: /tmp/*/0000*(No such file",
+                  "FileNotFoundException: /tmp/*-checkpoint*(No such file", "NoSuchFileException: /tmp/kafka-logs",
+                  "NoSuchFileException: /tmp/kraft-"},
+     .versions = "0.8+",
+     .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
+     .title = CORE_TEXT("core", "Another program removed files from a log directory below /tmp"),
+     .meaning =
+         CORE_TEXT("core", "systemd-tmpfiles, tmpwatch and reboots clean /tmp, and the default of log.dirs is there."),
+     .fix = CORE_TEXT("core",
+                      "With the broker stopped, move the log directory out of /tmp and set log.dirs to the new place. "
+                      "The removed records can only come back from another replica."),
+     .impact = Impact::Fallback},
+
+    {.id = "network-file-system",
+     .patterns = {"Stale file handle", "Stale NFS file handle", "Device or resource busy", "DirectoryNotEmptyException",
+                  "Transport endpoint is not connected"},
+     .versions = "0.8+",
+     .findings = {.ids = "fs-nfs-leftover"},
+     .title = CORE_TEXT("core", "A file on network storage is busy or has disappeared"),
+     .meaning = CORE_TEXT("core",
+                          "NFS and similar file systems keep a deleted file while it is open, and lose open files when "
+                          "the server restarts."),
+     .fix =
+         CORE_TEXT("core", "Mount the volume again and restart the broker. To prevent it, move the log directory to a "
+                           "local disk or a block volume."),
+     .impact = Impact::Problem},
+
+    {.id = "disk-error",
+     .patterns = {"Input/output error", "Read-only file system", "Structure needs cleaning", "只读文件系统",
+                  "输入/输出错误"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The disk or its file system failed"),
+     .meaning = CORE_TEXT(
+         "core", "The operating system refused a read or write. The volume is broken, detached or mounted read-only."),
+     .fix = CORE_TEXT("core",
+                      "Look at dmesg, df and the mount options. Repair or replace the volume, and run seglens check "
+                      "on it before the broker starts. Copy a failing disk with ddrescue first."),
+     .impact = Impact::Problem},
+
+    {.id = "mapped-file-fault",
+     .patterns = {"fault occurred in a*unsafe memory access"},
+     .versions = "0.8+",
+     .findings = {.ids = "fs-disk-full"},
+     .title = CORE_TEXT("core", "A memory-mapped index lost its storage"),
+     .meaning = CORE_TEXT(
+         "core", "Usually the disk is full. Otherwise it has failed, or the file was truncated while it was mapped."),
+     .fix = CORE_TEXT(
+         "core",
+         "Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it before the broker starts."),
+     .impact = Impact::Problem},
+
+    {.id = "segment-position-overflow",
+     .patterns = {"Failed to read `*from position 214748"},
+     .versions = "0.10.2–2.0",
+     .title = CORE_TEXT("core", "A position in a segment of almost 2 GiB overflows"),
+     .meaning = CORE_TEXT(
+         "core", "segment.bytes is at its maximum, and old Kafka versions read beyond the end of such a segment. "
+                 "The file is intact."),
+     .fix =
+         CORE_TEXT("core", "Lower segment.bytes to 1 GiB for new segments. Upgrade Kafka to read the existing ones."),
+     .impact = Impact::Reads},
+
+    {.id = "short-segment",
+     .patterns = {"Failed to read `*but reached end of file"},
+     .versions = "0.10.2+",
+     .findings = {.traits = Trait::CorruptLog | Trait::DanglingEntry},
+     .title = CORE_TEXT("core", "A read went beyond the end of a segment"),
+     .meaning =
+         CORE_TEXT("core", "The .log file is shorter than its index or the broker expects. It was truncated while the "
+                           "broker was running, or the index points past its end."),
+     .fix =
+         CORE_TEXT("core", "Run seglens check on the partition. If the files are intact, restart the broker so that it "
+                           "reads their sizes again."),
+     .impact = Impact::Reads},
+
+    // --- Memory ---
+
+    // No pattern: refinedByFrames() in stack_frames.cpp chooses this row by the stack trace.
+    {.id = "response-exhausts-memory",
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "A client runs out of memory for a response"),
+     .meaning = CORE_TEXT(
+         "core",
+         "Usually it speaks plaintext to a TLS port, and reads the TLS alert as a size of about 352 million bytes."),
+     .fix = CORE_TEXT("core",
+                      "Set security.protocol of the client to that of the listener, for a tool with --command-config. "
+                      "If they agree, lower fetch.max.bytes or raise its heap."),
+     .impact = Impact::Problem},
+
+    // No pattern: refinedByFrames() in stack_frames.cpp chooses this row by the stack trace.
+    {.id = "request-exhausts-memory",
+     .versions = "0.9+",
+     .title = CORE_TEXT("core", "The broker runs out of memory for incoming requests"),
+     .meaning =
+         CORE_TEXT("core", "It allocates as much as a request announces, up to socket.request.max.bytes. TLS on a "
+                           "plaintext listener announces about 369 million bytes."),
+     .fix = CORE_TEXT("core",
+                      "If socket.request.max.bytes was raised, set it back to 104857600, and correct the client that "
+                      "uses TLS on a plaintext port. Otherwise raise -Xmx, or set queued.max.request.bytes."),
+     .impact = Impact::Problem},
+
+    {.id = "out-of-direct-memory",
+     .patterns = {"OutOfMemoryError: Direct buffer memory", "OutOfMemoryError: Cannot reserve *direct buffer"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The JVM ran out of direct memory"),
+     .meaning = CORE_TEXT(
+         "core", "Each network and fetcher thread keeps a buffer as large as its largest request. A TLS or HTTP "
+                 "client on a plaintext listener can also cause it."),
+     .fix = CORE_TEXT("core", "Raise -XX:MaxDirectMemorySize and remove -XX:+DisableExplicitGC, or lower the fetch and "
+                              "request sizes. Then restart the process."),
+     .impact = Impact::Problem},
+
+    // No pattern: refinedByFrames() in stack_frames.cpp chooses this row by the stack trace.
+    {.id = "cleaner-buffer-exceeds-heap",
+     .versions = "0.8.1+",
+     .title = CORE_TEXT("core", "The heap is too small for the log cleaner's buffer"),
+     .meaning =
+         CORE_TEXT("core", "The broker allocates log.cleaner.dedupe.buffer.size, 128 MiB by default, when it starts."),
+     .fix = CORE_TEXT("core",
+                      "Raise -Xmx in KAFKA_HEAP_OPTS, or lower log.cleaner.dedupe.buffer.size. A container without "
+                      "-Xmx gets only a quarter of its memory limit."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Lasting},
+
+    {.id = "out-of-memory",
+     .patterns = {"OutOfMemoryError"},
+     .versions = "0.8+",
+     .title = CORE_TEXT("core", "The JVM ran out of memory"),
+     .meaning = CORE_TEXT(
+         "core",
+         "The heap or direct memory is exhausted. The usual reasons are too many partitions or producer IDs for "
+         "the heap, old consumers whose fetches must be converted, or a TLS client on a plaintext listener."),
+     .fix = CORE_TEXT(
+         "core", "Raise -Xmx in KAFKA_HEAP_OPTS, and keep it well below the memory limit of the host or container."),
+     .impact = Impact::Problem,
+     .runEffect = RunEffect::Lasting},
+};
+
+} // namespace
+
+std::span<const LogMessage> hostMessages()
+{
+    return kHostMessages;
+}
+
+} // namespace core

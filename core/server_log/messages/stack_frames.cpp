@@ -1,0 +1,97 @@
+// Two small tables that read a stack trace. The first tells apart the causes of one exception, such as the things that
+// can exhaust the heap. The second assigns an unknown exception to a part of Kafka. Both name messages by their ids.
+
+#include "core/server_log/messages/stack_frames.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/pieces.h"
+#include "core/server_log/messages/log_words.h"
+
+namespace core {
+
+namespace {
+
+/// The message `general` becomes `exact` if the frames contain `frame`, and `caller` if one is given.
+struct FrameRule {
+    std::string_view general = {};
+    std::string_view frame = {};
+    std::string_view caller = {};
+    std::string_view exact = {};
+};
+
+constexpr auto kFrameRules = std::to_array<FrameRule>({
+    {.general = "out-of-memory", .frame = "SkimpyOffsetMap.<init>", .exact = "cleaner-buffer-exceeds-heap"},
+    {.general = "out-of-memory",
+     .frame = "NetworkReceive.readFrom",
+     .caller = "NetworkClient.poll",
+     .exact = "response-exhausts-memory"},
+    {.general = "out-of-memory",
+     .frame = "NetworkReceive.readFrom",
+     .caller = "kafka.network.Processor",
+     .exact = "request-exhausts-memory"},
+    {.general = "invalid-setting", .frame = "getLogConfigs", .exact = "topic-setting-invalid"},
+    {.general = "file-missing", .frame = "Utils.flushDir", .exact = "segment-closed"},
+    {.general = "file-missing", .frame = "Utils.loadProps", .exact = "properties-unreadable"},
+});
+
+/// A class or package, and the message for an unknown exception that comes from it.
+struct PartOfKafka {
+    std::string_view frame;
+    std::string_view message;
+};
+
+constexpr auto kPartsOfKafka = std::to_array<PartOfKafka>({
+    {.frame = "kafka.server.KafkaConfig", .message = "invalid-setting"},
+    {.frame = "kafka.common.config.", .message = "invalid-setting"},
+    {.frame = "ConnectStringParser", .message = "invalid-setting"},
+    {.frame = "kafka.security.auth.ResourceType", .message = "authorizer-failed"},
+    {.frame = "Authorizer.loadCache", .message = "authorizer-failed"},
+    {.frame = "kafka.common.security.", .message = "security-setting"},
+    {.frame = "at kafka.log.", .message = "log-loading-failed"},
+    {.frame = "kafka.storage.internals.", .message = "log-loading-failed"},
+    {.frame = "kafka.raft.", .message = "raft-failed"},
+});
+
+/// Whether a word of the frames is a method, as in "a.b.C.run(C.java:1)", of neither the JVM, Scala nor Kafka.
+bool isMethodOfPlugIn(std::string_view word)
+{
+    constexpr std::array kOwnPackages = {"java.", "jdk.", "sun.", "scala.", "kafka.", "org.apache."};
+    const std::size_t bracket = word.find('(');
+    if (bracket == std::string_view::npos) {
+        return false;
+    }
+    return std::ranges::none_of(kOwnPackages, [&](std::string_view package) { return word.find(package) < bracket; });
+}
+
+} // namespace
+
+const LogMessage* refinedByFrames(const LogMessage* message, std::string_view frames)
+{
+    for (const FrameRule& rule : kFrameRules) {
+        if (rule.general == message->id && containsText(frames, rule.frame) && containsText(frames, rule.caller)) {
+            return &logMessage(rule.exact);
+        }
+    }
+    return message;
+}
+
+const LogMessage* messageOfFrames(std::string_view frames)
+{
+    // A stack trace begins where the exception was thrown, so the part that appears first is closest to it.
+    const auto positionOf = [frames](const PartOfKafka& part) { return frames.find(part.frame); };
+    const PartOfKafka& innermost = *std::ranges::min_element(kPartsOfKafka, {}, positionOf);
+    const std::size_t at = positionOf(innermost);
+    if (at == std::string_view::npos) {
+        return nullptr;
+    }
+
+    // Kafka loads plug-ins while it reads its settings. An exception of a plug-in is not a wrong setting.
+    if (std::ranges::any_of(piecesOf(frames.substr(0, at), " \t\n"), isMethodOfPlugIn)) {
+        return nullptr;
+    }
+    return &logMessage(innermost.message);
+}
+
+} // namespace core

@@ -1,0 +1,146 @@
+// A quote has to fit into an answer of a few lines, and may be forwarded to others. So when a log has been read, each
+// quote loses what says nothing (the logger, the context and the package of the exception), and safeQuote() masks and
+// shortens the rest. sentenceOf() marks the quoted words in its text, so that a report can later hide the host names in
+// them without touching Seglens's own words.
+
+#include "core/server_log/quote_text.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/pieces.h"
+#include "core/server_log/lines/safe_quote.h"
+#include "core/server_log/messages/log_words.h"
+#include "core/server_log/messages/patterns.h"
+
+namespace core {
+
+namespace {
+
+/// Marks the arguments of a text that are words of a log.
+constexpr std::string_view kLoggedKey = "logged";
+
+TextArg loggedWords(std::string words)
+{
+    return {.kind = TextArg::Kind::Words, .text = std::move(words), .key = kLoggedKey};
+}
+
+/// Kafka's default layout ends a line with its logger, as in " (kafka.log.LogManager)".
+std::string_view withoutLogger(std::string_view text)
+{
+    const std::size_t start = text.rfind(" (");
+    if (start == std::string_view::npos) {
+        return text;
+    }
+    const std::string_view tail = text.substr(start);
+    const bool namesLogger =
+        containsText(tail, "kafka.") || containsText(tail, "zookeeper.") || text.ends_with(".logger)");
+    const bool isOneWord = text.find(' ', start + 1) > text.find(')', start);
+    return namesLogger && isOneWord ? text.substr(0, start) : text;
+}
+
+/// Removes what a layout puts after the level, and a context such as "[BrokerServer id=1] ". A context that names the
+/// partition stays.
+std::string_view withoutContext(std::string_view text)
+{
+    text.remove_prefix(std::min(text.find_first_not_of("]:| "), text.size()));
+    const std::size_t end = text.find("] ");
+    const bool hasContext = text.starts_with('[') && end != std::string_view::npos;
+    if (hasContext && !containsText(text.substr(0, end), "partition=")) {
+        text.remove_prefix(end + 2);
+    }
+    return text;
+}
+
+/// Turns "java.io.IOException: ..." into "IOException: ...".
+std::string_view withoutPackage(std::string_view exception)
+{
+    const std::string_view className = exception.substr(0, exception.find_first_of(": "));
+    const std::size_t lastDot = className.rfind('.');
+    return lastDot == std::string_view::npos ? exception : exception.substr(lastDot + 1);
+}
+
+void makeQuoteSafe(LogQuote& quote, const LogMessage& message, const std::string& source)
+{
+    std::string_view text = withoutContext(withoutLogger(withoutBlanks(quote.text)));
+    std::string_view cause = withoutPackage(quote.cause);
+
+    // Kafka logs some exceptions without any words of its own. The exception is then the text.
+    const bool isOnlyLogger = text.starts_with("(kafka.") && text.ends_with(')');
+    if (!cause.empty() && (text.empty() || isOnlyLogger)) {
+        text = std::exchange(cause, {});
+    }
+
+    quote.text = safeQuote(text, decisiveWords(message, text));
+    quote.cause = safeQuote(cause, decisiveWords(message, cause));
+    quote.source = source;
+}
+
+Text positionOfQuote(const LogQuote& quote)
+{
+    constexpr std::size_t kUpToSeconds = 19; // of "2025-03-04 10:00:00"
+    return sentence(quote.at.time == 0 ? CORE_TEXT("core", "%1, line %2") : CORE_TEXT("core", "%1, line %2 (%3)"),
+                    {arg::path(quote.source), arg::number(quote.at.lineInFile()),
+                     arg::name(englishTime(quote.at.time).substr(0, kUpToSeconds))});
+}
+
+/// If the line and its cause are too long together, a long cause says enough by itself.
+bool quotesOnlyCause(const LogQuote& quote)
+{
+    constexpr std::size_t kMostQuotedChars = 170;
+    return quote.text.size() + quote.cause.size() > kMostQuotedChars && quote.cause.size() > kMostQuotedChars / 3;
+}
+
+} // namespace
+
+void makeQuotesSafe(LogMatch& match, const std::string& source)
+{
+    makeQuoteSafe(match.last, *match.message, source);
+    for (LogQuote& quote : match.byPartition) {
+        makeQuoteSafe(quote, *match.message, source);
+    }
+    if (match.ending) {
+        makeQuoteSafe(*match.ending, *match.message, source);
+    }
+}
+
+Text sentenceOf(const LogQuote& quote)
+{
+    const TextArg position = arg::text(positionOfQuote(quote));
+    if (quote.text.empty()) { // a concluded message has a position, but no words
+        return sentence(CORE_TEXT("core", "See %1."), {position});
+    }
+    if (quote.cause.empty() || quotesOnlyCause(quote)) {
+        const std::string& words = quote.cause.empty() ? quote.text : quote.cause;
+        return sentence(CORE_TEXT("core", "%1: \"%2\"."), {position, loggedWords(words)});
+    }
+    return sentence(CORE_TEXT("core", "%1: \"%2\", caused by \"%3\"."),
+                    {position, loggedWords(quote.text), loggedWords(quote.cause)});
+}
+
+std::vector<std::string> quotesIn(const Text& text)
+{
+    std::vector<std::string> quotes;
+    for (TextArg& each : text.args.list()) {
+        if (each.key == kLoggedKey) {
+            quotes.push_back(std::move(each.text));
+        } else if (each.nested != nullptr) {
+            std::ranges::move(quotesIn(*each.nested), std::back_inserter(quotes));
+        }
+    }
+    return quotes;
+}
+
+Text detailOf(const LogMatch& match, const LogQuote& quote)
+{
+    Text detail = match.message->detail != nullptr ? match.message->detail(quote.values) : Text();
+    if (detail.empty()) {
+        return match.conclusion;
+    }
+    if (match.conclusion.empty()) {
+        return detail;
+    }
+    return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(detail), arg::text(match.conclusion)});
+}
+
+} // namespace core

@@ -1,0 +1,21 @@
+#pragma once
+// How the lines of a log are quoted to the user.
+
+#include "core/server_log/log_digest.h"
+
+namespace core {
+
+/// Shortens the quotes of a match, masks their secrets, and gives them the name of their file.
+void makeQuotesSafe(LogMatch& match, const std::string& source);
+
+/// Returns a sentence such as: server.log, line 412 (2025-03-04 10:00:00): "TEXT", caused by "CAUSE".
+Text sentenceOf(const LogQuote& quote);
+
+/// Returns the words of a log that sentenceOf() has put into this text or into one within it.
+std::vector<std::string> quotesIn(const Text& text);
+
+/// Returns what the values of one occurrence and the conclusion of the story add to the meaning of a message. The text
+/// may be empty.
+Text detailOf(const LogMatch& match, const LogQuote& quote);
+
+} // namespace core

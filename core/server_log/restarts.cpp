@@ -1,0 +1,167 @@
+// A broker that systemd or Kubernetes restarts looks healthy in its last run, however often it dies. The trouble then
+// shows only in the sequence of runs. What happened once is reported as history, and what repeats as a problem.
+
+#include "core/server_log/restarts.h"
+
+#include <algorithm>
+
+#include "core/server_log/messages/message_rows.h"
+#include "core/server_log/run_failures.h"
+
+namespace core {
+
+namespace {
+
+MessageRole currentIf(bool isCurrent)
+{
+    return isCurrent ? MessageRole::Current : MessageRole::Past;
+}
+
+/// Whether a run that is not the last was ready, and ends with neither a failure nor a finished shutdown.
+bool wasKilled(const BrokerRun& run)
+{
+    return run.ready && !run.failed && !run.shutDown;
+}
+
+/// Returns the index of the latest run before the last that got past its startup. Failed starts in between no longer
+/// matter, since a later one has not failed.
+std::optional<std::size_t> previousServingRun(const std::vector<BrokerRun>& runs)
+{
+    for (std::size_t next = runs.size() - 1; next > 0; --next) {
+        const BrokerRun& run = runs[next - 1];
+        if (run.ready || (run.failed && !run.failedInStartup)) {
+            return next - 1;
+        }
+    }
+    return std::nullopt;
+}
+
+void explainEarlierFailure(StoryDraft& draft, std::size_t index)
+{
+    LogMatch* const cause = chooseCauseOfFailure(draft, draft.runs[index]);
+    if (cause == nullptr) {
+        return;
+    }
+    const auto failedWhileServing = [](const BrokerRun& run) { return run.ready && run.failed; };
+    if (draft.streakUpTo(index, failedWhileServing) > 1) {
+        cause->role = MessageRole::EndedEarlierRun;
+    } else {
+        cause->conclusion = sentence(CORE_TEXT("core", "This ended an earlier run."));
+    }
+}
+
+const char* sentenceOfKill(const BrokerRun& killed)
+{
+    if (killed.signal) {
+        return CORE_TEXT(
+            "core", "The previous run got a signal, but did not finish its shutdown. Runs without a clean end: %1.");
+    }
+    if (killed.stopping) {
+        return CORE_TEXT("core",
+                         "The previous run began to shut down, but did not finish. Runs without a clean end: %1.");
+    }
+    return CORE_TEXT("core", "The previous run ends without an error or a signal. Runs without a clean end: %1.");
+}
+
+void explainEarlierKill(StoryDraft& draft, const BrokerRun& killed)
+{
+    // The last run is left out, because it may still be running.
+    const std::int64_t kills = std::count_if(draft.runs.begin(), std::prev(draft.runs.end()), wasKilled);
+    const MessageRole role = currentIf(kills > 1);
+    if (killed.stopsWithoutZooKeeper) {
+        draft.conclude(kShutdownWithoutZooKeeper, *killed.stopsWithoutZooKeeper, role,
+                       sentence(CORE_TEXT("core", "The previous run never finished its shutdown.")));
+    } else {
+        draft.conclude(kKilledWhileRunning, killed.next, role, sentence(sentenceOfKill(killed), {arg::count(kills)}));
+    }
+}
+
+/// Returns how long a run lasted until its signal, if it became ready, got one after at least half a minute, and was
+/// over within an hour.
+std::optional<std::int64_t> msUntilEarlyStop(const BrokerRun& run, const StoryDraft& draft)
+{
+    constexpr std::int64_t kShortestMs = 30'000;
+    constexpr std::int64_t kLongestMs = 3'600'000;
+    if (!run.booted || !run.ready || !run.signal) {
+        return std::nullopt;
+    }
+    const std::int64_t untilSignalMs = run.signal->time - run.start.time;
+    const std::int64_t untilEndMs = draft.endOfLog(run).time - run.start.time;
+    if (untilSignalMs < kShortestMs || untilEndMs > kLongestMs) {
+        return std::nullopt;
+    }
+    return untilSignalMs;
+}
+
+} // namespace
+
+void explainEarlierRuns(StoryDraft& draft)
+{
+    const std::optional<std::size_t> index = previousServingRun(draft.runs);
+    if (!index) {
+        return;
+    }
+    const BrokerRun& earlier = draft.runs[*index];
+    if (earlier.failed) {
+        explainEarlierFailure(draft, *index);
+    } else if (wasKilled(earlier)) {
+        explainEarlierKill(draft, earlier);
+    }
+}
+
+void noteRepeatedStops(StoryDraft& draft)
+{
+    constexpr std::int64_t kFewestStops = 3;
+
+    // The last run may not have got its signal yet. The series then ends with the run before it.
+    std::size_t last = draft.runs.size() - 1;
+    if (last > 0 && !draft.runs[last].signal) {
+        --last;
+    }
+    const std::int64_t stops =
+        draft.streakUpTo(last, [&](const BrokerRun& run) { return msUntilEarlyStop(run, draft).has_value(); });
+    if (stops < kFewestStops) {
+        return;
+    }
+
+    std::vector<std::int64_t> durationsMs;
+    for (std::size_t back = 0; back < static_cast<std::size_t>(stops); ++back) {
+        durationsMs.push_back(*msUntilEarlyStop(draft.runs[last - back], draft));
+    }
+    const std::int64_t shortestMs = std::ranges::min(durationsMs);
+    const std::int64_t longestMs = std::ranges::max(durationsMs);
+
+    // A person restarts a broker a few times too, but not after the same time in each run, as a probe does.
+    const LogMoment lastSignal = *draft.runs[last].signal;
+    const bool isRegular = stops > kFewestStops && 2 * longestMs <= 3 * shortestMs;
+    const bool goesOn = draft.end.time - lastSignal.time <= 2 * longestMs;
+    draft.conclude(
+        kStoppedRepeatedly, lastSignal, currentIf(isRegular && goesOn),
+        sentence(CORE_TEXT("core", "The broker got SIGTERM or SIGINT within %2 of starting, %1 times in a row."),
+                 {arg::count(stops), durationInSeconds(longestMs)}));
+}
+
+void noteLongRecovery(StoryDraft& draft, const BrokerRun& run)
+{
+    constexpr std::int64_t kLongMs = 60'000;
+    const std::int64_t sinceStartMs = draft.end.time - run.start.time;
+    if (run.isStarting() && run.isLoadingLogs() && sinceStartMs >= kLongMs) {
+        // Recovery ends by itself, so this gets the role that makes it a note.
+        draft.conclude(
+            kStillRecovering, run.start, MessageRole::Past,
+            sentence(CORE_TEXT("core", "The log ends %1 after the start."), {durationInSeconds(sinceStartMs)}));
+    }
+}
+
+void noteHangingShutdown(StoryDraft& draft, const BrokerRun& run)
+{
+    constexpr std::int64_t kLongMs = 60'000;
+    if (!run.stopsWithoutZooKeeper || !run.ready || run.shutDown) {
+        return;
+    }
+    const LogMoment& since = *run.stopsWithoutZooKeeper;
+    draft.conclude(kShutdownWithoutZooKeeper, since, currentIf(draft.end.time - since.time >= kLongMs),
+                   sentence(CORE_TEXT("core", "The log ends during the shutdown.")));
+}
+
+} // namespace core

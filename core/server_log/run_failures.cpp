@@ -1,0 +1,241 @@
+// A broker that fails logs many errors, and most of them only follow from the first. For a failed run, each match is
+// therefore ranked by how well it can explain the failure (CauseRank), and the earliest of the best rank is the cause.
+//
+// A start that does not finish logs no failure at all. Either it keeps repeating a message about what it is waiting
+// for, or something outside ended the process, which shows only in a signal or in the next start.
+
+#include "core/server_log/run_failures.h"
+
+#include <algorithm>
+
+#include "core/server_log/exact_messages.h"
+#include "core/server_log/messages/log_words.h"
+#include "core/server_log/messages/message_rows.h"
+
+namespace core {
+
+namespace {
+
+/// How well a match explains a failure, from the best to the worst.
+enum class CauseRank : std::uint8_t {
+    KnownEnding,   // a known message in a line that ended the run
+    UnknownEnding, // an unknown error in such a line, with an exception
+    Nearby,        // a known problem shortly before the failure, in a line that did not itself end the run
+    WrapperEnding, // a line that ended the run, but leaves the cause to another message
+    BareEnding     // an unknown error in such a line that has no exception, or only follows from a known one
+};
+
+/// The least of these is the cause.
+struct CauseCandidate {
+    CauseRank rank;
+    LogMoment at;
+    // NOLINTNEXTLINE(modernize-use-nullptr)
+    friend auto operator<=>(const CauseCandidate&, const CauseCandidate&) = default;
+};
+
+bool endedThatRun(const LogMatch& match, const BrokerRun& run)
+{
+    return match.ending && run.contains(match.ending->at);
+}
+
+bool hasKnownEndingBefore(const LogMoment& at, const BrokerRun& run, const LogStory& story)
+{
+    return std::ranges::any_of(story.matches, [&](const LogMatch& match) {
+        return match.message != &kUnknownError && endedThatRun(match, run) && match.ending->at < at;
+    });
+}
+
+/// Ranks a match of which a line ended the run.
+CauseRank rankOfEnding(const LogMatch& match, const BrokerRun& run, const LogStory& story)
+{
+    if (match.message != &kUnknownError) {
+        return leavesCauseOpen(match.message->impact) ? CauseRank::WrapperEnding : CauseRank::KnownEnding;
+    }
+    // Startup reports a cancelled wait as an exception of its own, so the earlier, known failure counts.
+    const LogQuote& ending = *match.ending;
+    const bool followsKnownFailure = ending.at > *run.firstFailure() && hasKnownEndingBefore(ending.at, run, story);
+    return ending.cause.empty() || followsKnownFailure ? CauseRank::BareEnding : CauseRank::UnknownEnding;
+}
+
+/// Whether a match that did not end the run may still be the reason for its failure.
+bool isProblemNearFailure(const LogMatch& match, const BrokerRun& run)
+{
+    constexpr std::int64_t kNearMs = 120'000;
+    const LogQuote& last = match.last;
+    const bool isNear = last.at.time == 0 || last.at.time + kNearMs >= run.firstFailure()->time;
+    if (!run.contains(last.at) || !isNear || match.message->runEffect == RunEffect::Transient) {
+        return false;
+    }
+    const bool isError = match.message->impact == Impact::Problem && mayBeErrorLevel(last.level);
+    const bool heldUpStart = match.message->impact == Impact::Startup && !run.ready;
+    return isError || heldUpStart;
+}
+
+std::optional<CauseCandidate> asCauseCandidate(const LogMatch& match, const BrokerRun& run, const LogStory& story)
+{
+    if (endedThatRun(match, run)) {
+        return CauseCandidate{.rank = rankOfEnding(match, run, story), .at = match.ending->at};
+    }
+    if (isProblemNearFailure(match, run)) {
+        return CauseCandidate{.rank = CauseRank::Nearby, .at = match.last.at};
+    }
+    return std::nullopt;
+}
+
+/// Whether a start has repeated the message up to its end, and for longer than a healthy start does.
+bool holdsUpStart(const LogMatch& match, const BrokerRun& run, std::int64_t endTime)
+{
+    constexpr std::int64_t kRepeats = 5;
+    constexpr std::int64_t kStillMs = 30'000;
+    constexpr std::int64_t kUsualStartMs = 10'000; // in which the nodes of a cluster find each other
+
+    const LogMessage& message = *match.message;
+    const LogMoment& last = match.last.at;
+    const bool repeatsUpToEnd = match.count >= kRepeats && last >= run.start && last.time + kStillMs >= endTime;
+    if (!delaysStart(message.impact) || !repeatsUpToEnd) {
+        return false;
+    }
+    if (message.runEffect == RunEffect::Transient) {
+        return recurrenceOf(match.bursts, {.from = run.start}).lastedMs() >= kStillMs;
+    }
+    if (message.impact == Impact::Waiting) {
+        return last.time == 0 || last.time >= run.start.time + kUsualStartMs;
+    }
+    return true;
+}
+
+/// A controller that knows no voters logs only that it is waiting for the quorum, which hides the real cause.
+bool waitsForLackOfVoters(const BrokerRun& run, const LogMatch& symptom)
+{
+    const bool hasNoVoters = run.controller && run.noVoters;
+    return hasNoVoters && !run.ready && symptom.message->impact == Impact::Waiting;
+}
+
+void concludeVotersMissing(StoryDraft& draft, const BrokerRun& run, MessageRole role)
+{
+    draft.conclude(kVotersMissing, *run.noVoters, role,
+                   sentence(CORE_TEXT("core", "The controller started with an empty set of voters.")));
+}
+
+/// Whether the line says only that the start failed, as when it was pasted without its stack trace.
+bool givesNoReason(const LogQuote& quote)
+{
+    const bool namesReason = containsText(quote.text, ":") || containsText(quote.text, "Exception");
+    return quote.event == RunEvent::StartFailed && quote.cause.empty() && !namesReason;
+}
+
+MessageRole roleOfCause(const BrokerRun& run)
+{
+    if (!run.failed) {
+        return MessageRole::TookDirOffline;
+    }
+    return run.failedInStartup ? MessageRole::EndedStart : MessageRole::EndedRun;
+}
+
+} // namespace
+
+LogMatch* chooseCauseOfFailure(StoryDraft& draft, const BrokerRun& run)
+{
+    LogMatch* cause = nullptr;
+    std::optional<CauseCandidate> best;
+    for (LogMatch& match : draft.story.matches) {
+        const std::optional<CauseCandidate> candidate = asCauseCandidate(match, run, draft.story);
+        if (candidate && (!best || *candidate < *best)) {
+            cause = &match;
+            best = candidate;
+        }
+    }
+
+    if (cause != nullptr && endedThatRun(*cause, run)) {
+        cause->last = *cause->ending;
+    }
+    return cause;
+}
+
+LogMatch* obstacleToStart(StoryDraft& draft, const BrokerRun& run)
+{
+    // A broker that is loading its logs is busy, and waits for nobody.
+    if (run.isLoadingLogs()) {
+        return nullptr;
+    }
+
+    // Of several such messages, the most specific wins.
+    const std::int64_t endTime = run.signal.value_or(draft.endOfLog(run)).time;
+    LogMatch* obstacle = nullptr;
+    for (LogMatch& match : draft.story.matches) {
+        if (!holdsUpStart(match, run, endTime)) {
+            continue;
+        }
+        if (obstacle == nullptr || rankOfMessage(match.message) < rankOfMessage(obstacle->message)) {
+            obstacle = &match;
+        }
+    }
+    return obstacle;
+}
+
+void explainFailure(StoryDraft& draft, std::size_t index)
+{
+    const BrokerRun& run = draft.runs[index];
+    LogMatch* const chosen = chooseCauseOfFailure(draft, run);
+    if (chosen == nullptr) {
+        return;
+    }
+    LogMatch& cause = preferExactMatch(draft, *chosen);
+    if (waitsForLackOfVoters(run, cause)) {
+        concludeVotersMissing(draft, run, MessageRole::EndedStart);
+        return;
+    }
+
+    if (cause.message == &kUnknownError) {
+        if (givesNoReason(cause.last)) {
+            cause.message = &kCauseMissing;
+        }
+    } else if (!leavesCauseOpen(cause.message->impact)) {
+        draft.demote(kUnknownError); // beside a known cause, unknown errors are only notes
+    }
+    cause.role = roleOfCause(run);
+
+    const std::int64_t failures =
+        draft.streakUpTo(index, [](const BrokerRun& each) { return each.failed.has_value(); });
+    if (failures > 1) {
+        cause.conclusion = sentence(CORE_TEXT("core", "The last %1 runs all failed."), {arg::count(failures)});
+    }
+}
+
+void explainUnfinishedStart(StoryDraft& draft, std::size_t index)
+{
+    const BrokerRun& run = draft.runs[index];
+    if (LogMatch* const obstacle = obstacleToStart(draft, run)) {
+        if (waitsForLackOfVoters(run, *obstacle)) {
+            obstacle->role = MessageRole::Past;
+            concludeVotersMissing(draft, run, MessageRole::DelaysStart);
+        } else {
+            obstacle->role = MessageRole::DelaysStart;
+        }
+        return;
+    }
+
+    // SIGKILL leaves no line, so the next start is its only trace.
+    const LogMessage& killed = run.isLoadingLogs() ? kKilledInRecovery : kKilledInStartup;
+    if (!run.signal) {
+        draft.conclude(
+            killed, run.next, MessageRole::EndedStart,
+            sentence(CORE_TEXT("core", "The broker starts again here, but logged no error or signal before that. "
+                                       "It was probably killed with SIGKILL, for example by a memory limit.")));
+        return;
+    }
+
+    // A single signal may come from a person. Several in a row, or one during log recovery, point to a probe or
+    // timeout.
+    const std::int64_t starts = draft.streakUpTo(index, [](const BrokerRun& each) { return each.isStarting(); });
+    if (starts > 1 || run.isLoadingLogs()) {
+        const char* const text =
+            starts > 1 ? CORE_TEXT("core", "The broker was stopped from outside during %1 startups in a row. The last "
+                                           "one got SIGTERM or SIGINT after %2, without an error.")
+                       : CORE_TEXT("core", "The broker got SIGTERM or SIGINT %2 into its startup, without an error.");
+        draft.conclude(killed, *run.signal, MessageRole::EndedStart,
+                       sentence(text, {arg::count(starts), durationInSeconds(run.signal->time - run.start.time)}));
+    }
+}
+
+} // namespace core

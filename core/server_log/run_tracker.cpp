@@ -1,0 +1,167 @@
+// The events are only collected here. They are split into runs later (broker_run.h), when the events of all files of
+// the broker can be merged. Two kinds are taken back once a later line disproves them: a refusal to format after which
+// the broker starts anyway, and a foreign cluster ID after which the old one returns.
+
+#include "core/server_log/run_tracker.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMaxEvents = 1'024;
+constexpr std::size_t kMaxMarkedPartitions = 5'000;
+constexpr std::size_t kMaxMarksOfPartition = 16;
+
+/// Whether the lines after this event are judged differently from those before it.
+bool beginsPhase(RunEvent event)
+{
+    switch (event) {
+    case RunEvent::Joined:
+    case RunEvent::Ready:
+    case RunEvent::Signal:
+    case RunEvent::Stopping:
+    case RunEvent::StopsWithoutZooKeeper:
+    case RunEvent::ShutDown:
+    case RunEvent::StartFailed:
+    case RunEvent::Halted:
+        return true;
+    default:
+        return beginsRun(event);
+    }
+}
+
+/// The JVM prints 'Exception in thread "main"' for a client or a tool just as for a broker.
+bool isUncaughtInClient(const LoggedEntry& entry)
+{
+    if (!entry.text.starts_with("Exception in thread") || entry.inBrokerMain) {
+        return false;
+    }
+    return containsText(entry.frames, "kafka.clients.") || containsText(entry.frames, "kafka.admin.") ||
+           containsText(entry.text, "kafka.common.errors.");
+}
+
+/// Confluent's images print "already formatted" at every start, and carry on. So if a start follows, nothing failed.
+void forgetRefusedFormat(LogDigest& digest)
+{
+    static const LogMessage* const refusal = &logMessage("already-formatted");
+    const auto match = std::ranges::find(digest.matches, refusal, &LogMatch::message);
+    if (match != digest.matches.end()) {
+        std::erase(digest.events, LogDigest::Event{.at = match->last.at, .kind = RunEvent::StartFailed});
+        digest.matches.erase(match);
+    }
+}
+
+/// Removes the NewMetadata events since the broker was last ready.
+void forgetNewMetadata(std::deque<LogDigest::Event>& events)
+{
+    const auto lastReady = std::ranges::find(events.rbegin(), events.rend(), RunEvent::Ready, &LogDigest::Event::kind);
+    const auto isNewMetadata = [](const LogDigest::Event& each) { return each.kind == RunEvent::NewMetadata; };
+    events.erase(std::remove_if(lastReady.base(), events.end(), isNewMetadata), events.end());
+}
+
+/// Whether the line tells something about the partition's own log.
+bool isWorthKeeping(const LogMark& mark, const LoggedEntry& entry)
+{
+    if (mark.kind == RunEvent::LoadsLog || mark.kind == RunEvent::ShowsLogEnd) {
+        return mark.end > 0; // up to Kafka 2.5, a log that was just created is "loaded" too
+    }
+    return !containsText(entry.text, "-future"); // a move between disks creates and removes such a copy
+}
+
+} // namespace
+
+RunEvent eventInContext(RunEvent matched, const LoggedEntry& entry, const LogDigest& digest)
+{
+    if (entry.hasOwnLevel()) {
+        // A FATAL line ends the process, whether or not its words are known.
+        if (entry.level == LogLevel::Fatal && !failsRun(matched)) {
+            return entry.inBrokerMain ? RunEvent::StartFailed : RunEvent::Halted;
+        }
+        // An INFO line has the words of a failure only by chance, such as in the name of a thread.
+        if (entry.level == LogLevel::Info && failsRun(matched)) {
+            return RunEvent::None;
+        }
+        return matched;
+    }
+
+    const bool isBareStackTrace = entry.hasException && !digest.hasLevels; // pasted without its line
+    if (matched == RunEvent::None && isBareStackTrace && entry.inBrokerMain) {
+        return RunEvent::StartFailed;
+    }
+    if (matched == RunEvent::StartFailed && isUncaughtInClient(entry)) {
+        return RunEvent::None;
+    }
+    return matched;
+}
+
+void RunTracker::takeEvent(RunEvent event, const LoggedEntry& entry, LogDigest& digest)
+{
+    if (beginsRun(event)) {
+        forgetRefusedFormat(digest);
+        lastStart_ = entry.at;
+    } else if (event == RunEvent::Ready) {
+        servedClusterId_ = clusterId_;
+    } else if (event == RunEvent::PrintsClusterId) {
+        event = takeClusterId(entry, digest);
+    }
+    if (beginsPhase(event)) {
+        phaseBegan_ = entry.at;
+    }
+
+    // Of equal events in a row, such as HasLogs for each partition, the first is enough. But each start is a new run.
+    std::deque<LogDigest::Event>& events = digest.events;
+    const bool repeats = !events.empty() && events.back().kind == event;
+    if (event == RunEvent::None || (repeats && !beginsRun(event))) {
+        return;
+    }
+    events.push_back({.at = entry.at, .kind = event});
+    if (events.size() > kMaxEvents) {
+        events.pop_front();
+    }
+}
+
+/// Returns NewMetadata if the broker has met another cluster than the one that it last served.
+RunEvent RunTracker::takeClusterId(const LoggedEntry& entry, LogDigest& digest)
+{
+    constexpr std::string_view kLead = "Cluster ID = ";
+    constexpr std::size_t kIdSize = 22;
+    clusterId_ = entry.text.substr(entry.text.find(kLead), kLead.size() + kIdSize);
+
+    // The old cluster is back, so the starts since then only had a wrong address, and no metadata was lost.
+    if (clusterId_ == servedClusterId_) {
+        forgetNewMetadata(digest.events);
+        return RunEvent::None;
+    }
+    return servedClusterId_.empty() ? RunEvent::None : RunEvent::NewMetadata;
+}
+
+RunEvent RunTracker::takePartitionEvent(const EntryMatch& found, const LoggedEntry& entry, LogDigest& digest) const
+{
+    const bool opensLog = found.event == RunEvent::CreatesLog || found.event == RunEvent::LoadsLog;
+    const RunEvent eventOfRun = opensLog ? RunEvent::HasLogs : RunEvent::None;
+
+    const std::string& dir = found.eventValues.place.dir;
+    const LogMark mark{
+        .at = entry.at, .kind = found.event, .end = found.eventValues.numbers.find(Quantity::LogEndOffset).value_or(0)};
+    if (dir.empty() || !isWorthKeeping(mark, entry)) {
+        return eventOfRun;
+    }
+    if (digest.marks.size() == kMaxMarkedPartitions && !digest.marks.contains(dir)) {
+        return eventOfRun;
+    }
+
+    // A partition shows its end at every roll. Within one run, the latest of such repeats replaces the others.
+    std::vector<LogMark>& marks = digest.marks[dir];
+    const bool repeatsInRun = !marks.empty() && marks.back().kind == mark.kind && marks.back().at > lastStart_;
+    if (repeatsInRun) {
+        marks.pop_back();
+    } else if (marks.size() == kMaxMarksOfPartition) {
+        marks.erase(marks.begin());
+    }
+    marks.push_back(mark);
+    return eventOfRun;
+}
+
+} // namespace core

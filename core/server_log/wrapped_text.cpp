@@ -1,0 +1,152 @@
+// A line break in the middle of a message hides its pattern, or cuts its path or offset short. Nothing in a text says
+// whether it was wrapped, so MessageScanner reads a short text three times: as it is, and joined in each of the two
+// ways. It keeps the reading with the most exact messages and the most complete locations.
+//
+// To join the lines, the longest line is taken for the width. A line that reaches that width goes on in the next.
+
+#include "core/server_log/wrapped_text.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/pieces.h"
+#include "core/server_log/logged_entry.h"
+
+namespace core {
+
+namespace {
+
+/// A log level, a timestamp or a part of a stack trace never continues a wrapped line.
+bool startsLogLine(std::string_view line)
+{
+    constexpr std::array kStarts = {"Caused by", "FATAL ", "ERROR ", "WARN ", "INFO ", "DEBUG ", "TRACE "};
+    if (line.starts_with('[')) {
+        line.remove_prefix(1);
+    }
+    const bool startsWithDate = line.starts_with("20") && line.size() > 7 && line[4] == '-' && line[7] == '-';
+    if (line.empty() || startsWithDate || isStackFrame(line)) {
+        return true;
+    }
+    return std::ranges::any_of(kStarts, [&](const char* start) { return line.starts_with(start); });
+}
+
+std::vector<std::string_view> linesWithoutQuoteMarks(std::string_view text, Wrapping wrapping)
+{
+    std::vector<std::string_view> lines = piecesOf(text, "\n");
+    for (std::string_view& line : lines) {
+        if (wrapping == Wrapping::BetweenWords && line.starts_with('>')) {
+            line.remove_prefix(std::min(line.find_first_not_of("> "), line.size()));
+        }
+    }
+    return lines;
+}
+
+/// A mail program cannot break a single word, such as a long path, so such a line says nothing about the width. Stack
+/// frames are left out too.
+std::size_t widthOfWrapping(const std::vector<std::string_view>& lines, Wrapping wrapping)
+{
+    constexpr std::size_t kNarrowestWrap = 30;
+    std::size_t width = kNarrowestWrap;
+    for (const std::string_view line : lines) {
+        const std::string_view words = withoutBlanks(line);
+        const bool isBreakable = wrapping == Wrapping::InsideWords || words.find(' ') != std::string_view::npos;
+        if (isBreakable && !isStackFrame(words)) {
+            width = std::max(width, line.size());
+        }
+    }
+    return width;
+}
+
+/// How exact one match is. A line break can only cut a location short, so a longer one is better.
+struct Exactness {
+    std::ptrdiff_t ofMessage = 0; // greater for a more specific message
+    std::ptrdiff_t longestPlace = 0;
+    std::ptrdiff_t placesWithFile = 0; // their lengths together
+    // NOLINTNEXTLINE(modernize-use-nullptr)
+    friend auto operator<=>(const Exactness&, const Exactness&) = default;
+};
+
+/// Returns the number of characters that the place had in the line.
+std::ptrdiff_t lengthOfPlace(const LogPlace& place)
+{
+    std::ptrdiff_t length = std::ssize(place.dir) + std::ssize(place.file);
+    for (const std::optional<Offset>& number : {place.segment, place.offset}) {
+        if (number) {
+            length += std::ssize(std::to_string(number->value));
+        }
+    }
+    return length;
+}
+
+/// Returns the exactness of each match, the best first.
+std::vector<Exactness> exactnessOf(const std::vector<LogMatch>& matches)
+{
+    std::vector<Exactness> all;
+    for (const LogMatch& match : matches) {
+        Exactness exactness{.ofMessage = -rankOfMessage(match.message)};
+        for (const LogPlace& place : match.places) {
+            const std::ptrdiff_t length = lengthOfPlace(place);
+            exactness.longestPlace = std::max(exactness.longestPlace, length);
+            if (!place.file.empty()) {
+                exactness.placesWithFile += length;
+            }
+        }
+        all.push_back(exactness);
+    }
+    std::ranges::sort(all, std::greater<>());
+    return all;
+}
+
+/// Whether the match names a partition both with a file or offset and without, as when a break has cut those off.
+bool hasPlaceCutShort(const LogMatch& match)
+{
+    return std::ranges::any_of(match.places, [&](const LogPlace& place) {
+        return place.file.empty() && !place.offset && std::ranges::count(match.places, place.dir, &LogPlace::dir) > 1;
+    });
+}
+
+} // namespace
+
+std::vector<UnwrappedLine> unwrapLines(std::string_view text, Wrapping wrapping)
+{
+    const std::vector<std::string_view> lines = linesWithoutQuoteMarks(text, wrapping);
+    const std::size_t width = widthOfWrapping(lines, wrapping);
+    const bool insideWords = wrapping == Wrapping::InsideWords;
+
+    std::vector<UnwrappedLine> unwrapped;
+    UnwrappedLine joined{.firstLine = 1};
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const std::string_view line = lines[i];
+        joined.text += insideWords ? line : withoutBlanks(line);
+
+        // If the start of the next line would still have fitted into this one, the break is a real one.
+        const std::string_view next = i + 1 < lines.size() ? withoutBlanks(lines[i + 1]) : "";
+        const std::size_t nextWord = insideWords ? 0 : std::min(next.find(' '), next.size());
+        const bool hasRoomLeft = line.size() + 1 + nextWord < width;
+        if (startsLogLine(next) || hasRoomLeft || isStackFrame(withoutBlanks(joined.text))) {
+            const std::int64_t number = static_cast<std::int64_t>(i) + 1;
+            joined.lastLine = number;
+            unwrapped.push_back(std::move(joined));
+            joined = {.firstLine = number + 1};
+            continue;
+        }
+
+        // A break between words took the place of a space. A terminal's line that is one short has lost one too.
+        if (!insideWords || line.size() < width) {
+            joined.text += ' ';
+        }
+    }
+    return unwrapped;
+}
+
+bool isBetterReading(const std::vector<LogMatch>& joined, const std::vector<LogMatch>& before)
+{
+    const std::vector<Exactness> ofJoined = exactnessOf(joined);
+    const std::vector<Exactness> ofBefore = exactnessOf(before);
+    if (ofJoined != ofBefore) {
+        return ofJoined > ofBefore;
+    }
+    return std::ranges::count_if(joined, hasPlaceCutShort) < std::ranges::count_if(before, hasPlaceCutShort);
+}
+
+} // namespace core
