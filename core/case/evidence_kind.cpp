@@ -55,7 +55,7 @@ bool showsFailedLaunch(const LogDigest& log, std::string_view text)
 {
     const bool hasUncaughtException = containsAnyOf(text, {"Exception in thread \"main\""});
     return std::ranges::any_of(log.matches, [hasUncaughtException](const LogMatch& match) {
-        return match.message->course == Course::EndsStart ||
+        return match.message->runEffect == RunEffect::EndsStart ||
                (hasUncaughtException && match.message->impact == Impact::Problem);
     });
 }

@@ -19,6 +19,7 @@
 #include "core/io/disk_file.h"
 #include "core/io/syscalls.h"
 #include "core/segment/open.h"
+#include "core/server_log/messages/logged_paths.h"
 
 namespace core {
 

@@ -12,6 +12,7 @@
 #include "core/io/path_status.h"
 #include "core/io/syscalls.h"
 #include "core/io/system.h"
+#include "core/server_log/messages/logged_paths.h"
 
 namespace core {
 

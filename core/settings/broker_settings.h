@@ -5,8 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "core/settings/logged_topic.h"
-
 namespace core {
 
 /// Tells whether Seglens uses the broker's setting of this name.

@@ -11,7 +11,7 @@
 #include <array>
 
 #include "core/base/pieces.h"
-#include "core/server_log/messages/log_messages.h"
+#include "core/server_log/messages/logged_paths.h"
 
 namespace core {
 
