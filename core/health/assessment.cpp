@@ -204,10 +204,10 @@ private:
         return finding.has(Trait::OpenTransaction) &&
                std::ranges::any_of(result_.replicas, [&](const SurveyedPartition& each) {
                    const std::vector<ReplicaState>& replicas = each.partition.replicas;
-                   const auto own = std::ranges::find(replicas, finding.logDir, &ReplicaState::place);
+                   const auto own = std::ranges::find(replicas, finding.logDir, &ReplicaState::logDir);
                    return each.partition.name == finding.dir && own != replicas.end() &&
                           lagsBehind(each.partition, each.comparison, *own) &&
-                          case_.logDirs()[replicas[each.comparison.reference].place].viewOf(finding.dir) != nullptr;
+                          case_.logDirs()[replicas[each.comparison.reference].logDir].viewOf(finding.dir) != nullptr;
                });
     }
 
@@ -272,14 +272,14 @@ private:
     /// For where no finding names the brokers that are absent.
     void noteUncompared(const PartitionChecked& one)
     {
-        Tri& uncompared = result_.coverage.uncompared;
-        if (uncompared == Tri::Yes || case_.brokers().size() > 1 || one.files.dir == kClusterMetadataDir ||
+        Tristate& uncompared = result_.coverage.uncompared;
+        if (uncompared == Tristate::Yes || case_.brokers().size() > 1 || one.files.dir == kClusterMetadataDir ||
             isGraylogJournal(one.files) || !liveKeyOf(one.files.name)) {
             return;
         }
         const auto assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), one.files.dir, {});
         if (!assignment || assignment->state.replicas.size() > 1) {
-            uncompared = assignment ? Tri::Yes : Tri::Unknown;
+            uncompared = assignment ? Tristate::Yes : Tristate::Unknown;
         }
     }
 
@@ -293,11 +293,11 @@ private:
             const std::string& dir = surveyed.partition.name;
             for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
                 const ReplicaState& state = surveyed.partition.replicas[i];
-                if (const CaseView* const view = case_.logDirs()[state.place].viewOf(dir); view && state.absent) {
-                    known[{state.place, dir}] = result_.accounts.size();
-                    result_.accounts.push_back({state.place, view->input, joinPath(view->prefix, dir)});
+                if (const CaseView* const view = case_.logDirs()[state.logDir].viewOf(dir); view && state.absent) {
+                    known[{state.logDir, dir}] = result_.accounts.size();
+                    result_.accounts.push_back({state.logDir, view->input, joinPath(view->prefix, dir)});
                 }
-                if (const auto at = known.find({state.place, dir}); at != known.end()) {
+                if (const auto at = known.find({state.logDir, dir}); at != known.end()) {
                     addOtherReplicas(result_.accounts[at->second].account, surveyed, i);
                 }
             }
@@ -435,7 +435,8 @@ private:
         const auto namesThem = [](const Finding& each) {
             return each.has(Trait::Replicas) && each.has(Trait::LimitsCoverage);
         };
-        result_.coverage.uncompared = std::ranges::any_of(findings, namesThem) ? Tri::No : result_.coverage.uncompared;
+        result_.coverage.uncompared =
+            std::ranges::any_of(findings, namesThem) ? Tristate::No : result_.coverage.uncompared;
         result_.verdict = verdictOf(findings, outlook_, result_.coverage);
         result_.summary = summaryOf(case_, result_);
         if (const Text evidence = evidenceSummary(case_); !evidence.empty()) {

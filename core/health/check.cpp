@@ -17,6 +17,7 @@
 #include "core/health/producers/snapshot_glance.h"
 #include "core/health/producers/txn_index_glance.h"
 #include "core/offsets/make_account.h"
+#include "core/offsets/tally_segments.h"
 #include "core/payload/transaction_log.h"
 #include "core/start/walked_recovery.h"
 
@@ -142,7 +143,7 @@ private:
     {
         recovery_.reset();
         if (recoveries_ == nullptr || recoveries_->isFull() || segment_->log.size < kLeastFollowedBytes ||
-            context_.recovers(*segment_) != Tri::Yes) {
+            context_.recovers(*segment_) != Tristate::Yes) {
             return;
         }
         if (Result<FileContent> log = openFile(context_.partition(), segment_->log.name)) {
@@ -320,7 +321,7 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
     } else {
         context.tally() = tallyOfNames(partition);
     }
-    Account explained = accountOf(partition, context.tally(), context.circumstances(), runContext);
+    Account explained = accountOf(partition, context.tally(), context.gapCauses(), runContext);
     if (effective.depth != Depth::Glance) {
         reportGaps(context, explained);
     }

@@ -135,7 +135,7 @@ CheckCache::Known CheckCache::lookUp(const std::string& dir)
 void CheckCache::keep(const std::string& dir, std::uint64_t generation, Entry entry)
 {
     const PartitionStart* const loaded = entry.start != nullptr ? entry.start->partition() : nullptr;
-    const std::size_t items = 1 + 2 * entry.recording.findings.size() + entry.recording.tally.stretches().size() / 4 +
+    const std::size_t items = 1 + 2 * entry.recording.findings.size() + entry.recording.tally.parts().size() / 4 +
                               (loaded != nullptr ? loaded->actions.size() : 0);
     const std::scoped_lock lock(mutex_);
     if (generation != generation_ || items > kMostCachedItems) {

@@ -17,7 +17,7 @@
 #include "core/health/topics/topic_checks.h"
 #include "core/input/frozen_dir.h"
 #include "core/io/syscalls.h"
-#include "core/offsets/circumstances.h"
+#include "core/offsets/gap_causes.h"
 #include "core/offsets/make_account.h"
 #include "core/offsets/partial_copy.h"
 #include "core/payload/transaction_log.h"
@@ -138,7 +138,7 @@ public:
                 coverage.otherPartitions +=
                     facts.partitions.size() - std::min(facts.partitions.size(), facts.dirs.size());
                 coverage.metadataUnread =
-                    broker_.cluster == nullptr && usesKraftBy(*facts.root, broker_.settings.release) == Tri::Yes;
+                    broker_.cluster == nullptr && usesKraftBy(*facts.root, broker_.settings.release) == Tristate::Yes;
             }
             listUnreadable({}, facts.root->files, coverage);
         }
@@ -505,7 +505,7 @@ private:
             own.settings = one.settings;
             own.cache = nullptr;
             const Result<CheckScanned> scanned = checkPartialCopy(
-                partition, circumstancesIn(case_, partition, context_),
+                partition, gapCausesIn(case_, partition, context_),
                 case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1), own, context_,
                 [&](Finding finding) {
                     if (!(finding.has(Trait::Unsettled) && isSentApart(partition.dir))) {

@@ -20,7 +20,7 @@ std::int64_t beyondRepair(const Account& account)
     for (const AccountRange& range : account.ranges) {
         const bool proven = !range.inferred && range.unless == AccountRange::Unless::Nothing;
         const bool restorable = range.hasCopy() || range.correctable;
-        count += range.state >= OffsetState::Corrupt && proven && !restorable ? range.offsets.size() : 0;
+        count += isDamage(range.state) && proven && !restorable ? range.offsets.size() : 0;
     }
     return count;
 }
@@ -31,7 +31,7 @@ public:
     explicit LossReader(const Assessment& assessment)
     {
         const auto hasOnlyRecords = [](const ReplicaState& each) {
-            return !each.transactional && each.cleanedTo == Offset{};
+            return !each.transactional && !each.facts.wasCleaned();
         };
         for (const SurveyedPartition& each : assessment.replicas) {
             compared_[each.partition.name] = std::ranges::all_of(each.partition.replicas, hasOnlyRecords);

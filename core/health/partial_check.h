@@ -3,14 +3,14 @@
 // check across segments and the prediction would take the others for lost.
 
 #include "core/health/check.h"
-#include "core/offsets/circumstances.h"
+#include "core/offsets/gap_causes.h"
 
 namespace core {
 
 struct LogStory;
 
 /// Also reports what the broker's file list proves missing, and the segments that are needed next. `story` may be null.
-Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const Circumstances& known, const LogStory* story,
+Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
                                       const CheckOptions& options, const RunContext& context, const FindingSink& sink,
                                       Account& account);
 

@@ -89,8 +89,8 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
 std::vector<Text> scopeOf(const Coverage& coverage)
 {
     std::vector<Text> scope;
-    if (coverage.uncompared != Tri::No) {
-        scope.push_back(sentence(coverage.uncompared == Tri::Yes
+    if (coverage.uncompared != Tristate::No) {
+        scope.push_back(sentence(coverage.uncompared == Tristate::Yes
                                      ? CORE_TEXT("core", "Other replicas were not compared.")
                                      : CORE_TEXT("core", "Other replicas, if any, were not compared.")));
     }

@@ -31,7 +31,7 @@ struct Coverage {
     bool metadataUnread = false;     // a KRaft log dir was checked without its metadata log
     bool otherReplicas = true;       // one that is not here may have the records that are missing
     std::size_t otherPartitions = 0; // of the same brokers, which were not asked about
-    Tri uncompared = Tri::No;        // partitions have replicas on brokers that are not in the case
+    Tristate uncompared = Tristate::No; // partitions have replicas on brokers that are not in the case
     bool remoteSegments = false;     // some offsets are only in tiered storage
 
     void add(const Coverage& other);

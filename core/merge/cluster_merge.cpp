@@ -64,12 +64,12 @@ void settleGivenUp(std::vector<ReplicaState>& replicas, const OffsetSet& givenUp
 {
     for (const OffsetSpan& gap : givenUp.spans()) {
         for (ReplicaState& replica : replicas) {
-            std::erase_if(replica.holes, [&gap](const ReplicaHole& hole) {
-                return hole.bytes == 0 && hole.offsets.from >= gap.from && hole.offsets.to <= gap.to;
+            std::erase_if(replica.holes, [&gap](const SurveyedHole& hole) {
+                return !hole.isCorrupt() && hole.offsets.from >= gap.from && hole.offsets.to <= gap.to;
             });
         }
         const auto has = [&gap](const ReplicaState& each) { return intactUntil(each, gap.from) >= gap.to; };
-        const auto follows = [&gap](const ReplicaHole& each) { return each.offsets.from >= gap.to; };
+        const auto follows = [&gap](const SurveyedHole& each) { return each.offsets.from >= gap.to; };
         const bool needed = !std::ranges::all_of(replicas, has);
         for (ReplicaState& replica : replicas) {
             if (needed && has(replica)) {
@@ -81,7 +81,7 @@ void settleGivenUp(std::vector<ReplicaState>& replicas, const OffsetSet& givenUp
 
 bool isCheckpointed(const NamedReplica& replica)
 {
-    const ReplicaState& state = replica.state; // its `cleanedTo` can also come from the batches
+    const ReplicaState& state = replica.state; // its cleaner point can also come from the batches
     return state.highWatermark || (!state.segments.empty() && replica.logStart > state.segments.front());
 }
 
@@ -502,15 +502,15 @@ private:
                 partition.assignment = std::move(replica.assignment);
                 assignedBy.progress = logDir.shared.metadata.progress;
             }
-            replica.state.place = ref.place;
+            replica.state.logDir = ref.place;
             if (!replica.usable || partition.replicas.size() == kMostReplicas) {
                 usable = false;
             } else if (std::ranges::none_of(partition.replicas, [&](const ReplicaState& each) {
-                           return logDirs_[each.place].host == logDir.firstHost && each.node == replica.state.node;
+                           return logDirs_[each.logDir].host == logDir.firstHost && each.node == replica.state.node;
                        })) {
                 partition.markers.insert(replica.markers.begin(), replica.markers.end());
                 partition.replicas.push_back(std::move(replica.state));
-                std::ranges::transform(replica.givenUp, std::back_inserter(givenUp), &ReplicaHole::offsets);
+                std::ranges::transform(replica.givenUp, std::back_inserter(givenUp), &SurveyedHole::offsets);
             }
         }
         settleGivenUp(partition.replicas, OffsetSet(std::move(givenUp)));
@@ -532,14 +532,14 @@ private:
                 supersede(partition.name, {&replica, 1}, {Trait::Replicas});
             } else if (isAssigned(replica) && !replica.topicId.empty() && replica.topicId == assignment.topicId) {
                 supersede(partition.name, {&replica, 1}, kNotAssignedHere);
-                logDirs_[replica.place].ofEarlierTopics.erase(partition.name);
+                logDirs_[replica.logDir].ofEarlierTopics.erase(partition.name);
             }
         }
         std::erase_if(partition.replicas, [&](const ReplicaState& each) { return each.absent && !isAssigned(each); });
         // A voter lacks its metadata log only if the others need no metadata.log.dir.
         const bool keptInLogDirs = usable && partition.isMetadataLog() &&
                                    std::ranges::any_of(partition.replicas, [this](const ReplicaState& each) {
-                                       return logDirs_[each.place].replicas.size() > 1;
+                                       return logDirs_[each.logDir].replicas.size() > 1;
                                    });
         for (const std::int32_t node : assignment.state.replicas) {
             if (std::ranges::count(partition.replicas, std::optional(node), &ReplicaState::node) > 0) {
@@ -553,7 +553,7 @@ private:
             } else if (const LogDirReplicas& logDir = logDirs_[place->second].shared;
                        partition.isMetadataLog() ? keptInLogDirs : logDir.unused) {
                 ReplicaState& absent = partition.replicas.emplace_back(logDir.broker);
-                absent.place = place->second;
+                absent.logDir = place->second;
                 absent.absent = true;
             }
         }
@@ -634,12 +634,13 @@ private:
             return;
         }
         confirmBeginnings(partition.replicas);
-        const Offset cleanedTo = std::ranges::max_element(partition.replicas, {}, &ReplicaState::cleanedTo)->cleanedTo;
+        const Offset furthest = partition.cleanedBelowOnAny();
         for (ReplicaState& replica : partition.replicas) { // a follower copies the gaps of its leader
             const Offset first = replica.segments.empty() ? replica.start : replica.segments.front();
-            const Offset own = std::exchange(replica.cleanedTo, cleanedTo); // below it, only an index shows a hole
-            std::erase_if(replica.holes, [&](const ReplicaHole& hole) {
-                return hole.bytes == 0 && hole.offsets.from >= std::max(first, own) && hole.offsets.from < cleanedTo;
+            replica.facts.furthestCleanerPoint = furthest;
+            const Offset own = replica.facts.ownCleanerPoint; // below it, only an index shows a hole
+            std::erase_if(replica.holes, [&](const SurveyedHole& hole) {
+                return !hole.isCorrupt() && hole.offsets.from >= std::max(first, own) && hole.offsets.from < furthest;
             });
         }
         const ReplicaComparison& comparison = partition.comparison = compareReplicas(partition);
@@ -648,8 +649,8 @@ private:
                 return (OffsetSet({{marker, marker + 1}}) - OffsetSet(needs.lost)).empty();
             });
         });
-        const auto isBehindCleaner = [cleanedTo](const ReplicaState& each) {
-            return each.start < each.end && each.end < cleanedTo;
+        const auto isBehindCleaner = [furthest](const ReplicaState& each) {
+            return each.start < each.end && each.end < furthest;
         };
         counts.behindCleaner += std::ranges::any_of(partition.replicas, isBehindCleaner) ? 1U : 0U;
         counts.withoutEpochs += std::ranges::all_of(comparison.needs, &ReplicaNeeds::comparable) ? 0U : 1U;
@@ -667,7 +668,7 @@ private:
             const ReplicaState& replica = partition.replicas[i];
             if (replica.running && !replica.absent && !comparison.needs[i].divergedAt) {
                 const RunningLag lag = {static_cast<std::uint64_t>(std::max(replica.end, comparison.end) - replica.end),
-                                        logDirs_[replica.place].host, partition.name};
+                                        logDirs_[replica.logDir].host, partition.name};
                 report_.largestRunningLag = std::ranges::max(report_.largestRunningLag, lag, {}, &RunningLag::offsets);
             }
         }
@@ -682,7 +683,7 @@ private:
             LocalIncident& incident = local_[each->second];
             const auto replica =
                 std::ranges::find(replicas, incident.findings.front().input,
-                                  [this](const ReplicaState& one) { return logDirs_[one.place].host; });
+                                  [this](const ReplicaState& one) { return logDirs_[one.logDir].host; });
             if (replica != replicas.end() && !incident.superseded) {
                 incidents.emplace_back(&incident, &*replica);
             }
@@ -700,7 +701,7 @@ private:
     std::vector<Finding> findingsOf(const HostedPartition& partition)
     {
         std::vector<Finding> findings;
-        const auto placeOf = [&](std::size_t replica) { return partition.replicas[replica].place; };
+        const auto placeOf = [&](std::size_t replica) { return partition.replicas[replica].logDir; };
         ReplicaWords words{[&](std::size_t replica) { return logDirs_[placeOf(replica)].name + ":" + partition.name; }};
         for (const Offset marker : partition.markers) {
             words.markers.push_back({.marker = TxnMarker{marker}});
@@ -737,10 +738,10 @@ private:
             incidents[findings.size()] = incident;
             incident->severity = Severity::Info;
             for (Finding finding : incident->findings) {
-                finding.logDir = static_cast<std::uint32_t>(replica->place);
+                finding.logDir = static_cast<std::uint32_t>(replica->logDir);
                 // A result does not say which finding makes startup discard records.
                 finding.cost.records = replica->recoveryCut && finding.has(Trait::CorruptLog) ? 1 : 0;
-                if (const auto outcome = outcomes.find(replica->place);
+                if (const auto outcome = outcomes.find(replica->logDir);
                     outcome != outcomes.end() && outcome->second.explains(finding)) {
                     outcome->second.cap(finding);
                 }
@@ -771,11 +772,11 @@ private:
         // Offsets do not show what a compacted replica lacks, nor where a lost marker must be written again.
         const bool onlyBytesTell = std::ranges::none_of(partition.replicas, &ReplicaState::running) &&
                                    std::ranges::any_of(partition.replicas, [](const ReplicaState& each) {
-                                       return each.cleanedTo > Offset{} || each.transactional;
+                                       return each.facts.wasCleaned() || each.transactional;
                                    });
         const bool needsCheck = !hosts.empty();
         for (const ReplicaState& replica : partition.replicas) {
-            const std::size_t host = logDirs_[replica.place].host;
+            const std::size_t host = logDirs_[replica.logDir].host;
             const bool differs = replica.absent || std::ranges::any_of(findings, [host](const Finding& each) {
                                      return each.input == host && isProblem(each);
                                  });

@@ -95,16 +95,16 @@ std::int32_t nodeOf(const JsonNode& value)
 }
 
 /// In order and without overlaps, as the comparison needs them.
-std::vector<ReplicaHole> readHoles(std::span<const JsonNode> numbers)
+std::vector<SurveyedHole> readHoles(std::span<const JsonNode> numbers)
 {
-    std::vector<ReplicaHole> holes;
+    std::vector<SurveyedHole> holes;
     for (; numbers.size() >= 4 && holes.size() < kMaxListedHoles; numbers = numbers.subspan(4)) {
         const Offset from =
             std::max(offsetOf(numbers[0]).value_or(Offset{}), holes.empty() ? Offset{} : holes.back().offsets.to);
         holes.push_back({{from, std::max(from, offsetOf(numbers[1]).value_or(from))},
-                         static_cast<std::uint64_t>(naturalOf(numbers[2]).value_or(0)),
-                         naturalOf(numbers[3]) == 1,
-                         naturalOf(numbers[3]) == 2});
+                         {.size = static_cast<std::uint64_t>(naturalOf(numbers[2]).value_or(0)),
+                          .hasMisplacedBatches = naturalOf(numbers[3]) == 1,
+                          .hasForeignBatches = naturalOf(numbers[3]) == 2}});
     }
     return holes;
 }
@@ -142,11 +142,11 @@ void readDamage(const JsonNode& damage, NamedReplica& replica)
     state.recoveryCut = offsetOf(damage["recoveryCut"]);
     state.holes = readHoles(elementsOf(damage["holes"]));
     replica.givenUp = readHoles(elementsOf(damage["givenUp"]));
-    for (std::vector<ReplicaHole>* const holes : {&state.holes, &replica.givenUp}) {
-        std::erase_if(*holes, [&](const ReplicaHole& hole) { return hole.offsets.to > state.end; });
+    for (std::vector<SurveyedHole>* const holes : {&state.holes, &replica.givenUp}) {
+        std::erase_if(*holes, [&](const SurveyedHole& hole) { return hole.offsets.to > state.end; });
     }
     state.start = state.holes.empty() ? state.start : std::min(state.start, state.holes.front().offsets.from);
-    for (const ReplicaHole& tail : readHoles(elementsOf(damage["tail"]))) {
+    for (const SurveyedHole& tail : readHoles(elementsOf(damage["tail"]))) {
         state.tail = tail;
     }
 }
@@ -168,7 +168,7 @@ NamedReplica readReplica(const JsonNode& json)
     state.start = state.segments.empty() ? replica.logStart.value_or(Offset{}) : state.segments[0];
     state.end = state.formerEnd = end.value_or(Offset{});
     state.highWatermark = offsetOf(json["highWatermark"]);
-    state.cleanedTo = offsetOf(json["cleanedTo"]).value_or(Offset{});
+    state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});
     state.claimedStart = offsetOf(json["claimedStart"]);
     state.keepsItsStart = isTrue(json["keepsItsStart"]);
     const std::vector<JsonNode> listed = elementsOf(json["epochs"]);

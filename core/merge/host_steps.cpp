@@ -112,7 +112,8 @@ private:
                 continue;
             }
             const ReplicaState state = logDir.replicas.unpack(i, {}).state;
-            hash_ = hashOf(hash_ + state.tail.bytes + state.holes.size(), static_cast<std::uint64_t>(state.end.value));
+            hash_ =
+                hashOf(hash_ + state.tail.bytes.size + state.holes.size(), static_cast<std::uint64_t>(state.end.value));
             const bool absent = state.absent || logDir.ofEarlierTopics.contains(dir);
             (absent ? held.absent : held.present).emplace_back(dir);
         }

@@ -15,15 +15,16 @@ void eachField(Value& value, Field& field)
     if constexpr (std::is_same_v<Type, NamedReplica>) {
         auto& state = value.state;
         all(value.usable, state.absent, state.indexAhead, state.topicId, state.start, state.end, state.formerEnd,
-            state.tail, state.highWatermark, state.recoveryCut, state.cleanedTo, state.epochs, state.holes,
+            state.tail, state.highWatermark, state.recoveryCut, state.facts.ownCleanerPoint, state.epochs, state.holes,
             state.segments, state.transactional, value.assignment, value.logStart, value.markers, value.givenUp,
             state.claimedStart, state.keepsItsStart);
     } else if constexpr (std::is_same_v<Type, Assignment>) {
         auto& state = value.state;
         all(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,
             value.uncleanElection, value.minIsr);
-    } else if constexpr (std::is_same_v<Type, ReplicaHole>) {
-        all(value.offsets.from, value.offsets.to, value.bytes, value.holdsBatches, value.foreign);
+    } else if constexpr (std::is_same_v<Type, SurveyedHole>) {
+        all(value.offsets.from, value.offsets.to, value.bytes.size, value.bytes.hasMisplacedBatches,
+            value.bytes.hasForeignBatches);
     } else if constexpr (std::is_same_v<Type, EpochEntry>) {
         all(value.epoch, value.startOffset);
     } else {

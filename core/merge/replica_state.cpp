@@ -57,12 +57,12 @@ void writeAssignment(JsonWriter& json, const Assignment& assignment, const std::
 
 /// Four numbers each: first offset, offset after the last, corrupt bytes, and whether valid batches are among
 /// those: 1 if they may be its own, or 2 if they are foreign.
-std::array<std::int64_t, 4> numbersOfHole(const ReplicaHole& hole)
+std::array<std::int64_t, 4> numbersOfHole(const SurveyedHole& hole)
 {
-    return {hole.offsets.from.value, hole.offsets.to.value, static_cast<std::int64_t>(hole.bytes),
-            hole.holdsBatches ? 1
-            : hole.foreign    ? 2
-                              : 0};
+    return {hole.offsets.from.value, hole.offsets.to.value, static_cast<std::int64_t>(hole.bytes.size),
+            hole.bytes.hasMisplacedBatches ? 1
+            : hole.bytes.hasForeignBatches ? 2
+                                           : 0};
 }
 
 void writeDamage(JsonWriter& json, const NamedReplica& replica)
@@ -92,8 +92,8 @@ void writeReplica(JsonWriter& json, const NamedReplica& replica)
     json.member("logStart", present ? std::optional(replica.logStart.value_or(Offset{}).value) : std::nullopt);
     json.member("logEnd", present ? std::optional(state.end.value) : std::nullopt);
     json.member("highWatermark", valueOf(state.highWatermark));
-    if (state.cleanedTo > Offset{0}) {
-        json.member("cleanedTo", state.cleanedTo.value);
+    if (state.facts.wasCleaned()) {
+        json.member("cleanedTo", state.facts.cleanedBelow().value);
     }
     if (state.claimedStart) {
         json.member("claimedStart", state.claimedStart->value);
@@ -140,7 +140,7 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
 std::vector<Offset> provenMarkers(const PartitionDir& partition, const ReplicaState& state, const RunContext& context)
 {
     MarkerSearch search;
-    for (const ReplicaHole& hole : state.holes) {
+    for (const SurveyedHole& hole : state.holes) {
         search.givenUp.push_back({hole.offsets.from, hole.offsets.to});
     }
     if (state.lostItsEnd()) {
@@ -254,14 +254,14 @@ void ReplicaCollector::add(const PartitionChecked& one)
     const bool isDamaged = !gaps.empty() || damaged_.contains({one.logDir, one.name});
     if (replica.usable && (isDamaged || mayLackSegments(partition, replica.state, one.settings))) {
         std::array files{ReplicaFiles{partition}};
-        SurveyOptions options = surveyOptionsFor(files, one.settings);
-        options.mayBeTiered = tieringOf(one.settings, replica.assignment.has_value()) != Tri::No;
+        const Tristate tiered = tieringOf(one.settings, replica.assignment.has_value());
+        const SurveyOptions options = surveyOptionsFor(files, one.settings, tiered);
         const RunContext quiet = context_.withoutProgress();
         const std::optional<ReplicaState> state = surveyReplica(files[0], options, quiet);
         replica.usable = state && state->holes.size() <= kMaxListedHoles;
         replica.state = state.value_or(replica.state);
         for (const OffsetSpan& gap : gaps.spans()) {
-            if (options.compacted && replica.givenUp.size() < kMaxListedHoles && !hasBatchIn(files[0], gap)) {
+            if (options.facts.compacted && replica.givenUp.size() < kMaxListedHoles && !hasBatchIn(files[0], gap)) {
                 replica.givenUp.push_back({gap});
             }
         }

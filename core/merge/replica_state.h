@@ -19,7 +19,7 @@ struct NamedReplica {
     std::optional<Offset> logStart = {};
     std::optional<Assignment> assignment = {};
     std::vector<Offset> markers = {};      // of transactions, which it lacks and the host's other files prove
-    std::vector<ReplicaHole> givenUp = {}; // by repairs of a compacted log, where a gap need not show as a hole
+    std::vector<SurveyedHole> givenUp = {}; // by repairs of a compacted log, where a gap need not show as a hole
 };
 
 /// A host's copy of the cluster metadata.

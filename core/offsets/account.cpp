@@ -1,18 +1,75 @@
 #include "core/offsets/account.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 #include "core/format/file_name.h"
 
 namespace core {
 
+namespace {
+
+/// How many of the holes of `range` lie below `span`, which begins inside it. Only their number is known. A caller cuts
+/// out a span because it lacks records, so the span takes holes first, and its two sides share the rest by size.
+std::int64_t holesBelowSpan(const AccountRange& range, OffsetSpan span)
+{
+    const std::int64_t sizeInside = std::min(span.to, range.offsets.to) - span.from;
+    const auto sizeBelow = static_cast<double>(OffsetSpan{range.offsets.from, span.from}.size());
+    const auto sizeAbove = static_cast<double>(OffsetSpan{span.from, range.offsets.to}.size() - sizeInside);
+    const auto holesOutside = static_cast<double>(std::max<std::int64_t>(range.holes - sizeInside, 0));
+
+    const double share = holesOutside * sizeBelow / (sizeBelow + sizeAbove);
+    return std::min(range.holes, static_cast<std::int64_t>(std::ceil(share)));
+}
+
+/// Makes a range begin at `cut`, which is one of the two ends of `span`.
+void splitRangeAt(std::vector<AccountRange>& ranges, Offset cut, OffsetSpan span)
+{
+    const auto low =
+        std::ranges::upper_bound(ranges, cut, {}, [](const AccountRange& each) { return each.offsets.to; });
+    if (low == ranges.end() || low->offsets.from >= cut) {
+        return;
+    }
+
+    // At the end of the span, the lower part is the one inside it, and takes as many holes as it can hold.
+    const std::int64_t lowHoles = cut == span.from ? holesBelowSpan(*low, span) : low->holes;
+    AccountRange high = *low;
+    low->offsets.to = cut;
+    low->holes = std::min(lowHoles, low->offsets.size());
+    high.offsets.from = cut;
+    high.holes -= low->holes;
+    ranges.insert(std::next(low), std::move(high));
+}
+
+} // namespace
+
+bool isLessSerious(OffsetState a, OffsetState b)
+{
+    return std::ranges::find(kOffsetStates, a) < std::ranges::find(kOffsetStates, b);
+}
+
+bool Witness::isOrphan() const
+{
+    return kind == Kind::OffsetIndex || kind == Kind::TimeIndex || kind == Kind::TxnIndex || kind == Kind::Snapshot;
+}
+
 std::string Witness::fileName() const
 {
-    constexpr std::array kSuffixes{".index", ".timeindex", ".txnindex", ".snapshot", ".log", ".log"};
-    const auto at = static_cast<std::size_t>(kind) - static_cast<std::size_t>(Kind::OffsetIndex);
-    return at < kSuffixes.size() ? segmentFileName(offset, kSuffixes.at(at)) : std::string();
+    switch (kind) {
+    case Kind::OffsetIndex:
+        return segmentFileName(offset, ".index");
+    case Kind::TimeIndex:
+        return segmentFileName(offset, ".timeindex");
+    case Kind::TxnIndex:
+        return segmentFileName(offset, ".txnindex");
+    case Kind::Snapshot:
+        return segmentFileName(offset, ".snapshot");
+    case Kind::EmptiedSegment:
+    case Kind::CutSegment:
+        return segmentFileName(offset, ".log");
+    default:
+        return {};
+    }
 }
 
 const Witness* AccountRange::witness(Witness::Kind kind) const
@@ -23,7 +80,8 @@ const Witness* AccountRange::witness(Witness::Kind kind) const
 
 Offset Account::logStart() const
 {
-    return !ranges.empty() && ranges.front().state == OffsetState::Deleted ? ranges.front().offsets.to : Offset{};
+    const bool hasDeleted = !ranges.empty() && ranges.front().state == OffsetState::Deleted;
+    return hasDeleted ? ranges.front().offsets.to : Offset{};
 }
 
 const AccountRange* Account::at(Offset offset) const
@@ -37,8 +95,12 @@ std::int64_t Account::count(OffsetState state) const
 {
     std::int64_t sum = 0;
     for (const AccountRange& range : ranges) {
-        sum += range.state == state ? range.offsets.size() - range.holes : 0;
-        sum += range.holeState == state ? range.holes : 0;
+        if (range.state == state) {
+            sum += range.offsets.size() - range.holes;
+        }
+        if (range.holeState == state) {
+            sum += range.holes;
+        }
     }
     return sum;
 }
@@ -46,27 +108,12 @@ std::int64_t Account::count(OffsetState state) const
 std::vector<AccountRange*> Account::cutOut(OffsetSpan span)
 {
     if (span.to > end()) {
-        ranges.push_back({.offsets = {end(), span.to}, .site = AccountRange::Site::End});
+        ranges.push_back(
+            {.offsets = {end(), span.to}, .state = OffsetState::Missing, .location = AccountRange::Location::End});
     }
-    for (const Offset cut : {span.from, span.to}) {
-        const AccountRange* const whole = at(cut);
-        if (whole == nullptr || whole->offsets.from == cut) {
-            continue;
-        }
-        const auto low = ranges.begin() + (whole - ranges.data());
-        AccountRange high = *low;
-        low->offsets.to = high.offsets.from = cut;
-        // Where the holes are is not known. The span takes them first, and its two sides share the rest by size.
-        if (const std::int64_t inside = std::min(span.to, high.offsets.to) - cut; cut == span.from) {
-            const auto below = static_cast<double>(low->offsets.size());
-            const auto rest = static_cast<double>(std::max<std::int64_t>(low->holes - inside, 0));
-            const double share = rest * below / (below + static_cast<double>(high.offsets.size() - inside));
-            low->holes = std::min(low->holes, static_cast<std::int64_t>(std::ceil(share)));
-        }
-        low->holes = std::min(low->holes, low->offsets.size());
-        high.holes -= low->holes;
-        ranges.insert(low + 1, std::move(high));
-    }
+    splitRangeAt(ranges, span.from, span);
+    splitRangeAt(ranges, span.to, span);
+
     std::vector<AccountRange*> inside;
     for (AccountRange& range : ranges) {
         if (range.offsets.from >= span.from && range.offsets.to <= span.to) {

@@ -1,7 +1,9 @@
 #pragma once
-// What became of each offset of a replica, from 0 to the highest that a witness names. It consists of ranges and
-// counts, so it does not grow with the log. make_account.h computes it; findings, the verdict and the answers read it.
+// An account says what became of each offset of a replica, from 0 to the highest that any of its files names. Users see
+// it as the offset summary. It consists of ranges and counts, so it does not grow with the log. make_account.h computes
+// it; findings, the verdict and the answers read it.
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <string>
@@ -11,66 +13,102 @@
 
 namespace core {
 
+/// What became of an offset.
 enum class OffsetState : std::uint8_t {
-    Deleted,  // below the log start offset
-    Readable, // in valid batches, also behind a place where consumers stop
-    Present,  // in a file that was not read
-    Tiered,
-    Compacted,
-    GivenUp, // a repair announced their loss
-    NotSent,
-    Corrupt,
-    Missing
+    Deleted,   // below the log start offset
+    Readable,  // in valid batches, also behind a place where consumers stop
+    Present,   // in a file that was not read
+    Tiered,    // only in tiered storage
+    Compacted, // removed by the log cleaner
+    GivenUp,   // a repair announced their loss
+    NotSent,   // in a .log file that the broker has, and that this copy of its files leaves out
+    Corrupt,   // the bytes in their place hold no valid batch
+    Missing    // nothing explains why they are gone
 };
+
+/// All states, from the least to the most serious. Summaries list them in this order.
+inline constexpr std::array kOffsetStates{OffsetState::Deleted, OffsetState::Readable,  OffsetState::Present,
+                                          OffsetState::Tiered,  OffsetState::Compacted, OffsetState::GivenUp,
+                                          OffsetState::NotSent, OffsetState::Corrupt,   OffsetState::Missing};
+
+/// Whether `a` comes before `b` in kOffsetStates.
+bool isLessSerious(OffsetState a, OffsetState b);
+
+/// Whether offsets in this state are a problem, because nothing explains why they have no valid batch.
+constexpr bool isDamage(OffsetState state)
+{
+    return state == OffsetState::Corrupt || state == OffsetState::Missing;
+}
+
+/// Whether the records are absent although Kafka has neither removed nor uploaded them.
+constexpr bool isLostOrNotSent(OffsetState state)
+{
+    return isDamage(state) || state == OffsetState::GivenUp || state == OffsetState::NotSent;
+}
+
+/// Whether this is one of the states of a plain log, which has no gap to explain.
+constexpr bool isDeletedOrOnDisk(OffsetState state)
+{
+    return state == OffsetState::Deleted || state == OffsetState::Readable || state == OffsetState::Present;
+}
 
 /// A file or a fact that shows that offsets existed, or what became of them.
 struct Witness {
     enum class Kind : std::uint8_t {
+        // The log goes on after the gap:
         NextBatch,
         SegmentName,
-        OffsetIndex, // these four have no .log file
+        // A file of a segment whose .log file is gone:
+        OffsetIndex,
         TimeIndex,
         TxnIndex,
         Snapshot,
-        EmptiedSegment, // its .log file is empty, and its indexes are not
-        CutSegment,     // its time index reaches beyond its .log file
+        // A .log file that has lost batches:
+        EmptiedSegment, // it is empty, and its indexes are not
+        CutSegment,     // its time index reaches beyond it
+        // Facts from outside the segments:
         HighWatermark,
         RecoveryPoint,
         LeaderEpochs,
         LastUpload,
         OtherReplica,
         Journal,
-        // Against compaction:
+        // Facts that speak against compaction as the cause of a gap:
         CleanupPolicy,
-        NoOverride, // the cluster metadata has no cleanup.policy for the topic
-        SequenceGap,
-        NullKey,
-        RepeatedKey,
-        NotCleaned // the cleaner's checkpoint is lower
+        NoOverride,  // the cluster metadata has no cleanup.policy for the topic
+        SequenceGap, // in a producer's sequence numbers
+        NullKey,     // an earlier record has no key, so the cleaner would have removed it
+        RepeatedKey, // an earlier key occurs twice, so the cleaner would have removed the older record
+        NotCleaned   // the cleaner's checkpoint is lower
     };
     Kind kind = Kind::NextBatch;
-    Offset offset = {};
+    Offset offset = {}; // the one that the witness names; of a file, the base offset in its name
 
-    bool isOrphan() const { return kind >= Kind::OffsetIndex && kind <= Kind::Snapshot; }
-    /// Empty if it is no file of a segment.
+    /// Whether this is an index or a producer snapshot without a .log file.
+    bool isOrphan() const;
+    /// The name of the file. Empty if the witness is no file of a segment.
     std::string fileName() const;
     friend bool operator==(const Witness&, const Witness&) = default;
 };
 
+/// Consecutive offsets in one state, with the evidence for it. This is the one description of which offsets a replica
+/// lacks, and why.
 struct AccountRange {
-    enum class Site : std::uint8_t { Beginning, InSegment, BetweenSegments, End };
+    /// Where the range lies in the log.
+    enum class Location : std::uint8_t { Beginning, InSegment, BetweenSegments, End };
     /// The one unknown fact that would explain a missing range.
     enum class Unless : std::uint8_t { Nothing, Compacted, NotCopied };
 
     OffsetSpan offsets = {};
     OffsetState state = OffsetState::Missing;
-    Site site = Site::InSegment;
+    Location location = Location::InSegment;
     Unless unless = Unless::Nothing;
-    bool inferred = false;       // of a readable range: the state of its holes is
-    bool uploaded = false;       // tiered storage has it
-    bool onOtherReplica = false; // intact
+    bool inferred = false;       // the state is likely, but not proven. In a readable range this refers to `holeState`
+    bool uploaded = false;       // tiered storage has these offsets
+    bool onOtherReplica = false; // another replica has them intact
     bool correctable = false;    // a header field or one bit is wrong, and the right value is known
-    /// Of a readable range, the offsets without a record that are not listed one by one.
+    /// A readable range can have offsets without a record that are too many to list, mostly after compaction. This is
+    /// their number, and `holeState` their state.
     std::int64_t holes = 0;
     OffsetState holeState = OffsetState::Compacted;
     /// The times of the intact neighbours; nothing if there is none, or if they are out of order.
@@ -78,27 +116,32 @@ struct AccountRange {
     std::optional<TimestampMs> writtenBefore = {};
     std::vector<Witness> witnesses = {};
 
+    /// The first witness of this kind, or null.
     const Witness* witness(Witness::Kind kind) const;
     bool hasCopy() const { return onOtherReplica || uploaded; }
-    /// Corrupt or missing, in whole or in part.
-    bool isUnexplained() const { return state >= OffsetState::Corrupt || holeState >= OffsetState::Corrupt; }
+    /// Whether the range is corrupt or missing, in whole or in part.
+    bool isUnexplained() const { return isDamage(state) || isDamage(holeState); }
 };
 
 struct Account {
     std::vector<AccountRange> ranges = {}; // in order and without a gap, from offset 0
-    bool byRetention = false;              // otherwise a request may have deleted the beginning
-    bool onlyRecords = false;              // without markers and compaction, each offset was a record
+    bool byRetention = false;              // retention has deleted the beginning; otherwise DeleteRecords may have
+    bool onlyRecords = false;              // each offset was a record, as there are no markers and no compaction
 
     Offset logStart() const;
+    /// The offset after the last range.
     Offset end() const { return ranges.empty() ? Offset{} : ranges.back().offsets.to; }
-    /// Null beyond the end.
+    /// The range that has this offset. Null beyond the end.
     const AccountRange* at(Offset offset) const;
+    /// The number of offsets in this state, including the holes of readable ranges.
     std::int64_t count(OffsetState state) const;
     /// Splits ranges at both ends of `span`, and returns those inside. Beyond the end, offsets are added as missing.
     std::vector<AccountRange*> cutOut(OffsetSpan span);
 };
 
+/// The offsets of the ranges for which `holds` is true.
 OffsetSet offsetsWhere(const Account& account, const std::function<bool(const AccountRange&)>& holds);
+/// The offsets of the ranges in this state. Holes count with the readable range around them.
 OffsetSet offsetsIn(const Account& account, OffsetState state);
 
 /// The account of a replica in a case.

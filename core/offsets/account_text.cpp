@@ -9,11 +9,12 @@ namespace core {
 namespace {
 
 struct StateWords {
-    const char* name;
-    const char* count;
-    const char* fate; // %1 is the offset, %2 and %3 are the ends of its range
+    const char* name;  // in JSON
+    const char* count; // in the summary; %1 is the number of offsets
+    const char* fate;  // about one offset, which is %1; %2 and %3 are the ends of its range
 };
 
+/// One row for each OffsetState, in the order of the enum.
 constexpr auto kStateWords = std::to_array<StateWords>({
     {"deleted", CORE_TEXT("core", "%1 deleted"),
      CORE_TEXT("core", "Offset %1 was deleted: the log no longer has offsets %2 to %3.")},
@@ -33,13 +34,8 @@ constexpr auto kStateWords = std::to_array<StateWords>({
      CORE_TEXT("core", "Offset %1 is missing: nothing explains why offsets %2 to %3 are gone.")},
 });
 
-struct UnlessWords {
-    const char* name;
-    const char* count;
-    const char* fate;
-};
-
-constexpr auto kUnlessWords = std::to_array<UnlessWords>({
+/// One row for each AccountRange::Unless, in the order of the enum. These replace the words for missing offsets.
+constexpr auto kUnlessWords = std::to_array<StateWords>({
     {"", "", ""},
     {"compacted", CORE_TEXT("core", "%1 missing unless compaction removed them"),
      CORE_TEXT("core", "Offset %1 is missing, with offsets %2 to %3, unless compaction removed them.")},
@@ -53,31 +49,61 @@ const StateWords& wordsOf(OffsetState state)
     return kStateWords.at(static_cast<std::size_t>(state));
 }
 
+const StateWords& wordsOf(AccountRange::Unless unless)
+{
+    return kUnlessWords.at(static_cast<std::size_t>(unless));
+}
+
 Text joinedSentences(const Text& first, const Text& second)
 {
     return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first), arg::text(second)});
+}
+
+/// The sentence for an offset of `range` that is in this state, with the arguments of StateWords::fate.
+const char* fateWordsOf(const Account& account, const AccountRange& range, OffsetState state)
+{
+    if (range.unless != AccountRange::Unless::Nothing) {
+        return wordsOf(range.unless).fate;
+    }
+    if (range.holes > 0 && state != OffsetState::Compacted) { // the ends of its gap are not known
+        return CORE_TEXT("core", "Offset %1 is missing, in a segment with more gaps than Seglens lists.");
+    }
+    if (state == OffsetState::Deleted && account.byRetention) {
+        return CORE_TEXT("core", "Offset %1 was deleted by retention: the log no longer has offsets %2 to %3.");
+    }
+    return wordsOf(state).fate;
 }
 
 } // namespace
 
 std::vector<SumPart> sumParts(const Account& account)
 {
-    std::map<std::pair<AccountRange::Unless, OffsetState>, SumPart> byFate;
-    const auto add = [&byFate](SumPart part) {
-        if (part.offsets > 0) {
-            SumPart& known = byFate[{part.unless, part.state}];
-            known = {part.state, part.unless, known.offsets + part.offsets, known.inferred || part.inferred};
+    // The order of the keys is the order of the summary.
+    std::map<std::pair<AccountRange::Unless, OffsetState>, SumPart> totals;
+    const auto add = [&totals](const SumPart& part) {
+        if (part.offsets <= 0) {
+            return;
         }
+        SumPart& total = totals[{part.unless, part.state}];
+        total = {.state = part.state,
+                 .unless = part.unless,
+                 .offsets = total.offsets + part.offsets,
+                 .inferred = total.inferred || part.inferred};
     };
+
     for (const AccountRange& range : account.ranges) {
-        const bool isRead = range.state == OffsetState::Readable;
-        add({range.state, range.unless, range.offsets.size() - range.holes, range.inferred && !isRead});
-        add({range.holeState, AccountRange::Unless::Nothing, range.holes, range.inferred});
+        // In a readable range, only the state of the holes can be inferred.
+        add({.state = range.state,
+             .unless = range.unless,
+             .offsets = range.offsets.size() - range.holes,
+             .inferred = range.inferred && range.state != OffsetState::Readable});
+        add({.state = range.holeState, .offsets = range.holes, .inferred = range.inferred});
     }
+
     std::vector<SumPart> parts;
-    parts.reserve(byFate.size());
-    for (const auto& each : byFate) {
-        parts.push_back(each.second);
+    parts.reserve(totals.size());
+    for (const auto& [key, total] : totals) {
+        parts.push_back(total);
     }
     return parts;
 }
@@ -86,11 +112,12 @@ Text partPhrase(const Account& account, const SumPart& part)
 {
     const char* words = wordsOf(part.state).count;
     if (part.unless != AccountRange::Unless::Nothing) {
-        words = kUnlessWords.at(static_cast<std::size_t>(part.unless)).count;
+        words = wordsOf(part.unless).count;
     } else if (part.state == OffsetState::Deleted && account.byRetention) {
         words = CORE_TEXT("core", "%1 deleted by retention");
     }
     const Text phrase = sentence(words, {arg::count(part.offsets)});
+
     // Only a guess that excuses absent records must not pass for a fact. A finding says how sure a loss is.
     const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
     return part.inferred && excuses ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(phrase)}) : phrase;
@@ -108,9 +135,11 @@ Text sumPhrase(const Account& account)
 
 Text sumSentence(const Account& account)
 {
-    return account.ranges.empty() ? sentence(CORE_TEXT("core", "Nothing shows that a record was ever written."))
-                                  : sentence(CORE_TEXT("core", "Offsets 0 to %1: %2."),
-                                             {arg::offset((account.end() + -1).value), arg::text(sumPhrase(account))});
+    if (account.ranges.empty()) {
+        return sentence(CORE_TEXT("core", "Nothing shows that a record was ever written."));
+    }
+    return sentence(CORE_TEXT("core", "Offsets 0 to %1: %2."),
+                    {arg::offset((account.end() + -1).value), arg::text(sumPhrase(account))});
 }
 
 Text fateSentence(const Account& account, Offset offset)
@@ -120,24 +149,20 @@ Text fateSentence(const Account& account, Offset offset)
         return sentence(CORE_TEXT("core", "Nothing shows that offset %1 was ever written: the next offset is %2."),
                         {arg::offset(offset.value), arg::offset(account.end().value)});
     }
+
+    // The caller has found no record at this offset. So in a range with holes, it is one of them.
     const OffsetState state = range->holes > 0 ? range->holeState : range->state;
-    const char* words = wordsOf(state).fate;
-    if (range->unless != AccountRange::Unless::Nothing) {
-        words = kUnlessWords.at(static_cast<std::size_t>(range->unless)).fate;
-    } else if (range->holes > 0 && state != OffsetState::Compacted) {
-        words = CORE_TEXT("core", "Offset %1 is missing, in a segment with more gaps than Seglens lists.");
-    } else if (state == OffsetState::Deleted && account.byRetention) {
-        words = CORE_TEXT("core", "Offset %1 was deleted by retention: the log no longer has offsets %2 to %3.");
-    }
+    const char* const words = fateWordsOf(account, *range, state);
     Text fate = sentence(words, {arg::offset(offset.value), arg::offset(range->offsets.from.value),
                                  arg::offset((range->offsets.to + -1).value)});
+
     if (range->inferred) {
         fate = joinedSentences(fate, sentence(CORE_TEXT("core", "The files suggest this, but do not prove it.")));
     }
     if (range->uploaded && state != OffsetState::Tiered) {
         fate = joinedSentences(fate, sentence(CORE_TEXT("core", "Tiered storage has them.")));
     }
-    if (range->writtenAfter && range->writtenBefore && state >= OffsetState::GivenUp) {
+    if (range->writtenAfter && range->writtenBefore && isLostOrNotSent(state)) {
         fate = joinedSentences(
             fate, sentence(CORE_TEXT("core", "They were written between %1 and %2."),
                            {arg::time(range->writtenAfter->value), arg::time(range->writtenBefore->value)}));
@@ -152,6 +177,7 @@ std::string_view offsetStateName(OffsetState state)
 
 std::string_view witnessName(Witness::Kind kind)
 {
+    // In the order of Witness::Kind.
     constexpr std::array kNames{"next-batch",    "segment-name",    "offset-index",  "time-index",     "txn-index",
                                 "snapshot",      "emptied-segment", "cut-segment",   "high-watermark", "recovery-point",
                                 "leader-epochs", "last-upload",     "other-replica", "journal",        "cleanup-policy",
@@ -161,7 +187,7 @@ std::string_view witnessName(Witness::Kind kind)
 
 std::string_view unlessName(AccountRange::Unless unless)
 {
-    return kUnlessWords.at(static_cast<std::size_t>(unless)).name;
+    return wordsOf(unless).name;
 }
 
 } // namespace core

@@ -1,5 +1,5 @@
 #pragma once
-// An account in words.
+// An account in words: the offset summary, the sentence about one offset, and the names that JSON output uses.
 
 #include <string_view>
 
@@ -8,19 +8,19 @@
 
 namespace core {
 
-/// Offsets with the same fate.
+/// One term of the offset summary: all offsets with the same state and the same reservation.
 struct SumPart {
     OffsetState state = OffsetState::Missing;
     AccountRange::Unless unless = AccountRange::Unless::Nothing;
     std::int64_t offsets = 0;
     bool inferred = false; // for at least one of them
 };
-/// In the order of the sum, without empty ones.
+/// The terms that are not empty: the certain ones in the order of kOffsetStates, and then those with a reservation.
 std::vector<SumPart> sumParts(const Account& account);
-/// "1,566 missing"
+/// One term in words, such as "1,566 missing".
 Text partPhrase(const Account& account, const SumPart& part);
 
-/// "3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing". Empty states are left out.
+/// All terms, such as "3,116 deleted by retention, 9,917 readable, 118 corrupt, 1,566 missing".
 Text sumPhrase(const Account& account);
 /// "Offsets 0 to 14716: " and that sum.
 Text sumSentence(const Account& account);
@@ -30,7 +30,7 @@ Text fateSentence(const Account& account, Offset offset);
 // Names in JSON.
 std::string_view offsetStateName(OffsetState state);
 std::string_view witnessName(Witness::Kind kind);
-/// Empty for Nothing.
+/// Empty for Unless::Nothing.
 std::string_view unlessName(AccountRange::Unless unless);
 
 } // namespace core

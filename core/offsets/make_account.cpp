@@ -1,22 +1,30 @@
+// The account is built in one pass from offset 0 upwards:
+//   1. The offsets before the first segment are deleted, in tiered storage or missing (log_beginning.h).
+//   2. Each part of a segment in the tally becomes a readable, corrupt or present range.
+//   3. The gaps inside and between those parts are explained as they come (gap_explainer.h).
+//   4. If a checkpoint, an index or a producer snapshot names offsets after the last batch, the log has lost its end.
+// An offset keeps the first state that it gets, so overlapping segments are not counted twice.
+
 #include "core/offsets/make_account.h"
 
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
 #include "core/format/producer_snapshot.h"
+#include "core/offsets/account_builder.h"
+#include "core/offsets/compacted_gaps.h"
+#include "core/offsets/gap_explainer.h"
+#include "core/offsets/log_beginning.h"
 #include "core/offsets/partial_copy.h"
+#include "core/offsets/replica_facts.h"
+#include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
-#include "core/segment/misdirected.h"
-#include "core/segment/walk.h"
+#include "core/segment/misnamed.h"
 
 namespace core {
 
 namespace {
-
-/// A fault takes batches away in a few places. This many clean cuts are the work of the cleaner.
-constexpr std::uint64_t kGapsOfCleaner = 10;
-constexpr std::size_t kMostWitnesses = 100;
 
 bool isValidSnapshot(const PartitionDir& partition, const Witness& witness)
 {
@@ -25,519 +33,440 @@ bool isValidSnapshot(const PartitionDir& partition, const Witness& witness)
     return snapshot && snapshot.value().crcValid();
 }
 
+/// Offsets that no segment has, between two segments that are there.
+struct GapBetweenSegments {
+    OffsetSpan offsets = {};
+    std::size_t before = 0; // in PartitionDir::segments: the one in which a broker would look for the first offset
+    std::size_t after = 0;  // the one in which the log goes on
+    bool isFollowedByBatches = false; // otherwise only an empty active segment follows
+    TimestampMs nextBatchTime = kNoBatchTime;
+};
+
 class Accountant {
 public:
-    Accountant(const PartitionDir& partition, const OffsetTally& tally, const Circumstances& known,
+    Accountant(const PartitionDir& partition, const OffsetTally& tally, const GapCauses& causes,
                const RunContext& context)
         : partition_(partition)
         , tally_(tally)
-        , known_(known)
-        , context_(context)
+        , causes_(causes)
+        , explainer_(partition, tally, causes, context)
+        , account_(causes.uploadedTo)
     {
-        for (const Stretch& stretch : tally.stretches()) {
-            stretches_.push_back(&stretch);
-            gapCount_ += stretch.gapCount;
-            allRead_ = allRead_ && stretch.kind != Stretch::Kind::Unread;
-            cleanerSeen_ = cleanerSeen_ || stretch.thinned > 0;
+        for (const SegmentPart& part : tally.parts()) {
+            partsByOffset_.push_back(&part);
+            allSegmentsRead_ = allSegmentsRead_ && part.kind != SegmentPart::Kind::Unread;
         }
         // Only a segment with a wrong name is out of order.
-        std::ranges::stable_sort(stretches_, {}, [](const Stretch* each) { return each->offsets.from; });
+        std::ranges::stable_sort(partsByOffset_, {}, [](const SegmentPart* each) { return each->offsets.from; });
     }
 
     Account run() &&
     {
-        addBeginning();
-        for (const Stretch* const stretch : stretches_) {
-            if (stretch->offsets.size() > 0 && stretch->offsets.to > end()) {
-                explainUpTo(stretch->offsets.from, stretch);
-                addStretch(*stretch);
+        const Beginning beginning = findBeginning();
+        addBeginning(beginning);
+
+        for (const SegmentPart* const part : partsByOffset_) {
+            if (part->offsets.size() > 0 && part->offsets.to > end()) {
+                addGapUpTo(part->offsets.from, part);
+                addPart(*part);
             }
         }
-        if (!partition_.segments.empty() && !isMisnamed(partition_.segments.back()) &&
-            isPlausible(partition_.segments.back().base)) {
-            explainUpTo(partition_.segments.back().base, nullptr);
+
+        // An active segment without batches still shows by its name how far the log had reached.
+        if (!partition_.segments.empty()) {
+            const Segment& active = partition_.segments.back();
+            if (!hasWrongName(active) && isPlausibleEnd(active.base)) {
+                addGapUpTo(active.base, /*next=*/nullptr);
+            }
         }
-        addEnd();
-        return std::move(account_);
+        addLostEnd();
+
+        Account account = std::move(account_).take();
+        account.byRetention = wasDeletedByRetention(beginning);
+        return account;
     }
 
 private:
-    using Kind = Witness::Kind;
-    using Site = AccountRange::Site;
+    using Location = AccountRange::Location;
 
+    /// The first offset that has no state yet.
     Offset end() const { return account_.end(); }
-    bool isPlausible(Offset witness) const { return witness > end() && witness - end() < kMostMissingOffsets; }
 
-    /// Its batches begin below its name, or go on where those of a later segment end. The name is then no witness.
-    bool isMisnamed(const Segment& segment) const
+    /// Whether a witness that names this offset shows more than the account has so far, and is not itself corrupt.
+    bool isPlausibleEnd(Offset offset) const { return offset > end() && offset - end() < kMostMissingOffsets; }
+
+    std::size_t indexOf(const Segment& segment) const
     {
-        const std::vector<Stretch>& all = tally_.stretches();
-        const auto own = std::ranges::find(all, segment.base, &Stretch::segment);
-        if (own == all.end() || own->kind != Stretch::Kind::Intact) {
+        return static_cast<std::size_t>(std::distance(partition_.segments.data(), &segment));
+    }
+
+    /// The part that follows in the files, or null.
+    const SegmentPart* partAfter(const SegmentPart& part) const
+    {
+        return &part == &tally_.parts().back() ? nullptr : std::next(&part);
+    }
+
+    /// Whether the batches contradict the name of the segment. Such a name says nothing about offsets.
+    bool hasWrongName(const Segment& segment) const
+    {
+        const std::vector<SegmentPart>& parts = tally_.parts();
+        const auto first = std::ranges::find(parts, segment.base, &SegmentPart::segment);
+        if (first == parts.end() || first->kind != SegmentPart::Kind::Intact) {
             return false;
         }
-        return own->offsets.from < segment.base || std::any_of(own, all.end(), [&](const Stretch& later) {
-                   return later.segment > segment.base && later.offsets.to == own->offsets.from;
-               });
+        const auto continuesLaterSegment = [&] {
+            return std::any_of(first, parts.end(), [&](const SegmentPart& later) {
+                return later.segment > segment.base && later.offsets.to == first->offsets.from;
+            });
+        };
+        return isMisnamed(segment, {.firstOffset = first->offsets.from}, continuesLaterSegment);
     }
 
-    /// Takes the part of `range` that is not explained yet, which begins at end().
-    void add(AccountRange range)
-    {
-        range.offsets.from = end();
-        range.holes = std::clamp<std::int64_t>(range.holes, 0, range.offsets.size());
-        if (range.offsets.size() == 0) {
-            return;
-        }
-        if (range.state >= OffsetState::Corrupt) {
-            range.uploaded = known_.uploadedTo >= range.offsets.to;
-        }
-        AccountRange* const last = account_.ranges.empty() ? nullptr : &account_.ranges.back();
-        // The gaps of a compacted log are one count, also those between its segments.
-        if (last != nullptr && last->state == OffsetState::Readable && range.state == OffsetState::Compacted) {
-            range = {.offsets = range.offsets,
-                     .state = OffsetState::Readable,
-                     .inferred = range.inferred,
-                     .holes = range.offsets.size()};
-        }
-        if (last != nullptr && last->state == range.state && range.state < OffsetState::Tiered &&
-            !last->isUnexplained() && !range.isUnexplained()) {
-            last->offsets.to = range.offsets.to;
-            last->holes += range.holes;
-            last->inferred = last->inferred || range.inferred;
-            last->writtenBefore = range.writtenBefore ? range.writtenBefore : last->writtenBefore;
-            return;
-        }
-        account_.ranges.push_back(std::move(range));
-    }
+    // Step 1: the offsets before the first segment.
 
-    /// For a range between the last batch and one with this time.
-    void addWithTimes(AccountRange range, TimestampMs next)
-    {
-        if (next.value < 0 || lastTime_ <= next) {
-            range.writtenAfter = lastTime_.value >= 0 ? std::optional(lastTime_) : std::nullopt;
-            range.writtenBefore = next.value >= 0 ? std::optional(next) : std::nullopt;
-        }
-        add(std::move(range));
-    }
-
+    /// The beginning by the names of the segments. A file that sorts first only because of a wrong name is left out.
     Beginning beginningByNames() const
     {
-        const bool hasLowerBatches = !stretches_.empty() && stretches_.front() != tally_.stretches().data();
-        if (!hasLowerBatches || !isMisnamed(partition_.segments.front())) {
-            return beginningOf(partition_, known_);
+        const bool laterFileHasLowerOffsets =
+            !partsByOffset_.empty() && partsByOffset_.front() != &tally_.parts().front();
+        if (!laterFileHasLowerOffsets || !hasWrongName(partition_.segments.front())) {
+            return beginningOf(partition_, causes_);
         }
-        PartitionDir rest = partition_;
-        rest.segments.erase(rest.segments.begin());
-        return beginningOf(rest, known_);
+        PartitionDir withoutFirst = partition_;
+        withoutFirst.segments.erase(withoutFirst.segments.begin());
+        return beginningOf(withoutFirst, causes_);
     }
 
-    void addBeginning()
+    Beginning findBeginning() const
     {
         Beginning beginning = beginningByNames();
-        const std::vector<EpochEntry> epochs = checkpointedEpochs(partition_);
-        if (partition_.segments.empty() && !epochs.empty() &&
-            epochs.front().startOffset <= checkpointedEnd(partition_)) {
-            beginning.logStart = std::max(beginning.logStart, epochs.front().startOffset);
+
+        // If all segments are gone, the leader epochs still show how much retention had deleted before.
+        if (partition_.segments.empty()) {
+            const std::vector<EpochEntry> epochs = checkpointedEpochs(partition_);
+            if (!epochs.empty() && epochs.front().startOffset <= checkpointedEnd(partition_)) {
+                beginning.logStart = std::max(beginning.logStart, epochs.front().startOffset);
+            }
         }
-        // A segment with a wrong name has offsets below the first base offset.
-        if (!stretches_.empty() && stretches_.front()->offsets.from < partition_.segments.front().base) {
-            const Offset first = stretches_.front()->offsets.from;
-            beginning = {beginning.logStart == partition_.logStartCheckpoint ? beginning.logStart : first};
+
+        // Batches below the first base offset are in a segment whose name is too high. What was concluded from that
+        // name is void, and only a checkpointed log start offset still holds.
+        if (!partsByOffset_.empty() && partsByOffset_.front()->offsets.from < partition_.segments.front().base) {
+            const bool isCheckpointed = beginning.logStart == partition_.logStartCheckpoint;
+            return {.logStart = isCheckpointed ? beginning.logStart : partsByOffset_.front()->offsets.from};
         }
-        add({.offsets = {{}, beginning.logStart}, .state = OffsetState::Deleted, .site = Site::Beginning});
-        // A request can end anywhere, and one for all records also leaves an empty segment.
+        return beginning;
+    }
+
+    void addBeginning(const Beginning& beginning)
+    {
+        account_.append({.offsets = {Offset{0}, beginning.logStart},
+                         .state = OffsetState::Deleted,
+                         .location = Location::Beginning});
+
+        const TimestampMs firstBatchTime = partsByOffset_.empty() ? kNoBatchTime : partsByOffset_.front()->firstTime;
+        for (const AccountRange& range : beginning.ranges) {
+            const bool isGivenUp = range.state == OffsetState::Missing && causes_.givenUp.covers(range.offsets);
+            account_.appendGap(isGivenUp ? givenUpRange(range.offsets, Location::Beginning) : range, firstBatchTime);
+        }
+    }
+
+    bool wasDeletedByRetention(const Beginning& beginning) const
+    {
+        const bool expires = causes_.policy.deletes && partition_.dir != kClusterMetadataDir;
+
+        // Without the log dir's files and the leader epochs, these may just be a few copied segments.
+        const bool isWholeLog = partition_.root->known || !checkpointedEpochs(partition_).empty();
+        const bool epochsAgree = beginning.claimedStart.value_or(beginning.logStart) == beginning.logStart;
+
+        // Retention deletes whole segments. DeleteRecords can end anywhere, and leaves an empty segment if it deletes
+        // all records.
         const Segment* const first = partition_.segment(beginning.logStart);
-        const bool attested = partition_.root->known || !epochs.empty(); // or else it may be a few copied segments
-        const bool uncontested = attested && beginning.claimedStart.value_or(beginning.logStart) == beginning.logStart;
-        const bool expires = known_.policy.deletes && partition_.dir != kClusterMetadataDir;
-        account_.byRetention = expires && uncontested && first != nullptr && first->log.size > 0;
-        for (AccountRange& range : beginning.ranges) {
-            if (range.state == OffsetState::Missing && known_.givenUp.covers(range.offsets)) {
-                range = givenUp(range.offsets, Site::Beginning);
-            }
-            addWithTimes(std::move(range), stretches_.empty() ? TimestampMs{-1} : stretches_.front()->firstTime);
+        const bool startsWithWholeSegment = first != nullptr && first->log.size > 0;
+
+        return expires && isWholeLog && epochsAgree && startsWithWholeSegment;
+    }
+
+    // Step 2: the parts of the segments.
+
+    void addPart(const SegmentPart& part)
+    {
+        switch (part.kind) {
+        case SegmentPart::Kind::Unread:
+            account_.append({.offsets = part.offsets, .state = OffsetState::Present});
+            break;
+        case SegmentPart::Kind::Corrupt:
+            addCorruptPart(part);
+            break;
+        case SegmentPart::Kind::Intact:
+            addIntactPart(part);
+            break;
         }
     }
 
-    static AccountRange givenUp(OffsetSpan offsets, Site site)
+    void addCorruptPart(const SegmentPart& part)
     {
-        return {.offsets = offsets,
-                .state = OffsetState::GivenUp,
-                .site = site,
-                .witnesses = {{Kind::Journal, offsets.from}}};
-    }
-
-    void addStretch(const Stretch& stretch)
-    {
-        if (stretch.kind == Stretch::Kind::Unread) {
-            add({.offsets = stretch.offsets, .state = OffsetState::Present});
-        } else if (stretch.kind == Stretch::Kind::Corrupt) {
-            addCorrupt(stretch);
-        } else {
-            addIntact(stretch);
+        // Corrupt bytes at the end of a file stand for the offsets up to the next segment. But an index without a .log
+        // file among those offsets shows that a whole segment is missing too, so they end where that one began.
+        const std::vector<Witness>& orphans = explainer_.orphans();
+        const auto orphan = std::ranges::upper_bound(orphans, end(), {}, &Witness::offset);
+        const bool hasOrphanIndex =
+            orphan != orphans.end() && orphan->kind != Witness::Kind::Snapshot && orphan->offset < part.offsets.to;
+        const bool reachesNextSegment = partition_.segment(part.offsets.to) != nullptr;
+        if (hasOrphanIndex && reachesNextSegment) {
+            account_.appendGap({.offsets = {end(), orphan->offset}, .state = OffsetState::Corrupt}, kNoBatchTime);
+            return;
         }
+
+        const SegmentPart* const next = partAfter(part);
+        account_.appendGap({.offsets = {end(), part.offsets.to}, .state = OffsetState::Corrupt},
+                           next != nullptr ? next->firstTime : kNoBatchTime);
     }
 
-    void addCorrupt(const Stretch& stretch)
+    /// A listed gap gets a range of its own unless compaction explains it. All other gaps are only counted, as the
+    /// holes of the last readable range.
+    void addIntactPart(const SegmentPart& part)
     {
-        // A corrupt end reaches to the next segment, unless that one is missing too.
-        const auto lost = std::ranges::upper_bound(orphans(), end(), {}, &Witness::offset);
-        const bool hidesSegment = lost != orphans().end() && lost->kind != Kind::Snapshot &&
-                                  lost->offset < stretch.offsets.to && partition_.segment(stretch.offsets.to);
-        const bool isFollowed = &stretch != &tally_.stretches().back() && !hidesSegment;
-        addWithTimes(
-            {.offsets = {end(), hidesSegment ? lost->offset : stretch.offsets.to}, .state = OffsetState::Corrupt},
-            isFollowed ? (&stretch + 1)->firstTime : TimestampMs{-1});
-    }
+        std::int64_t countedOffsets = part.gapOffsets;
+        OffsetState countedState = OffsetState::Compacted;
+        bool compactionIsInferred = false;
 
-    void addIntact(const Stretch& stretch)
-    {
-        std::int64_t unlisted = stretch.gapOffsets;
-        OffsetState unlistedState = OffsetState::Compacted;
-        bool inferred = false;
-        for (const InnerGap& gap : stretch.gaps) {
-            if (gap.offsets.to <= end()) {
-                unlisted -= gap.offsets.size();
+        for (const InnerGap& gap : part.gaps) {
+            if (gap.offsets.to <= end()) { // it is deleted, or an overlapping segment has it
+                countedOffsets -= gap.offsets.size();
                 continue;
             }
-            AccountRange range = stretch.gapsHoldBytes
+            AccountRange range = part.gapsHoldBytes
                                      ? AccountRange{.offsets = gap.offsets, .state = OffsetState::Corrupt}
-                                     : explained(gap.offsets, Site::InSegment);
+                                     : explainer_.explain(gap.offsets, Location::InSegment);
             if (range.state == OffsetState::Compacted) {
-                inferred = inferred || range.inferred;
+                compactionIsInferred = compactionIsInferred || range.inferred;
                 continue;
             }
-            unlisted -= gap.offsets.size();
-            unlistedState = range.state >= OffsetState::Corrupt ? range.state : unlistedState;
-            add({.offsets = {end(), gap.offsets.from}, .state = OffsetState::Readable});
-            range.witnesses.push_back({Kind::NextBatch, gap.offsets.to});
-            lastTime_ = gap.before;
-            addWithTimes(std::move(range), gap.after);
-        }
-        add({.offsets = stretch.offsets,
-             .state = OffsetState::Readable,
-             .inferred = inferred,
-             .holes = (Offset{unlisted} + stretch.thinned).value,
-             .holeState = unlisted > 0 ? unlistedState : OffsetState::Compacted});
-        lastTime_ = stretch.lastTime;
-    }
 
-    /// The offsets from end() to `to`, which no segment has. `next` follows them, unless the log ends there.
-    void explainUpTo(Offset to, const Stretch* next)
-    {
-        const OffsetSpan gap{end(), to};
-        const Segment* const before = partition_.segmentOf(gap.from);
-        if (gap.size() == 0 || before == nullptr) {
-            add({.offsets = gap, .site = Site::Beginning});
-            return;
-        }
-        const Segment* const after = next != nullptr ? partition_.segment(next->segment) : &partition_.segments.back();
-        const TimestampMs time = next != nullptr ? next->firstTime : TimestampMs{-1};
-        if (awaitsSwap(gap)) {
-            add({.offsets = gap, .state = OffsetState::Present});
-            return;
-        }
-        if (known_.uploadedTo > gap.from) {
-            addWithTimes({.offsets = {gap.from, std::min(*known_.uploadedTo, to)},
-                          .state = OffsetState::Tiered,
-                          .site = Site::BetweenSegments,
-                          .uploaded = true},
-                         time);
-        }
-        AccountRange rest = explained({end(), to}, Site::BetweenSegments);
-        if (rest.state == OffsetState::Compacted) {
-            addLossesOfCompacted(*before, *after, next);
-        } else {
-            rest.witnesses.push_back(next != nullptr ? Witness{Kind::NextBatch, to} : Witness{Kind::SegmentName, to});
-        }
-        addWithTimes(std::move(rest), time);
-    }
-
-    /// The next start puts a .log.swap file in the place of the segments from its base offset on.
-    bool awaitsSwap(OffsetSpan gap)
-    {
-        const Segment* const before = partition_.segmentOf(gap.from + -1);
-        const Offset from = before != nullptr ? before->base : gap.from;
-        return std::ranges::any_of(swaps(), [&](Offset base) { return base >= from && base < gap.to; });
-    }
-
-    /// By what holds for any gap of this log.
-    AccountRange explained(OffsetSpan gap, Site site)
-    {
-        if (known_.givenUp.covers(gap)) {
-            return givenUp(gap, site);
-        }
-        AccountRange range{.offsets = gap, .site = site};
-        if (known_.compacted() == Tri::Yes || cleanerSeen_) {
-            range.state = OffsetState::Compacted;
-            return range;
-        }
-        // The cleaner takes the other files of a segment away with it.
-        for (auto orphan = std::ranges::lower_bound(orphans(), gap.from, {}, &Witness::offset);
-             site == Site::BetweenSegments && orphan != orphans().end() && orphan->offset < gap.to &&
-             range.witnesses.size() < kMostWitnesses;
-             ++orphan) {
-            range.witnesses.push_back(*orphan);
-        }
-        // But a clean shutdown also leaves snapshots at offsets where no segment starts.
-        const auto isIndex = [](const Witness& each) { return each.kind != Kind::Snapshot; };
-        const bool looksCleaned = gapCount_ >= kGapsOfCleaner && std::ranges::none_of(range.witnesses, isIndex);
-        if (looksCleaned && !againstCleaner(gap.from)) {
-            return {.offsets = gap, .state = OffsetState::Compacted, .site = site, .inferred = true};
-        }
-        if (!range.witnesses.empty()) {
-            return range;
-        }
-        if (const std::optional<Witness> against = againstCleaner(gap.from)) {
-            range.witnesses = {*against};
-            range.inferred = against->kind != Kind::CleanupPolicy && against->kind != Kind::NullKey;
-        } else {
-            range.unless = AccountRange::Unless::Compacted;
-        }
-        return range;
-    }
-
-    std::optional<Witness> againstCleaner(Offset gap)
-    {
-        if (known_.againstCleaner == Kind::CleanupPolicy) {
-            return Witness{Kind::CleanupPolicy};
-        }
-        if (!uncleaned_) {
-            uncleaned_ = uncleanedRecord(partition_, context_);
-        }
-        const std::optional<Witness> record = *uncleaned_ && (*uncleaned_)->offset < gap ? *uncleaned_ : std::nullopt;
-        if (known_.againstCleaner && !(record && record->kind == Kind::NullKey)) {
-            return Witness{*known_.againstCleaner};
-        }
-        return record;
-    }
-
-    /// The cleaner empties and joins segments, so a loss shows only in indexes, or in the part that was never cleaned.
-    void addLossesOfCompacted(const Segment& before, const Segment& after, const Stretch* next)
-    {
-        const OffsetSpan gap{end(), next != nullptr ? next->offsets.from : after.base};
-        const TimestampMs time = next != nullptr ? next->firstTime : TimestampMs{-1};
-        const Segment* const last =
-            &before > partition_.segments.data() && before.base == gap.from ? &before - 1 : &before;
-        for (const Segment* segment = &before; segment < &after; ++segment) {
-            if (std::optional<AccountRange> lost = indexedLoss(partition_, *segment, std::max(end(), segment->base))) {
-                add({.offsets = {end(), lost->offsets.from}, .state = OffsetState::Compacted});
-                addWithTimes(known_.givenUp.covers(lost->offsets) ? givenUp(lost->offsets, lost->site) : *lost, time);
+            countedOffsets -= gap.offsets.size();
+            if (isDamage(range.state)) { // the gaps that were too many to list are taken to be like this one
+                countedState = range.state;
             }
+            account_.append({.offsets = {end(), gap.offsets.from}, .state = OffsetState::Readable});
+            range.witnesses.push_back({Witness::Kind::NextBatch, gap.offsets.to});
+            account_.setLastBatchTime(gap.timeBefore);
+            account_.appendGap(std::move(range), gap.timeAfter);
         }
-        // A follower also copies the gaps of its leader, but hardly one that is exactly a segment, and no other.
-        const bool isOneSegment = &after - last <= 2 && gap.size() < INT32_MAX;
-        const bool isHead = &before == partition_.segments.data() && before.log.size == 0;
-        const bool isTrailing = next == nullptr && before.log.size == 0;
-        if (end() == gap.from && isUncleaned(gap.from) && (isHead ? hasCleanerFile() : isOneSegment && !isTrailing)) {
-            addWithTimes({.offsets = {gap.from, next != nullptr || isHead ? gap.to : *before.nextBase},
-                          .site = Site::BetweenSegments,
-                          .unless = allRead_ ? AccountRange::Unless::Nothing : AccountRange::Unless::Compacted,
-                          .inferred = allRead_,
-                          .witnesses = {{Kind::NotCleaned, partition_.cleanerPoint.value_or(Offset{})}}},
-                         time);
-        }
+
+        const Offset holes = Offset{countedOffsets} + part.removedFromBatches; // it wraps instead of overflowing
+        account_.append({.offsets = part.offsets,
+                         .state = OffsetState::Readable,
+                         .inferred = compactionIsInferred,
+                         .holes = holes.value,
+                         .holeState = countedOffsets > 0 ? countedState : OffsetState::Compacted});
+        account_.setLastBatchTime(part.lastTime);
     }
 
-    bool isUncleaned(Offset offset)
+    // Step 3: the gaps between the parts.
+
+    /// Adds the offsets from end() to `to`, which no segment has. `next` follows them. It is null if `to` is the name
+    /// of an active segment without batches.
+    void addGapUpTo(Offset to, const SegmentPart* next)
     {
-        const Offset cleanedTo = partition_.cleanerPoint.value_or(Offset{});
-        return partition_.root->known && known_.run != Circumstances::Run::Running && offset >= cleanedTo &&
-               tally_.marksEnd() <= cleanedTo && swaps().empty();
+        const OffsetSpan offsets{end(), to};
+        if (offsets.size() == 0) {
+            return;
+        }
+        const Segment* const before = partition_.segmentOf(offsets.from);
+        if (before == nullptr) {
+            account_.append({.offsets = offsets, .state = OffsetState::Missing, .location = Location::Beginning});
+            return;
+        }
+        if (explainer_.awaitsSwap(offsets)) {
+            account_.append({.offsets = offsets, .state = OffsetState::Present});
+            return;
+        }
+
+        const TimestampMs nextBatchTime = next != nullptr ? next->firstTime : kNoBatchTime;
+        if (causes_.uploadedTo && *causes_.uploadedTo > offsets.from) {
+            account_.appendGap({.offsets = {offsets.from, std::min(*causes_.uploadedTo, to)},
+                                .state = OffsetState::Tiered,
+                                .location = Location::BetweenSegments,
+                                .uploaded = true},
+                               nextBatchTime);
+        }
+
+        AccountRange rest = explainer_.explain({end(), to}, Location::BetweenSegments);
+        if (rest.state == OffsetState::Compacted) {
+            // The cleaner empties and joins segments, so a loss shows only in indexes, or where it has never been.
+            const Segment& after = next != nullptr ? *partition_.segment(next->segment) : partition_.segments.back();
+            const GapBetweenSegments gap{.offsets = rest.offsets,
+                                         .before = indexOf(*before),
+                                         .after = indexOf(after),
+                                         .isFollowedByBatches = next != nullptr,
+                                         .nextBatchTime = nextBatchTime};
+            addIndexedLosses(gap);
+            addUncleanedLoss(gap);
+        } else {
+            rest.witnesses.push_back({next != nullptr ? Witness::Kind::NextBatch : Witness::Kind::SegmentName, to});
+        }
+        account_.appendGap(std::move(rest), nextBatchTime);
     }
 
-    bool hasCleanerFile() const
+    /// Adds the parts of a gap in a compacted log for which indexes have entries.
+    void addIndexedLosses(const GapBetweenSegments& gap)
+    {
+        for (std::size_t i = gap.before; i < gap.after; ++i) {
+            const Segment& segment = partition_.segments[i];
+            const std::optional<AccountRange> lost = indexedLoss(partition_, segment, std::max(end(), segment.base));
+            if (!lost) {
+                continue;
+            }
+            account_.append({.offsets = {end(), lost->offsets.from}, .state = OffsetState::Compacted});
+            const bool isGivenUp = causes_.givenUp.covers(lost->offsets);
+            account_.appendGap(isGivenUp ? givenUpRange(lost->offsets, lost->location) : *lost, gap.nextBatchTime);
+        }
+    }
+
+    /// Adds a gap in a compacted log as missing if the cleaner has not reached it, and it has the shape of a lost file.
+    void addUncleanedLoss(const GapBetweenSegments& gap)
+    {
+        const bool indexesHaveShownLoss = end() != gap.offsets.from;
+        if (indexesHaveShownLoss || !explainer_.isAboveCleanerPoint(gap.offsets.from)) {
+            return;
+        }
+
+        // The cleaner keeps the first base offset, so an empty first segment is its usual work. Only a checkpoint file
+        // that is there and intact shows that it has not run.
+        const Segment& before = partition_.segments[gap.before];
+        const bool isInEmptyFirstSegment = gap.before == 0 && before.log.size == 0;
+        const bool isLoss = isInEmptyFirstSegment ? hasIntactCleanerCheckpoint() : looksLikeOneLostSegment(gap);
+        if (!isLoss) {
+            return;
+        }
+
+        // Without a later batch, the loss is only claimed up to the next segment. Segments that were not read can have
+        // marks of the cleaner that would refute it.
+        const Offset to = gap.isFollowedByBatches || isInEmptyFirstSegment ? gap.offsets.to : *before.nextBase;
+        account_.appendGap(
+            {.offsets = {gap.offsets.from, to},
+             .state = OffsetState::Missing,
+             .location = Location::BetweenSegments,
+             .unless = allSegmentsRead_ ? AccountRange::Unless::Nothing : AccountRange::Unless::Compacted,
+             .inferred = allSegmentsRead_,
+             .witnesses = {{Witness::Kind::NotCleaned, checkpointedCleanerPoint(partition_)}}},
+            gap.nextBatchTime);
+    }
+
+    /// A follower also copies the gaps of its leader, but hardly one that is exactly a segment, and no other.
+    bool looksLikeOneLostSegment(const GapBetweenSegments& gap) const
+    {
+        const Segment& before = partition_.segments[gap.before];
+        const bool beginsWithSegment = gap.before > 0 && before.base == gap.offsets.from;
+        const std::size_t lastWithBatches = beginsWithSegment ? gap.before - 1 : gap.before;
+        const bool hasAtMostOneFileBetween = gap.after <= lastWithBatches + 2;
+
+        const bool fitsOneSegment = gap.offsets.size() < INT32_MAX; // offsets in a segment are relative, with 32 bits
+        const bool hasOnlyEmptySegments = !gap.isFollowedByBatches && before.log.size == 0;
+        return hasAtMostOneFileBetween && fitsOneSegment && !hasOnlyEmptySegments;
+    }
+
+    bool hasIntactCleanerCheckpoint() const
     {
         const auto entry = partition_.directory->find(kCleanerPointFile);
         return entry && entry.value() && !partition_.root->cleanerPoints.fault;
     }
 
-    void addEnd()
+    // Step 4: the offsets after the last batch.
+
+    /// The offsets from end() on that other files name, as a missing range with those files as its witnesses.
+    AccountRange witnessedEnd() const
     {
-        // A running broker may be truncating there.
-        AccountRange range{
-            .offsets = {end(), end()}, .site = Site::End, .inferred = known_.run == Circumstances::Run::Running};
-        std::vector<Witness> witnesses = endWitnessesOf(partition_);
+        AccountRange range{.offsets = {end(), end()}, .state = OffsetState::Missing, .location = Location::End};
+        range.inferred = causes_.brokerStop == BrokerStop::StillRunning; // the broker may be truncating there
+
+        // The .log file of the last segment is gone, and its time index is left.
         if (const NamedFile* const index = indexOfLostSegment(partition_, end(), Offset{INT64_MAX})) {
-            const Result<FileContent> file = openFile(partition_, index->entry.name);
-            const TimeIndexView view = file ? TimeIndexView(file.value(), *index->name.base) : TimeIndexView();
-            const Offset reached = view.entries() > 0 ? view.at(view.entries() - 1).offset + 1 : end();
-            range.offsets.to = isPlausible(reached) ? reached : end();
-            range.witnesses.push_back({Kind::TimeIndex, *index->name.base});
+            const std::optional<Offset> newest = lastTimeIndexOffset(partition_, index->entry.name, *index->name.base);
+            if (newest && isPlausibleEnd(*newest + 1)) {
+                range.offsets.to = *newest + 1;
+            }
+            range.witnesses.push_back({Witness::Kind::TimeIndex, *index->name.base});
         }
+
+        // The .log file of the active segment is shorter than its indexes say.
         if (const std::optional<Offset> indexed = endOfCutLog(partition_, end())) {
             range.offsets.to = std::max(range.offsets.to, *indexed);
-            range.witnesses.push_back({Kind::CutSegment, partition_.segments.back().base});
+            range.witnesses.push_back({Witness::Kind::CutSegment, partition_.segments.back().base});
             range.inferred = true;
         }
-        for (const Witness& witness : witnesses) {
-            if (isPlausible(witness.offset) && range.witnesses.size() < kMostWitnesses &&
-                (witness.kind != Kind::Snapshot || isValidSnapshot(partition_, witness))) {
+
+        for (const Witness& witness : endWitnessesOf(partition_)) {
+            if (!isPlausibleEnd(witness.offset) || range.witnesses.size() >= kMostWitnesses) {
+                continue;
+            }
+            if (witness.kind != Witness::Kind::Snapshot || isValidSnapshot(partition_, witness)) {
                 range.offsets.to = std::max(range.offsets.to, witness.offset);
                 range.witnesses.push_back(witness);
             }
         }
-        range.offsets.to = std::max(range.offsets.to, journaledEnd());
-        if (known_.notSent) {
-            range.state = OffsetState::NotSent;
-        } else if (tally_.endsInCorruption()) {
-            range.state = OffsetState::Corrupt;
-        } else if (known_.givenUp.fresh && known_.givenUp.covers(range.offsets)) {
-            range = givenUp(range.offsets, Site::End); // new records will take these offsets again
-        } else if (awaitsSwap(range.offsets)) {
-            range.state = OffsetState::Present;
-        }
-        addWithTimes(std::move(range), TimestampMs{-1});
+        return range;
     }
 
     /// Without a recovery point, only the indexes show that a log has lost its end. Once a change has replaced them,
     /// its journal does, until the broker runs and gives these offsets to new records.
     Offset journaledEnd() const
     {
-        if (partition_.recoveryPoint || !known_.givenUp.fresh) {
+        if (partition_.recoveryPoint || !causes_.givenUp.fresh) {
             return end();
         }
-        const OffsetSet behindEnd = known_.givenUp.offsets.from(end());
+        const OffsetSet behindEnd = causes_.givenUp.offsets.from(end());
         return !behindEnd.empty() && behindEnd.first() == end() ? behindEnd.spans().front().to : end();
     }
 
-    const std::vector<Witness>& orphans()
+    void addLostEnd()
     {
-        if (!orphans_) {
-            orphans_ = orphansOf(partition_);
-        }
-        return *orphans_;
-    }
+        AccountRange range = witnessedEnd();
+        range.offsets.to = std::max(range.offsets.to, journaledEnd());
 
-    const std::vector<Offset>& swaps()
-    {
-        if (!swaps_) {
-            swaps_.emplace();
-            for (const NamedFile& file : partition_.files) {
-                if (file.name.kind == FileKind::Log && file.name.state == FileState::Swap && file.name.base) {
-                    swaps_->push_back(*file.name.base);
-                }
-            }
+        if (causes_.notSent) {
+            range.state = OffsetState::NotSent;
+        } else if (tally_.endsInCorruption()) {
+            range.state = OffsetState::Corrupt;
+        } else if (causes_.givenUp.fresh && causes_.givenUp.covers(range.offsets)) {
+            // Only until the broker runs, because new records then take these offsets again.
+            range = givenUpRange(range.offsets, Location::End);
+        } else if (explainer_.awaitsSwap(range.offsets)) {
+            range.state = OffsetState::Present;
         }
-        return *swaps_;
+        account_.appendGap(std::move(range), kNoBatchTime);
     }
 
     const PartitionDir& partition_;
     const OffsetTally& tally_;
-    const Circumstances& known_;
-    const RunContext& context_;
-    std::vector<const Stretch*> stretches_;
-    std::uint64_t gapCount_ = 0;
-    bool cleanerSeen_ = false;
-    bool allRead_ = true; // otherwise marks of the cleaner can have been missed
-    TimestampMs lastTime_ = {-1};
-    // These are only looked for once there is a gap.
-    std::optional<std::vector<Witness>> orphans_;
-    std::optional<std::vector<Offset>> swaps_;
-    std::optional<std::optional<Witness>> uncleaned_;
-    Account account_;
+    const GapCauses& causes_;
+    std::vector<const SegmentPart*> partsByOffset_;
+    bool allSegmentsRead_ = true;
+    GapExplainer explainer_;
+    AccountBuilder account_;
 };
-
-/// Takes the batches in `foreign` for corrupt bytes. Returns the misdirected batches that it has seen.
-std::vector<MisdirectedBatches> tallyWithout(const std::vector<MisdirectedBatches>& foreign, OffsetTally& tally,
-                                             const PartitionDir& partition, const Segment& segment,
-                                             const RunContext& context)
-{
-    tally.startSegment(segment);
-    MisdirectedFinder misdirected(partition, segment.isActive() ? checkpointedEnd(partition) : Offset{}, context);
-    Offset reached = segment.base;
-    std::uint64_t pos = 0;
-    const auto belongsHere = [&](const BatchHeader& header) {
-        const auto holdsIt = [&header](const MisdirectedBatches& each) {
-            return each.pos < header.end() && header.end() <= each.end;
-        };
-        const bool inOrder = header.baseOffset >= reached && header.lastOffset >= header.baseOffset;
-        return inOrder && header.lastOffset < segment.nextBase.value_or(reached + kMostMissingOffsets) &&
-               std::ranges::none_of(foreign, holdsIt);
-    };
-    const Status walked = walkPartition(
-        partition, std::span(&segment, 1), context.withoutProgress(),
-        [&](const Segment&, const WalkBlock& block) {
-            misdirected.take(block);
-            for (const WalkedBatch& batch : block.batches) {
-                const BatchHeader& header = batch.header;
-                const bool wraps = header.isLegacy() && header.codec() != CodecId::None;
-                if (!batch.crcValid() || !belongsHere(header)) {
-                    continue;
-                }
-                if (std::exchange(pos, header.end()) != static_cast<std::uint64_t>(header.pos.value)) {
-                    tally.addCorruptBytes();
-                }
-                tally.addBatch(header, wraps ? std::nullopt : std::optional(header.baseOffset), header.maxTimestamp);
-                reached = header.nextOffset();
-            }
-            return true;
-        },
-        [](const Segment&, const Result<WalkSummary>& summary) { return static_cast<bool>(summary); });
-    if (!walked || (pos == 0 && !openFile(partition, segment.log.name))) {
-        tally.addUnread(segment, segment.nextBase.value_or(reached));
-        return {};
-    }
-    if (pos < segment.log.size) {
-        tally.addCorruptBytes();
-    }
-    tally.endSegment();
-    return misdirected.endSegment(segment);
-}
 
 } // namespace
 
-void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segment& segment, const RunContext& context)
-{
-    // Misdirected batches show only at the end of the segment, when their offsets have displaced the log's own.
-    if (const auto foreign = tallyWithout({}, tally, partition, segment, context); !foreign.empty()) {
-        tally.dropSegment();
-        tallyWithout(foreign, tally, partition, segment, context);
-    }
-}
-
-Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const Circumstances& known,
+Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const GapCauses& causes,
                   const RunContext& context)
 {
-    Account account = Accountant(partition, tally, known, context).run();
-    const bool gapless = known.compacted() != Tri::Yes && account.count(OffsetState::Compacted) == 0;
-    account.onlyRecords = gapless && !tally.hasTransactions() && account.count(OffsetState::Readable) > 0;
+    Account account = Accountant(partition, tally, causes, context).run();
+
+    // Lost offsets can be called records if the readable ones show neither compaction nor transaction markers.
+    const bool isCompacted = causes.compacted() == Tristate::Yes || account.count(OffsetState::Compacted) != 0;
+    account.onlyRecords = !isCompacted && !tally.hasTransactions() && account.count(OffsetState::Readable) > 0;
     return account;
 }
 
-OffsetTally tallyOfNames(const PartitionDir& partition)
-{
-    OffsetTally tally;
-    for (const Segment& segment : partition.segments) {
-        if (segment.log.size > 0) {
-            tally.addUnread(segment, segment.nextBase ? *segment.nextBase
-                                                      : glanceLogEnd(partition).value_or(checkpointedEnd(partition)));
-        }
-    }
-    return tally;
-}
-
-Account glanceAccount(const PartitionDir& partition, const Circumstances& known, const RunContext& context,
+Account glanceAccount(const PartitionDir& partition, const GapCauses& causes, const RunContext& context,
                       std::optional<Offset> wanted)
 {
-    if (!known.unsent.empty()) {
-        return accountOfPartialCopy(partition, known, wanted.has_value(), context);
+    if (!causes.unsent.empty()) {
+        return accountOfPartialCopy(partition, causes, /*readsSentSegments=*/wanted.has_value(), context);
     }
-    OffsetTally tally;
-    const Segment* const read = wanted ? partition.segmentOf(*wanted) : nullptr;
-    for (const Segment& segment : partition.segments) {
-        if (&segment == read) {
-            tallyBatches(tally, partition, segment, context);
-        } else if (segment.log.size > 0) {
-            // Batches that do not lead to the end of the file may be followed by others.
-            const Offset most = segment.nextBase ? *segment.nextBase : checkpointedEnd(partition);
-            const std::optional<Offset> end = glanceSegmentEnd(partition, segment);
-            const bool fits = end > segment.base && (!segment.nextBase || end <= most);
-            tally.addUnread(segment, fits ? *end : std::max(most, segment.base + 1));
-        }
-    }
-    return accountOf(partition, tally, known, context);
+    return accountOf(partition, tallyOfSegmentEnds(partition, wanted, context), causes, context);
 }
 
 } // namespace core

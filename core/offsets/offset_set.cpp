@@ -6,10 +6,12 @@ namespace core {
 
 OffsetSet::OffsetSet(std::vector<OffsetSpan> spans)
 {
-    std::erase_if(spans, [](const OffsetSpan& span) { return span.to <= span.from; });
+    std::erase_if(spans, [](const OffsetSpan& span) { return span.empty(); });
     std::ranges::sort(spans, {}, &OffsetSpan::from);
+
     for (const OffsetSpan& span : spans) {
-        if (!spans_.empty() && span.from <= spans_.back().to) {
+        const bool touchesPrevious = !spans_.empty() && span.from <= spans_.back().to;
+        if (touchesPrevious) {
             spans_.back().to = std::max(spans_.back().to, span.to);
         } else {
             spans_.push_back(span);
@@ -19,7 +21,7 @@ OffsetSet::OffsetSet(std::vector<OffsetSpan> spans)
 
 std::int64_t OffsetSet::size() const
 {
-    Offset sum; // hostile offsets wrap instead of overflowing
+    Offset sum; // corrupt files can name any offsets, and an Offset wraps instead of overflowing
     for (const OffsetSpan& span : spans_) {
         sum = sum + span.size();
     }
@@ -45,6 +47,8 @@ OffsetSet operator|(const OffsetSet& a, const OffsetSet& b)
 
 OffsetSet operator-(const OffsetSet& a, const OffsetSet& b)
 {
+    // Each span of `b` that overlaps one of `a` leaves the piece before it. Pieces can be empty; the constructor drops
+    // those.
     std::vector<OffsetSpan> rest;
     for (OffsetSpan span : a.spans_) {
         for (auto cut = std::ranges::upper_bound(b.spans_, span.from, {}, &OffsetSpan::to);

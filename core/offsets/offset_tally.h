@@ -1,5 +1,7 @@
 #pragma once
 // Where the batches of a replica are, and where bytes hold none: what was seen, before anything is explained.
+// Whoever reads a log reports each segment to an OffsetTally, which condenses it to a few parts. An undamaged segment
+// is one intact part, and each corrupt place adds a corrupt part and a new intact one. make_account.h explains them.
 
 #include <optional>
 #include <vector>
@@ -10,68 +12,80 @@
 
 namespace core {
 
-/// Offsets without a batch between two that are adjacent in their file.
+/// Stands for a time that no batch gives, as Kafka's NO_TIMESTAMP does.
+inline constexpr TimestampMs kNoBatchTime = {-1};
+
+/// Offsets without a batch between two batches that are adjacent in their file.
 struct InnerGap {
     OffsetSpan offsets = {};
-    std::uint64_t pos = 0; // of the batch behind it
-    std::uint64_t bytes = 0;
-    TimestampMs before = {-1};
-    TimestampMs after = {-1};
+    std::uint64_t pos = 0;   // of the batch behind the gap
+    std::uint64_t bytes = 0; // the size of that batch
+    TimestampMs timeBefore = kNoBatchTime;
+    TimestampMs timeAfter = kNoBatchTime;
 };
 
-/// A part of one segment.
-struct Stretch {
+/// Consecutive bytes of one segment that are all intact, all corrupt or all unread, with the offsets they stand for.
+struct SegmentPart {
     enum class Kind : std::uint8_t { Intact, Corrupt, Unread };
     Kind kind = Kind::Intact;
-    Offset segment = {};
+    Offset segment = {}; // its base offset
     OffsetSpan offsets = {};
+
+    // Only of an intact part:
     std::uint64_t pos = 0;
-    TimestampMs firstTime = {-1};
-    TimestampMs lastTime = {-1};
-    std::int64_t thinned = 0;        // offsets that the cleaner has removed from its batches
-    std::vector<InnerGap> gaps = {}; // the first ones
-    std::uint64_t gapCount = 0;
-    std::int64_t gapOffsets = 0;
-    bool gapsHoldBytes = false; // there were too many corrupt places to list, so some count as gaps
+    TimestampMs firstTime = kNoBatchTime;
+    TimestampMs lastTime = kNoBatchTime;
+    std::int64_t removedFromBatches = 0; // offsets that the cleaner has removed from inside its batches
+    std::vector<InnerGap> gaps = {};     // only the first ones
+    std::uint64_t gapCount = 0;          // of all gaps, listed or not
+    std::int64_t gapOffsets = 0;         // likewise
+    bool gapsHoldBytes = false;          // there were too many corrupt places to list, so some count as gaps
 };
 
-/// Hears of the segments in order. Its size is bounded by their number.
+/// Takes the segments of a log in order. Its size is bounded by their number.
 class OffsetTally {
 public:
+    // A segment that is read is reported by startSegment(), its contents in file order, and endSegment().
     void startSegment(const Segment& segment);
-    /// A valid batch, or a run of them without a gap. `first` is unknown for a compressed message that was not read.
+    /// Adds a valid batch, or a run of them without a gap. `first` is its first offset, which is unknown for a
+    /// compressed message of format 0 or 1 that was not unpacked.
     void addBatch(const BatchHeader& header, std::optional<Offset> first, TimestampMs firstTime);
-    /// `claimed` are the offsets that a header among these bytes names.
+    /// Adds bytes that hold no valid batch. `claimed` are the offsets that a header among them names.
     void addCorruptBytes(OffsetSpan claimed = {});
     void endSegment();
     /// Forgets the batches of the segment that was started last, so that it can be tallied again.
     void dropSegment();
-    /// Instead of the above: valid batches of a segment that were read before.
+
+    /// Adds valid batches that were read earlier, instead of the calls above.
     void addIntact(Offset segment, OffsetSpan offsets);
-    /// Instead of the above, or of their rest after a read error. Its batches end before `end`.
+    /// Adds a segment that is not read, or could not be read to its end. Its batches end before `end`.
     void addUnread(const Segment& segment, Offset end);
 
-    const std::vector<Stretch>& stretches() const { return stretches_; }
-    /// After the last batch that looks as if the cleaner had touched it.
-    Offset marksEnd() const { return marksEnd_; }
+    /// The parts are in the order of the files.
+    const std::vector<SegmentPart>& parts() const { return parts_; }
+    /// The offset after the last batch that looks as if the cleaner had touched it.
+    Offset cleanerMarksEnd() const { return cleanerMarksEnd_; }
     bool hasTransactions() const { return hasTransactions_; }
-    /// The log ends in bytes that hold no valid batch.
+    /// Whether the log ends in bytes that hold no valid batch.
     bool endsInCorruption() const { return endsInCorruption_; }
 
 private:
-    Stretch* intactStretch();
-    void addGap(Stretch& stretch, const BatchHeader& header, OffsetSpan offsets, TimestampMs after);
+    bool leapsOverNextSegment(Offset from) const;
+    void startIntactPart(Offset from, std::uint64_t pos, TimestampMs firstTime, bool followsCorruptBytes);
+    void addGap(SegmentPart& part, const BatchHeader& header, OffsetSpan offsets, TimestampMs timeAfter);
 
-    std::vector<Stretch> stretches_;
-    Offset segment_;
-    std::optional<Offset> nextBase_;
-    Offset reached_;                  // the end of the last stretch of this segment, or else its base offset
-    std::optional<Offset> corruptTo_; // there are corrupt bytes since then, which claim the offsets up to here
-    std::size_t inSegment_ = 0;       // stretches
+    std::vector<SegmentPart> parts_;
     std::size_t listedGaps_ = 0;
-    Offset marksEnd_;
+    Offset cleanerMarksEnd_;
     bool hasTransactions_ = false;
     bool endsInCorruption_ = false;
+
+    // Of the current segment:
+    Offset segment_;
+    std::optional<Offset> nextBase_;
+    Offset reached_;                  // the end of its last part, or else its base offset
+    std::optional<Offset> corruptTo_; // there are corrupt bytes since then, which claim the offsets up to here
+    std::size_t intactParts_ = 0;
 };
 
 } // namespace core

@@ -1,3 +1,8 @@
+// The account of a partial copy is made in three steps:
+//   1. The segments that only the file list shows are added to the partition, as if they were there but unread.
+//   2. The usual account is made of that whole partition, so that it finds what the broker lacks too.
+//   3. The offsets of the added segments change from "present" to "not sent".
+
 #include "core/offsets/partial_copy.h"
 
 #include <algorithm>
@@ -5,6 +10,7 @@
 #include "core/base/kafka_names.h"
 #include "core/case/listed_files.h"
 #include "core/offsets/make_account.h"
+#include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
 
 namespace core {
@@ -13,9 +19,10 @@ namespace {
 
 constexpr std::uint64_t kUnknownLogSize = INT32_MAX; // the most that a segment can have
 
+/// A segment whose .log file is only on the broker, with those of its other files that the copy has.
 Segment listedSegment(const PartitionDir& partition, Offset base, std::optional<std::uint64_t> size)
 {
-    const auto sent = [&](std::string_view suffix) {
+    const auto sentFile = [&](std::string_view suffix) {
         const std::string name = segmentFileName(base, suffix);
         const auto file = std::ranges::lower_bound(
             partition.files, name, {}, [](const NamedFile& each) -> const std::string& { return each.entry.name; });
@@ -23,56 +30,112 @@ Segment listedSegment(const PartitionDir& partition, Offset base, std::optional<
     };
     return {.base = base,
             .log = {.name = segmentFileName(base, ".log"), .size = size.value_or(kUnknownLogSize)},
-            .index = sent(".index"),
-            .timeIndex = sent(".timeindex"),
-            .txnIndex = sent(".txnindex"),
-            .snapshot = sent(".snapshot")};
+            .index = sentFile(".index"),
+            .timeIndex = sentFile(".timeindex"),
+            .txnIndex = sentFile(".txnindex"),
+            .snapshot = sentFile(".snapshot")};
+}
+
+/// The indexes without a .log file. Snapshots are left out, because a clean shutdown leaves one where no segment
+/// starts.
+std::vector<Witness> orphanIndexesOf(const PartitionDir& partition)
+{
+    std::vector<Witness> orphans = orphansOf(partition);
+    std::erase_if(orphans, [](const Witness& each) { return each.kind == Witness::Kind::Snapshot; });
+    return orphans;
+}
+
+/// Where a lost segment begins that follows `segment` before the offset `limit`. `lostIndexes` are the indexes whose
+/// .log file the broker lacks too.
+std::optional<Offset> lostSegmentAfter(const PartitionDir& whole, const Segment& segment, Offset limit,
+                                       const std::vector<Witness>& lostIndexes)
+{
+    const auto next = std::ranges::upper_bound(lostIndexes, segment.base, {}, &Witness::offset);
+    if (next == lostIndexes.end() || next->offset >= limit) {
+        return std::nullopt;
+    }
+    // If the segment's own indexes reach further, it has those offsets itself.
+    return indexedEnd(whole, segment) <= next->offset ? std::optional(next->offset) : std::nullopt;
+}
+
+void markAsNotSent(Account& account, const OffsetSet& unsent)
+{
+    for (const OffsetSpan span : unsent.spans()) {
+        for (AccountRange* const range : account.cutOut({span.from, std::min(span.to, account.end())})) {
+            if (range->state == OffsetState::Present) {
+                range->state = OffsetState::NotSent;
+            }
+        }
+    }
+}
+
+/// A renamed .log file may have the offsets that seem to be missing, and without its batches nobody can tell. The sign
+/// of such a file is a name that lies among the indexed offsets of the segment before it.
+void withdrawLossesIfRenamed(Account& account, const PartitionDir& whole)
+{
+    const auto overlapsNext = [&whole](const Segment& each) {
+        return each.nextBase && indexedEnd(whole, each) > *each.nextBase;
+    };
+    if (account.count(OffsetState::Missing) <= 0 || std::ranges::none_of(whole.segments, overlapsNext)) {
+        return;
+    }
+    for (AccountRange& range : account.ranges) {
+        if (range.state == OffsetState::Missing) {
+            range.state = OffsetState::NotSent;
+        }
+    }
 }
 
 } // namespace
 
-std::vector<Segment> unsentSegments(const Case& subject, std::size_t logDir, const PartitionDir& partition)
+std::vector<Segment> unsentSegments(const Case& openedCase, std::size_t logDir, const PartitionDir& partition)
 {
-    const PartitionOnBroker* const listed = listedPartition(subject, logDir, partition.dir);
+    const PartitionOnBroker* const listed = listedPartition(openedCase, logDir, partition.dir);
     if (listed == nullptr || partition.dir == kClusterMetadataDir) {
         return {};
     }
-    std::map<Offset, std::optional<std::uint64_t>> logs = listed->logs;
-    // The broker can have appended to a file or rolled it since, so only a shorter one is incomplete.
-    std::erase_if(logs, [&partition](const auto& each) {
-        const Segment* const sent = partition.segment(each.first);
-        return sent != nullptr && sent->log.size >= each.second.value_or(0);
-    });
-    // A list that lacks files of the copy is older or cut off, and proves the absence of nothing.
-    const bool complete =
-        !listed->hasOddLogs && listed->otherFiles + partition.segments.size() >= partition.files.size();
-    if (!complete && (!logs.empty() || partition.segments.empty())) {
-        for (const Witness& orphan : orphansOf(partition)) {
-            if (orphan.kind != Witness::Kind::Snapshot) {
-                logs.try_emplace(orphan.offset);
-            }
+
+    // The broker can have appended to a file or rolled it since the list was made, so only a shorter one is incomplete.
+    std::map<Offset, std::optional<std::uint64_t>> unsentSizes;
+    for (const auto& [base, listedSize] : listed->logs) {
+        const Segment* const sent = partition.segment(base);
+        if (sent == nullptr || sent->log.size < listedSize.value_or(0)) {
+            unsentSizes.emplace(base, listedSize);
         }
     }
+
+    // A list that lacks files of the copy is older or cut off, and proves the absence of nothing. If the copy leaves
+    // out .log files at all, each index is then taken to have one on the broker.
+    const bool listIsComplete =
+        !listed->hasOddLogs && listed->otherFiles + partition.segments.size() >= partition.files.size();
+    const bool leavesOutLogs = !unsentSizes.empty() || partition.segments.empty();
+    if (!listIsComplete && leavesOutLogs) {
+        for (const Witness& index : orphanIndexesOf(partition)) {
+            unsentSizes.try_emplace(index.offset);
+        }
+    }
+
     std::vector<Segment> unsent;
-    unsent.reserve(logs.size());
-    for (const auto& [base, size] : logs) {
+    unsent.reserve(unsentSizes.size());
+    for (const auto& [base, size] : unsentSizes) {
         unsent.push_back(listedSegment(partition, base, size));
     }
     return unsent;
 }
 
-bool lacksSegments(const Case& subject, std::size_t logDir, const std::string& dir)
+bool lacksSegments(const Case& openedCase, std::size_t logDir, const std::string& dir)
 {
-    if (listedPartition(subject, logDir, dir) == nullptr) {
+    if (listedPartition(openedCase, logDir, dir) == nullptr) {
         return false;
     }
     const Result<PartitionDir> partition =
-        glancePartition(subject.logDirs()[logDir].directory, dir, std::make_shared<const RootState>());
-    return partition && !unsentSegments(subject, logDir, partition.value()).empty();
+        glancePartition(openedCase.logDirs()[logDir].directory, dir, std::make_shared<const RootState>());
+    return partition && !unsentSegments(openedCase, logDir, partition.value()).empty();
 }
 
 PartitionDir withUnsent(PartitionDir partition, const std::vector<Segment>& unsent)
 {
+    // A file that was sent in part is in both lists, and the union takes it from the first.
     std::vector<Segment> all;
     std::ranges::set_union(unsent, partition.segments, std::back_inserter(all), {}, &Segment::base, &Segment::base);
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -82,51 +145,45 @@ PartitionDir withUnsent(PartitionDir partition, const std::vector<Segment>& unse
     return partition;
 }
 
-Account accountOfPartialCopy(const PartitionDir& partition, Circumstances known, bool reads, const RunContext& context)
+Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bool readsSentSegments,
+                             const RunContext& context)
 {
-    const PartitionDir whole = withUnsent(partition, known.unsent);
-    std::vector<Witness> lost = orphansOf(whole);
-    // The cleaner joins segments, and a crash can leave their indexes behind.
-    std::erase_if(lost, [&known](const Witness& each) {
-        return each.kind == Witness::Kind::Snapshot || known.compacted() == Tri::Yes;
-    });
+    const PartitionDir whole = withUnsent(partition, causes.unsent);
+    // The cleaner joins segments, and a crash can leave their indexes behind. So these prove no loss in a compacted
+    // log.
+    const std::vector<Witness> lostIndexes =
+        causes.compacted() == Tristate::Yes ? std::vector<Witness>() : orphanIndexesOf(whole);
+
     OffsetTally tally;
     std::vector<OffsetSpan> unsent;
     for (const Segment& segment : whole.segments) {
-        const bool sent = !std::ranges::binary_search(known.unsent, segment.base, {}, &Segment::base);
-        if (sent && reads) {
+        const bool sent = !std::ranges::binary_search(causes.unsent, segment.base, {}, &Segment::base);
+        if (sent && readsSentSegments) {
             tallyBatches(tally, whole, segment, context);
             continue;
         }
-        Offset end = segment.nextBase.value_or(std::max(checkpointedEnd(whole), segment.base + 1));
-        const auto next = std::ranges::upper_bound(lost, segment.base, {}, &Witness::offset);
-        const bool endsEarly = next != lost.end() && next->offset < end && indexedEnd(whole, segment) <= next->offset;
-        end = endsEarly ? next->offset : end;
+
+        // A segment that is not read is taken to have all offsets up to the next one, even if that one is lost.
+        const Offset limit = segment.nextBase.value_or(std::max(checkpointedEnd(whole), segment.base + 1));
+        const std::optional<Offset> lostSegment = lostSegmentAfter(whole, segment, limit, lostIndexes);
+        const Offset end = lostSegment.value_or(limit);
         if (segment.log.size > 0) {
             tally.addUnread(segment, end);
         }
         if (!sent) {
             unsent.push_back({segment.base, end});
         }
-        // Unless the broker has stopped, it has written on since the list was made.
-        known.notSent = !sent && segment.isActive() && !endsEarly &&
-                        (segment.log.size > 0 || known.run != Circumstances::Run::Closed);
+
+        // An unsent active segment has the end of the log. Even if the list shows it empty, a broker that has not
+        // stopped has written on since.
+        const bool hasEndOfLog = segment.isActive() && !lostSegment;
+        const bool mayHaveBatches = segment.log.size > 0 || causes.brokerStop != BrokerStop::Clean;
+        causes.notSent = !sent && hasEndOfLog && mayHaveBatches;
     }
-    Account account = accountOf(whole, tally, known, context);
-    for (const OffsetSet all(std::move(unsent)); const OffsetSpan span : all.spans()) {
-        for (AccountRange* const range : account.cutOut({span.from, std::min(span.to, account.end())})) {
-            range->state = range->state == OffsetState::Present ? OffsetState::NotSent : range->state;
-        }
-    }
-    // A renamed file may have the offsets that seem to be missing. Its name lies within the range of another segment.
-    const auto overlapsNext = [&whole](const Segment& each) {
-        return each.nextBase && indexedEnd(whole, each) > *each.nextBase;
-    };
-    if (account.count(OffsetState::Missing) > 0 && std::ranges::any_of(whole.segments, overlapsNext)) {
-        for (AccountRange& range : account.ranges) {
-            range.state = range.state == OffsetState::Missing ? OffsetState::NotSent : range.state;
-        }
-    }
+
+    Account account = accountOf(whole, tally, causes, context);
+    markAsNotSent(account, OffsetSet(std::move(unsent)));
+    withdrawLossesIfRenamed(account, whole);
     return account;
 }
 

@@ -1,19 +1,23 @@
 #pragma once
-// A copy of a partition without some or all of its .log files. The broker's file list shows which of them exist there.
+// A copy of a partition without some or all of its .log files, as people send it when the segments are too large. A
+// list of the broker's files (core/case/file_list.h) shows which of them exist there. Such a segment is "not sent",
+// which is no loss, whereas one that the list lacks too is missing.
 
-#include "core/offsets/circumstances.h"
+#include "core/offsets/gap_causes.h"
 
 namespace core {
 
-/// The segments that the broker has and the copy lacks, or has only in part.
-std::vector<Segment> unsentSegments(const Case& subject, std::size_t logDir, const PartitionDir& partition);
-/// Whether there are any.
-bool lacksSegments(const Case& subject, std::size_t logDir, const std::string& dir);
+/// The segments that the broker has and the copy lacks, or has only in part. Empty without a file list.
+std::vector<Segment> unsentSegments(const Case& openedCase, std::size_t logDir, const PartitionDir& partition);
+/// Whether the partition dir `dir` has any such segment.
+bool lacksSegments(const Case& openedCase, std::size_t logDir, const std::string& dir);
 
 /// The partition as the broker has it. The .log files of `unsent` cannot be opened.
 PartitionDir withUnsent(PartitionDir partition, const std::vector<Segment>& unsent);
 
-/// For a partition with `known.unsent`. `reads`: the segments that were sent are read in full.
-Account accountOfPartialCopy(const PartitionDir& partition, Circumstances known, bool reads, const RunContext& context);
+/// The account of a partition for which `causes.unsent` is not empty. Unless `readsSentSegments` is set, the segments
+/// that were sent are only judged by their names.
+Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bool readsSentSegments,
+                             const RunContext& context);
 
 } // namespace core

@@ -5,7 +5,7 @@
 
 #include "core/base/release_rules.h"
 #include "core/io/growing_content.h"
-#include "core/offsets/witnesses.h"
+#include "core/offsets/replica_facts.h"
 
 namespace core {
 
@@ -77,15 +77,14 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
 /// No file here shows which transactions were open where the records in tiered storage end.
 void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
 {
-    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
-    const Offset start = std::max(epochs.empty() ? Offset{INT64_MAX} : epochs.front().startOffset,
-                                  partition.logStartCheckpoint.value_or(Offset{}));
+    const OffsetSpan remote = offsetsBeforeLocalSegments(partition, Tristate::Unknown);
     const OffsetSet lost = offsetsLostIn(work);
-    if (lost.empty() || partition.segments.empty() || lost.first() <= start ||
-        lost.first() >= partition.segments.front().base) {
+    const bool keepsRemoteRecordsBeforeLoss =
+        !lost.empty() && remote.contains(lost.first()) && lost.first() > remote.from;
+    if (!keepsRemoteRecordsBeforeLoss) {
         return;
     }
-    work.change({work.dir(), -1, start, lost.first() + -1, 0,
+    work.change({work.dir(), -1, remote.from, lost.first() + -1, 0,
                  sentence(CORE_TEXT("core", "%1 may lack transaction markers from offset %2 on. If a transaction was "
                                             "open there, read_committed consumers can get the wrong outcome for its "
                                             "records in tiered storage."),

@@ -1,3 +1,6 @@
+// outcomeOf() first unites what the replicas have intact. It then lets each replica that can be elected win in turn:
+// followers truncate to their leader's log end offset, so the intact offsets above it are what that start discards.
+
 #include "core/replicas/partition_outcome.h"
 
 #include <algorithm>
@@ -6,28 +9,32 @@ namespace core {
 
 namespace {
 
-/// The log end offset that the replica's part of the history has after startup.
-Offset endAfterStartup(const ReplicaState& replica, const ReplicaNeeds& needs)
+constexpr Offset kNoTruncation{INT64_MAX};
+
+/// The offset from which the partition's history is discarded if this replica is elected.
+Offset truncationIfElected(const ReplicaState& replica, const ReplicaNeeds& needs)
 {
+    // Such a replica has nothing of the current log, so all that it lacks is discarded.
     if (replica.absent || needs.otherTopic || needs.outdated) {
-        return needs.fills.empty() ? Offset{INT64_MAX} : needs.fills.front().offsets.from;
+        return needs.fills.empty() ? kNoTruncation : needs.fills.front().offsets.from;
     }
-    const Offset end = replica.recoveryCut.value_or(replica.end);
-    if (needs.divergedAt) {
-        return needs.dropsTail ? std::min(end, *needs.divergedAt) : Offset{INT64_MAX};
+
+    const Offset endAfterRecovery = replica.recoveryCut.value_or(replica.end);
+    if (needs.divergedAt) { // a divergence only counts as a loss if it costs committed records, which `dropsTail` says
+        return needs.dropsTail ? std::min(endAfterRecovery, *needs.divergedAt) : kNoTruncation;
     }
-    return end;
+    return endAfterRecovery;
 }
 
 } // namespace
 
 OffsetSet PartitionOutcome::discardable() const
 {
-    Offset lowest{INT64_MAX};
+    Offset lowestCut = kNoTruncation;
     for (const Lead& lead : leads) {
-        lowest = std::min(lowest, lead.cut.value_or(lowest));
+        lowestCut = std::min(lowestCut, lead.cut.value_or(kNoTruncation));
     }
-    return intact.from(lowest);
+    return intact.from(lowestCut);
 }
 
 std::optional<Offset> PartitionOutcome::cutIfElected(std::size_t replica) const
@@ -41,10 +48,10 @@ OffsetSet intactOffsetsOf(const ReplicaState& replica, const ReplicaNeeds& needs
     if (replica.absent || needs.otherTopic) {
         return {};
     }
+    const Offset endOfHistory = std::min(replica.end, needs.divergedAt.value_or(replica.end));
     std::vector<OffsetSpan> holes;
-    std::ranges::transform(replica.holes, std::back_inserter(holes), &ReplicaHole::offsets);
-    return OffsetSet({{replica.start, std::min(replica.end, needs.divergedAt.value_or(replica.end))}}) -
-           OffsetSet(std::move(holes));
+    std::ranges::transform(replica.holes, std::back_inserter(holes), &SurveyedHole::offsets);
+    return OffsetSet({{replica.start, endOfHistory}}) - OffsetSet(std::move(holes));
 }
 
 PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComparison& comparison)
@@ -54,19 +61,28 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
         const ReplicaState& replica = partition.replicas[i];
         const ReplicaNeeds& needs = comparison.needs[i];
         const OffsetSet own = intactOffsetsOf(replica, needs);
-        if (!own.empty() && !(partition.partialCopies && replica.isCopy())) {
+
+        // A copy that may be a few segments says nothing about retention by where it starts.
+        const bool mayBeExcerpt = partition.partialCopies && replica.isCopy();
+        if (!own.empty() && !mayBeExcerpt) {
             outcome.retainedFrom = std::max(outcome.retainedFrom, replica.claimedStart.value_or(replica.start));
         }
+
+        // No broker starts on a copy, so its records only count once they are restored to a replica.
         if (!replica.isCopy()) {
             outcome.intact = outcome.intact | own;
             outcome.existed = outcome.existed | own | OffsetSet(needs.lost);
         }
     }
+
     for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
-        const bool starts = !partition.replicas[i].running && !partition.replicas[i].isCopy();
-        if (starts && comparison.needs[i].electable.value_or(true)) {
-            const Offset end = endAfterStartup(partition.replicas[i], comparison.needs[i]);
-            outcome.leads.push_back({i, outcome.intact.from(end).empty() ? std::nullopt : std::optional(end)});
+        const ReplicaState& replica = partition.replicas[i];
+        const ReplicaNeeds& needs = comparison.needs[i];
+        const bool willStart = !replica.running && !replica.isCopy();
+        if (willStart && needs.electable.value_or(true)) {
+            const Offset cut = truncationIfElected(replica, needs);
+            const bool discardsAny = !outcome.intact.from(cut).empty();
+            outcome.leads.push_back({.replica = i, .cut = discardsAny ? std::optional(cut) : std::nullopt});
         }
     }
     return outcome;
@@ -74,8 +90,12 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
 
 OffsetSet lossBetween(const PartitionOutcome& before, const PartitionOutcome& after)
 {
+    // What retention has deleted from one replica is no loss when it goes from the others too.
     const OffsetSet gone = (before.intact - after.intact).from(before.retainedFrom);
-    const OffsetSet endangered = after.discardable() - before.discardable() - (after.intact - before.intact);
+
+    // Offsets that the repair has only just brought back are no worse off than before, even if a start discards them.
+    const OffsetSet regained = after.intact - before.intact;
+    const OffsetSet endangered = after.discardable() - before.discardable() - regained;
     return gone | endangered;
 }
 

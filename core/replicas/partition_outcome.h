@@ -10,18 +10,18 @@ struct PartitionOutcome {
     /// The start in which this replica is elected. The others truncate to its end.
     struct Lead {
         std::size_t replica = 0;
-        std::optional<Offset> cut = {}; // nothing: it reaches the end of the history
+        std::optional<Offset> cut = {}; // where they truncate; nothing if they lose no intact offset
     };
 
-    OffsetSet existed = {};   // by the files of any replica, without the gaps that their accounts explain
-    OffsetSet intact = {};    // on at least one replica
-    Offset acknowledged = {}; // the offsets below were; later ones may have been
-    Offset retainedFrom = {}; // retention has deleted the earlier offsets from some replica
-    std::vector<Lead> leads = {};
+    OffsetSet existed = {};       // by the files of any replica, without the gaps that their accounts explain
+    OffsetSet intact = {};        // on at least one replica
+    Offset acknowledged = {};     // the offsets below it were acknowledged to producers; later ones may have been
+    Offset retainedFrom = {};     // retention has deleted the earlier offsets from some replica
+    std::vector<Lead> leads = {}; // one for each stopped replica that can be elected
 
-    /// No start and no restore brings them back.
+    /// The offsets that no start and no restore brings back.
     OffsetSet lost() const { return existed - intact; }
-    /// Intact offsets that at least one order of starting discards.
+    /// The intact offsets that at least one order of starting discards.
     OffsetSet discardable() const;
     /// Where the others truncate if this replica is elected; nothing if they lose nothing, or it cannot be.
     std::optional<Offset> cutIfElected(std::size_t replica) const;
@@ -29,7 +29,7 @@ struct PartitionOutcome {
 
 PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComparison& comparison);
 
-/// The offsets that were intact and no longer are, or that a start can discard only now.
+/// What a repair costs: the offsets that were intact and no longer are, or that a start can discard only now.
 OffsetSet lossBetween(const PartitionOutcome& before, const PartitionOutcome& after);
 
 /// The offsets of the partition's history that this replica has intact.

@@ -3,130 +3,43 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/replicas/elections.h"
+#include "core/replicas/epoch_history.h"
+#include "core/replicas/find_fills.h"
+
 namespace core {
 
 namespace {
 
-/// The end of the offsets whose epochs it knows. Its last epoch ends with its log, because an old copy lacks the later
-/// ones. An epoch that starts at or after the log end has no records, unless they were lost.
-Offset historyEndOf(const ReplicaState& replica)
-{
-    if (!replica.lostItsEnd() || replica.epochs.empty()) {
-        return replica.end;
-    }
-    const Offset lastStart = replica.epochs.back().startOffset;
-    const bool hadRecords = replica.formerEnd > lastStart || (lastStart == replica.end && replica.tail.bytes > 0);
-    return std::max(replica.end, hadRecords ? lastStart + 1 : lastStart);
-}
-
-std::int32_t lastEpochWithRecords(const ReplicaState& replica)
-{
-    return replica.epochAt(historyEndOf(replica) + -1).value_or(-1);
-}
-
-bool hasNode(const std::vector<std::int32_t>& nodes, std::int32_t node)
-{
-    return std::ranges::find(nodes, node) != nodes.end();
-}
-
-/// Nothing if there is no common offset that both have an epoch for.
-std::optional<Offset> lastComparable(const ReplicaState& a, const ReplicaState& b)
-{
-    const Offset last = std::min(historyEndOf(a), historyEndOf(b)) + -1;
-    return a.epochAt(last) && b.epochAt(last) ? std::optional(last) : std::nullopt;
-}
-
-/// A broker that is not in the case may be either, so the caller says which is the worse assumption.
-bool isCleanNode(const PartitionReplicas& partition, std::int32_t node, bool ifUnknown)
-{
-    const auto replica = std::ranges::find(partition.replicas, std::optional(node), &ReplicaState::node);
-    const auto registered = partition.rules->brokerEpochs.find(node);
-    if (replica == partition.replicas.end() || registered == partition.rules->brokerEpochs.end()) {
-        return ifUnknown;
-    }
-    return replica->running || replica->cleanShutdown == registered->second;
-}
-
-/// With ELR, a broker that registers after an unclean shutdown leaves the ISR and the ELR.
-bool isElectableWithElr(const PartitionReplicas& partition, std::int32_t node)
-{
-    const ClusterPartition& state = partition.assignment->state;
-    const auto unclean = [&](std::int32_t each) { return !isCleanNode(partition, each, false); };
-    const bool inIsr = hasNode(state.isr, node);
-    if ((inIsr || hasNode(state.elr, node)) && isCleanNode(partition, node, true)) {
-        return true;
-    }
-    const bool noCleanElr = std::ranges::all_of(state.elr, unclean);
-    if (state.isr.empty()) {
-        return noCleanElr && hasNode(state.lastKnownElr, node);
-    }
-    const std::int64_t minIsr = std::min<std::int64_t>(partition.assignment->minIsr, std::ssize(state.replicas));
-    const std::int64_t uncleanInIsr = std::ranges::count_if(state.isr, unclean);
-    return inIsr && (uncleanInIsr >= minIsr || (uncleanInIsr == std::ssize(state.isr) && noCleanElr));
-}
-
-std::optional<bool> isElectable(const PartitionReplicas& partition, const ReplicaState& replica)
-{
-    if (partition.isMetadataLog()) {
-        return false; // voters compare their logs
-    }
-    if (!partition.assignment || !replica.node) {
-        return std::nullopt;
-    }
-    const ClusterPartition& state = partition.assignment->state;
-    const bool ledByAnother = std::ranges::any_of(partition.replicas, [&](const ReplicaState& each) {
-        return &each != &replica && each.running && !each.absent && each.node == state.leader;
-    });
-    if (ledByAnother || !state.hasReplica(*replica.node)) {
-        return false;
-    }
-    if (partition.assignment->uncleanElection) {
-        return true;
-    }
-    return partition.rules != nullptr && partition.rules->eligibleLeaders ? isElectableWithElr(partition, *replica.node)
-                                                                          : hasNode(state.isr, *replica.node);
-}
-
-class ReplicaComparer {
+/// Steps 1 to 3 of compareReplicas().
+class HistoryFinder {
 public:
-    explicit ReplicaComparer(const PartitionReplicas& partition)
+    explicit HistoryFinder(const PartitionReplicas& partition)
         : partition_(partition)
         , replicas_(partition.replicas)
+        , topicId_(partition.assignment ? partition.assignment->topicId : std::string())
     {
     }
 
     ReplicaComparison run() &&
     {
-        if (!chooseReference()) {
+        if (std::ranges::none_of(replicas_, [this](const ReplicaState& each) { return isUsable(each); })) {
             return {};
         }
-        const ReplicaState& reference = replicas_[result_.reference];
-        for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            const ReplicaState& replica = replicas_[i];
-            ReplicaNeeds& needs = result_.needs.emplace_back();
-            needs.otherTopic = isOfAnotherTopic(replica);
-            needs.electable = isElectable(partition_, replica);
-            if (replica.absent || needs.otherTopic) {
-                continue;
-            }
-            const Offset common = std::min(replica.end, reference.end);
-            needs.comparable = i == result_.reference || common <= std::max(replica.start, reference.start) ||
-                               lastComparable(replica, reference);
-            needs.divergedAt = divergenceOf(replica, reference);
-            explained_ = explained_ | replica.explained;
-            result_.end = std::max(result_.end, std::min(replica.end, needs.divergedAt.value_or(replica.end)));
-            if (!needs.divergedAt) {
-                result_.committed = std::max(result_.committed, replica.highWatermark.value_or(Offset{}));
-            }
+
+        const ReplicaState& leader = lastLeader();
+        if (topicId_.empty()) { // without the metadata, the last leader's topic is taken for the current one
+            topicId_ = leader.topicId;
         }
-        if (!reference.highWatermark && !partition_.isMetadataLog()) { // every record may be committed
+        result_.reference = longestLogOfHistory(leader);
+
+        for (std::size_t i = 0; i < replicas_.size(); ++i) {
+            compareWithReference(i);
+        }
+
+        // Without a checkpointed high watermark, every record may be committed.
+        if (!replicas_[result_.reference].highWatermark && !partition_.isMetadataLog()) {
             result_.committed = std::max(result_.committed, result_.end);
-        }
-        for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            // Without the metadata, either topic ID may be the current one.
-            if (!result_.needs[i].otherTopic || (partition_.assignment && !partition_.assignment->topicId.empty())) {
-                findFills(i);
-            }
         }
         return std::move(result_);
     }
@@ -139,186 +52,114 @@ private:
 
     bool isUsable(const ReplicaState& replica) const { return !replica.absent && !isOfAnotherTopic(replica); }
 
-    /// The first record that `replica` discards when it follows `leader`. If a stopped leader has written nothing in
-    /// its epoch, it can still be given the others' later records, so it only counts as behind.
+    /// Whether its last epoch counts although it has no records. Followers truncate to the start of such an epoch. Only
+    /// the voters of the metadata log compare the epochs of their last records instead.
+    bool hasEmptyLastEpoch(const ReplicaState& replica) const
+    {
+        return replica.ledWithoutWriting() && !partition_.isMetadataLog();
+    }
+
+    /// The first record that `replica` discards when it follows `leader`.
     std::optional<Offset> divergenceOf(const ReplicaState& replica, const ReplicaState& leader) const
     {
         std::optional<Offset> at = firstEpochConflict(replica, leader);
-        if (!at && leader.running && leader.ledWithoutWriting() && !partition_.isMetadataLog() &&
-            replica.epochAt(leader.end).value_or(INT32_MAX) < leader.epochs.back().epoch) {
-            at = leader.end;
+
+        // A leader that has written nothing in its epoch cuts off what others have from earlier epochs. But while it is
+        // stopped, it can still be given those records, so it only counts as behind.
+        if (!at && leader.running && hasEmptyLastEpoch(leader)) {
+            const std::optional<std::int32_t> epochThere = replica.epochAt(leader.end);
+            if (epochThere && *epochThere < leader.epochs.back().epoch) {
+                at = leader.end;
+            }
         }
         return at && *at < replica.end ? at : std::nullopt;
     }
 
-    /// The replica that was elected last. An old copy that can be elected is not it, and is to be restored instead.
+    /// The replica with the highest last leader epoch. Among equals, a longer log wins, and then one without holes.
+    const ReplicaState& newestReplica() const
+    {
+        return *std::ranges::max_element(replicas_, {}, [this](const ReplicaState& each) {
+            const std::int32_t lastEpoch =
+                hasEmptyLastEpoch(each) ? each.epochs.back().epoch : lastEpochWithRecords(each);
+            return std::tuple(isUsable(each), lastEpoch, each.end, each.holes.empty());
+        });
+    }
+
+    /// The replica whose history the partition goes on with. That is the newest one, unless it cannot be elected and
+    /// another one can that has committed other records. An old copy that can be elected has no such records, and is to
+    /// be restored instead.
     const ReplicaState& lastLeader() const
     {
-        const ReplicaState& newest = *std::ranges::max_element(replicas_, {}, [this](const ReplicaState& each) {
-            const bool idle = each.ledWithoutWriting() && !partition_.isMetadataLog();
-            return std::tuple(isUsable(each), idle ? each.epochs.back().epoch : lastEpochWithRecords(each), each.end,
-                              each.holes.empty());
-        });
-        const auto winner = std::ranges::find_if(replicas_, [&](const ReplicaState& each) {
-            const std::optional<Offset> conflict = divergenceOf(each, newest);
-            return isUsable(each) && conflict && conflict < each.highWatermark && !each.lostItsEnd() &&
-                   isElectable(partition_, each) == true;
-        });
-        return winner != replicas_.end() && isElectable(partition_, newest) == false ? *winner : newest;
-    }
-
-    bool chooseReference()
-    {
-        topicId_ = partition_.assignment ? partition_.assignment->topicId : std::string();
-        if (std::ranges::none_of(replicas_, [this](const ReplicaState& each) { return isUsable(each); })) {
-            return false;
+        const ReplicaState& newest = newestReplica();
+        if (isElectable(partition_, newest).value_or(true)) {
+            return newest;
         }
-        const ReplicaState& leader = lastLeader();
-        topicId_ = topicId_.empty() ? leader.topicId : topicId_;
-        const auto best = std::ranges::max_element(replicas_, {}, [&](const ReplicaState& each) {
-            return std::tuple(isUsable(each) && !divergenceOf(each, leader) && !firstEpochConflict(leader, each),
-                              lastEpochWithRecords(each), each.end, each.holes.empty());
-        });
-        result_.reference = static_cast<std::size_t>(best - replicas_.begin());
-        return true;
-    }
 
-    bool isWhole(std::size_t i) const { return replicas_[i].holes.empty() && !replicas_[i].lostItsEnd(); }
-
-    bool isDonor(std::size_t donor, std::size_t target) const
-    {
-        return donor != target && !replicas_[donor].absent && !result_.needs[donor].otherTopic;
-    }
-
-    /// Fills `wanted` from the replicas that share `history` there, and returns what none of them has.
-    std::vector<OffsetSpan> fill(std::size_t target, OffsetSpan wanted, const ReplicaState& history)
-    {
-        std::vector<Offset> shared;
-        shared.reserve(replicas_.size());
-        for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            const Offset conflict = firstEpochConflict(replicas_[i], history).value_or(wanted.to);
-            const bool stale = replicas_[i].hasDeletedKeys() && wanted.from < replicas_[i].cleanedTo;
-            shared.push_back(isDonor(i, target) && !stale ? std::min(conflict, wanted.to) : wanted.from);
-        }
-        std::vector<OffsetSpan> lost;
-        for (Offset at = wanted.from; at < wanted.to;) {
-            ReplicaFill best{{at, at}};
-            Offset resumes = wanted.to;
-            for (std::size_t i = 0; i < replicas_.size(); ++i) {
-                // Of two donors that reach equally far, an undamaged one can serve the other ranges too.
-                const Offset until = std::min(intactUntil(replicas_[i], at), shared[i]);
-                if (std::pair(until, isWhole(i)) > std::pair(best.offsets.to, isWhole(best.donor))) {
-                    best = {{at, until}, i};
-                }
-                if (const Offset next = nextIntact(replicas_[i], at); next > at && next < shared[i]) {
-                    resumes = std::min(resumes, next);
-                }
-            }
-            if (best.offsets.size() > 0) {
-                result_.needs[target].fills.push_back(best);
-                at = best.offsets.to;
-            } else if (!lost.empty() && lost.back().to == at) {
-                at = lost.back().to = resumes;
-            } else {
-                at = lost.emplace_back(OffsetSpan{at, resumes}).to;
-            }
-        }
-        return lost;
-    }
-
-    static Offset nextIntact(const ReplicaState& replica, Offset offset)
-    {
-        const auto hole = std::ranges::upper_bound(replica.holes, offset, {},
-                                                   [](const ReplicaHole& each) { return each.offsets.to; });
-        const bool inHole = hole != replica.holes.end() && hole->offsets.from <= offset;
-        return inHole ? hole->offsets.to : std::max(offset, replica.start);
-    }
-
-    Offset firstOffsetOfOthers(std::size_t target) const
-    {
-        Offset first = result_.end;
-        for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            first = isDonor(i, target) ? std::min(first, replicas_[i].start) : first;
-        }
-        return first;
-    }
-
-    /// From where the others have the log without a gap. A replica that ends before the newer ones start only holds
-    /// what retention or tiered storage has taken from those, unless they may have lost their beginning.
-    Offset sharedStartOfOthers(std::size_t target) const
-    {
-        std::vector<OffsetSpan> logs;
-        for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            if (isDonor(i, target)) {
-                logs.push_back({replicas_[i].claimedStart.value_or(replicas_[i].start), replicas_[i].end});
-            }
-        }
-        std::ranges::sort(logs, std::greater(), &OffsetSpan::to);
-        Offset first = logs.empty() ? result_.end : std::min(result_.end, logs.front().from);
-        for (const OffsetSpan& log : logs) {
-            first = log.to >= first ? std::min(first, log.from) : first;
-        }
-        return first;
-    }
-
-    void findFills(std::size_t target)
-    {
-        const ReplicaState& replica = replicas_[target];
-        ReplicaNeeds& needs = result_.needs[target];
-        const auto lose = [&](const std::vector<OffsetSpan>& lost, const ReplicaHole& hole) {
-            needs.manual = needs.manual || (hole.holdsBatches && !lost.empty());
-            // Corrupt bytes are still to be given up, whatever became of their offsets on other replicas.
-            const OffsetSet left = OffsetSet(lost) - (hole.bytes == 0 ? explained_ : replica.explained);
-            needs.lost.insert(needs.lost.end(), left.spans().begin(), left.spans().end());
+        const auto winsInstead = [&](const ReplicaState& each) {
+            const std::optional<Offset> divergence = divergenceOf(each, newest);
+            const bool hasCommittedOtherRecords = divergence && each.highWatermark && *divergence < *each.highWatermark;
+            const bool canLead = isUsable(each) && !each.lostItsEnd() && isElectable(partition_, each).value_or(false);
+            return hasCommittedOtherRecords && canLead;
         };
-        const Offset others = firstOffsetOfOthers(target);
-        const bool startsEmpty = replica.absent || needs.otherTopic;
-        const Offset anew = partition_.partialCopies ? others : sharedStartOfOthers(target);
-        needs.outdated = !startsEmpty && replica.end < anew && !needs.divergedAt && !partition_.partialCopies;
-        const bool mustFollow = needs.electable.value_or(partition_.followsCopies && target == 0);
-        needs.dropsTail = needs.divergedAt && mustFollow && !replica.running &&
-                          *needs.divergedAt < std::min(result_.committed, result_.end);
-        if (startsEmpty || needs.outdated) {
-            const Offset end = replica.absent ? std::max(result_.end, replica.formerEnd) : result_.end;
-            lose(fill(target, {std::max(anew, others), end}, replicas_[result_.reference]), {});
+        const auto winner = std::ranges::find_if(replicas_, winsInstead);
+        return winner != replicas_.end() ? *winner : newest;
+    }
+
+    /// The replica that has most of the leader's history. It need not be the leader, which may have lost its end.
+    std::size_t longestLogOfHistory(const ReplicaState& leader) const
+    {
+        const auto best = std::ranges::max_element(replicas_, {}, [&](const ReplicaState& each) {
+            const bool sharesHistory =
+                isUsable(each) && !divergenceOf(each, leader) && !firstEpochConflict(leader, each);
+            return std::tuple(sharesHistory, lastEpochWithRecords(each), each.end, each.holes.empty());
+        });
+        return static_cast<std::size_t>(best - replicas_.begin());
+    }
+
+    /// Appends the needs of a replica, so far without fills, and extends the history by what the replica has of it.
+    void compareWithReference(std::size_t index)
+    {
+        const ReplicaState& replica = replicas_[index];
+        const ReplicaState& reference = replicas_[result_.reference];
+        ReplicaNeeds& needs = result_.needs.emplace_back();
+        needs.otherTopic = isOfAnotherTopic(replica);
+        needs.electable = isElectable(partition_, replica);
+        if (!isUsable(replica)) {
             return;
         }
-        for (const ReplicaHole& hole : replica.holes) {
-            if (needs.dropsTail && hole.offsets.from >= *needs.divergedAt) {
-                break;
-            }
-            // Retention may have deleted from the others what is missing before this one's first segment.
-            const bool atStart = hole.bytes == 0 && hole.offsets.from == replica.start;
-            const Offset from = atStart ? std::max(hole.offsets.from, others) : hole.offsets.from;
-            const Offset to = needs.dropsTail ? std::min(hole.offsets.to, *needs.divergedAt) : hole.offsets.to;
-            lose(fill(target, {from, to}, replica), hole);
-            needs.manual = needs.manual || (hole.holdsBatches && hole.offsets.size() == 0);
+
+        const bool overlaps = std::max(replica.start, reference.start) < std::min(replica.end, reference.end);
+        needs.comparable = index == result_.reference || !overlaps || lastComparableOffset(replica, reference);
+        needs.divergedAt = divergenceOf(replica, reference);
+
+        // What a replica has written or committed after it diverged is no part of the history.
+        result_.end = std::max(result_.end, needs.divergedAt.value_or(replica.end));
+        if (!needs.divergedAt) {
+            result_.committed = std::max(result_.committed, replica.highWatermark.value_or(Offset{}));
         }
-        if (needs.dropsTail) {
-            lose(fill(target, {*needs.divergedAt, result_.end}, replicas_[result_.reference]), {});
-        }
-        if (needs.divergedAt) {
-            return;
-        }
-        const Offset wanted =
-            replica.lostItsEnd() ? std::max({result_.end, replica.formerEnd, result_.committed}) : result_.end;
-        std::vector<OffsetSpan> lost = fill(target, {replica.end, wanted}, replicas_[result_.reference]);
-        // What the copies lack is no gap in the partition.
-        if (partition_.partialCopies && !partition_.noOtherCopies && !lost.empty()) {
-            const Offset gap = lost.front().from;
-            std::erase_if(needs.fills, [gap](const ReplicaFill& each) { return each.offsets.from > gap; });
-            lost.assign(gap < replica.formerEnd ? 1 : 0, {gap, replica.formerEnd});
-        }
-        lose(lost, replica.tail);
-        needs.manual = needs.manual || (replica.tail.holdsBatches && replica.end == wanted);
     }
 
     const PartitionReplicas& partition_;
     const std::vector<ReplicaState>& replicas_;
-    std::string topicId_;
-    OffsetSet explained_; // on any replica. These are copied if one has them, and otherwise no loss
+    std::string topicId_; // the current one; empty while it is unknown
     ReplicaComparison result_;
 };
+
+std::vector<SurveyedHole>::const_iterator firstHoleEndingAfter(const ReplicaState& replica, Offset offset)
+{
+    return std::ranges::upper_bound(replica.holes, offset, {},
+                                    [](const SurveyedHole& each) { return each.offsets.to; });
+}
+
+/// Whether a restore removes corrupt bytes from a replica to which nothing can be copied.
+bool dropsCorruptBytes(const PartitionReplicas& partition, const ReplicaState& replica, const ReplicaNeeds& needs)
+{
+    const bool isCorrupt = replica.lostItsEnd() || std::ranges::any_of(replica.holes, &SurveyedHole::isCorrupt);
+    const bool hasForeignBatches =
+        replica.tail.holdsForeignBatches() || std::ranges::any_of(replica.holes, &SurveyedHole::holdsForeignBatches);
+    // They are only given up once every replica was read, because another one might still have their records.
+    return isCorrupt && (hasForeignBatches || !needs.lost.empty()) && partition.isComplete();
+}
 
 } // namespace
 
@@ -330,7 +171,8 @@ std::optional<std::int32_t> ReplicaState::epochAt(Offset offset) const
 
 ElectionRules electionRulesOf(const ClusterState& cluster)
 {
-    ElectionRules rules{cluster.features.contains("eligible.leader.replicas.version"), {}, cluster.lastTime};
+    ElectionRules rules{.eligibleLeaders = cluster.features.contains("eligible.leader.replicas.version"),
+                        .asOf = cluster.lastTime};
     for (const auto& [node, registration] : cluster.quorum.brokers) {
         rules.brokerEpochs[node] = registration.epoch;
     }
@@ -339,70 +181,54 @@ ElectionRules electionRulesOf(const ClusterState& cluster)
 
 bool PartitionReplicas::isComplete() const
 {
+    if (noOtherCopies) {
+        return true;
+    }
     const auto isHere = [this](std::int32_t node) {
         return std::ranges::count(replicas, std::optional(node), &ReplicaState::node) > 0;
     };
-    return noOtherCopies || (assignment && !partialCopies && std::ranges::all_of(assignment->state.replicas, isHere));
+    return assignment && !partialCopies && std::ranges::all_of(assignment->state.replicas, isHere);
+}
+
+Offset PartitionReplicas::cleanedBelowOnAny() const
+{
+    Offset furthest;
+    for (const ReplicaState& replica : replicas) {
+        furthest = std::max(furthest, replica.facts.cleanedBelow());
+    }
+    return furthest;
 }
 
 void confirmBeginnings(std::vector<ReplicaState>& replicas)
 {
     for (ReplicaState& replica : replicas) {
-        Offset from = replica.start;
+        if (!replica.claimedStart) {
+            continue;
+        }
+
+        Offset missingFrom = replica.start;
         for (const ReplicaState& other : replicas) {
-            if (replica.claimedStart && other.keepsItsStart && other.topicId == replica.topicId &&
-                other.end >= replica.start) {
+            const bool canConfirm =
+                other.keepsItsStart && other.topicId == replica.topicId && other.end >= replica.start;
+            if (canConfirm) {
                 // DeleteRecords moves the first leader epoch, and can leave the segment.
                 const Offset undeleted = other.epochs.empty() ? other.start : other.epochs.front().startOffset;
-                from = std::min(from, std::max({*replica.claimedStart, other.start, undeleted}));
+                missingFrom = std::min(missingFrom, std::max({*replica.claimedStart, other.start, undeleted}));
             }
         }
-        if (from < replica.start) {
-            replica.holes.insert(replica.holes.begin(), {{from, replica.start}});
-            replica.start = from;
+
+        if (missingFrom < replica.start) {
+            replica.holes.insert(replica.holes.begin(), {.offsets = {missingFrom, replica.start}});
+            replica.start = missingFrom;
         }
     }
 }
 
 ReplicaComparison compareReplicas(const PartitionReplicas& partition)
 {
-    return ReplicaComparer(partition).run();
-}
-
-std::optional<Offset> firstEpochConflict(const ReplicaState& a, const ReplicaState& b)
-{
-    const auto differAt = [&](Offset offset) {
-        return a.epochAt(offset) && b.epochAt(offset) && a.epochAt(offset) != b.epochAt(offset);
-    };
-    const std::optional<Offset> last = lastComparable(a, b);
-    if (!last || !differAt(*last)) {
-        return std::nullopt;
-    }
-    // A follower that copied a compacted log saw the older epochs begin too late, but never too early. So there, only
-    // an epoch above the highest that the other log can have had proves a conflict.
-    const Offset cleanedTo = std::max(a.cleanedTo, b.cleanedTo);
-    const auto exceeds = [cleanedTo](const ReplicaState& one, const ReplicaState& other, Offset offset) {
-        return one.epochAt(offset) > other.epochAt(std::max(offset, std::min(cleanedTo, historyEndOf(other) + -1)));
-    };
-    const auto isProvenAt = [&](Offset offset) {
-        return differAt(offset) && (exceeds(a, b, offset) || exceeds(b, a, offset));
-    };
-    if (*last < cleanedTo && (a.end == b.end || !isProvenAt(*last))) {
-        return std::nullopt;
-    }
-    const ReplicaState& shorter = a.end < b.end ? a : b;
-    const Offset first = *last < cleanedTo ? shorter.epochs.back().startOffset : cleanedTo;
-    Offset conflict = *last;
-    for (const ReplicaState* const replica : {&a, &b}) {
-        for (const EpochEntry& entry : replica->epochs) {
-            if (const Offset offset =
-                    isProvenAt(entry.startOffset) ? entry.startOffset : std::max(entry.startOffset, first);
-                differAt(offset)) {
-                conflict = std::min(conflict, offset);
-            }
-        }
-    }
-    return conflict;
+    ReplicaComparison comparison = HistoryFinder(partition).run();
+    findFills(partition, comparison);
+    return comparison;
 }
 
 Offset intactUntil(const ReplicaState& replica, Offset offset)
@@ -410,10 +236,17 @@ Offset intactUntil(const ReplicaState& replica, Offset offset)
     if (replica.absent || offset < replica.start || offset >= replica.end) {
         return offset;
     }
-    auto hole =
-        std::ranges::upper_bound(replica.holes, offset, {}, [](const ReplicaHole& each) { return each.offsets.to; });
-    hole = std::find_if(hole, replica.holes.end(), [](const ReplicaHole& each) { return each.offsets.size() > 0; });
+    // Corrupt bytes that have displaced no offsets interrupt nothing.
+    const auto hasOffsets = [](const SurveyedHole& each) { return each.offsets.size() > 0; };
+    const auto hole = std::find_if(firstHoleEndingAfter(replica, offset), replica.holes.end(), hasOffsets);
     return hole == replica.holes.end() ? replica.end : std::max(hole->offsets.from, offset);
+}
+
+Offset intactAgainFrom(const ReplicaState& replica, Offset offset)
+{
+    const auto hole = firstHoleEndingAfter(replica, offset);
+    const bool isInHole = hole != replica.holes.end() && hole->offsets.from <= offset;
+    return isInHole ? hole->offsets.to : std::max(offset, replica.start);
 }
 
 bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaState& replica)
@@ -421,11 +254,12 @@ bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& com
     if (comparison.needs.empty()) {
         return false;
     }
-    const ReplicaNeeds& needs = comparison.needs[static_cast<std::size_t>(&replica - partition.replicas.data())];
-    const ReplicaState& reference = partition.replicas[comparison.reference];
-    if (needs.otherTopic) {
-        return partition.assignment && !partition.assignment->topicId.empty();
+    const auto index = static_cast<std::size_t>(std::distance(partition.replicas.data(), &replica));
+    const ReplicaNeeds& needs = comparison.needs[index];
+    if (needs.otherTopic) { // it has nothing of the current topic, if it is certain which one that is
+        return partition.knowsTopicId();
     }
+    const ReplicaState& reference = partition.replicas[comparison.reference];
     return !needs.divergedAt && reference.holes.empty() && reference.end > replica.end;
 }
 
@@ -433,24 +267,32 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
 {
     const ReplicaState& state = partition.replicas[replica];
     const ReplicaNeeds& needs = comparison.needs[replica];
+    const bool mayBeElected = needs.electable.value_or(true);
+
+    // A node cannot skip a record of the metadata log, so a gap there would stop it.
     const bool leavesGap = !needs.lost.empty() && needs.lost.front().from < comparison.end;
-    if (needs.manual || (partition.isMetadataLog() && leavesGap)) { // a gap would stop the node
+    if (needs.manual || (partition.isMetadataLog() && leavesGap)) {
         return false;
     }
-    if (needs.otherTopic) {
-        return !needs.fills.empty() && !state.running && needs.electable.value_or(true);
+    if (needs.otherTopic) { // it starts empty, which only does harm if it is elected
+        return !needs.fills.empty() && !state.running && mayBeElected;
     }
     if (state.hasDeletedKeys() || needs.dropsTail) {
         return true;
     }
-    if (needs.fills.empty()) { // corrupt bytes are only given up once every replica was read
-        const bool corrupt = state.lostItsEnd() || std::ranges::any_of(state.holes, &ReplicaHole::bytes);
-        const bool foreign = state.tail.foreign || std::ranges::any_of(state.holes, &ReplicaHole::foreign);
-        return corrupt && (foreign || !needs.lost.empty()) && partition.isComplete();
+    if (needs.fills.empty()) {
+        return dropsCorruptBytes(partition, state, needs);
     }
-    const bool damaged = state.lostItsEnd() || (!needs.outdated && needs.fills.front().offsets.from < state.end);
-    const bool emptyVoter = partition.isMetadataLog() && state.end == state.start;
-    return damaged || (!state.running && (state.absent || emptyVoter || needs.electable.value_or(true)));
+
+    // Replication only appends, so it never repairs what lies below the log end offset.
+    const bool hasHoleToFill = !needs.outdated && needs.fills.front().offsets.from < state.end;
+    if (state.lostItsEnd() || hasHoleToFill) {
+        return true;
+    }
+
+    // The replica is only behind. As a follower it catches up, but as the leader it would make the others truncate.
+    const bool isEmptyVoter = partition.isMetadataLog() && state.end == state.start;
+    return !state.running && (state.absent || isEmptyVoter || mayBeElected);
 }
 
 } // namespace core

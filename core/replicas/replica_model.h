@@ -1,27 +1,38 @@
 #pragma once
 // A partition as all its replicas, in offsets and epochs only, so that the files of a case and the results of its hosts
 // give the same answer. compareReplicas()
-//   1. asks the metadata which replicas can be elected. No election looks at the logs,
+//   1. asks the metadata which replicas can be elected (elections.h). No election looks at the logs,
 //   2. takes the log with the highest last leader epoch as the partition's history, unless only another one can win,
-//   3. finds where each other log leaves that history. One leader writes each offset once per epoch, so two logs with
-//      the same epoch at an offset are the same up to it,
-//   4. gives each range that a replica lacks to the replica of the same history whose intact batches reach furthest.
+//   3. finds where each other log leaves that history (epoch_history.h),
+//   4. gives each range that a replica lacks to the replica of the same history whose intact batches reach furthest
+//      (find_fills.h).
 
 #include <map>
 
 #include "core/format/text_files.h"
-#include "core/offsets/offset_set.h"
+#include "core/offsets/replica_facts.h"
 #include "core/payload/cluster_state.h"
 
 namespace core {
 
-struct ReplicaHole {
-    OffsetSpan offsets = {};
-    std::uint64_t bytes = 0;   // that stand in their place
-    bool holdsBatches = false; // with a valid CRC and a wrong header, which a local repair can save
-    bool foreign = false;      // with valid batches that are proven not to belong here
+/// The bytes that stand in the place of a hole's offsets. Only a survey, which reads every batch, knows them.
+struct BytesInHole {
+    std::uint64_t size = 0;
+    bool hasMisplacedBatches = false; // with a valid CRC and a wrong header, which a local repair can save
+    bool hasForeignBatches = false;   // valid batches that are proven to be of another log
+};
 
-    bool survivesRecovery() const { return holdsBatches || foreign; }
+/// A place where a survey has found no intact batch. It may have no offsets, if corrupt bytes were inserted between two
+/// batches. Why the offsets are gone is not said here, but by the replica's account (ReplicaFacts::explainedGaps).
+struct SurveyedHole {
+    OffsetSpan offsets = {};
+    BytesInHole bytes = {};
+
+    /// Whether bytes stand in the place of the offsets. Otherwise these are missing.
+    bool isCorrupt() const { return bytes.size > 0; }
+    bool holdsForeignBatches() const { return bytes.hasForeignBatches; }
+    /// Whether the bytes have batches with a valid CRC, which log recovery accepts.
+    bool survivesRecovery() const { return bytes.hasMisplacedBatches || bytes.hasForeignBatches; }
 };
 
 /// Keys that have a value on one replica of a compacted log, and no record on another.
@@ -33,53 +44,61 @@ struct ExtraKeys {
     bool deleted = false;  // two replicas agree on that. Otherwise the other one may as well have lost them
 };
 
+/// One replica, as much as a comparison needs of it.
 struct ReplicaState {
-    /// The place of a copy from --replica. It gives batches, but no broker starts on it.
+    /// The `logDir` of a copy from --replica. It gives batches, but no broker starts on it.
     static constexpr std::size_t kCopy = SIZE_MAX;
 
-    std::size_t place = 0; // its log dir in the case, or its host
+    // Its broker:
+    std::size_t logDir = 0; // an index in the log dirs of the case, or in those of the merged results
     std::optional<std::int32_t> node = {};
-    bool absent = false;
+    bool absent = false; // the broker should have the partition dir, and has not
     bool running = false;
-    bool transactional = false;
-    bool indexAhead = false; // its last index points beyond its log, which a truncation also leaves
     /// The broker epoch in the clean shutdown file, or -1 if it names none. Nothing without that file.
     std::optional<std::int64_t> cleanShutdown = {};
-    std::string topicId = {};
-    Offset start = {};
-    Offset end = {};       // after the last intact batch
-    Offset formerEnd = {}; // what its other files say that it had reached
-    ReplicaHole tail = {}; // the bytes after the last intact batch; without offsets
-    std::optional<Offset> highWatermark = {};
-    std::optional<Offset> recoveryCut = {}; // where log recovery will truncate it before its end
-    Offset cleanedTo = {};                  // below it, compaction may have removed records
-    std::vector<EpochEntry> epochs = {};
-    std::vector<ReplicaHole> holes = {}; // in order, below `end`
-    std::vector<Offset> segments = {};
-    std::optional<ExtraKeys> extraKeys = {};
-    std::optional<Offset> claimedStart = {}; // its log may have begun there, which needs a second witness
-    bool keepsItsStart = false;              // retention would not remove its first records
-    OffsetSet explained = {};                // of its holes, what is given up, not sent or in tiered storage
 
-    bool isCopy() const { return place == kCopy; }
+    // Its log:
+    std::string topicId = {};
+    bool transactional = false;
+    Offset start = {};                 // the first offset that it should have, even if that is in a hole
+    Offset end = {};                   // after the last intact batch
+    std::vector<Offset> segments = {}; // their base offsets
+    std::vector<EpochEntry> epochs = {};
+    std::optional<Offset> highWatermark = {};
+    ReplicaFacts facts = {};
+
+    // What is or may be wrong with it:
+    std::vector<SurveyedHole> holes = {};   // in order, below `end`
+    SurveyedHole tail = {};                 // the bytes after the last intact batch; without offsets
+    Offset formerEnd = {};                  // what its other files say that it had reached
+    bool indexAhead = false;                // its last index points beyond its log, which a truncation also leaves
+    std::optional<Offset> recoveryCut = {}; // where log recovery will truncate it before its end
+    std::optional<ExtraKeys> extraKeys = {};
+    std::optional<Offset> claimedStart = {}; // its log may have begun there; see confirmBeginnings()
+    bool keepsItsStart = false;              // retention would not remove its first records
+
+    bool isCopy() const { return logDir == kCopy; }
     bool hasCrashed() const { return !running && !cleanShutdown; }
-    /// Its own files show that it was longer.
-    bool lostItsEnd() const { return !running && (formerEnd > end || tail.bytes > 0); }
-    /// It was elected at its log end, and nothing was written since.
+    /// Whether its own files show that the log was longer. Those of a running broker change while they are read.
+    bool lostItsEnd() const { return !running && (formerEnd > end || tail.isCorrupt()); }
+    /// Whether it was elected at its log end, and nothing was written since.
     bool ledWithoutWriting() const { return !epochs.empty() && epochs.back().startOffset == end && !lostItsEnd(); }
+    /// Whether it still has values for keys whose tombstones it has missed.
     bool hasDeletedKeys() const { return extraKeys && extraKeys->deleted; }
+    /// The leader epoch of an offset by `epochs`. Nothing before the first entry.
     std::optional<std::int32_t> epochAt(Offset offset) const;
 };
 
 /// What decides the elections of a cluster, from the newest copy of its metadata.
 struct ElectionRules {
-    bool eligibleLeaders = false; // the ELR feature
-    std::map<std::int32_t, std::int64_t> brokerEpochs = {};
+    bool eligibleLeaders = false;                           // the feature of eligible leader replicas (ELR)
+    std::map<std::int32_t, std::int64_t> brokerEpochs = {}; // of the last registration, by node ID
     std::optional<TimestampMs> asOf = {};
 };
 ElectionRules electionRulesOf(const ClusterState& cluster);
 
-/// For the metadata log, `state.replicas` are the voters and nothing else is set.
+/// What the cluster metadata says about one partition. For the metadata log, `state.replicas` are the voters and
+/// nothing else is set.
 struct Assignment {
     ClusterPartition state = {};
     std::string topicId = {};
@@ -87,27 +106,36 @@ struct Assignment {
     std::int64_t minIsr = 1;
 };
 
+/// The input of a comparison. Everywhere else, a replica is named by its index in `replicas`.
 struct PartitionReplicas {
     std::string name = {}; // "orders-0"
     std::vector<ReplicaState> replicas = {};
     std::optional<Assignment> assignment = {};
     std::shared_ptr<const ElectionRules> rules = {}; // may be null
-    bool partialCopies = false;                      // all but the first replica may be a few of their segments
+
+    // For a restore of the first replica from copies that the user names:
+    bool partialCopies = false; // all but the first replica may be a few of their segments
     bool followsCopies = false; // the first replica gives up its own records where it has diverged from them
     bool noOtherCopies = false; // by the user's word, nobody has what these lack
 
     bool isMetadataLog() const { return name == kClusterMetadataDir; }
-    /// What `replicas` lack is lost, because no assigned replica is left to ask.
+    /// Whether what `replicas` lack is lost, because no assigned replica is left to ask.
     bool isComplete() const;
+    /// Whether the metadata says which topic ID is the current one.
+    bool knowsTopicId() const { return assignment && !assignment->topicId.empty(); }
+    /// The highest ReplicaFacts::cleanedBelow() of the replicas, which includes what the batches of each have shown.
+    Offset cleanedBelowOnAny() const;
 };
 
+/// Offsets that a replica lacks, and the replica from which they can be copied.
 struct ReplicaFill {
     OffsetSpan offsets = {};
-    std::size_t donor = 0;
+    std::size_t source = 0;
 };
 
+/// How one replica differs from the partition's history, and what would make it whole.
 struct ReplicaNeeds {
-    bool otherTopic = false;
+    bool otherTopic = false;               // it has another topic ID, as after the topic was deleted and created again
     bool comparable = true;                // false: there are no leader epochs for the common offsets
     std::optional<Offset> divergedAt = {}; // it truncates to this offset when it follows
     std::optional<bool> electable = {};    // nothing: the ISR is unknown
@@ -121,8 +149,8 @@ struct ReplicaNeeds {
 };
 
 struct ReplicaComparison {
-    std::size_t reference = 0;
-    Offset end = {};                      // of the partition's history, as far as any replica has it intact
+    std::size_t reference = 0;            // the replica whose leader epochs are the partition's history
+    Offset end = {};                      // of that history, as far as any replica has it intact
     Offset committed = {};                // the highest checkpointed high watermark
     std::vector<ReplicaNeeds> needs = {}; // by replica; empty if all are absent
 };
@@ -133,10 +161,10 @@ void confirmBeginnings(std::vector<ReplicaState>& replicas);
 
 ReplicaComparison compareReplicas(const PartitionReplicas& partition);
 
-/// The first offset at which the two logs have different leader epochs, if they differ at their last common offset.
-std::optional<Offset> firstEpochConflict(const ReplicaState& a, const ReplicaState& b);
 /// The offset up to which `replica` is intact from `offset` on; `offset` itself if it lacks that.
 Offset intactUntil(const ReplicaState& replica, Offset offset);
+/// The end of the hole that has `offset`, or the start of the log if that is later. Otherwise `offset` itself.
+Offset intactAgainFrom(const ReplicaState& replica, Offset offset);
 
 /// Whether an undamaged replica has the same history and later batches. `replica` is one of the partition's.
 bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaState& replica);

@@ -20,7 +20,7 @@ namespace ui {
 
 namespace {
 
-using RangeSite = core::AccountRange::Site;
+using RangeLocation = core::AccountRange::Location;
 
 class AbsenceText {
     Q_DECLARE_TR_FUNCTIONS(ui::AbsencePanel)
@@ -46,7 +46,7 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
         return {AbsenceText::tr("The next segment begins at %1.").arg(at),
                 AbsenceText::tr("Kafka assigns offsets without gaps.")};
     case Kind::Snapshot:
-        if (range.site == RangeSite::End) {
+        if (range.location == RangeLocation::End) {
             return {reached, AbsenceText::tr("%1 was written there.").arg(file)};
         }
         [[fallthrough]];
@@ -95,9 +95,9 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
 
 bool lacksSegment(const core::AccountRange& range)
 {
-    return range.site == RangeSite::BetweenSegments && std::ranges::any_of(range.witnesses, [&](const auto& each) {
-               return each.isOrphan() && each.offset == range.offsets.from;
-           });
+    return range.location == RangeLocation::BetweenSegments &&
+           std::ranges::any_of(range.witnesses,
+                               [&](const auto& each) { return each.isOrphan() && each.offset == range.offsets.from; });
 }
 
 QString fateHeadline(const core::AccountRange& range, bool byRetention)
@@ -212,7 +212,7 @@ void AbsencePanel::refresh()
     const QString first = formatOffset(range->offsets.from.value);
     const QString last = formatOffset(range->offsets.to.value - 1);
     const bool isLoss = Fate{range->state, range->unless}.isLoss();
-    const bool isDated = range->writtenAfter && range->writtenBefore && range->state >= core::OffsetState::GivenUp;
+    const bool isDated = range->writtenAfter && range->writtenBefore && core::isLostOrNotSent(range->state);
     QStringList story;
     if (!isLoss) { // the times have their own lines
         core::Account undated{{*range}, account->byRetention};
@@ -243,7 +243,7 @@ void AbsencePanel::refresh()
     back_->setText(advice_.isEmpty() || isLoss ? wayBack(*range) : advice_);
     add_->setText(tr("Add a replica…"));
     add_->setIcon(icon(QStringLiteral("plus")));
-    add_->setVisible(range->state >= core::OffsetState::GivenUp && !range->onOtherReplica && !range->uploaded);
+    add_->setVisible(core::isLostOrNotSent(range->state) && !range->onOtherReplica && !range->uploaded);
 }
 
 void AbsencePanel::showWitnesses(const core::AccountRange& range)

@@ -76,8 +76,8 @@ bool lacksRecords(std::span<const core::Finding> findings)
 
 bool needsReplica(const core::AccountRange& range)
 {
-    return range.state >= core::OffsetState::Corrupt && range.unless == core::AccountRange::Unless::Nothing &&
-           !range.correctable && !range.uploaded && !range.onOtherReplica;
+    return core::isDamage(range.state) && range.unless == core::AccountRange::Unless::Nothing && !range.correctable &&
+           !range.uploaded && !range.onOtherReplica;
 }
 
 bool needsReplica(const core::Finding& finding)

@@ -37,7 +37,7 @@ std::pair<const core::SurveyedPartition*, std::size_t> surveyOf(const core::Asse
 {
     for (const core::SurveyedPartition& survey : assessment.replicas) {
         for (std::size_t i = 0; survey.partition.name == replica.name && i < survey.comparison.needs.size(); ++i) {
-            if (std::ranges::count(map.brokers[replica.broker].logDirs, survey.partition.replicas[i].place) > 0) {
+            if (std::ranges::count(map.brokers[replica.broker].logDirs, survey.partition.replicas[i].logDir) > 0) {
                 return {&survey, i};
             }
         }
@@ -138,7 +138,7 @@ const CaseReplica* CaseMap::intactCopy(const core::Assessment& assessment, const
         return nullptr;
     }
     for (const core::ReplicaFill& fill : survey->comparison.needs[i].fills) {
-        const auto isDonor = [&, place = survey->partition.replicas[fill.donor].place](const CaseReplica& each) {
+        const auto isDonor = [&, place = survey->partition.replicas[fill.source].logDir](const CaseReplica& each) {
             return each.name == own->name && std::ranges::count(brokers[each.broker].logDirs, place) > 0;
         };
         if (offset >= fill.offsets.from && offset < fill.offsets.to) {

@@ -88,7 +88,7 @@ void ShownAccount::glance()
         this, QStringLiteral("account"), QString(),
         [partition, subject](const core::RunContext& context) -> core::Result<core::Account> {
             core::Account found =
-                core::glanceAccount(*partition, core::circumstancesIn(*subject, *partition, context), context);
+                core::glanceAccount(*partition, core::gapCausesIn(*subject, *partition, context), context);
             if (context.stopRequested()) {
                 return core::Error{core::Errc::Cancelled, {}};
             }

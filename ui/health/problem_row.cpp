@@ -81,7 +81,7 @@ QString effectText(const core::Finding& finding, const core::AccountRange* range
             return RowText::tr(row.effect);
         }
     }
-    const bool isGap = range != nullptr && range->site == core::AccountRange::Site::BetweenSegments &&
+    const bool isGap = range != nullptr && range->location == core::AccountRange::Location::BetweenSegments &&
                        range->state == core::OffsetState::Missing;
     return isGap || finding.has(core::Trait::OffsetGap) ? RowText::tr("Consumers skip these offsets without an error.")
                                                         : localized(finding.broker);
@@ -123,7 +123,7 @@ const core::AccountRange* harmedRange(const core::Finding& finding, std::size_t 
         offset = offset && finding.has(core::Trait::OffsetGap) ? *offset + -1 : offset;
     }
     const core::AccountRange* const range = account != nullptr && offset ? account->at(*offset) : nullptr;
-    return range != nullptr && range->state >= core::OffsetState::GivenUp ? range : nullptr;
+    return range != nullptr && core::isLostOrNotSent(range->state) ? range : nullptr;
 }
 
 ProblemRow problemRow(const core::Finding& finding, std::size_t place, const core::Account* account,

@@ -108,7 +108,7 @@ void ReplicasView::load()
                                  : core::surveyPartition(*subject, partition->dir, context);
             loaded->groups = groupPositions(*subject, *partition, context);
             for (const core::ReplicaState& replica : loaded->survey.partition.replicas) {
-                const std::string dir = core::joinPath(subject->logDirs()[replica.place].path, partition->dir);
+                const std::string dir = core::joinPath(subject->logDirs()[replica.logDir].path, partition->dir);
                 loaded->dirs.push_back(decodedName(dir));
             }
             if (context.stopRequested()) {

@@ -6,6 +6,7 @@
 
 #include "core/health/incident_text.h"
 #include "core/report/indexes/index_health.h"
+#include "core/segment/misnamed.h"
 #include "ui/document/navigator.h"
 #include "ui/document/selection.h"
 
@@ -135,15 +136,18 @@ std::int64_t startOfSegment(const SegmentStarts& starts, std::int64_t name)
 
 SegmentStarts segmentStarts(const core::PartitionDir& partition, std::span<const core::Finding> findings)
 {
-    SegmentStarts starts;
-    std::set<std::int64_t> taken;
+    std::vector<core::MisnamedSegment> misnamed;
     for (const core::Finding& finding : findings) {
         const auto first =
             finding.has(core::Trait::WrongBaseOffset) ? core::factOf(finding, "firstOffset") : std::nullopt;
-        if (first && finding.segment && first->number >= 0 &&
-            partition.segment(core::Offset{first->number}) == nullptr && taken.insert(first->number).second) {
-            starts[finding.segment->value] = first->number;
+        if (first && finding.segment) {
+            misnamed.push_back({.name = *finding.segment, .firstOffset = {first->number}});
         }
+    }
+
+    SegmentStarts starts;
+    for (const core::MisnamedSegment& segment : core::movableSegments(partition, misnamed)) {
+        starts[segment.name.value] = segment.firstOffset.value;
     }
     return starts;
 }

@@ -10,14 +10,14 @@ namespace app {
 core::Account glanceAccount(Session& session, LazyCase& subject, const core::PartitionDir& partition)
 {
     const core::RunContext context = session.context();
-    core::Account alone = core::glanceAccount(partition, core::circumstancesOf(partition, {}, nullptr), context);
+    core::Account alone = core::glanceAccount(partition, core::gapCausesOf(partition, {}, nullptr), context);
     const bool plain = std::ranges::all_of(
-        alone.ranges, [](const core::AccountRange& each) { return each.state <= core::OffsetState::Present; });
+        alone.ranges, [](const core::AccountRange& each) { return core::isDeletedOrOnDisk(each.state); });
     if (plain && partition.logStartCheckpoint.value_or(alone.logStart()) == alone.logStart()) {
         alone.byRetention = false; // only the settings can tell
         return alone;
     }
-    return core::glanceAccount(partition, core::circumstancesIn(subject.get(), partition, context), context);
+    return core::glanceAccount(partition, core::gapCausesIn(subject.get(), partition, context), context);
 }
 
 core::Text fateOfOffset(Session& session, LazyCase& subject, const Target& target, core::Offset offset)
@@ -27,7 +27,7 @@ core::Text fateOfOffset(Session& session, LazyCase& subject, const Target& targe
     }
     const core::RunContext context = session.context();
     const core::Account account = core::glanceAccount(
-        target.partition, core::circumstancesIn(subject.get(), target.partition, context), context, offset);
+        target.partition, core::gapCausesIn(subject.get(), target.partition, context), context, offset);
     const core::AccountRange* const range = account.at(offset);
     const bool here = range != nullptr && range->holes == 0 &&
                       (range->state == core::OffsetState::Readable || range->state == core::OffsetState::Present);

@@ -8,6 +8,7 @@
 #include "core/input/frozen_dir.h"
 #include "core/insight/remote_uploads.h"
 #include "core/io/path_status.h"
+#include "core/offsets/replica_facts.h"
 #include "core/offsets/witnesses.h"
 #include "core/payload/cluster_state.h"
 
@@ -88,17 +89,17 @@ bool isGraylogJournal(const PartitionDir& partition)
     return partition.dir == kGraylogJournal && !partition.root->meta && !partition.highWatermark;
 }
 
-Tri usesKraftBy(const RootState& root, const Release& release)
+Tristate usesKraftBy(const RootState& root, const Release& release)
 {
     if (!root.known) {
-        return Tri::Unknown;
+        return Tristate::Unknown;
     }
     const std::string* const version = root.meta ? root.meta->find("version") : nullptr;
     if (version != nullptr) {
-        return *version == "0" ? Tri::No : Tri::Yes;
+        return *version == "0" ? Tristate::No : Tristate::Yes;
     }
     const ReleaseRules rules = rulesOf(release);
-    return rules.kraftOnly ? Tri::Yes : rules.kraftReady ? Tri::Unknown : Tri::No;
+    return rules.kraftOnly ? Tristate::Yes : rules.kraftReady ? Tristate::Unknown : Tristate::No;
 }
 
 CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& options, TimestampMs wallClock,
@@ -135,24 +136,24 @@ bool CheckContext::isGiven(std::initializer_list<const char*> names) const
     return std::ranges::any_of(names, [&](const char* name) { return settings().isGiven(name); });
 }
 
-Tri CheckContext::recovers(const Segment& segment) const
+Tristate CheckContext::recovers(const Segment& segment) const
 {
     if (!segment.index && startRecoversMissingIndex()) {
-        return Tri::Yes;
+        return Tristate::Yes;
     }
     if (isMarkedDelete() || start_ == StartKind::Clean) {
-        return Tri::No;
+        return Tristate::No;
     }
     if (start_ == StartKind::Unknown) {
-        return Tri::Unknown;
+        return Tristate::Unknown;
     }
     if (segment.isActive() || isTopic(partition_, kMetadataTopic)) {
-        return Tri::Yes;
+        return Tristate::Yes;
     }
     if (!partition_.root->known) {
-        return Tri::Unknown;
+        return Tristate::Unknown;
     }
-    return *segment.nextBase > partition_.recoveryPoint.value_or(Offset{0}) ? Tri::Yes : Tri::No;
+    return *segment.nextBase > partition_.recoveryPoint.value_or(Offset{0}) ? Tristate::Yes : Tristate::No;
 }
 
 bool CheckContext::startRecoversMissingIndex() const
@@ -165,7 +166,7 @@ bool CheckContext::isMarkedDelete() const
     return partition_.name && partition_.name->state == PartitionDirState::Delete;
 }
 
-Tri CheckContext::usesKraft() const
+Tristate CheckContext::usesKraft() const
 {
     return usesKraftBy(*partition_.root, release());
 }
@@ -213,6 +214,11 @@ std::set<std::pair<Offset, FileKind>> CheckContext::completeSwaps(const Partitio
 bool CheckContext::isIndexReplaced(const Segment& segment, FileKind kind) const
 {
     return swaps_.contains({segment.base, kind});
+}
+
+bool CheckContext::startsInTieredStorage() const
+{
+    return known_.tiered == Tristate::Yes && !offsetsBeforeLocalSegments(partition_, known_.tiered).empty();
 }
 
 void CheckContext::readUploads(const RunContext& run)

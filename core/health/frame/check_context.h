@@ -42,7 +42,7 @@ struct PlaceList {
 };
 
 /// As CheckContext::usesKraft(), for a log dir.
-Tri usesKraftBy(const RootState& root, const Release& release);
+Tristate usesKraftBy(const RootState& root, const Release& release);
 
 /// Graylog keeps its journal with Kafka's log classes: there is no broker, replica or high watermark.
 inline constexpr std::string_view kGraylogJournal = "messagejournal-0";
@@ -83,7 +83,7 @@ public:
 
     StartKind start() const { return start_; }
     /// The next start validates the segment's log and rebuilds its indexes (start-up 3.3, 3.4).
-    Tri recovers(const Segment& segment) const;
+    Tristate recovers(const Segment& segment) const;
     /// Up to 2.2 a start looks at index contents and rebuilds what it finds wrong (indexes 1.3).
     bool startChecksIndexes() const
     {
@@ -104,9 +104,11 @@ public:
     bool isIndexReplaced(const Segment& segment, FileKind kind) const;
 
     /// What can explain offsets without a batch. Walk checks add what the batches show.
-    const Circumstances& circumstances() const { return known_; }
+    const GapCauses& gapCauses() const { return known_; }
+    /// The topic is known to be tiered, and the log starts before its local segments.
+    bool startsInTieredStorage() const;
     void readUploads(const RunContext& run);
-    Tri compacted() const { return known_.compacted(); }
+    Tristate compacted() const { return known_.compacted(); }
     void sawCompaction() { known_.cleanerSeen = true; }
     void ruleOutCompaction() { known_.againstCleaner = known_.againstCleaner.value_or(Witness::Kind::SequenceGap); }
     OffsetTally& tally() { return tally_; }
@@ -118,7 +120,7 @@ public:
     /// Who runs the broker, where that is known.
     const std::optional<std::uint32_t>& brokerUid() const { return brokerUid_; }
     /// The broker keeps its cluster in a metadata log, not in ZooKeeper (meta.properties, or the release alone).
-    Tri usesKraft() const;
+    Tristate usesKraft() const;
     bool isMetadataLog() const;
     /// Whether the cluster metadata shows that this partition has never had such a leader epoch.
     bool isFutureEpoch(std::int32_t epoch) const;
@@ -200,7 +202,7 @@ private:
     const PartitionDir& partition_;
     const CheckOptions& options_;
     const FindingSink& sink_;
-    Circumstances known_ = circumstancesOf(partition_, options_.settings, options_.cluster.get(), options_.cleanStart);
+    GapCauses known_ = gapCausesOf(partition_, options_.settings, options_.cluster.get(), options_.cleanStart);
     std::function<Offset()> replaceableBelow_ = [] { return Offset{}; };
     OffsetTally tally_;
     OffsetSet reportedMissing_;

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "core/health/catalogue/check_row.h"
-#include "core/offsets/circumstances.h"
+#include "core/offsets/gap_causes.h"
 #include "core/segment/settings.h"
 
 namespace core {

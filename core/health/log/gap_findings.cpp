@@ -44,22 +44,23 @@ void reportAsExplained(CheckContext& context, FindingDraft finding, const Accoun
 }
 
 /// One finding for the gaps of a segment that have the worst state among them.
-void reportInnerGaps(CheckContext& context, const Account& account, std::span<const Stretch> ofSegment)
+void reportInnerGaps(CheckContext& context, const Account& account, std::span<const SegmentPart> ofSegment)
 {
     std::vector<std::pair<const InnerGap*, const AccountRange*>> gaps;
     std::uint64_t count = 0;
     std::int64_t offsets = 0;
-    for (const Stretch& stretch : ofSegment) {
-        count += stretch.gapCount;
-        offsets = (Offset{offsets} + stretch.gapOffsets).value;
-        for (const InnerGap& gap : stretch.gaps) {
+    for (const SegmentPart& part : ofSegment) {
+        count += part.gapCount;
+        offsets = (Offset{offsets} + part.gapOffsets).value;
+        for (const InnerGap& gap : part.gaps) {
             if (const AccountRange* const range = account.at(gap.offsets.to + -1)) {
                 gaps.emplace_back(&gap, range);
             }
         }
     }
     const auto stateOf = [](const auto& each) { return each.second->state; };
-    const OffsetState worst = gaps.empty() ? OffsetState::Deleted : stateOf(std::ranges::max(gaps, {}, stateOf));
+    const OffsetState worst =
+        gaps.empty() ? OffsetState::Deleted : stateOf(std::ranges::max(gaps, isLessSerious, stateOf));
     if (worst != OffsetState::Readable && worst != OffsetState::GivenUp && worst != OffsetState::Missing) {
         return;
     }
@@ -117,7 +118,7 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
 bool isHoleToReport(const CheckContext& context, const AccountRange& range)
 {
     const bool explained = range.state == OffsetState::Compacted || range.state == OffsetState::Readable;
-    return range.site == AccountRange::Site::BetweenSegments && !explained &&
+    return range.location == AccountRange::Location::BetweenSegments && !explained &&
            !(OffsetSet({range.offsets}) - context.reportedMissing()).empty();
 }
 
@@ -160,9 +161,9 @@ Finding expectedAfterRepair(Finding finding)
 
 void reportGaps(CheckContext& context, const Account& account)
 {
-    for (std::span<const Stretch> rest = context.tally().stretches(); !rest.empty();) {
+    for (std::span<const SegmentPart> rest = context.tally().parts(); !rest.empty();) {
         const auto next =
-            std::ranges::find_if(rest, [&](const Stretch& each) { return each.segment != rest[0].segment; });
+            std::ranges::find_if(rest, [&](const SegmentPart& each) { return each.segment != rest[0].segment; });
         reportInnerGaps(context, account, {rest.begin(), next});
         rest = {next, rest.end()};
     }

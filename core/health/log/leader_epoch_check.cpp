@@ -27,14 +27,6 @@ bool mayHaveJustDeletedAll(const PartitionDir& partition, Offset end)
     return partition.highWatermark == end && hasEpochFileWithContent(partition);
 }
 
-/// Log recovery finds only the leader epochs of the local batches.
-bool hasTieredBeginning(const CheckContext& context)
-{
-    const PartitionDir& partition = context.partition();
-    return context.circumstances().tiered == Tri::Yes && !partition.segments.empty() &&
-           partition.segments.front().base > partition.logStartCheckpoint.value_or(Offset{});
-}
-
 class LeaderEpochCheck : public BatchCheck<LeaderEpochCheck> {
 public:
     explicit LeaderEpochCheck(CheckContext& context);
@@ -126,7 +118,7 @@ void LeaderEpochCheck::batch(const WalkedBatch& batch, bool inSequence)
 {
     const BatchHeader& header = batch.header;
     if (!batch.crcValid()) {
-        if (end_ == header.baseOffset && context_.recovers(*segment_) == Tri::No) {
+        if (end_ == header.baseOffset && context_.recovers(*segment_) == Tristate::No) {
             end_ = std::max(header.baseOffset, header.nextOffset()); // the broker keeps the corrupt batch
         }
         return;
@@ -244,7 +236,7 @@ void LeaderEpochCheck::endSegment(const WalkSummary& /*summary*/)
 /// have merely lagged.
 bool LeaderEpochCheck::leapsAlone(const Point& last) const
 {
-    const bool mayJudge = context_.usesKraft() != Tri::Yes && context_.partition().root->lock != LockState::Held;
+    const bool mayJudge = context_.usesKraft() != Tristate::Yes && context_.partition().root->lock != LockState::Held;
     return mayJudge && mismatch_.batches == 0 && std::int64_t{last.epoch()} - entries_.back().epoch >= kUnlikelyStep;
 }
 
@@ -314,8 +306,9 @@ void LeaderEpochCheck::reportBackwards()
 void LeaderEpochCheck::reportLost()
 {
     const PartitionDir& partition = context_.partition();
-    const bool tiered = hasTieredBeginning(context_);
-    context_.relyOn([tiered](const CheckContext& other) { return hasTieredBeginning(other) == tiered; });
+    // Log recovery finds only the leader epochs of the local batches.
+    const bool tiered = context_.startsInTieredStorage();
+    context_.relyOn([tiered](const CheckContext& other) { return other.startsInTieredStorage() == tiered; });
     if (!newest_) {
         if (tiered && (context_.wasClosed() || !hasEpochFileWithContent(partition))) {
             FindingDraft finding =
@@ -338,7 +331,7 @@ void LeaderEpochCheck::reportLost()
     const bool killed = partition.leaderEpochs && context_.start() == StartKind::Unclean;
     if (tiered) {
         finding.variant("tiered");
-    } else if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
+    } else if (killed && context_.recovers(partition.segments.front()) == Tristate::Yes) {
         finding.variant("not-yet-written").severity = Severity::Info;
     } else if (killed && end && mayHaveJustDeletedAll(partition, *end)) {
         finding.variant("all-deleted").severity = Severity::Info;

@@ -22,11 +22,11 @@ const char* recoveryVariant(const CheckContext& context, const Segment& segment,
     const bool forMissingIndex =
         !segment.index && context.startRecoversMissingIndex() && context.start() != StartKind::Unclean;
     switch (context.recovers(segment)) {
-    case Tri::Yes:
+    case Tristate::Yes:
         return tail && !forMissingIndex ? "tail-recovered" : "recovered";
-    case Tri::No:
+    case Tristate::No:
         return "not-recovered";
-    case Tri::Unknown:
+    case Tristate::Unknown:
         break;
     }
     return tail ? "tail-maybe-recovered" : "maybe-recovered";

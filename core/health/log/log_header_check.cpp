@@ -8,6 +8,7 @@
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/log_damage.h"
 #include "core/health/log/offset_jump.h"
+#include "core/segment/misnamed.h"
 
 namespace core {
 
@@ -91,7 +92,6 @@ private:
     void addFault(const Segment& segment, HeaderFaults::Field field, const BatchHeader& header, std::int64_t low,
                   std::int64_t high);
     void checkLastBatch();
-    bool continuesLaterSegment() const;
     void reportWrongName();
     void reportFaults(HeaderFaults& faults);
     void reportMagic();
@@ -188,8 +188,8 @@ std::optional<Offset> LogHeaderCheck::rightBase(const Suspect& suspect, std::opt
         return suspect.expected;
     }
     if (suspect.zeroed) { // it ends where the next one starts, unless the cleaner has left a gap
-        const bool gapless =
-            context_.compacted() != Tri::Yes || context_.partition().cleanerPoint.value_or(Offset{}) <= segment_->base;
+        const bool gapless = context_.compacted() != Tristate::Yes ||
+                             context_.partition().cleanerPoint.value_or(Offset{}) <= segment_->base;
         return nextBase && gapless && *nextBase - suspect.expected > delta ? std::optional(*nextBase + (-delta - 1))
                                                                            : std::nullopt;
     }
@@ -324,17 +324,9 @@ void LogHeaderCheck::checkLastBatch()
     const Offset expected = beforeLast_.value_or(segment_->base + -1) + 1;
     if (segment_->isActive() && last_ && !lastFollowsBreak_ && !isWrapper(*last_) &&
         jumpsByOneBit(*last_, expected, context_.partition(), context_.knownLogEnds(),
-                      context_.compacted() != Tri::No)) {
+                      context_.compacted() != Tristate::No)) {
         addFault(*segment_, HeaderFaults::Field::BaseOffset, *last_, expected.value, expected.value);
     }
-}
-
-/// Its name is so low that it sorts before the segment that it follows.
-bool LogHeaderCheck::continuesLaterSegment() const
-{
-    const Segment* const before = context_.partition().segmentOf(first_->baseOffset);
-    return before != nullptr && before->base > segment_->base && before->log.size > 0 &&
-           glanceSegmentEnd(context_.partition(), *before) == first_->baseOffset;
 }
 
 void LogHeaderCheck::reportWrongName()
@@ -343,15 +335,18 @@ void LogHeaderCheck::reportWrongName()
         return;
     }
     const Offset base = segment_->base;
-    const bool below = isWrapper(*first_) ? first_->lastOffset < base : first_->baseOffset < base;
     const bool whollyBelow = first_->lastOffset < base;
-    const bool continues = first_->baseOffset > base && previousLast_ && *previousLast_ >= base &&
-                           *previousLast_ + 1 == first_->baseOffset && context_.compacted() != Tri::Yes;
-    if (!below && !continues && (first_->pos.value > 0 || !continuesLaterSegment())) {
+    const SegmentBeginning beginning{.firstOffset = first_->baseOffset,
+                                     .previousLastOffset =
+                                         context_.compacted() != Tristate::Yes ? previousLast_ : std::nullopt};
+    const auto continuesLaterSegment = [this] {
+        return first_->pos.value <= 0 && laterSegmentEndsAt(context_.partition(), *segment_, first_->baseOffset);
+    };
+    if (!isMisnamed(*segment_, beginning, continuesLaterSegment)) {
         return;
     }
-    const Tri recovers = context_.recovers(*segment_);
-    const bool aborts = whollyBelow && recovers == Tri::Yes;
+    const Tristate recovers = context_.recovers(*segment_);
+    const bool aborts = whollyBelow && recovers == Tristate::Yes;
     FindingDraft finding = context_.draft("log-wrong-segment-name", aborts ? Severity::Fatal : Severity::Loss, segment_,
                                           segment_->log.name);
     finding.places = {{static_cast<std::uint64_t>(first_->pos.value), first_->size, first_->baseOffset}};
@@ -397,7 +392,7 @@ void LogHeaderCheck::reportMagic()
         return;
     }
     // Compaction by 4.x writes old formats anew, so that an untouched older format may follow.
-    const bool down = stepDown_ && context_.compacted() != Tri::Yes;
+    const bool down = stepDown_ && context_.compacted() != Tristate::Yes;
     const MagicStep& step = down ? *stepDown_ : *firstStep_;
     FindingDraft finding = context_.draft("log-mixed-magic", down ? Severity::Degraded : Severity::Info, step.segment,
                                           step.segment->log.name);

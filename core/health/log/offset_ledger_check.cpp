@@ -6,6 +6,7 @@
 #include "core/health/frame/walk_check.h"
 #include "core/health/log/offset_ledger.h"
 #include "core/offsets/make_account.h"
+#include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
 
 namespace core {

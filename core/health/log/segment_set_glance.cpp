@@ -6,6 +6,7 @@
 
 #include "core/health/log/gap_findings.h"
 #include "core/io/content_parts.h"
+#include "core/offsets/log_beginning.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/file_roles.h"
@@ -23,7 +24,7 @@ void reportStart(CheckContext& context)
         return;
     }
     const Segment& first = partition.segments.front();
-    const Beginning beginning = beginningOf(partition, context.circumstances());
+    const Beginning beginning = beginningOf(partition, context.gapCauses());
     const AccountRange* const range = beginning.ranges.empty() ? nullptr : &beginning.ranges.back();
     const bool missing = range != nullptr && range->state == OffsetState::Missing;
     FindingDraft finding =
@@ -77,13 +78,13 @@ void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
                    "The .log file of segment %1 is empty"},
                   {arg::offset(first.base.value)},
                   static_cast<std::int64_t>(finding.count)});
-    if (context.compacted() == Tri::Yes) {
+    if (context.compacted() == Tristate::Yes) {
         finding.variant("emptied-compacted");
     }
     if (partition.logBytes() == 0 || !isEmptied(partition, first)) {
         finding.variant("restore-only");
     }
-    if (context.circumstances().uploadedTo >= to) {
+    if (context.gapCauses().uploadedTo >= to) {
         finding.variant("uploaded").severity = Severity::Wrong;
     }
     context.report(std::move(finding));
@@ -101,7 +102,7 @@ void reportEmpty(CheckContext& context)
     const auto wasEmptied = [&](const Segment& segment) {
         const bool outside = head == partition.segments.end() || segment.base < head->base || segment.base > tail->base;
         return isEmptied(partition, segment) || (outside && segment.nextBase > partition.logStart() &&
-                                                 context.compacted() == Tri::No && !context.isMetadataLog());
+                                                 context.compacted() == Tristate::No && !context.isMetadataLog());
     };
     for (auto segment = partition.segments.begin(); segment != partition.segments.end(); ++segment) {
         if (const auto end = std::find_if_not(segment, partition.segments.end(), wasEmptied); end != segment) {

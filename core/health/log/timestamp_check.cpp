@@ -136,9 +136,9 @@ void TimestampCheck::markExpired(FindingDraft& finding) const
     if (finding.severity == Severity::Loss) {
         finding.variant("loss");
     }
-    finding.variant(!context_.isRetentionGiven()                     ? "expired-by-default"
-                    : surelyDeletes(context_.circumstances().policy) ? "expired"
-                                                                     : "expired-unless-compacted");
+    finding.variant(!context_.isRetentionGiven()                 ? "expired-by-default"
+                    : surelyDeletes(context_.gapCauses().policy) ? "expired"
+                                                                 : "expired-unless-compacted");
 }
 
 void TimestampCheck::reportFuture(const SegmentAge& age)
@@ -255,7 +255,7 @@ void TimestampCheck::endPartition()
     }
     reportPast(seconds, true);
     // A cleaner has worked here, and nothing says that the topic deletes too. Old records are then what it keeps.
-    const bool keepsAll = context_.compacted() == Tri::Yes && !surelyDeletes(context_.circumstances().policy);
+    const bool keepsAll = context_.compacted() == Tristate::Yes && !surelyDeletes(context_.gapCauses().policy);
     if (!keepsAll || context_.isRetentionGiven()) {
         reportPast(past, false);
     }

@@ -6,6 +6,7 @@
 #include "core/health/producers/marker_evidence.h"
 #include "core/health/producers/producer_replay.h"
 #include "core/io/pages_behind.h"
+#include "core/offsets/replica_facts.h"
 #include "core/offsets/witnesses.h"
 #include "core/start/start_model.h"
 
@@ -250,12 +251,10 @@ const LogHole* CutTransactions::holeAt(Offset offset) const
 
 std::vector<ProducerEntry> openBeforeFirstSegment(const PartitionDir& log)
 {
-    const std::vector<EpochEntry> epochs = checkpointedEpochs(log);
-    if (log.segments.empty() || epochs.empty() || epochs.front().startOffset >= log.segments.front().base) {
+    const OffsetSpan remote = offsetsBeforeLocalSegments(log, Tristate::Unknown);
+    if (remote.empty()) {
         return {};
     }
-    const Offset base = log.segments.front().base;
-    const Offset start = std::max(epochs.front().startOffset, log.logStartCheckpoint.value_or(Offset{}));
     const std::optional<DirEntry>& file = log.segments.front().snapshot;
     const Result<FileContent> content = file ? openFile(log, file->name) : Error{};
     const Result<ProducerSnapshot> snapshot = content ? readProducerSnapshot(content.value().bytes()) : Error{};
@@ -263,7 +262,7 @@ std::vector<ProducerEntry> openBeforeFirstSegment(const PartitionDir& log)
     if (snapshot && snapshot.value().crcValid()) {
         std::ranges::copy_if(snapshot.value().entries, std::back_inserter(open), [&](const ProducerEntry& entry) {
             return entry.currentTxnFirstOffset >= Offset{0} && entry.currentTxnFirstOffset <= entry.lastOffset &&
-                   entry.lastOffset >= start && entry.lastOffset < base;
+                   remote.contains(entry.lastOffset);
         });
     }
     return open;

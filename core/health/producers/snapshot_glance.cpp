@@ -20,9 +20,8 @@ bool standsForTieredRecords(const CheckContext& context, Offset snapshot)
 {
     const PartitionDir& partition = context.partition();
     const Segment* const first = partition.segments.empty() ? nullptr : &partition.segments.front();
-    return first != nullptr && first->base == snapshot && first->txnIndex &&
-           context.circumstances().tiered == Tri::Yes && snapshot > partition.logStartCheckpoint.value_or(Offset{}) &&
-           context.recovers(*first) != Tri::No;
+    return first != nullptr && first->base == snapshot && first->txnIndex && context.startsInTieredStorage() &&
+           context.recovers(*first) != Tristate::No;
 }
 
 void checkContent(CheckContext& context, const SnapshotFile& file)

@@ -298,9 +298,9 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
 void SnapshotWalk::checkDataGone()
 {
     const PartitionDir& partition = context_.partition();
-    const bool tiered = context_.circumstances().tiered == Tri::Yes; // then the log starts before its local segments
+    const bool tiered = context_.gapCauses().tiered == Tristate::Yes; // then the log starts before its local segments
     context_.relyOn(
-        [tiered](const CheckContext& other) { return (other.circumstances().tiered == Tri::Yes) == tiered; });
+        [tiered](const CheckContext& other) { return (other.gapCauses().tiered == Tristate::Yes) == tiered; });
     const Offset logStart = (tiered ? partition.logStartCheckpoint : partition.logStart()).value_or(Offset{0});
     const SnapshotFile* usable = nullptr; // the newest one that can be read
     std::optional<ProducerSnapshot> snapshot;

@@ -20,7 +20,7 @@ public:
     {
         for (const SurveyedPartition& each : surveys) {
             for (std::size_t i = 0; i < each.comparison.needs.size(); ++i) {
-                byReplica_.try_emplace({each.partition.replicas[i].place, each.partition.name}, &each);
+                byReplica_.try_emplace({each.partition.replicas[i].logDir, each.partition.name}, &each);
             }
         }
     }

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <span>
 
+#include "core/offsets/log_beginning.h"
 #include "core/offsets/make_account.h"
-#include "core/offsets/witnesses.h"
+#include "core/offsets/tally_segments.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
@@ -17,29 +18,26 @@ constexpr std::size_t kMostCuts = 1000; // so that scattered damage does not mak
 OffsetSet owedOffsets(const ReplicaState& state, bool withBytes)
 {
     std::vector<OffsetSpan> spans;
-    for (const ReplicaHole& hole : state.holes) {
-        if (hole.bytes > 0 || !withBytes) {
+    for (const SurveyedHole& hole : state.holes) {
+        if (hole.isCorrupt() || !withBytes) {
             spans.push_back(hole.offsets);
         }
     }
     if (state.absent && !withBytes) {
         spans.push_back({{}, {INT64_MAX}});
-    } else if (state.lostItsEnd() && (state.tail.bytes > 0 || !withBytes)) {
+    } else if (state.lostItsEnd() && (state.tail.isCorrupt() || !withBytes)) {
         spans.push_back({state.end, state.formerEnd});
     }
     return OffsetSet(std::move(spans));
 }
 
-OffsetSet explainedOffsets(const ReplicaFiles& replica, const Case& subject, const RunContext& context)
+OffsetTally tallyOfRuns(const ReplicaFiles& replica)
 {
     OffsetTally tally;
     for (const BatchRun& run : replica.runs) {
         tally.addIntact(run.segment, run.offsets);
     }
-    const Account account = accountOf(replica.files, tally, circumstancesIn(subject, replica.files, context), context);
-    // Compaction is not among them: a survey leaves only those of its gaps as holes that are in doubt.
-    using enum OffsetState;
-    return offsetsIn(account, Tiered) | offsetsIn(account, GivenUp) | offsetsIn(account, NotSent);
+    return tally;
 }
 
 /// The offsets between two segments that its own cleaner has not reached, and that are no hole yet.
@@ -75,7 +73,7 @@ Account accountOfCompacted(const PartitionDir& partition, const RunContext& cont
     for (const Segment& segment : partition.segments) {
         tallyBatches(tally, partition, segment, context);
     }
-    Circumstances known = circumstancesOf(partition, {}, nullptr);
+    GapCauses known = gapCausesOf(partition, {}, nullptr);
     known.cleanerSeen = true;
     return accountOf(partition, tally, known, context);
 }
@@ -89,7 +87,7 @@ void disownForeignBatches(Account& account, const ReplicaState& state, const Rep
     const OffsetSet intact = intactOffsetsOf(state, needs).below(end);
     for (const OffsetSpan& span : std::span(intact.spans()).first(std::min(intact.spans().size(), kMostCuts))) {
         for (AccountRange* const range : account.cutOut(span)) {
-            if (range->state >= OffsetState::Corrupt) {
+            if (isDamage(range->state)) {
                 *range = {.offsets = range->offsets, .state = OffsetState::Readable};
             }
         }
@@ -111,7 +109,7 @@ void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context)
         for (const OffsetSpan gap : gaps) {
             const AccountRange* const range = account.at(gap.from);
             if (range != nullptr && range->state == OffsetState::Missing) {
-                const auto before = [gap](const ReplicaHole& each) { return each.offsets.from < gap.to; };
+                const auto before = [gap](const SurveyedHole& each) { return each.offsets.from < gap.to; };
                 state.holes.insert(std::ranges::find_if_not(state.holes, before), {gap});
             }
         }
@@ -124,7 +122,7 @@ void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, cons
     for (std::size_t i = 0; isTiered(settings) && i < surveyed.files.size(); ++i) {
         const PartitionDir& files = surveyed.files[i].files;
         ReplicaState& state = surveyed.partition.replicas[i];
-        Circumstances known = circumstancesOf(files, settings, nullptr);
+        GapCauses known = gapCausesOf(files, settings, nullptr);
         addUploads(known, files, uploads, context);
         for (const AccountRange& range : beginningOf(files, known).ranges) {
             if (range.witness(Witness::Kind::LastUpload) != nullptr && range.offsets.to == state.start) {
@@ -144,22 +142,21 @@ void explainHoles(SurveyedPartition& surveyed, const Case& subject, RemoteUpload
         if (state.holes.empty() || state.isCopy()) {
             continue;
         }
-        Circumstances known = circumstancesOf(surveyed.files[i].files, settings, nullptr);
-        addUploads(known, surveyed.files[i].files, uploads, context);
-        std::vector<OffsetSpan> gaps;
+        const ReplicaFiles& replica = surveyed.files[i];
+        std::vector<OffsetSpan> missing;
         std::vector<OffsetSpan> corrupt;
-        for (const ReplicaHole& hole : state.holes) {
-            (hole.bytes == 0 ? gaps : corrupt).push_back(hole.offsets);
+        for (const SurveyedHole& hole : state.holes) {
+            (hole.isCorrupt() ? corrupt : missing).push_back(hole.offsets);
         }
-        state.explained = OffsetSet(std::move(corrupt)).below(known.uploadedTo.value_or(Offset{}));
-        if (!state.explained.empty()) {
-            state.explained = state.explained.below(replaceableBelow(surveyed.files[i].files, uploads, context));
+
+        std::vector<AccountRange>& explained = state.facts.explainedGaps;
+        explained = explainCorruptOffsets(replica.files, OffsetSet(std::move(corrupt)), settings, uploads, context);
+        if (!missing.empty()) {
+            const std::vector<AccountRange> gaps = explainMissingOffsets(replica.files, OffsetSet(std::move(missing)),
+                                                                         tallyOfRuns(replica), subject, context);
+            explained.insert(explained.end(), gaps.begin(), gaps.end());
         }
-        if (!gaps.empty()) {
-            state.explained = state.explained | commonOffsets(OffsetSet(std::move(gaps)),
-                                                              explainedOffsets(surveyed.files[i], subject, context));
-        }
-        any = any || !state.explained.empty();
+        any = any || !explained.empty();
     }
     if (any) {
         surveyed.comparison = compareReplicas(surveyed.partition);
@@ -179,17 +176,19 @@ void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::
     if (const OffsetSet all = elsewhere | OffsetSet(needs.lost); state.absent && !all.empty()) {
         account.cutOut({{}, all.spans().back().to});
         for (AccountRange* const range : account.cutOut({{}, all.first()})) {
-            *range = {.offsets = range->offsets, .state = OffsetState::Deleted, .site = AccountRange::Site::Beginning};
+            *range = {.offsets = range->offsets,
+                      .state = OffsetState::Deleted,
+                      .location = AccountRange::Location::Beginning};
         }
     }
     const OffsetSet corrupt = owedOffsets(state, true);
     for (const OffsetSpan& span : std::span(elsewhere.spans()).first(std::min(elsewhere.spans().size(), kMostCuts))) {
         for (AccountRange* const range : account.cutOut(span)) {
-            if (range->state < OffsetState::Corrupt) {
+            if (!isDamage(range->state)) {
                 const bool hasBytes = !commonOffsets(OffsetSet({range->offsets}), corrupt).empty();
                 *range = {.offsets = range->offsets,
                           .state = hasBytes ? OffsetState::Corrupt : OffsetState::Missing,
-                          .site = range->site,
+                          .location = range->location,
                           .uploaded = range->uploaded};
             }
             range->unless = AccountRange::Unless::Nothing;

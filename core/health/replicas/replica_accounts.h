@@ -9,7 +9,7 @@ namespace core {
 
 class RemoteUploads;
 
-/// Sets ReplicaState::explained of the replicas in `subject`, and compares them again if that changes anything.
+/// Sets ReplicaFacts::explainedGaps of the replicas in `subject`, and compares them again if that changes anything.
 void explainHoles(SurveyedPartition& surveyed, const Case& subject, RemoteUploads& uploads, const Settings& settings,
                   const RunContext& context);
 

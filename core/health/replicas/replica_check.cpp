@@ -12,7 +12,7 @@
 #include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/insight/group_table.h"
-#include "core/offsets/circumstances.h"
+#include "core/offsets/gap_causes.h"
 #include "core/offsets/partial_copy.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/scrubbed.h"
@@ -26,7 +26,7 @@ constexpr std::uint64_t kMostGroupBytes = std::uint64_t{64} << 20;
 /// Its replicas differ only in which batches they have.
 bool agreesInContent(const SurveyedPartition& surveyed)
 {
-    const auto isCleaned = [](const ReplicaState& each) { return each.cleanedTo > Offset{}; };
+    const auto isCleaned = [](const ReplicaState& each) { return each.facts.wasCleaned(); };
     const auto isContradicted = [](const ReplicaFiles& each) {
         return !each.foreign.empty() || !each.disputed.empty();
     };
@@ -39,11 +39,11 @@ std::optional<EarlierSurvey> earlierSurveyOf(const ReplicaKey& replica, const Su
                                              const EarlierReading* earlier)
 {
     const SurveyedPartition* const surveyed = earlier != nullptr ? earlier->surveys.find(replica) : nullptr;
-    if (surveyed == nullptr || options.compacted || !agreesInContent(*surveyed)) {
+    if (surveyed == nullptr || options.facts.compacted || !agreesInContent(*surveyed)) {
         return std::nullopt;
     }
     const std::vector<ReplicaState>& states = surveyed->partition.replicas;
-    const auto state = std::ranges::find(states, replica.first, &ReplicaState::place);
+    const auto state = std::ranges::find(states, replica.first, &ReplicaState::logDir);
     if (state->running || (surveyed->digested != options.digested && states.size() > 1)) {
         return std::nullopt;
     }
@@ -240,14 +240,13 @@ private:
             }
         }
         leaveOutScrubbed(all, read);
-        SurveyOptions options = surveyOptionsFor(all, settings);
         const bool topicKnown = surveyed.partition.assignment.has_value();
-        options.mayBeTiered = tieringOf(settings, topicKnown) != Tri::No;
+        SurveyOptions options = surveyOptionsFor(all, settings, tieringOf(settings, topicKnown));
         const bool anyStartInDoubt = std::ranges::any_of(all, [](const ReplicaFiles& each) {
             return each.files.root->lock == LockState::Held || hasLostItsEpochs(each.files);
         });
         const TimestampMs retainedUntil = anyStartInDoubt ? lastRunAmong(all) : TimestampMs{};
-        if (earlier != nullptr && earlier->onlyCopied && !options.compacted) { // copies need no comparison
+        if (earlier != nullptr && earlier->onlyCopied && !options.facts.compacted) { // copies need no comparison
             const SurveyedPartition* const before = earlier->surveys.find({places.front().logDir, dir});
             options.digested = before != nullptr && agreesInContent(*before) ? before->digested : options.digested;
         }
@@ -256,14 +255,14 @@ private:
         std::vector<std::size_t> order(all.size());
         std::iota(order.begin(), order.end(), std::size_t{0});
         std::ranges::stable_sort(order, std::greater(),
-                                 [&](std::size_t i) { return options.compacted ? all[i].files.logBytes() : 0; });
+                                 [&](std::size_t i) { return options.facts.compacted ? all[i].files.logBytes() : 0; });
         for (const std::size_t i : order) {
             const std::optional<EarlierSurvey> known = earlierSurveyOf({read[i].logDir, dir}, options, earlier);
             std::optional<ReplicaState> state =
                 read[i].absent ? absentReplica(all[i].files, surveyed.partition.assignment)
                                : surveyReplica(all[i], options, context_, known ? &*known : nullptr);
             if (state) {
-                state->place = read[i].logDir;
+                state->logDir = read[i].logDir;
                 state->cleanShutdown = cleanShutdownOf(read[i].logDir);
                 if (anyStartInDoubt) {
                     addBeginning(*state, all[i].files, settings, topicKnown, retainedUntil);
@@ -277,7 +276,7 @@ private:
         for (const ContentConflict& conflict : compareContents(surveyed, options, context_)) {
             FindingDraft draft = draftOfLogDir("replica-diverged", Severity::Wrong, dir, {});
             draft.fact("other", escapeName(surveyed.files[conflict.other].shown)).fact("offset", conflict.offset);
-            sink_(surveyed.partition.replicas[conflict.replica].place, std::move(draft).finish());
+            sink_(surveyed.partition.replicas[conflict.replica].logDir, std::move(draft).finish());
         }
         explainHoles(surveyed, case_, *uploads_, settings, context_);
         return surveyed;
@@ -341,8 +340,8 @@ private:
             words.groups = groupsIn(surveyed);
         }
         reportReplicas(surveyed.partition, surveyed.comparison, words, [&](std::size_t i, Finding finding) {
-            reported_.emplace(replicas[i].place, surveyed.partition.name);
-            sink_(replicas[i].place, std::move(finding));
+            reported_.emplace(replicas[i].logDir, surveyed.partition.name);
+            sink_(replicas[i].logDir, std::move(finding));
         });
     }
 

@@ -41,11 +41,6 @@ std::optional<std::string> keyOfRecord(const PartitionDir& files, Offset offset,
     return key;
 }
 
-Offset furthestCleaned(const SurveyedPartition& surveyed)
-{
-    return std::ranges::max_element(surveyed.partition.replicas, {}, &ReplicaState::cleanedTo)->cleanedTo;
-}
-
 bool sharesTheHistory(const SurveyedPartition& surveyed, std::size_t i)
 {
     const ReplicaNeeds& needs = surveyed.comparison.needs[i];
@@ -57,7 +52,7 @@ bool canTestify(const SurveyedPartition& surveyed, std::size_t i, Offset offset)
 {
     const ReplicaState& replica = surveyed.partition.replicas[i];
     return sharesTheHistory(surveyed, i) && intactUntil(replica, offset) > offset &&
-           replica.end >= std::min(furthestCleaned(surveyed), surveyed.comparison.end);
+           replica.end >= std::min(surveyed.partition.cleanedBelowOnAny(), surveyed.comparison.end);
 }
 
 /// The segment that would hold `offset` is empty, or ends before it. It may have been lost rather than cleaned.
@@ -107,7 +102,7 @@ public:
     }
 
 private:
-    bool isCompacted() const { return options_.compacted || furthestCleaned(surveyed_) > Offset{}; }
+    bool isCompacted() const { return options_.facts.compacted || surveyed_.partition.cleanedBelowOnAny() > Offset{}; }
     bool isWhole(std::size_t i) const { return replicas_[i].holes.empty() && !replicas_[i].lostItsEnd(); }
 
     /// What it has from here on, it discards as a follower.
@@ -120,20 +115,20 @@ private:
     void dropCommonGaps()
     {
         const auto isCorrupt = [](const ReplicaState& each) {
-            return std::ranges::any_of(each.holes, &ReplicaHole::bytes);
+            return std::ranges::any_of(each.holes, &SurveyedHole::isCorrupt);
         };
         if (std::ranges::any_of(replicas_, isCorrupt)) { // those bytes may have held the batches
             return;
         }
         for (ReplicaState& replica : replicas_) {
-            std::vector<ReplicaHole> holes = replica.holes;
-            std::erase_if(holes, [this](const ReplicaHole& hole) {
+            std::vector<SurveyedHole> holes = replica.holes;
+            std::erase_if(holes, [this](const SurveyedHole& hole) {
                 const auto spans = [&](const ReplicaState& each) {
                     return intactUntil(each, hole.offsets.from) >= hole.offsets.to;
                 };
                 const auto fills = [&](const ReplicaFiles& each) { return hasBatchIn(each, hole.offsets); };
-                return hole.offsets.from >= furthestCleaned(surveyed_) && std::ranges::any_of(replicas_, spans) &&
-                       std::ranges::none_of(surveyed_.files, fills);
+                return hole.offsets.from >= surveyed_.partition.cleanedBelowOnAny() &&
+                       std::ranges::any_of(replicas_, spans) && std::ranges::none_of(surveyed_.files, fills);
             });
             replica.holes = std::move(holes);
         }
@@ -169,7 +164,7 @@ private:
             for (const std::size_t i : outvoted) {
                 // A replica that can no longer be read has no batches to give.
                 ReplicaState state = surveyReplica(surveyed_.files[i], options_, context_).value_or(ReplicaState());
-                state.place = replicas_[i].place;
+                state.logDir = replicas_[i].logDir;
                 state.node = replicas_[i].node;
                 state.cleanShutdown = replicas_[i].cleanShutdown;
                 replicas_[i] = std::move(state);
@@ -196,7 +191,8 @@ private:
             return conflicts;
         }
         const std::size_t pivot = std::ranges::min(compared, {}, [this](std::size_t i) {
-            const bool reaches = replicas_[i].end >= std::min(furthestCleaned(surveyed_), surveyed_.comparison.end);
+            const bool reaches =
+                replicas_[i].end >= std::min(surveyed_.partition.cleanedBelowOnAny(), surveyed_.comparison.end);
             return std::tuple(!sharesTheHistory(surveyed_, i), !reaches, !isWhole(i),
                               surveyed_.files[i].files.logBytes());
         });
@@ -204,7 +200,8 @@ private:
         std::vector<std::pair<std::size_t, OffsetSpan>> missing;
         for (const std::size_t i : compared) {
             // A third replica that is far behind ends the digests before what the cleaners may have changed.
-            const Offset cleaned = std::min({replicas_[i].end, replicas_[pivot].end, furthestCleaned(surveyed_)});
+            const Offset cleaned =
+                std::min({replicas_[i].end, replicas_[pivot].end, surveyed_.partition.cleanedBelowOnAny()});
             if (surveyed_.files[i].digest == surveyed_.files[pivot].digest && cleaned <= options_.digested.to) {
                 continue;
             }
@@ -222,13 +219,13 @@ private:
             }
         }
         for (const auto& [i, offsets] : missing) {
-            std::vector<ReplicaHole>& holes = replicas_[i].holes;
+            std::vector<SurveyedHole>& holes = replicas_[i].holes;
             if (intactUntil(replicas_[i], offsets.from) > offsets.from) {
                 const OffsetSpan gap = gapAround(i, offsets.from);
                 holes.insert(
-                    std::ranges::find_if(holes, [&](const ReplicaHole& each) { return each.offsets.from >= gap.to; }),
+                    std::ranges::find_if(holes, [&](const SurveyedHole& each) { return each.offsets.from >= gap.to; }),
                     {gap});
-                replicas_[i].cleanedTo = std::max(replicas_[i].cleanedTo, gap.to);
+                replicas_[i].facts.advanceOwnCleanerPoint(gap.to);
             }
         }
         surveyed_.comparison = compareReplicas(surveyed_.partition);
@@ -264,8 +261,9 @@ private:
         }
         const std::optional<Assignment>& assignment = surveyed_.partition.assignment;
         const bool leaderLacksThem = assignment && replicas_[without].node == assignment->state.leader;
-        const bool mayFetchTombstones =
-            replicas_[with].running && replicas_[with].end < replicas_[without].cleanedTo && !leaderLacksThem;
+        const bool mayFetchTombstones = replicas_[with].running &&
+                                        replicas_[with].end < replicas_[without].facts.cleanedBelow() &&
+                                        !leaderLacksThem;
         if (keys->deleted || (!mayFetchTombstones && !replicas_[with].hasDeletedKeys())) {
             replicas_[with].extraKeys = std::move(keys);
         }
@@ -328,7 +326,8 @@ bool RecordComparisons::isSeconded(std::size_t replica, std::size_t against, Off
 {
     // Two replicas can lose the same segment, so that does not overrule one that has kept up with them.
     const std::vector<ReplicaState>& replicas = surveyed_.partition.replicas;
-    if (replicas[against].end >= replicas[replica].cleanedTo && liesBetweenSegments(surveyed_.files[replica], offset)) {
+    if (replicas[against].end >= replicas[replica].facts.cleanedBelow() &&
+        liesBetweenSegments(surveyed_.files[replica], offset)) {
         return false;
     }
     for (std::size_t third = 0; third < surveyed_.files.size(); ++third) {

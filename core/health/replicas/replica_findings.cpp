@@ -97,7 +97,7 @@ private:
     {
         const ReplicaState& replica = replicas_[i];
         const bool skipsRecovery = !replica.recoveryCut && replica.cleanShutdown;
-        return replica.tail.bytes > 0 && (skipsRecovery || replica.tail.survivesRecovery());
+        return replica.tail.isCorrupt() && (skipsRecovery || replica.tail.survivesRecovery());
     }
 
     /// Something wrong stays in it, however much it fetches.
@@ -105,7 +105,7 @@ private:
     {
         const ReplicaState& replica = replicas_[i];
         return replica.extraKeys || keepsItsTail(i) ||
-               std::ranges::any_of(replica.holes, &ReplicaHole::survivesRecovery);
+               std::ranges::any_of(replica.holes, &SurveyedHole::survivesRecovery);
     }
 
     /// It cannot be elected, and all that it lacks or truncates at startup is at its end, where it fetches.
@@ -230,15 +230,17 @@ private:
             partition_.assignment ? std::ssize(partition_.assignment->state.replicas) : std::ssize(replicas_);
         const bool majority = 2 * (voters - unusable) <= voters;
         draft.severity = majority ? Severity::Loss : Severity::Degraded;
-        const std::vector<ReplicaHole>& holes = replicas_[replica].holes;
-        draft.variant(majority ? "quorum" : std::ranges::all_of(holes, &ReplicaHole::bytes) ? "voter" : "voter-gap");
+        const std::vector<SurveyedHole>& holes = replicas_[replica].holes;
+        draft.variant(majority                                               ? "quorum"
+                      : std::ranges::all_of(holes, &SurveyedHole::isCorrupt) ? "voter"
+                                                                             : "voter-gap");
     }
 
     void describeHoles(FindingDraft& draft, std::size_t i) const
     {
-        const std::vector<ReplicaHole>& holes = replicas_[i].holes;
-        const auto corrupt = std::ranges::find_if(holes, &ReplicaHole::bytes);
-        const auto foreign = std::ranges::find_if(holes, &ReplicaHole::foreign);
+        const std::vector<SurveyedHole>& holes = replicas_[i].holes;
+        const auto corrupt = std::ranges::find_if(holes, &SurveyedHole::isCorrupt);
+        const auto foreign = std::ranges::find_if(holes, &SurveyedHole::holdsForeignBatches);
         if (firstLacked(i) >= replicas_[i].end && keepsItsTail(i)) {
             draft.variant("corrupt").fact("offset", replicas_[i].end);
         } else if (firstLacked(i) >= replicas_[i].end || fetchesWhatItLacks(i)) {
@@ -322,7 +324,7 @@ private:
         const ReplicaState& replica = replicas_[i];
         const auto next = std::ranges::upper_bound(replica.segments, firstLacked(i));
         if (next != replica.segments.begin() &&
-            (replica.holes.empty() ? replica.tail : replica.holes.front()).bytes > 0) {
+            (replica.holes.empty() ? replica.tail : replica.holes.front()).isCorrupt()) {
             draft.segment = *std::prev(next);
             draft.file = segmentFileName(*draft.segment, ".log");
         }
@@ -402,7 +404,7 @@ private:
             return std::nullopt;
         }
         FindingDraft draft = draftOf("replica-behind", Severity::Info, i);
-        draft.fact("other", words_.path(needs(i).fills.back().donor));
+        draft.fact("other", words_.path(needs(i).fills.back().source));
         draft.fact("logEnd", replica.end).fact("otherLogEnd", comparison_.end);
         if (partition_.isMetadataLog()) {
             draft.variant("metadata-log");

@@ -9,6 +9,8 @@
 #include "core/health/log/offset_jump.h"
 #include "core/health/producers/cut_transactions.h"
 #include "core/io/pages_behind.h"
+#include "core/offsets/compacted_gaps.h"
+#include "core/offsets/log_beginning.h"
 #include "core/payload/cluster_settings.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/cleanup_policy.h"
@@ -30,12 +32,12 @@ Offset formerEndOf(const PartitionDir& partition, const ReplicaState& state)
                      state.epochs.empty() ? Offset{} : state.epochs.back().startOffset});
 }
 
-std::optional<Offset> claimedStartOf(const PartitionDir& partition, Tri tiered)
+std::optional<Offset> claimedStartOf(const PartitionDir& partition, Tristate tiered)
 {
     if (!partition.root->known || partition.dir == kClusterMetadataDir) {
         return std::nullopt;
     }
-    return beginningOf(partition, {.run = Circumstances::Run::Running, .tiered = tiered}).claimedStart;
+    return beginningOf(partition, {.brokerStop = BrokerStop::StillRunning, .tiered = tiered}).claimedStart;
 }
 
 /// The corrupt batch at `pos`, as it will be if its length, its magic byte or one bit is all that is wrong. The next
@@ -77,7 +79,7 @@ public:
         , context_(context)
         , state_(glanceReplica(replica.files))
     {
-        state_.cleanedTo = options.cleanedTo;
+        state_.facts = factsOfReplica(files_, options.facts);
         runs_.clear();
         replica_.digest = 0;
         replica_.blocks.clear();
@@ -270,7 +272,7 @@ private:
         if (thinned || followsCleanedGap) {
             replica_.gaplessFrom = thinned ? header.nextOffset() : from;
             // The cleaner checkpoints only at the end of a pass.
-            state_.cleanedTo = std::max(state_.cleanedTo, segment.nextBase.value_or(header.nextOffset()));
+            state_.facts.advanceOwnCleanerPoint(segment.nextBase.value_or(header.nextOffset()));
         }
         if (from >= options_.digested.from && header.nextOffset() <= options_.digested.to) {
             const auto content =
@@ -299,7 +301,7 @@ private:
         }
     }
 
-    bool isCompacted() const { return options_.compacted || state_.cleanedTo > Offset{}; }
+    bool isCompacted() const { return state_.facts.compacted || state_.facts.wasCleaned(); }
 
     /// With the leader epoch checkpoint.
     bool disagrees(const BatchRun& run) const
@@ -376,13 +378,13 @@ private:
     }
 
     /// What stands between two places. Sets where log recovery stops, if it reads those bytes.
-    ReplicaHole holeBetween(const Place& from, const Place& to, OffsetSpan offsets)
+    SurveyedHole holeBetween(const Place& from, const Place& to, OffsetSpan offsets)
     {
-        ReplicaHole hole{offsets};
+        SurveyedHole hole{offsets};
         const auto next = std::ranges::lower_bound(misplaced_, from);
-        hole.holdsBatches = next != misplaced_.end() && *next < to;
+        hole.bytes.hasMisplacedBatches = next != misplaced_.end() && *next < to;
         const auto foreign = std::ranges::lower_bound(replica_.foreign, SegmentSpan{from.first, from.second});
-        hole.foreign = foreign != replica_.foreign.end() && Place(foreign->segment, foreign->pos) < to;
+        hole.bytes.hasForeignBatches = foreign != replica_.foreign.end() && Place(foreign->segment, foreign->pos) < to;
         for (auto segment = std::ranges::lower_bound(files_.segments, from.first, {}, &Segment::base);
              segment != files_.segments.end() && segment->base <= to.first; ++segment) {
             const std::uint64_t bytes = (segment->base == to.first ? to.second : segment->log.size) -
@@ -390,7 +392,7 @@ private:
             if (bytes > 0 && !state_.recoveryCut && recoveryCutsLogIn(*segment)) {
                 state_.recoveryCut = std::max(offsets.from, segment->base);
             }
-            hole.bytes += bytes;
+            hole.bytes.size += bytes;
         }
         return hole;
     }
@@ -401,13 +403,14 @@ private:
         if (!isCompacted() || gap.from < files_.segments.front().base) {
             return true;
         }
-        return !state_.running && isGapDoubtful(files_, gap, before, after, state_.cleanedTo);
+        return !state_.running && isGapDoubtful(files_, gap, before, after, state_.facts.cleanedBelow());
     }
 
     /// A replica that has the earlier offsets is the second witness for a broker that has crashed.
     Offset firstOffsetItShouldHave() const
     {
-        const std::optional<Offset> claimed = claimedStartOf(files_, options_.mayBeTiered ? Tri::Unknown : Tri::No);
+        const bool mayBeTiered = state_.facts.tiered != Tristate::No;
+        const std::optional<Offset> claimed = claimedStartOf(files_, mayBeTiered ? Tristate::Unknown : Tristate::No);
         return state_.running ? state_.start : claimed.value_or(state_.start);
     }
 
@@ -420,8 +423,8 @@ private:
         Offset end = state_.start = firstOffsetItShouldHave();
         const auto reach = [&](const Place& next, Offset offset) {
             const OffsetSpan gap{end, std::max(end, offset)};
-            if (const ReplicaHole hole = holeBetween(place, next, gap);
-                hole.bytes > 0 || (gap.size() > 0 && isGapMissing(gap, place.first, next.first))) {
+            if (const SurveyedHole hole = holeBetween(place, next, gap);
+                hole.isCorrupt() || (gap.size() > 0 && isGapMissing(gap, place.first, next.first))) {
                 state_.holes.push_back(hole);
             } else if (gap.size() > 0) {
                 replica_.gaplessFrom = std::max(replica_.gaplessFrom, gap.to);
@@ -445,7 +448,7 @@ private:
         state_.end = end;
         state_.tail = holeBetween(place, {active.base, active.log.size}, {});
         state_.recoveryCut = cut;
-        if (const auto log = state_.tail.bytes > 0 ? openFile(files_, active.log.name) : Error{};
+        if (const auto log = state_.tail.isCorrupt() ? openFile(files_, active.log.name) : Error{};
             log && log.value().usedBytes() <= place.second && formerEndOf(files_, state_) == end) {
             state_.tail = {}; // log.preallocate leaves zeros
         }
@@ -584,10 +587,10 @@ bool hasLostItsEpochs(const PartitionDir& partition)
 void addBeginning(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
                   TimestampMs now)
 {
-    const Tri tiered = tieringOf(settings, topicKnown);
+    const Tristate tiered = tieringOf(settings, topicKnown);
     if (state.running && !state.absent) {
         state.claimedStart = claimedStartOf(partition, tiered);
-    } else if (tiered == Tri::No && hasLostItsEpochs(partition)) {
+    } else if (tiered == Tristate::No && hasLostItsEpochs(partition)) {
         state.claimedStart = partition.logStartCheckpoint.value_or(Offset{});
     }
     state.keepsItsStart = topicKnown && !state.absent && keepsFirstSegment(partition, settings, now);
@@ -605,7 +608,7 @@ ReplicaState glanceReplica(const PartitionDir& partition)
         state.end = std::max(glanceLogEnd(partition).value_or(Offset{}), state.segments.back());
     }
     state.highWatermark = partition.highWatermark;
-    state.cleanedTo = partition.cleanerPoint.value_or(Offset{});
+    state.facts.ownCleanerPoint = checkpointedCleanerPoint(partition);
     state.epochs = checkpointedEpochs(partition);
     state.formerEnd = formerEndOf(partition, state);
     return state;
@@ -628,21 +631,20 @@ MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed)
     return witnesses;
 }
 
-SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings)
+SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings, Tristate tiered)
 {
-    SurveyOptions options{.digested = {{}, {INT64_MAX}}};
-    const bool anyRoot = std::ranges::any_of(replicas, [](const ReplicaFiles& each) { return each.files.root->known; });
+    std::vector<const PartitionDir*> dirs;
+    dirs.reserve(replicas.size());
+    for (const ReplicaFiles& replica : replicas) {
+        dirs.push_back(&replica.files);
+    }
+
+    SurveyOptions options{.facts = factsOfPartition(dirs, settings, tiered), .digested = {{}, {INT64_MAX}}};
     for (const ReplicaFiles& replica : replicas) {
         const PartitionDir& files = replica.files;
         if (files.segments.empty()) {
             continue;
         }
-        // Without root files, no cleaner checkpoint tells whether and how far the topic is compacted.
-        const CleanupPolicy policy = cleanupPolicyOf(files, settings);
-        options.compacted |= policy.everCompacted || (!anyRoot && !policy.known);
-        options.cleanedTo =
-            std::max(options.cleanedTo, policy.everCompacted && !anyRoot ? files.segments.back().base
-                                                                         : files.cleanerPoint.value_or(Offset{}));
         const Offset end = glanceLogEnd(files).value_or(Offset{});
         const bool running = files.root->lock == LockState::Held;
         options.digested.from = std::max(options.digested.from, files.segments.front().base);

@@ -51,9 +51,7 @@ struct ReplicaFiles {
 };
 
 struct SurveyOptions {
-    bool compacted = false;
-    bool mayBeTiered = true; // then its first segment can begin after its log start
-    Offset cleanedTo = {};   // the furthest of all replicas: a follower copies the gaps of its leader
+    ReplicaFacts facts = {}; // those that all replicas of the partition share
     OffsetSpan digested = {};
 };
 
@@ -101,7 +99,7 @@ std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOpt
 MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed);
 
 /// The options for these replicas of one partition.
-SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings);
+SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings, Tristate tiered);
 
 /// Nothing if the metadata does not know the partition. `settings` are those of its topic.
 std::optional<Assignment> assignmentOf(const ClusterState& cluster, const std::string& dir, const Settings& settings);

@@ -149,7 +149,7 @@ public:
     }
 
     /// `against`: the other replicas' batches at these offsets. `alone`: they all end before it.
-    void doubt(std::span<const BatchHeader* const> against, bool alone, Offset cleanedTo)
+    void doubt(std::span<const BatchHeader* const> against, bool alone, Offset cleanedBelow)
     {
         const BatchHeader batch = *front_;
         Unconfirmed& stretch = stretchFor(batch);
@@ -162,7 +162,7 @@ public:
             stretch.byCheckpoint |=
                 epoch != batch.partitionLeaderEpoch && checkpoint_.epochAt(batch.baseOffset) == epoch;
         }
-        stretch.takesTheirPlace |= alone && batch.baseOffset >= checkpointedEnd_ && gapFrom_ >= cleanedTo &&
+        stretch.takesTheirPlace |= alone && batch.baseOffset >= checkpointedEnd_ && gapFrom_ >= cleanedBelow &&
                                    std::ranges::max(othersInGap_) > gapBytes_;
         const std::uint64_t fileBytes = log_.size();
         advance();
@@ -247,7 +247,7 @@ private:
 };
 
 /// False if the files could not be read to their end.
-bool holdVote(std::vector<Voter>& voters, const OffsetSet& agreed, Offset cleanedTo, const RunContext& context)
+bool holdVote(std::vector<Voter>& voters, const OffsetSet& agreed, Offset cleanedBelow, const RunContext& context)
 {
     std::vector<const BatchHeader*> against;
     while (!context.stopRequested() && std::ranges::none_of(voters, &Voter::failed)) {
@@ -272,7 +272,7 @@ bool holdVote(std::vector<Voter>& voters, const OffsetSet& agreed, Offset cleane
                 against.push_back(theirs);
             }
         }
-        confirmed ? next.confirm() : next.doubt(against, alone && against.empty(), cleanedTo);
+        confirmed ? next.confirm() : next.doubt(against, alone && against.empty(), cleanedBelow);
     }
     return false;
 }
@@ -282,11 +282,11 @@ bool holdVote(std::vector<Voter>& voters, const OffsetSet& agreed, Offset cleane
 std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset from, const RunContext& context)
 {
     std::vector<std::size_t> replicas;
-    Offset cleanedTo;
+    Offset cleanedBelow;
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
         if (!surveyed.comparison.needs[i].otherTopic && !surveyed.files[i].runs.empty()) {
             replicas.push_back(i);
-            cleanedTo = std::max(cleanedTo, surveyed.partition.replicas[i].cleanedTo);
+            cleanedBelow = std::max(cleanedBelow, surveyed.partition.replicas[i].facts.cleanedBelow());
         }
     }
     const OffsetSet agreed = agreedOffsets(surveyed, replicas);
@@ -296,7 +296,7 @@ std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset 
         voters.emplace_back(i, surveyed.files[i], surveyed.files.size(), from, agreed);
     }
     std::vector<std::size_t> changed;
-    if (voters.size() < 2 || !holdVote(voters, agreed, cleanedTo, context)) {
+    if (voters.size() < 2 || !holdVote(voters, agreed, cleanedBelow, context)) {
         return changed;
     }
     for (const Voter& voter : voters) {

@@ -81,13 +81,13 @@ bool showsGap(const Finding& finding)
 bool isGapWithoutCopy(const AccountRange& range)
 {
     const bool missing = range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
-    return missing && !range.hasCopy() && range.site != AccountRange::Site::End;
+    return missing && !range.hasCopy() && range.location != AccountRange::Location::End;
 }
 
 std::size_t replicaIn(const SurveyedPartition& surveyed, std::size_t logDir)
 {
     const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
-    return static_cast<std::size_t>(std::ranges::find(replicas, logDir, &ReplicaState::place) - replicas.begin());
+    return static_cast<std::size_t>(std::ranges::find(replicas, logDir, &ReplicaState::logDir) - replicas.begin());
 }
 
 bool isSurveyOf(const SurveyedPartition& surveyed, std::size_t logDir, const std::string& dir)
@@ -158,7 +158,7 @@ Result<std::optional<Error>> refusalForFlippedBit(const SurveyedPartition& surve
     for (std::size_t holder = 0; holder < surveyed.files.size(); ++holder) {
         std::vector<OffsetSpan> givenUp = surveyed.comparison.needs[replica].lost;
         // After a crash, no checkpoint may show the last batches. A restore removes them without counting a loss.
-        if (holder == replica && surveyed.partition.replicas[replica].tail.bytes > 0) {
+        if (holder == replica && surveyed.partition.replicas[replica].tail.isCorrupt()) {
             givenUp.push_back({surveyed.comparison.end, kBeyondAnyLog});
         }
 
@@ -314,7 +314,7 @@ Status CaseRepair::apply(const RepairRequest& request)
         const std::string& dir = surveyed.partition.name;
         if (const std::optional<Error> wrong = rules_.withCopies ? wrongCopyAmong(surveyed) : std::nullopt;
             wrong && !refusal(dir)) {
-            workOf(surveyed.partition.replicas.front().place)
+            workOf(surveyed.partition.replicas.front().logDir)
                 .omit(dir, {{}, {}, sentence(CORE_TEXT("core", "%1."), {arg::error(*wrong)})});
         }
     }
@@ -495,7 +495,7 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
         std::iota(longestFirst.begin(), longestFirst.end(), std::size_t{0});
         std::ranges::stable_sort(longestFirst, std::greater(), [&](std::size_t i) { return replicas[i].end; });
         for (const std::size_t i : longestFirst) {
-            const Replica replica{replicas[i].place, surveyed.partition.name};
+            const Replica replica{replicas[i].logDir, surveyed.partition.name};
             const bool asked = !replicas[i].isCopy() && isAsked(replica.first, replica.second);
             if (!asked || !needsRestoring(surveyed.partition, surveyed.comparison, i) || !isFirstTry(replica, way)) {
                 continue;
@@ -513,7 +513,7 @@ Result<CaseRepair::Changed> CaseRepair::restoreReplicas(Way way)
             if (restored.value()) {
                 changed.insert(replica);
                 // Once it is whole, its keys may contradict the donor from which the next one would be copied.
-                if (way == Way::Lossless && replicas[i].cleanedTo > Offset{}) {
+                if (way == Way::Lossless && replicas[i].facts.wasCleaned()) {
                     break;
                 }
             }
@@ -548,14 +548,14 @@ Result<bool> CaseRepair::restore(RestoreRequest request, Changed& changed)
 {
     const SurveyedPartition& surveyed = request.surveyed;
     const std::size_t replica = request.replica;
-    const Replica at{surveyed.partition.replicas[replica].place, surveyed.partition.name};
+    const Replica at{surveyed.partition.replicas[replica].logDir, surveyed.partition.name};
     LogDirWork& work = workOf(at.first);
     // The brokers of copies are out of reach, so the plan only says how to lower their log start.
     const SpreadLogStart spread =
         rules_.withCopies ? SpreadLogStart() : spreadLogStart(surveyed, replica).value_or(SpreadLogStart());
     std::vector<Replica> adopters;
     for (const std::size_t i : spread.adopters) {
-        if (const std::size_t place = surveyed.partition.replicas[i].place; isAsked(place, at.second)) {
+        if (const std::size_t place = surveyed.partition.replicas[i].logDir; isAsked(place, at.second)) {
             adopters.emplace_back(place, at.second);
         }
     }

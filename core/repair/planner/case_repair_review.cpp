@@ -30,7 +30,7 @@ void surveyMissing(const Case& files, const std::set<ReplicaKey>& wanted, std::v
             const Case around = files.viewing({{logDir, std::vector{dir}}});
             surveys.push_back(surveyWithPeers(around, logDir, dir, context.withoutProgress(), earlier));
             for (const ReplicaState& each : surveys.back().partition.replicas) {
-                covered.emplace(each.place, dir);
+                covered.emplace(each.logDir, dir);
             }
         }
     }
@@ -236,7 +236,8 @@ void CaseRepair::forgetLossesThatOthersHave(const Changed& changed, const Survey
         // In a compacted log, the gap that the repair leaves counts as intact.
         const auto hasIt = [&range](const ReplicaFiles& other) { return hasBatchIn(other, {range.from, range.to}); };
         return (OffsetSet({{range.from, range.to}}) - outcomeOf(now.partition, now.comparison).intact).empty() &&
-               range.from >= now.partition.replicas.front().cleanedTo && std::ranges::any_of(now.files, hasIt);
+               range.from >= now.partition.replicas.front().facts.cleanedBelow() &&
+               std::ranges::any_of(now.files, hasIt);
     };
     for (auto& each : work_) {
         std::erase_if(each.second.lost(), isKept);

@@ -5,6 +5,7 @@
 #include "core/change/plan_after.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/offsets/make_account.h"
+#include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
 
 namespace core {
@@ -43,7 +44,7 @@ bool isMissingByIndexOrSnapshot(const AccountRange& range)
 /// Judges by the last batches of each segment, so that a healthy log is not read a second time.
 bool suggestsLoss(const PartitionDir& partition, const Broker& broker, const RunContext& context)
 {
-    const Circumstances known = circumstancesOf(partition, broker.settingsOf(partition), broker.cluster.get());
+    const GapCauses known = gapCausesOf(partition, broker.settingsOf(partition), broker.cluster.get());
     const Account account = glanceAccount(partition, known, context);
 
     return std::ranges::any_of(account.ranges, [&partition](const AccountRange& range) {
@@ -77,7 +78,7 @@ Result<PartitionDir> partitionAfter(const RepairPlan& plan, const PartitionDir& 
     return glancePartition(directory.value(), partition.dir, partition.root);
 }
 
-Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before, const Circumstances& known,
+Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before, const GapCauses& known,
                              const RunContext& context)
 {
     const Result<PartitionDir> after = partitionAfter(plan, before);
@@ -110,7 +111,7 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
         return Done{};
     }
 
-    const Result<OffsetSet> lost = erasedLoss(plan, partition, circumstancesIn(subject, partition, quiet), quiet);
+    const Result<OffsetSet> lost = erasedLoss(plan, partition, gapCausesIn(subject, partition, quiet), quiet);
     if (!lost) {
         return lost.error();
     }

@@ -46,11 +46,11 @@ std::set<std::string> donorsOf(const Assessment& assessment, std::size_t logDir,
     std::set<std::string> paths;
     for (const SurveyedPartition& surveyed : assessment.replicas) {
         for (std::size_t i = 0; surveyed.partition.name == dir && i < surveyed.comparison.needs.size(); ++i) {
-            if (surveyed.partition.replicas[i].place != logDir) {
+            if (surveyed.partition.replicas[i].logDir != logDir) {
                 continue;
             }
             for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
-                paths.insert(joinPath(surveyed.files[fill.donor].files.directory->diskPath().value_or(""), dir));
+                paths.insert(joinPath(surveyed.files[fill.source].files.directory->diskPath().value_or(""), dir));
             }
         }
     }

@@ -21,7 +21,8 @@ SurveyedPartition surveyAlone(const std::shared_ptr<const Directory>& logDir, co
         return {};
     }
     SurveyedPartition surveyed{{dir}, {{std::move(files).value()}}};
-    const SurveyOptions options = surveyOptionsFor(surveyed.files, broker.settingsOf(surveyed.files.front().files));
+    const SurveyOptions options =
+        surveyOptionsFor(surveyed.files, broker.settingsOf(surveyed.files.front().files), Tristate::Unknown);
     if (std::optional<ReplicaState> state = surveyReplica(surveyed.files.front(), options, context)) {
         state->recoveryCut.reset(); // compareRecoveries() asks the startup model
         surveyed.partition.replicas.push_back(std::move(*state));

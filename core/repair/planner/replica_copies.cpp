@@ -7,6 +7,7 @@
 #include "core/health/replicas/replica_accounts.h"
 #include "core/health/replicas/replica_contents.h"
 #include "core/insight/remote_uploads.h"
+#include "core/replicas/epoch_history.h"
 #include "core/segment/open_input.h"
 #include "core/segment/scrubbed.h"
 
@@ -169,7 +170,7 @@ std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
             const auto logged = finding->evidence.find("lostOffsets");
             if (const auto end = logged ? logged : finding->evidence.find("highWatermark"); end && end->number > 0) {
                 const AccountRange all{
-                    .offsets = {{}, {end->number}}, .site = AccountRange::Site::End, .inferred = true};
+                    .offsets = {{}, {end->number}}, .location = AccountRange::Location::End, .inferred = true};
                 accounts.push_back({.logDir = finding->logDir, .name = finding->dir, .account = {{all}}});
             }
         }
@@ -201,9 +202,9 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
         files.push_back({copy.files, copy.shown});
     }
     const Settings settings = broker.settingsOf(files.front().files);
-    SurveyOptions options = surveyOptionsFor(files, settings);
-    options.mayBeTiered = tieringOf(settings, broker.cluster != nullptr || settings.topics != nullptr) != Tri::No;
-    if (options.compacted) { // of equal donors the first is taken, and a missing segment leaves no hole there
+    const Tristate tiered = tieringOf(settings, broker.cluster != nullptr || settings.topics != nullptr);
+    const SurveyOptions options = surveyOptionsFor(files, settings, tiered);
+    if (options.facts.compacted) { // of equal donors the first is taken, and a missing segment leaves no hole there
         std::ranges::stable_sort(files.begin() + 1, files.end(), std::greater(),
                                  [](const ReplicaFiles& each) { return each.files.logBytes(); });
     }
@@ -212,7 +213,9 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
         const bool isAbsent = absent && &each == files.data();
         // Tiered or not, the replica may take the first segments that a copy has.
         SurveyOptions own = options;
-        own.mayBeTiered = &each == files.data() ? isTiered(settings) : options.mayBeTiered;
+        if (&each == files.data() && tiered == Tristate::Unknown) {
+            own.facts.tiered = Tristate::No;
+        }
         std::optional<ReplicaState> state = isAbsent ? ReplicaState{.absent = true} : surveyReplica(each, own, context);
         if (!state) {
             return context.stopRequested()
@@ -222,7 +225,7 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
                                    {arg::path(each.shown)});
         }
         state->node.reset(); // whoever names a copy wants all that it has, whether this replica can be elected or not
-        state->place = &each == files.data() ? logDir : ReplicaState::kCopy;
+        state->logDir = &each == files.data() ? logDir : ReplicaState::kCopy;
         surveyed.partition.replicas.push_back(std::move(*state));
     }
     // The topic ID that counts is that of the replica to restore, unless a copy has the one in the metadata. No copies
@@ -298,7 +301,7 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
 bool isLostInCopies(const SurveyedPartition& surveyed)
 {
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
-    return !needs.empty() && (!needs.front().lost.empty() || surveyed.partition.replicas.front().tail.bytes > 0);
+    return !needs.empty() && (!needs.front().lost.empty() || surveyed.partition.replicas.front().tail.isCorrupt());
 }
 
 std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
@@ -309,7 +312,7 @@ std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
     }
     for (std::size_t i = 1; i < needs.size(); ++i) {
         const ReplicaFiles& copy = surveyed.files[i];
-        const bool gives = std::ranges::count(needs.front().fills, i, &ReplicaFill::donor) > 0;
+        const bool gives = std::ranges::count(needs.front().fills, i, &ReplicaFill::source) > 0;
         const bool namedOtherwise =
             copy.files.name && copy.files.root->known && copy.files.dir != surveyed.partition.name;
         if (needs[i].otherTopic) {

@@ -92,8 +92,8 @@ private:
     void stateLosses()
     {
         for (const OffsetSpan& lost : needs_.lost) {
-            const auto hole = std::ranges::find(state_.holes, lost, &ReplicaHole::offsets);
-            work_.lose({lost.from, lost.to, hole != state_.holes.end() ? hole->bytes : 0});
+            const auto hole = std::ranges::find(state_.holes, lost, &SurveyedHole::offsets);
+            work_.lose({lost.from, lost.to, hole != state_.holes.end() ? hole->bytes.size : 0});
             // An entry whose marker is given up would hide the producer's later records.
             for (const Segment& segment : before_.segments) {
                 if (segment.txnIndex && segment.base < lost.to && segment.nextBase.value_or(lost.to) > lost.from) {
@@ -154,7 +154,7 @@ private:
         if (!needs_.fills.empty() && !log_.pieces.empty()) {
             const ReplicaFill& last = needs_.fills.back();
             if (log_.pieces.back().run.offsets.to < last.offsets.to && layout.rbegin()->first < last.offsets.to &&
-                surveyed_.partition.replicas[last.donor].segments.back() == last.offsets.to) {
+                surveyed_.partition.replicas[last.source].segments.back() == last.offsets.to) {
                 layout[last.offsets.to];
             }
         }
@@ -475,11 +475,11 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
         if (std::ranges::none_of(partition.replicas, &ReplicaState::transactional)) { // no marker can fill the gap
             requireAllowed(lost, request.allowed);
         }
-        for (const ReplicaHole& hole : partition.replicas[request.replica].holes) {
+        for (const SurveyedHole& hole : partition.replicas[request.replica].holes) {
             const auto rest = std::ranges::find_if(lost, [&](const OffsetSpan& each) {
                 return each.from >= hole.offsets.from && each.from < hole.offsets.to;
             });
-            if (partition.partialCopies && !partition.noOtherCopies && hole.bytes > 0 && rest != lost.end()) {
+            if (partition.partialCopies && !partition.noOtherCopies && hole.isCorrupt() && rest != lost.end()) {
                 refuse(
                     sentence(CORE_TEXT("core", "None of these copies has offsets %1 to %2 intact. Add a replica that "
                                                "has them. If there is none, add --accept-loss."),

@@ -6,6 +6,7 @@
 #include "core/health/replicas/replica_contents.h"
 #include "core/io/pages_behind.h"
 #include "core/repair/repair_work.h"
+#include "core/replicas/epoch_history.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
@@ -25,7 +26,7 @@ public:
         , state_(replicas_[target])
         , needs_(surveyed.comparison.needs[target])
         , context_(context)
-        , cleanedTo_(std::ranges::max_element(replicas_, {}, &ReplicaState::cleanedTo)->cleanedTo)
+        , cleanedBelowOnAny_(surveyed.partition.cleanedBelowOnAny())
     {
     }
 
@@ -57,8 +58,8 @@ public:
         for (ReplicaFill& fill : fills) {
             includeFirstBatch(fill);
             requireUndisputed(fill);
-            if (!log_.proofs.contains(fill.donor)) {
-                log_.proofs[fill.donor] = proofOf(fill.donor);
+            if (!log_.proofs.contains(fill.source)) {
+                log_.proofs[fill.source] = proofOf(fill.source);
             }
             std::ranges::copy(piecesOf(fill), std::back_inserter(log_.pieces));
         }
@@ -84,20 +85,20 @@ private:
     /// With the donor's first segment comes its producer snapshot.
     void beginAtDonorsStart(ReplicaFill& fill) const
     {
-        const ReplicaState& donor = replicas_[fill.donor];
+        const ReplicaState& donor = replicas_[fill.source];
         const bool isIntact = intactUntil(donor, donor.start) > fill.offsets.from;
-        fill.offsets.from = isIntact ? donor.start : batchStartOf(fill.donor, fill.offsets.from);
+        fill.offsets.from = isIntact ? donor.start : batchStartOf(fill.source, fill.offsets.from);
     }
 
     /// A copy of one side of a dispute would later count as a second vote, and overrule the other side.
     void requireUndisputed(const ReplicaFill& fill) const
     {
-        const OffsetSet disputed = surveyed_.files[fill.donor].disputed.from(fill.offsets.from).below(fill.offsets.to);
-        if (fill.donor != target_ && !disputed.empty()) {
+        const OffsetSet disputed = surveyed_.files[fill.source].disputed.from(fill.offsets.from).below(fill.offsets.to);
+        if (fill.source != target_ && !disputed.empty()) {
             refuse(sentence(
                 CORE_TEXT("core", "%1 and another replica have different records at offset %2, and there is no third "
                                   "replica to decide. Run seglens compare on them, then repair without the wrong one."),
-                {nameOf(fill.donor), arg::offset(disputed.first().value)}));
+                {nameOf(fill.source), arg::offset(disputed.first().value)}));
         }
     }
 
@@ -107,7 +108,7 @@ private:
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             const std::optional<ExtraKeys>& keys = replicas_[i].extraKeys;
             const auto takesSides = [&](const ReplicaFill& fill) {
-                return fill.donor != target_ && (fill.donor == i || fill.donor == keys->other);
+                return fill.source != target_ && (fill.source == i || fill.source == keys->other);
             };
             if (i != target_ && keys && !keys->deleted && std::ranges::any_of(fills, takesSides)) {
                 refuse(sentence(CORE_TEXT("core", "%1 has keys from offset %3 on that %2 lacks, and nothing shows "
@@ -172,11 +173,11 @@ private:
         const Offset from = fill.offsets.from;
         const bool first = state_.segments.empty() || log_.replaced || from < state_.segments.front();
         if (first && std::ranges::count(replicas_, from, &ReplicaState::start) > 0) {
-            const ReplicaState& donor = replicas_[fill.donor];
-            const Segment* const segment = surveyed_.files[fill.donor].files.segmentOf(from);
+            const ReplicaState& donor = replicas_[fill.source];
+            const Segment* const segment = surveyed_.files[fill.source].files.segmentOf(from);
             const bool needsSnapshot = donor.transactional && segment != nullptr && state_.epochAt(from + -1) &&
                                        intactUntil(donor, segment->base) > from;
-            fill.offsets.from = needsSnapshot ? segment->base : batchStartOf(fill.donor, from);
+            fill.offsets.from = needsSnapshot ? segment->base : batchStartOf(fill.source, from);
         }
     }
 
@@ -196,12 +197,12 @@ private:
 
     std::vector<RestorePiece> piecesOf(const ReplicaFill& fill) const
     {
-        const std::vector<BatchRun>& runs = surveyed_.files[fill.donor].runs;
+        const std::vector<BatchRun>& runs = surveyed_.files[fill.source].runs;
         std::vector<RestorePiece> pieces;
         for (auto run = std::ranges::upper_bound(runs, fill.offsets.from, {},
                                                  [](const BatchRun& each) { return each.offsets.to; });
              run != runs.end() && run->offsets.from < fill.offsets.to; ++run) {
-            const RestorePiece whole{fill.donor, *run};
+            const RestorePiece whole{fill.source, *run};
             const Offset end = std::min(run->offsets.to, fill.offsets.to);
             for (Offset from = std::max(run->offsets.from, fill.offsets.from); from < end;) {
                 const auto base = std::ranges::upper_bound(state_.segments, from);
@@ -239,21 +240,21 @@ private:
         });
     }
 
-    bool fitsExactly(std::size_t donor, const ReplicaHole& hole) const
+    bool fitsExactly(std::size_t donor, const SurveyedHole& hole) const
     {
         if (!hasIntact(donor, hole.offsets) || replicas_[donor].hasDeletedKeys() ||
             batchStartOf(donor, hole.offsets.from) != hole.offsets.from ||
             batchStartOf(donor, hole.offsets.to) != hole.offsets.to) {
             return false;
         }
-        if (hole.bytes == 0) {
+        if (!hole.isCorrupt()) {
             return hasSameIndexes(donor, hole.offsets);
         }
         std::uint64_t bytes = 0;
         for (const RestorePiece& piece : piecesOf({hole.offsets, donor})) {
             bytes += piece.run.bytes;
         }
-        return bytes == hole.bytes;
+        return bytes == hole.bytes.size;
     }
 
     /// After the replica's own values would come batches from which the cleaner has removed their tombstones.
@@ -261,21 +262,21 @@ private:
     {
         const Offset end = keptUntil();
         return end > state_.start && std::ranges::any_of(needs_.fills, [&](const ReplicaFill& fill) {
-                   return fill.offsets.from >= end && fill.offsets.from < cleanedTo_ &&
-                          surveyed_.files[fill.donor].gaplessFrom > fill.offsets.from;
+                   return fill.offsets.from >= end && fill.offsets.from < cleanedBelowOnAny_ &&
+                          surveyed_.files[fill.source].gaplessFrom > fill.offsets.from;
                });
     }
 
     /// A new copy of a compacted log may only change its donor where both are in the same state.
     void requireOneState(const std::vector<ReplicaFill>& fills) const
     {
-        for (std::size_t i = 1; i < fills.size() && fills[i].offsets.from < cleanedTo_; ++i) {
-            const ReplicaState& earlier = replicas_[fills[i - 1].donor];
-            const auto fits = [&](const ReplicaHole& hole) {
-                return hole.offsets.from == fills[i].offsets.from && fitsExactly(fills[i].donor, hole);
+        for (std::size_t i = 1; i < fills.size() && fills[i].offsets.from < cleanedBelowOnAny_; ++i) {
+            const ReplicaState& earlier = replicas_[fills[i - 1].source];
+            const auto fits = [&](const SurveyedHole& hole) {
+                return hole.offsets.from == fills[i].offsets.from && fitsExactly(fills[i].source, hole);
             };
-            if (fills[i].donor != fills[i - 1].donor &&
-                surveyed_.files[fills[i].donor].gaplessFrom > fills[i].offsets.from &&
+            if (fills[i].source != fills[i - 1].source &&
+                surveyed_.files[fills[i].source].gaplessFrom > fills[i].offsets.from &&
                 std::ranges::none_of(earlier.holes, fits)) {
                 refuse(sentence(kCompactedDifferently));
             }
@@ -295,12 +296,12 @@ private:
     /// donor whose batches have exactly the size of the corrupt bytes is in the same state. False if there is none.
     bool matchCompactedHoles(std::vector<ReplicaFill>& fills) const
     {
-        for (const ReplicaHole& hole : state_.holes) {
+        for (const SurveyedHole& hole : state_.holes) {
             const auto isInside = [&](const ReplicaFill& fill) {
                 return fill.offsets.from >= hole.offsets.from && fill.offsets.to <= hole.offsets.to;
             };
             const auto findsNothing = [&](const ReplicaFill& fill) { return isInside(fill) && piecesOf(fill).empty(); };
-            if ((hole.offsets.from >= cleanedTo_ && std::ranges::none_of(fills, findsNothing)) ||
+            if ((hole.offsets.from >= cleanedBelowOnAny_ && std::ranges::none_of(fills, findsNothing)) ||
                 std::erase_if(fills, isInside) == 0) {
                 continue;
             }
@@ -322,7 +323,8 @@ private:
         const ReplicaState& other = replicas_[donor];
         const bool startsInTime = other.start <= state_.start || !surveyed_.partition.partialCopies;
         return startsInTime && other.holes.empty() && !other.hasDeletedKeys() &&
-               hasIntact(donor, {other.start, std::max(other.end, std::min(cleanedTo_, surveyed_.comparison.end))});
+               hasIntact(donor,
+                         {other.start, std::max(other.end, std::min(cleanedBelowOnAny_, surveyed_.comparison.end))});
     }
 
     /// A segment that is missing from a compacted log leaves no hole. So the donor must have every key that this
@@ -451,7 +453,7 @@ private:
                     {arg::number(own.partitionLeaderEpoch), arg::offset(own.lastOffset.value), arg::hex32(own.crc),
                      nameOf(donor)});
             }
-            if (own.lastOffset >= std::max(state_.cleanedTo, other.cleanedTo)) {
+            if (own.lastOffset >= std::max(state_.facts.cleanedBelow(), other.facts.cleanedBelow())) {
                 refuse(sentence(CORE_TEXT("core", "%1 has other records at offset %2, so it is not the same log."),
                                 {nameOf(donor), arg::offset(own.lastOffset.value)}));
             }
@@ -491,7 +493,7 @@ private:
     const ReplicaState& state_;
     const ReplicaNeeds& needs_;
     const RunContext& context_;
-    const Offset cleanedTo_; // on any replica
+    const Offset cleanedBelowOnAny_;
     RestoredLog log_;
 };
 

@@ -20,12 +20,12 @@ void writeAccountRange(JsonWriter& json, const AccountRange& range)
     if (range.inferred) {
         json.member("inferred", true);
     }
-    if (range.state >= OffsetState::Corrupt) {
+    if (isDamage(range.state)) {
         json.member("correctable", range.correctable);
         json.member("onOtherReplica", range.onOtherReplica);
         json.member("inTieredStorage", range.uploaded);
     }
-    if (range.state >= OffsetState::GivenUp) {
+    if (isLostOrNotSent(range.state)) {
         json.member("writtenAfter", valueOf(range.writtenAfter));
         json.member("writtenBefore", valueOf(range.writtenBefore));
         json.key("witnesses").beginArray();
@@ -43,9 +43,9 @@ void writeAccountRange(JsonWriter& json, const AccountRange& range)
 void writeAccount(JsonWriter& json, const Account& account)
 {
     json.key("sum").beginObject();
-    for (int i = 0; i <= static_cast<int>(OffsetState::Missing); ++i) {
-        if (const std::int64_t count = account.count(static_cast<OffsetState>(i)); count > 0) {
-            json.member(offsetStateName(static_cast<OffsetState>(i)), count);
+    for (const OffsetState state : kOffsetStates) {
+        if (const std::int64_t count = account.count(state); count > 0) {
+            json.member(offsetStateName(state), count);
         }
     }
     json.endObject();

@@ -2,7 +2,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/content_kind.h"
-#include "core/offsets/witnesses.h"
+#include "core/offsets/log_beginning.h"
 
 namespace core {
 
@@ -125,7 +125,7 @@ PartitionInfo lookAt(const PartitionDir& partition)
         info.glances.push_back(glanceSegment(partition, segment));
     }
     info.logEnd = glanceLogEnd(partition);
-    const Beginning beginning = beginningOf(partition, circumstancesOf(partition, {}, nullptr));
+    const Beginning beginning = beginningOf(partition, gapCausesOf(partition, {}, nullptr));
     const bool tiered = !beginning.ranges.empty() && beginning.ranges.front().state == OffsetState::Tiered;
     info.logStart = tiered ? beginning.logStart : partition.logStart();
     return info;

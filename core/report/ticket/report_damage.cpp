@@ -9,6 +9,7 @@
 #include "core/insight/record_range.h"
 #include "core/io/path.h"
 #include "core/report/indexes/index_health.h"
+#include "core/report/plan/damage_phrases.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/sheets/sheet.h"
 
@@ -219,7 +220,7 @@ std::vector<TimelineRow> paintedRows(const Report& report, const std::string& na
         survey != nullptr ? comparedRows(survey->partition, survey->comparison) : std::vector<TimelineRow>();
     std::vector<std::size_t> places;
     for (std::size_t i = 0; survey != nullptr && i < rows.size(); ++i) {
-        places.push_back(survey->partition.replicas[i].place);
+        places.push_back(survey->partition.replicas[i].logDir);
         const std::string& shown = survey->files.at(i).shown;
         rows[i].name = rows[i].name.empty() ? cell::asText(arg::path(shown)) : rows[i].name;
     }
@@ -231,7 +232,7 @@ std::vector<TimelineRow> paintedRows(const Report& report, const std::string& na
         const auto at =
             survey == nullptr
                 ? rows.size()
-                : static_cast<std::size_t>(std::ranges::find(survey->partition.replicas, place, &ReplicaState::place) -
+                : static_cast<std::size_t>(std::ranges::find(survey->partition.replicas, place, &ReplicaState::logDir) -
                                            survey->partition.replicas.begin());
         const bool compared = survey != nullptr && at < survey->partition.replicas.size();
         const std::optional<std::int32_t> node = report.logDirs.at(replica.logDir).broker.nodeId;
@@ -292,13 +293,13 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
         };
         add(Harm::AtRisk, std::max(start, std::min(cut.value_or(end), replica.recoveryCut.value_or(end))), end);
         add(Harm::Diverged, needs.otherTopic ? start : needs.divergedAt.value_or(end), end);
-        for (const ReplicaHole& hole : replica.holes) {
-            add(hole.bytes > 0 ? Harm::Corrupt : Harm::Missing, hole.offsets.from, hole.offsets.to);
+        for (const SurveyedHole& hole : replica.holes) {
+            add(hole.isCorrupt() ? Harm::Corrupt : Harm::Missing, hole.offsets.from, hole.offsets.to);
         }
         if (replica.absent || needsRestoring(partition, comparison, i)) {
             add(Harm::Missing, end, std::max(comparison.end, needs.lost.empty() ? end : needs.lost.back().to));
         }
-        if (replica.tail.bytes > 0) {
+        if (replica.tail.isCorrupt()) {
             row.ranges.push_back({Harm::Corrupt, row.to, row.to + 1, false});
         }
         row.ranges = joinedRanges(std::move(row.ranges));
@@ -311,7 +312,8 @@ std::vector<TimelineRow> comparedRows(const SurveyedPartition& survey, std::span
 {
     std::vector<TimelineRow> rows = comparedRows(survey.partition, survey.comparison);
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        if (const Account* const own = accountAt(accounts, survey.partition.replicas[i].place, survey.partition.name)) {
+        if (const Account* const own =
+                accountAt(accounts, survey.partition.replicas[i].logDir, survey.partition.name)) {
             paintAccount(rows[i], *own);
         }
     }

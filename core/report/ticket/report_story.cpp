@@ -6,7 +6,8 @@
 #include "core/health/catalogue/check_row.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/io/path_status.h"
-#include "core/report/plan/plan_summary.h"
+#include "core/report/plan/damage_phrases.h"
+#include "core/report/plan/journaled_account.h"
 #include "core/report/sheets/sheet.h"
 #include "core/report/ticket/report_damage.h"
 
@@ -272,7 +273,7 @@ private:
                 for (; i + 1 < all.size() && all[i + 1].state == all[i].state && all[i + 1].finding == finding; ++i) {
                     range.offsets.to = all[i + 1].to; // only the remedy differs
                 }
-                if (range.state >= OffsetState::Corrupt && places++ < kMostEvents) {
+                if (isDamage(range.state) && places++ < kMostEvents) {
                     page_.happened.push_back(eventOf(replica, range, finding));
                 }
             }
@@ -335,8 +336,8 @@ private:
             recovered(&RepairedReplica::corrected), CORE_TEXT("core", "Their checksums confirm it."));
         add(OffsetState::Readable, CORE_TEXT("core", "A copy from another replica restored %1."),
             recovered(&RepairedReplica::copied), CORE_TEXT("core", "Their checksums confirm it."));
-        const bool wereDamaged = std::ranges::all_of(
-            givenUp_, [](const DamagedRecords& each) { return each.state >= OffsetState::Corrupt; });
+        const bool wereDamaged =
+            std::ranges::all_of(givenUp_, [](const DamagedRecords& each) { return isDamage(each.state); });
         add(OffsetState::GivenUp, CORE_TEXT("core", "The repair gave up %1."), countOf(givenUp_),
             wereDamaged ? CORE_TEXT("core", "No intact copy of them was supplied.")
                         : CORE_TEXT("core", "What was removed is in the backup."));

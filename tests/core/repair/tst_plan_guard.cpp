@@ -24,8 +24,8 @@ core::ReplicaState replicaTo(std::int32_t node, std::int64_t end)
 {
     return {.node = node,
             .end = {end},
-            .highWatermark = core::Offset{std::min<std::int64_t>(end, 80)},
-            .epochs = {{0, {0}}}};
+            .epochs = {{0, {0}}},
+            .highWatermark = core::Offset{std::min<std::int64_t>(end, 80)}};
 }
 
 } // namespace
@@ -49,7 +49,7 @@ private Q_SLOTS:
         core::PartitionReplicas partition{"orders-0", {replicaTo(1, 100), replicaTo(2, 60), replicaTo(3, 30)}};
         partition.assignment = {.state = {.replicas = {1, 2, 3}, .isr = {1, 2}, .directories = {}}};
         for (core::ReplicaState& replica : partition.replicas) {
-            replica.holes = {{{{10}, {20}}, 100}};
+            replica.holes = {{.offsets = {{10}, {20}}, .bytes = {.size = 100}}};
         }
         const core::PartitionOutcome outcome = outcomeOf(partition, compareReplicas(partition));
         QVERIFY(outcome.lost() == setOf({{10, 20}}));

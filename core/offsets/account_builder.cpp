@@ -1,0 +1,84 @@
+#include "core/offsets/account_builder.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+AccountRange asHolesInReadableRange(const AccountRange& compacted)
+{
+    return {.offsets = compacted.offsets,
+            .state = OffsetState::Readable,
+            .inferred = compacted.inferred,
+            .holes = compacted.offsets.size(),
+            .holeState = OffsetState::Compacted};
+}
+
+void extendRange(AccountRange& range, const AccountRange& next)
+{
+    range.offsets.to = next.offsets.to;
+    range.holes += next.holes;
+    range.inferred = range.inferred || next.inferred;
+    if (next.writtenBefore) {
+        range.writtenBefore = next.writtenBefore;
+    }
+}
+
+std::optional<TimestampMs> timeIfKnown(TimestampMs time)
+{
+    return time.value >= 0 ? std::optional(time) : std::nullopt;
+}
+
+} // namespace
+
+void AccountBuilder::append(AccountRange range)
+{
+    range.offsets.from = end();
+    range.holes = std::clamp<std::int64_t>(range.holes, 0, range.offsets.size());
+    if (range.offsets.size() == 0) {
+        return;
+    }
+    if (isDamage(range.state)) {
+        range.uploaded = uploadedTo_ && *uploadedTo_ >= range.offsets.to;
+    }
+
+    // A compacted log can have millions of gaps, and the account must not grow with them. So they are only counted in
+    // the readable range around them, also those between two segments.
+    if (endsWith(OffsetState::Readable) && range.state == OffsetState::Compacted) {
+        range = asHolesInReadableRange(range);
+    }
+
+    if (canExtendLastRange(range)) {
+        extendRange(account_.ranges.back(), range);
+    } else {
+        account_.ranges.push_back(std::move(range));
+    }
+}
+
+void AccountBuilder::appendGap(AccountRange range, TimestampMs nextBatchTime)
+{
+    // Producers set the timestamps, so they need not ascend. Neighbours that are out of order date nothing.
+    const std::optional<TimestampMs> next = timeIfKnown(nextBatchTime);
+    if (!next || lastBatchTime_ <= *next) {
+        range.writtenAfter = timeIfKnown(lastBatchTime_);
+        range.writtenBefore = next;
+    }
+    append(std::move(range));
+}
+
+bool AccountBuilder::endsWith(OffsetState state) const
+{
+    return !account_.ranges.empty() && account_.ranges.back().state == state;
+}
+
+/// Gaps and damage stay apart, because each has its own witnesses and times.
+bool AccountBuilder::canExtendLastRange(const AccountRange& range) const
+{
+    if (!endsWith(range.state) || !isDeletedOrOnDisk(range.state)) {
+        return false;
+    }
+    return !account_.ranges.back().isUnexplained() && !range.isUnexplained();
+}
+
+} // namespace core

@@ -1,0 +1,115 @@
+#include "core/offsets/compacted_gaps.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/byte_cursor.h"
+#include "core/insight/record_range.h"
+#include "core/offsets/witnesses.h"
+#include "core/segment/emptied_log.h"
+
+namespace core {
+
+namespace {
+
+/// Whether the .log file with this base offset is empty or gone.
+bool hasLostItsLog(const PartitionDir& partition, Offset base)
+{
+    if (const Segment* const segment = partition.segment(base)) {
+        return segment->log.size == 0;
+    }
+    // A crash while the cleaner deletes a segment also leaves an index without its log. The .log file is then still
+    // there under another suffix.
+    return std::ranges::none_of(partition.files, [base](const NamedFile& file) {
+        return file.name.kind == FileKind::Log && file.name.base == base;
+    });
+}
+
+/// Whether an offset index begins in the gap and has entries, although its .log file is empty or gone.
+bool hasOffsetIndexIn(const PartitionDir& partition, OffsetSpan gap)
+{
+    return std::ranges::any_of(partition.files, [&](const NamedFile& file) {
+        const std::optional<Offset>& base = file.name.base;
+        const bool isOffsetIndex =
+            file.name.kind == FileKind::OffsetIndex && file.name.state == FileState::Live && base;
+        if (!isOffsetIndex || !gap.contains(*base) || !hasLostItsLog(partition, *base)) {
+            return false;
+        }
+        const Result<FileContent> content = openFile(partition, file.entry.name);
+        return content && OffsetIndexView(content.value(), *base).entries() > 0;
+    });
+}
+
+} // namespace
+
+std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Segment& segment, Offset from)
+{
+    const Offset to = *segment.nextBase;
+    const auto missingFrom = [to](Offset first, Witness witness) {
+        return AccountRange{.offsets = {first, to},
+                            .state = OffsetState::Missing,
+                            .location = AccountRange::Location::BetweenSegments,
+                            .witnesses = {witness}};
+    };
+
+    if (isEmptied(partition, segment)) {
+        return missingFrom(from, {Witness::Kind::EmptiedSegment, segment.base});
+    }
+    if (segment.log.size > 0 && isCutOff(partition, segment, from)) {
+        return missingFrom(from, {Witness::Kind::CutSegment, segment.base});
+    }
+    if (const NamedFile* const index = indexOfLostSegment(partition, from, to)) {
+        return missingFrom(*index->name.base, {Witness::Kind::TimeIndex, *index->name.base});
+    }
+    return std::nullopt;
+}
+
+bool isGapDoubtful(const PartitionDir& partition, OffsetSpan gap, Offset before, Offset after, Offset cleanedBelow)
+{
+    // Above what the cleaner has reached, a gap that ends where a segment starts is a missing file.
+    const bool looksLikeMissingFile = gap.from >= cleanedBelow && gap.to == after;
+    if (looksLikeMissingFile || hasOffsetIndexIn(partition, gap)) {
+        return true;
+    }
+
+    // The time index of a closed segment ends with its newest record, so it shows if the .log file has lost its end.
+    for (auto segment = std::ranges::lower_bound(partition.segments, before, {}, &Segment::base);
+         segment != partition.segments.end() && segment->base < after; ++segment) {
+        if (!segment->timeIndex) {
+            continue;
+        }
+        const std::optional<Offset> newest = lastTimeIndexOffset(partition, segment->timeIndex->name, segment->base);
+        if (newest && gap.contains(*newest)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+std::optional<Witness> uncleanedRecord(const PartitionDir& partition, const RunContext& context)
+{
+    constexpr std::uint64_t kSampleBytes = std::uint64_t{1} << 20;
+    constexpr std::size_t kMostKeys = 20'000;
+
+    std::set<std::size_t> keyHashes;
+    std::optional<Witness> found;
+    const auto searchOn = [&](const BatchHeader& header, const Record& record) {
+        if (header.isControl()) { // all transaction markers of one kind have the same key
+            return true;
+        }
+        if (!record.key) {
+            found = {Witness::Kind::NullKey, record.offset};
+            return false;
+        }
+        const bool isNewKey = keyHashes.insert(std::hash<std::string_view>()(textOf(*record.key))).second;
+        if (!isNewKey) {
+            found = {Witness::Kind::RepeatedKey, record.offset};
+        }
+        return !found && keyHashes.size() < kMostKeys;
+    };
+    readRecordRange(partition, {.from = partition.logStart().value_or(Offset{}), .maxBytes = kSampleBytes},
+                    context.withoutProgress(), searchOn);
+    return found;
+}
+
+} // namespace core

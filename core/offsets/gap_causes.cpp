@@ -1,0 +1,255 @@
+// Collects the possible causes of gaps from four sources, in this order: the journals of earlier repairs, the settings
+// and the log dir, the uploads in __remote_log_metadata, and the way in which the files were copied. No segment of the
+// partition is read here.
+
+#include "core/offsets/gap_causes.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "core/base/kafka_names.h"
+#include "core/case/case_evidence.h"
+#include "core/case/listed_files.h"
+#include "core/insight/remote_uploads.h"
+#include "core/offsets/partial_copy.h"
+#include "core/offsets/witnesses.h"
+#include "core/payload/cluster_state.h"
+
+namespace core {
+
+namespace {
+
+BrokerStop brokerStopOf(const PartitionDir& partition, std::optional<bool> cleanShutdown)
+{
+    if (partition.root->lock == LockState::Held) {
+        return BrokerStop::StillRunning;
+    }
+
+    // A clean shutdown closes neither -delete nor -stray directories, and does not vouch for the metadata log.
+    const PartitionDirState state = partition.name ? partition.name->state : PartitionDirState::Live;
+    const bool isMetadataLog = partition.name && partition.name->topic == kMetadataTopic;
+    if (state == PartitionDirState::Delete || state == PartitionDirState::Stray || isMetadataLog) {
+        return BrokerStop::Unclean;
+    }
+
+    if (!cleanShutdown && !partition.root->known) {
+        return BrokerStop::Unknown;
+    }
+    return cleanShutdown.value_or(partition.root->cleanMarker) ? BrokerStop::Clean : BrokerStop::Unclean;
+}
+
+/// How many partitions __remote_log_metadata has. 0 if that is unknown.
+std::size_t uploadsTopicPartitions(const Case& openedCase, const Broker& broker)
+{
+    const ClusterTopic* const topic =
+        broker.cluster ? broker.cluster->topicNamed(std::string(kRemoteLogMetadataTopic)) : nullptr;
+    if (topic != nullptr) {
+        return topic->partitions.size();
+    }
+
+    // The output of kafka-topics.sh --describe lists the partitions of a topic from 0 on.
+    std::size_t described = 0;
+    while (openedCase.evidence().partitions.contains(fmt::format("{}-{}", kRemoteLogMetadataTopic, described))) {
+        ++described;
+    }
+    return described;
+}
+
+/// The broker finds a remote segment by the leader epoch of the offset, so an upload only counts where it has the epoch
+/// that `epochs` give to the offset. Other uploads are of a history that this log has left.
+OffsetSet uploadsOfSameHistory(const std::vector<UploadedEpochs::Part>& parts, const std::vector<EpochEntry>& epochs)
+{
+    std::vector<OffsetSpan> spans;
+    for (const UploadedEpochs::Part& part : parts) {
+        const auto own = std::ranges::lower_bound(epochs, part.epoch, {}, &EpochEntry::epoch);
+        if (own != epochs.end() && own->epoch == part.epoch) {
+            const Offset epochEnd = std::next(own) != epochs.end() ? std::next(own)->startOffset : part.to;
+            spans.push_back({std::max(part.from, own->startOffset), std::min(part.to, epochEnd)});
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
+/// Names such as .log.swap and .log.gz count too, because those files can hold a segment.
+bool mayHoldSegment(const DirEntry& file)
+{
+    return file.name.find(".log") != std::string::npos && !file.name.ends_with(".deleted");
+}
+
+} // namespace
+
+bool GivenUp::covers(OffsetSpan gap) const
+{
+    return std::ranges::any_of(offsets.spans(), [&](const OffsetSpan& announced) {
+        const bool endFits = fresh ? gap.to <= announced.to : gap.to == announced.to;
+        return announced.from <= gap.from && endFits;
+    });
+}
+
+bool hasRunSinceChanges(const Case& openedCase, std::size_t logDir)
+{
+    const CaseLogDir& changed = openedCase.logDirs()[logDir];
+    const Result<std::shared_ptr<const RootState>> root = readRoot(*changed.directory);
+    if (openedCase.brokerOf(logDir).running || !root) {
+        return true;
+    }
+
+    // A broker that gets as far as loading its logs writes the files at the root of the log dir.
+    const std::int64_t lastChangeMs = std::ranges::max(changed.changes, {}, &KnownChange::endedMs).endedMs;
+    return std::ranges::any_of(root.value()->files,
+                               [&](const NamedFile& file) { return file.entry.mtimeMs > lastChangeMs; });
+}
+
+GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string& dir)
+{
+    const std::string& clusterId = openedCase.brokerOf(logDir).clusterId;
+    std::vector<OffsetSpan> gaps;
+    const KnownChange* ownRepair = nullptr; // the last one that left a gap in this replica
+    for (std::size_t i = 0; i < openedCase.logDirs().size(); ++i) {
+        const bool isOfSameCluster = !clusterId.empty() && openedCase.brokerOf(i).clusterId == clusterId;
+        if (i != logDir && !isOfSameCluster) {
+            continue;
+        }
+        for (const KnownChange& change : openedCase.logDirs()[i].changes) {
+            for (const LostRange& gap : change.gaps) {
+                if (change.state == KnownChange::State::Finished && gap.dir == dir && gap.from < gap.to) {
+                    gaps.push_back({gap.from, gap.to});
+                    ownRepair = i == logDir ? &change : ownRepair;
+                }
+            }
+        }
+    }
+
+    // A repair without a journal is only planned, so no broker has run on its result.
+    const bool fresh = ownRepair != nullptr && (ownRepair->journal.empty() || !hasRunSinceChanges(openedCase, logDir));
+    return {.offsets = OffsetSet(std::move(gaps)), .fresh = fresh};
+}
+
+Tristate GapCauses::compacted() const
+{
+    if (cleanerSeen || policy.everCompacted) {
+        return Tristate::Yes;
+    }
+    return againstCleaner ? Tristate::No : Tristate::Unknown;
+}
+
+Tristate tieringOf(const Settings& settings, bool topicKnown)
+{
+    if (isTiered(settings)) {
+        return Tristate::Yes;
+    }
+    return topicKnown ? Tristate::No : Tristate::Unknown;
+}
+
+GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, const ClusterState* cluster,
+                      std::optional<bool> cleanShutdown)
+{
+    const std::string topic = partition.name ? partition.name->topic : std::string();
+    const bool isMetadataLog = topic == kMetadataTopic; // it is neither tiered nor compacted
+    const bool inMetadata = cluster != nullptr && cluster->topicNamed(topic) != nullptr;
+    const bool described = settings.topics && settings.topics->contains(topic);
+    const bool topicKnown = inMetadata || described || isMetadataLog;
+    GapCauses causes{.brokerStop = brokerStopOf(partition, cleanShutdown),
+                     .policy = cleanupPolicyOf(partition, settings),
+                     .tiered = tieringOf(settings, topicKnown)};
+
+    if (causes.policy.known || isMetadataLog) {
+        causes.againstCleaner = Witness::Kind::CleanupPolicy;
+    } else if (inMetadata && partition.root->known && partition.name->state == PartitionDirState::Live) {
+        // The cluster metadata has every topic override, and compaction by broker default leaves a checkpoint.
+        causes.againstCleaner = Witness::Kind::NoOverride;
+    }
+    return causes;
+}
+
+GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, const RunContext& context)
+{
+    const std::size_t logDir = openedCase.indexOf(partition.directory.get());
+    const Broker& broker = openedCase.brokerOf(logDir);
+
+    GapCauses causes = gapCausesOf(partition, broker.settingsOf(partition), broker.cluster.get());
+    addUploads(causes, partition, *uploadsIn(openedCase, broker), context);
+    causes.givenUp = givenUpIn(openedCase, logDir, partition.dir);
+    causes.unsent = unsentSegments(openedCase, logDir, partition);
+    // A file list says exactly what was left out, so the guess is only for a partition without one.
+    causes.notSent = partition.segments.empty() && listedPartition(openedCase, logDir, partition.dir) == nullptr &&
+                     segmentsWereNotSent(openedCase);
+    return causes;
+}
+
+std::shared_ptr<RemoteUploads> uploadsIn(const Case& openedCase, const Broker& broker)
+{
+    std::vector<std::size_t> ofCluster = broker.logDirs;
+    ofCluster.insert(ofCluster.end(), broker.peerLogDirs.begin(), broker.peerLogDirs.end());
+    return std::make_shared<RemoteUploads>(openedCase.directoriesOf(ofCluster),
+                                           uploadsTopicPartitions(openedCase, broker));
+}
+
+void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context)
+{
+    if (causes.tiered == Tristate::No) {
+        return;
+    }
+    if (const std::optional<Offset> last = uploads.uploadedOffset(partition, context)) {
+        causes.tiered = Tristate::Yes;
+        causes.uploadedTo = *last + 1;
+        return;
+    }
+
+    // Uploads are recorded by topic ID. So the lack of a record only means that nothing was uploaded if
+    // partition.metadata gives that ID, and all of __remote_log_metadata was read.
+    if (causes.tiered == Tristate::Yes && partition.metadata && uploads.isComplete(context)) {
+        causes.uploadedTo = Offset{0};
+    }
+}
+
+Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context)
+{
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    if (partition.segments.empty() || epochs.empty() || epochs.front().startOffset > partition.logStart()) {
+        return {}; // without the epoch of an offset, the broker cannot find its remote segment
+    }
+
+    // Segments can only be removed from the front of a log, so the uploads count up to their first gap.
+    const Offset start = std::max(partition.segments.front().base, partition.logStart().value_or(Offset{}));
+    const OffsetSet served = uploadsOfSameHistory(uploads.storedParts(partition, context), epochs).from(start);
+    if (served.empty() || served.first() != start) {
+        return {};
+    }
+    const Segment* const firstKept = partition.segmentOf(served.spans().front().to);
+    return firstKept != nullptr ? firstKept->base : Offset{};
+}
+
+bool segmentsWereNotSent(const Case& openedCase)
+{
+    const bool anyHasRootFiles = std::ranges::any_of(
+        openedCase.logDirs(), [](const CaseLogDir& each) { return each.directory->hasRootFiles(); });
+
+    std::size_t partitionsWithoutLogs = 0;
+    for (std::size_t i = 0; i < openedCase.logDirs().size(); ++i) {
+        const Directory& logDir = *openedCase.logDirs()[i].directory;
+        if (anyHasRootFiles && !logDir.hasRootFiles()) {
+            continue; // a partition that was sent afterwards
+        }
+        const Result<std::vector<DirEntry>> entries = logDir.names("");
+        if (!entries) {
+            return false;
+        }
+        for (const DirEntry& entry : entries.value()) {
+            const bool isDataPartition = entry.name != kClusterMetadataDir && parsePartitionDirName(entry.name);
+            if (!isDataPartition || listedPartition(openedCase, i, entry.name) != nullptr) {
+                continue;
+            }
+            const Result<std::vector<DirEntry>> files = logDir.names(entry.name);
+            if (!files || std::ranges::any_of(files.value(), mayHoldSegment)) {
+                return false;
+            }
+            if (!files.value().empty()) {
+                ++partitionsWithoutLogs;
+            }
+        }
+    }
+    return partitionsWithoutLogs > 1; // one partition alone says nothing about how the copy was made
+}
+
+} // namespace core

@@ -1,0 +1,73 @@
+#pragma once
+// All that is known, apart from a replica's own segments, of what can explain offsets without a batch: the log cleaner,
+// tiered storage, retention, earlier repairs, and files that were left out of a copy.
+
+#include "core/base/run_context.h"
+#include "core/base/tristate.h"
+#include "core/offsets/account.h"
+#include "core/segment/cleanup_policy.h"
+
+namespace core {
+
+struct Broker;
+class Case;
+struct ClusterState;
+class RemoteUploads;
+
+/// The offsets of one partition that finished repairs gave up, on any broker of its cluster: a gap is replicated.
+struct GivenUp {
+    OffsetSet offsets = {};
+    bool fresh = false; // the replica's own broker has not run since the repair
+
+    /// Whether these repairs explain `gap`. Once the broker has run, it may have written new records there, so only a
+    /// gap with the same end counts. The first offsets may hold transaction markers that were written again.
+    bool covers(OffsetSpan gap) const;
+};
+/// What the journals of the case say about the partition dir `dir` in one of its log dirs.
+GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string& dir);
+/// Whether the broker has loaded this log dir after the last change that Seglens made to it. There must be a change.
+bool hasRunSinceChanges(const Case& openedCase, std::size_t logDir);
+
+/// How the broker left a log. Only after a clean stop are the checkpoints and the leader epochs up to date.
+enum class BrokerStop : std::uint8_t { Clean, Unclean, StillRunning, Unknown };
+
+struct GapCauses {
+    BrokerStop brokerStop = BrokerStop::Unknown;
+    CleanupPolicy policy = {};
+    bool cleanerSeen = false; // batches have the marks of the log cleaner
+    /// What speaks against compaction. It only counts if neither the policy nor the batches show compaction.
+    std::optional<Witness::Kind> againstCleaner = {};
+    Tristate tiered = Tristate::Unknown;
+    std::optional<Offset> uploadedTo = {}; // the end of the finished uploads; nothing: unknown
+    GivenUp givenUp = {};
+    bool notSent = false;             // the end of the log is in files that this copy leaves out
+    std::vector<Segment> unsent = {}; // the segments that a file list shows and this copy lacks (partial_copy.h)
+
+    /// Whether compaction touches or touched the partition.
+    Tristate compacted() const;
+};
+
+/// What the partition's own log dir and settings tell. `cluster` may be null. `cleanShutdown` overrides the clean
+/// shutdown file.
+GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, const ClusterState* cluster,
+                      std::optional<bool> cleanShutdown = {});
+/// The same with what only the case knows. It reads __remote_log_metadata if the partition can be tiered.
+GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, const RunContext& context);
+
+/// The uploads that the log dirs of the broker and of its peers record. Nothing is read yet.
+std::shared_ptr<RemoteUploads> uploadsIn(const Case& openedCase, const Broker& broker);
+/// Sets `uploadedTo` if `uploads` tell, and `tiered` if they have a record of the partition.
+void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context);
+
+/// The segments below this offset can be removed, because the broker then reads their records from tiered storage:
+/// all their offsets are stored there, with the epochs of leader-epoch-checkpoint. Slow; ask only about damage.
+Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context);
+
+/// Whether the topic is tiered. `topicKnown`: the cluster metadata or a description has all of its own settings.
+Tristate tieringOf(const Settings& settings, bool topicKnown);
+
+/// No data partition in the log dirs of the case has a .log file, so the copy was made without them. This is a guess,
+/// and does not hold for a partition that a file list shows.
+bool segmentsWereNotSent(const Case& openedCase);
+
+} // namespace core

@@ -1,0 +1,179 @@
+// Retention deletes whole segments and leaves no trace of them, so a log that has lost its oldest files looks almost
+// like a healthy one. beginningOf() asks the witnesses in this order:
+//   1. log-start-offset-checkpoint. If it reaches the first segment, nothing is left to explain.
+//   2. The high watermark. Retention never deletes above it, so the offsets from there on are missing.
+//   3. Tiered storage, which has the offsets before the local segments as far as they were uploaded.
+//   4. The leader epochs. A broker trims them when it deletes segments, so epochs that begin before the first segment
+//      show a loss, unless they only lag behind a deletion.
+
+#include "core/offsets/log_beginning.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/insight/local_replicas.h"
+#include "core/offsets/witnesses.h"
+#include "core/segment/emptied_log.h"
+#include "core/segment/setting_value.h"
+
+namespace core {
+
+namespace {
+
+AccountRange missingBeginning(OffsetSpan offsets, Witness witness)
+{
+    return {.offsets = offsets,
+            .state = OffsetState::Missing,
+            .location = AccountRange::Location::Beginning,
+            .witnesses = {witness}};
+}
+
+/// The replica's entry in log-start-offset-checkpoint, unless it is so far beyond the log that it must be corrupt.
+std::optional<Offset> plausibleLogStartCheckpoint(const PartitionDir& partition)
+{
+    const Offset last = partition.segments.empty() ? checkpointedEnd(partition) : partition.segments.back().base;
+    return partition.logStartCheckpoint < last + kMostMissingOffsets ? partition.logStartCheckpoint : std::nullopt;
+}
+
+/// Whether the checkpointed high watermark proves that segments before `firstBase` were removed by hand.
+bool isHighWatermarkBelow(Offset firstBase, const PartitionDir& partition, const GapCauses& causes)
+{
+    if (causes.uploadedTo || !partition.highWatermark) { // known uploads tell more exactly what is missing
+        return false;
+    }
+    // A running broker can delete segments before it checkpoints the high watermark again.
+    return *partition.highWatermark < firstBase && causes.brokerStop != BrokerStop::StillRunning &&
+           partition.name->state == PartitionDirState::Live;
+}
+
+/// A broker deletes a local segment only after its upload. So the offsets before `firstBase` are in tiered storage,
+/// unless __remote_log_metadata says that the uploads end earlier.
+Beginning tieredBeginning(Offset logStart, Offset firstBase, const GapCauses& causes)
+{
+    // A running broker may have uploaded more since its metadata was read.
+    const bool mayHaveUploadedMore = causes.brokerStop == BrokerStop::StillRunning && causes.uploadedTo < firstBase;
+    const bool uploadsAreKnown = causes.uploadedTo && !mayHaveUploadedMore;
+    const Offset uploadedTo = uploadsAreKnown ? std::clamp(*causes.uploadedTo, logStart, firstBase) : firstBase;
+
+    Beginning beginning{.logStart = logStart};
+    if (logStart < uploadedTo) {
+        beginning.ranges.push_back({.offsets = {logStart, uploadedTo},
+                                    .state = OffsetState::Tiered,
+                                    .location = AccountRange::Location::Beginning,
+                                    .inferred = !uploadsAreKnown,
+                                    .uploaded = true});
+    }
+    if (uploadedTo < firstBase) {
+        AccountRange missing = missingBeginning({uploadedTo, firstBase}, {Witness::Kind::LastUpload, uploadedTo});
+        missing.inferred = causes.brokerStop != BrokerStop::Clean; // the log start offset may have moved since
+        beginning.ranges.push_back(std::move(missing));
+    }
+    return beginning;
+}
+
+/// Neither retention nor DeleteRecords applies to a topic that is only compacted, and the cleaner keeps the first base
+/// offset. So the leader epochs cannot lag behind a deletion.
+bool keepsItsFirstOffset(const GapCauses& causes)
+{
+    const bool topicKnown = causes.policy.known && causes.tiered == Tristate::No;
+    return topicKnown && causes.policy.compacts && !causes.policy.deletes;
+}
+
+/// Whether the leader epochs can lag behind a deletion. A broker renames the segments that it deletes, and removes them
+/// a minute later. The epochs follow within moments, so those of a stopped broker only lag while such files are there.
+bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
+{
+    const bool isLiveDataPartition = liveKeyOf(partition.name) && partition.dir != kClusterMetadataDir;
+    const auto isRenamedForDeletion = [](const NamedFile& file) { return file.name.state == FileState::Deleted; };
+    return !isLiveDataPartition || causes.brokerStop == BrokerStop::StillRunning ||
+           std::ranges::any_of(partition.files, isRenamedForDeletion);
+}
+
+/// Step 4. The leader epochs cover the offsets `absent`, which end at the first segment.
+Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& causes, OffsetSpan absent,
+                            bool hasLogStartCheckpoint)
+{
+    // A tiered log keeps the epochs of its uploaded offsets, and has a checkpoint below its first segment.
+    const bool mayBeTiered = causes.tiered != Tristate::No && hasLogStartCheckpoint;
+    const std::optional<Offset> claimedStart = mayBeTiered ? std::nullopt : std::optional(absent.from);
+
+    AccountRange missing = missingBeginning(absent, {Witness::Kind::LeaderEpochs, absent.from});
+    if (const NamedFile* const index = indexOfLostSegment(partition, Offset{0}, absent.to)) {
+        // Retention would have deleted the indexes too.
+        missing.witnesses.push_back({Witness::Kind::TimeIndex, *index->name.base});
+    } else if (causes.brokerStop == BrokerStop::Unknown) {
+        // A partition dir without its log dir may be a copy of only the newest segments.
+        missing.unless = AccountRange::Unless::NotCopied;
+    } else if (causes.brokerStop != BrokerStop::Clean && !keepsItsFirstOffset(causes)) {
+        if (mayBeTiered || mayBeDeleting(partition, causes)) {
+            return {.logStart = absent.to, .claimedStart = claimedStart};
+        }
+        missing.inferred = true; // with file.delete.delay.ms=0, a deletion leaves no .deleted files
+    }
+    return {.logStart = absent.from, .ranges = {std::move(missing)}, .claimedStart = claimedStart};
+}
+
+} // namespace
+
+Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
+{
+    const std::optional<Offset> checkpoint = plausibleLogStartCheckpoint(partition);
+    const Offset checkpointedStart = std::max(checkpoint.value_or(Offset{}), Offset{});
+    if (partition.segments.empty() || partition.segments.front().base <= checkpointedStart) {
+        return {.logStart = checkpointedStart};
+    }
+
+    const Offset firstBase = partition.segments.front().base;
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    const Offset epochsStart =
+        epochs.empty() ? firstBase : std::clamp(epochs.front().startOffset, checkpointedStart, firstBase);
+
+    if (isHighWatermarkBelow(firstBase, partition, causes)) {
+        const Offset highWatermark = *partition.highWatermark;
+        const Offset logStart = std::max(checkpointedStart, std::min(highWatermark, epochsStart));
+        return {.logStart = logStart,
+                .ranges = {missingBeginning({logStart, firstBase}, {Witness::Kind::HighWatermark, highWatermark})},
+                .claimedStart = epochsStart};
+    }
+
+    // Without tiered storage, a checkpoint below the first segment is outdated, which a clean shutdown rules out.
+    const bool checkpointIsCurrent = checkpoint && causes.brokerStop == BrokerStop::Clean;
+    if (causes.tiered == Tristate::Yes || (causes.tiered == Tristate::Unknown && checkpointIsCurrent)) {
+        const bool checkpointDecides = checkpointIsCurrent || (checkpoint && epochs.empty());
+        return tieredBeginning(checkpointDecides ? checkpointedStart : epochsStart, firstBase, causes);
+    }
+
+    if (epochsStart == firstBase) {
+        return {.logStart = firstBase};
+    }
+    return beginningByEpochs(partition, causes, {epochsStart, firstBase}, checkpoint.has_value());
+}
+
+bool keepsFirstSegment(const PartitionDir& partition, const Settings& settings, TimestampMs now)
+{
+    if (partition.segments.empty()) {
+        return false;
+    }
+    const Segment& first = partition.segments.front();
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    const Offset epochsStart = epochs.empty() ? Offset{} : epochs.front().startOffset;
+    if (partition.logStartCheckpoint > std::max(first.base, epochsStart)) {
+        return false; // DeleteRecords has removed records of it, and its leader epochs do not show which
+    }
+
+    // Another replica may have rolled at other offsets, so that its segments expire earlier. The time limit must
+    // therefore be far away, or spare even the first batch.
+    const CleanupPolicy policy = cleanupPolicyOf(partition, settings);
+    const SegmentGlance times = glanceSegment(partition, first);
+    const TimestampMs newest = times.lastTimestamp.value_or(TimestampMs{first.log.mtimeMs});
+    const bool limitIsFarAway = now - newest < policy.retentionMs / 2;
+    const bool sparesFirstBatch = times.firstTimestamp && now - *times.firstTimestamp < policy.retentionMs;
+    const bool keptByTime = policy.retentionMs < 0 || limitIsFarAway || sparesFirstBatch;
+
+    const std::int64_t mostBytes = givenNumber(settings, {"retention.bytes", "log.retention.bytes"}).value_or(-1);
+    const bool keptBySize = mostBytes < 0 || partition.logBytes() < static_cast<std::uint64_t>(mostBytes);
+
+    return !policy.deletes || (keptByTime && keptBySize);
+}
+
+} // namespace core

@@ -1,0 +1,130 @@
+#include "core/offsets/tally_segments.h"
+
+#include <algorithm>
+
+#include "core/offsets/witnesses.h"
+#include "core/segment/misdirected.h"
+#include "core/segment/walk.h"
+
+namespace core {
+
+namespace {
+
+/// Whether a batch with a valid CRC can follow the offset `reached` in this segment. The CRC does not cover the base
+/// offset, so a valid batch can still name wrong offsets.
+bool fitsInSegment(const BatchHeader& header, const Segment& segment, Offset reached)
+{
+    const bool inOrder = header.baseOffset >= reached && header.lastOffset >= header.baseOffset;
+    return inOrder && header.lastOffset < segment.nextBase.value_or(reached + kMostMissingOffsets);
+}
+
+bool isAmongMisdirected(const BatchHeader& header, const std::vector<MisdirectedBatches>& misdirected)
+{
+    return std::ranges::any_of(misdirected, [&header](const MisdirectedBatches& each) {
+        return each.pos < header.end() && header.end() <= each.end;
+    });
+}
+
+/// Tallies the segment, and takes the batches in `foreign` for corrupt bytes. Returns the misdirected batches that it
+/// has seen: valid batches of another log that a disk has written into this file.
+std::vector<MisdirectedBatches> tallyWithout(const std::vector<MisdirectedBatches>& foreign, OffsetTally& tally,
+                                             const PartitionDir& partition, const Segment& segment,
+                                             const RunContext& context)
+{
+    tally.startSegment(segment);
+    MisdirectedFinder misdirected(partition, segment.isActive() ? checkpointedEnd(partition) : Offset{}, context);
+    Offset reached = segment.base;
+    std::uint64_t talliedBytes = 0; // the position after the last batch that was accepted
+
+    const auto takeBlock = [&](const Segment&, const WalkBlock& block) {
+        misdirected.take(block);
+        for (const WalkedBatch& batch : block.batches) {
+            const BatchHeader& header = batch.header;
+            if (!batch.crcValid() || !fitsInSegment(header, segment, reached) || isAmongMisdirected(header, foreign)) {
+                continue;
+            }
+            if (static_cast<std::uint64_t>(header.pos.value) != talliedBytes) {
+                tally.addCorruptBytes();
+            }
+            // The header of a compressed message of format 0 or 1 only names its last offset.
+            const bool hidesFirstOffset = header.isLegacy() && header.codec() != CodecId::None;
+            tally.addBatch(header, hidesFirstOffset ? std::nullopt : std::optional(header.baseOffset),
+                           header.maxTimestamp);
+            reached = header.nextOffset();
+            talliedBytes = header.end();
+        }
+        return true;
+    };
+    const auto wasRead = [](const Segment&, const Result<WalkSummary>& summary) { return static_cast<bool>(summary); };
+    const Status walked =
+        walkPartition(partition, std::span(&segment, 1), context.withoutProgress(), takeBlock, wasRead);
+
+    // A file that cannot be read says nothing about its offsets, so they must not count as corrupt.
+    if (!walked || (talliedBytes == 0 && !openFile(partition, segment.log.name))) {
+        tally.addUnread(segment, segment.nextBase.value_or(reached));
+        return {};
+    }
+
+    if (talliedBytes < segment.log.size) {
+        tally.addCorruptBytes();
+    }
+    tally.endSegment();
+    return misdirected.endSegment(segment);
+}
+
+/// Where the batches of a segment that is not empty end, by reading only the last ones.
+Offset likelyEndOfSegment(const PartitionDir& partition, const Segment& segment)
+{
+    const std::optional<Offset> end = glanceSegmentEnd(partition, segment);
+    if (end && *end > segment.base && (segment.isActive() || *end <= *segment.nextBase)) {
+        return *end;
+    }
+
+    // The batches do not lead to the end of the file, or name impossible offsets. Others may follow them, so the
+    // segment is taken to have all that it can have.
+    const Offset most = segment.nextBase ? *segment.nextBase : checkpointedEnd(partition);
+    return std::max(most, segment.base + 1);
+}
+
+} // namespace
+
+void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segment& segment, const RunContext& context)
+{
+    // Misdirected batches show only at the end of the segment, when their offsets have displaced the log's own. So such
+    // a segment is tallied a second time.
+    const std::vector<MisdirectedBatches> foreign = tallyWithout(/*foreign=*/{}, tally, partition, segment, context);
+    if (!foreign.empty()) {
+        tally.dropSegment();
+        tallyWithout(foreign, tally, partition, segment, context);
+    }
+}
+
+OffsetTally tallyOfSegmentEnds(const PartitionDir& partition, std::optional<Offset> wanted, const RunContext& context)
+{
+    OffsetTally tally;
+    const Segment* const readInFull = wanted ? partition.segmentOf(*wanted) : nullptr;
+    for (const Segment& segment : partition.segments) {
+        if (&segment == readInFull) {
+            tallyBatches(tally, partition, segment, context);
+        } else if (segment.log.size > 0) {
+            tally.addUnread(segment, likelyEndOfSegment(partition, segment));
+        }
+    }
+    return tally;
+}
+
+OffsetTally tallyOfNames(const PartitionDir& partition)
+{
+    OffsetTally tally;
+    for (const Segment& segment : partition.segments) {
+        if (segment.log.size == 0) {
+            continue;
+        }
+        const Offset end =
+            segment.nextBase ? *segment.nextBase : glanceLogEnd(partition).value_or(checkpointedEnd(partition));
+        tally.addUnread(segment, end);
+    }
+    return tally;
+}
+
+} // namespace core

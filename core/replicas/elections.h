@@ -1,0 +1,13 @@
+#pragma once
+// Which replicas the controller can elect when the brokers start again. It goes by the cluster metadata and never looks
+// at the logs, so a replica that has lost records can win, and the others then truncate to its end.
+
+#include "core/replicas/replica_model.h"
+
+namespace core {
+
+/// Whether `replica`, which is one of the partition's, becomes the leader in at least one order of starting the
+/// brokers. Nothing if the partition's ISR or the replica's node ID is unknown.
+std::optional<bool> isElectable(const PartitionReplicas& partition, const ReplicaState& replica);
+
+} // namespace core

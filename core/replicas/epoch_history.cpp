@@ -1,0 +1,117 @@
+// Two logs have diverged if their epochs differ at their last common offset. The conflict then begins where one of the
+// epochs begins, so only those offsets are tried.
+//
+// Compaction blurs this. A follower notes the start of an epoch at the first batch of it that it fetches. If the
+// cleaner had already removed the earlier batches, the follower's entry is too late, though never too early. So below
+// the cleaner point, two logs of one history can have different epochs, and a difference needs more proof.
+
+#include "core/replicas/epoch_history.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+/// The end of the offsets whose epochs the replica knows. Its last epoch ends with its log, because an old copy lacks
+/// the later epochs.
+Offset historyEndOf(const ReplicaState& replica)
+{
+    if (!replica.lostItsEnd() || replica.epochs.empty()) {
+        return replica.end;
+    }
+
+    // The records are gone, but leader-epoch-checkpoint still tells the epochs up to the start of its last entry. That
+    // entry may be of a leader that never wrote, so its first offset only counts if something shows a record there.
+    const Offset lastStart = replica.epochs.back().startOffset;
+    const bool hadRecords = replica.formerEnd > lastStart || (lastStart == replica.end && replica.tail.isCorrupt());
+    return std::max(replica.end, hadRecords ? lastStart + 1 : lastStart);
+}
+
+class EpochComparer {
+public:
+    EpochComparer(const ReplicaState& a, const ReplicaState& b)
+        : a_(a)
+        , b_(b)
+        , cleanedBelow_(std::max(a.facts.cleanedBelow(), b.facts.cleanedBelow()))
+    {
+    }
+
+    std::optional<Offset> firstConflict() const
+    {
+        const std::optional<Offset> last = lastComparableOffset(a_, b_);
+        if (!last || !differAt(*last)) {
+            return std::nullopt;
+        }
+
+        // In the cleaned part, logs only count as diverged if their lengths differ and no late entry explains it.
+        const bool endsInCleanedPart = *last < cleanedBelow_;
+        if (endsInCleanedPart && (a_.end == b_.end || !isConflictProvenAt(*last))) {
+            return std::nullopt;
+        }
+
+        // A difference that may be a late entry is placed at the first offset where it cannot be one: the cleaner
+        // point, or else the last epoch of the shorter log, in which the conflict was just proven.
+        const ReplicaState& shorter = a_.end < b_.end ? a_ : b_;
+        const Offset reliableFrom = endsInCleanedPart ? shorter.epochs.back().startOffset : cleanedBelow_;
+
+        Offset conflict = *last;
+        for (const ReplicaState* const replica : {&a_, &b_}) {
+            for (const EpochEntry& entry : replica->epochs) {
+                const Offset start = entry.startOffset;
+                const Offset candidate = isConflictProvenAt(start) ? start : std::max(start, reliableFrom);
+                if (differAt(candidate)) {
+                    conflict = std::min(conflict, candidate);
+                }
+            }
+        }
+        return conflict;
+    }
+
+private:
+    bool differAt(Offset offset) const
+    {
+        const std::optional<std::int32_t> inA = a_.epochAt(offset);
+        const std::optional<std::int32_t> inB = b_.epochAt(offset);
+        return inA && inB && *inA != *inB;
+    }
+
+    /// The highest epoch that the log can truly have had at `offset`. In the cleaned part, any later epoch that begins
+    /// there may in truth have begun before `offset`.
+    std::optional<std::int32_t> highestPossibleEpochAt(const ReplicaState& replica, Offset offset) const
+    {
+        const Offset lastBlurred = std::min(cleanedBelow_, historyEndOf(replica) + -1);
+        return replica.epochAt(std::max(offset, lastBlurred));
+    }
+
+    /// Whether the epochs differ at `offset` in a way that no late entry explains.
+    bool isConflictProvenAt(Offset offset) const
+    {
+        return differAt(offset) && (a_.epochAt(offset) > highestPossibleEpochAt(b_, offset) ||
+                                    b_.epochAt(offset) > highestPossibleEpochAt(a_, offset));
+    }
+
+    const ReplicaState& a_;
+    const ReplicaState& b_;
+    Offset cleanedBelow_;
+};
+
+} // namespace
+
+std::int32_t lastEpochWithRecords(const ReplicaState& replica)
+{
+    return replica.epochAt(historyEndOf(replica) + -1).value_or(-1);
+}
+
+std::optional<Offset> lastComparableOffset(const ReplicaState& a, const ReplicaState& b)
+{
+    const Offset last = std::min(historyEndOf(a), historyEndOf(b)) + -1;
+    return a.epochAt(last) && b.epochAt(last) ? std::optional(last) : std::nullopt;
+}
+
+std::optional<Offset> firstEpochConflict(const ReplicaState& a, const ReplicaState& b)
+{
+    return EpochComparer(a, b).firstConflict();
+}
+
+} // namespace core

@@ -1,0 +1,13 @@
+#pragma once
+// The last step of compareReplicas(): which offsets each replica lacks, and from which other replica they can be
+// copied.
+
+#include "core/replicas/replica_model.h"
+
+namespace core {
+
+/// Sets `fills`, `lost`, `outdated`, `dropsTail` and `manual` in the needs of each replica. All else in `comparison`
+/// must be set already.
+void findFills(const PartitionReplicas& partition, ReplicaComparison& comparison);
+
+} // namespace core
