@@ -63,7 +63,7 @@ Result<StartHandle> predictAlone(const PartitionDir& partition, const StartOptio
 
 CombinedStart::CombinedStart(StartPrediction root, bool whole)
     : all_(std::move(root))
-    , wrongIdentity_(all_.failure && (all_.failure->file == kMetaPropertiesFile || all_.failure->section == "2.8"))
+    , wrongIdentity_(all_.failure && (all_.failure->file == kMetaPropertiesFile || all_.failure->nodeUnfit))
     , aborted_(all_.outcome == StartPrediction::Outcome::StartAborted)
 {
     if (!all_.incompatible.empty()) {

@@ -19,7 +19,8 @@ constexpr Sentence kByRecover{CORE_TEXT("core", "Kafka %1 runs log recovery on s
 
 bool isOfSwap(const StartAction& action)
 {
-    return (action.section == "3.1" || action.section == "3.2") && !action.file.ends_with(".deleted");
+    return (action.phase == StartPhase::TemporaryFiles || action.phase == StartPhase::InterruptedSwap) &&
+           !action.file.ends_with(".deleted");
 }
 
 } // namespace

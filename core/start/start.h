@@ -104,9 +104,19 @@ enum class StartCause : std::uint8_t {
     OrphanedIndex
 };
 
+/// The parts of a partition's startup whose actions other code must tell from the rest.
+enum class StartPhase : std::uint8_t {
+    Other,
+    TemporaryFiles,    // .deleted, .cleaned and void .swap files are removed
+    InterruptedSwap,   // .swap files take the place of the segments that they cover
+    UnflushedSegments, // the segments from the recovery point on are recovered, emptied or deleted
+    MovedReplica       // the directory is deleted because its future log in another log dir replaces it
+};
+
 struct StartAction {
     StartOp op = StartOp::Unlink;
     StartCause cause = StartCause::Other;
+    StartPhase phase = StartPhase::Other;
     std::optional<Offset> segment = {};
     std::string file = {}; // name in the partition dir, or in the root
     std::string to = {};   // new name
@@ -128,6 +138,7 @@ struct StartFailure {
     std::string_view section = {};
     std::string file = {}; // name in the partition dir or in the root; empty if no single file is at fault
     std::optional<Offset> segment = {};
+    bool nodeUnfit = false; // the node cannot run with its KRaft files or this Kafka version (start_node.h)
 };
 
 struct PartitionStart {

@@ -147,6 +147,7 @@ private:
         action.reason = std::move(note.reason);
         action.section = note.section;
         action.cause = note.cause;
+        action.phase = note.phase;
         actions_.push_back(std::move(action));
         return actions_.back();
     }
@@ -182,6 +183,7 @@ private:
             action.reason = note.reason;
             action.section = note.section;
             action.cause = note.cause;
+            action.phase = note.phase;
             for (const Offset made : segments_) {
                 if (made == segment || isNew(segmentFileName(made, ".log"))) {
                     action.segments.push_back(made);
@@ -220,6 +222,7 @@ private:
             action.reason = note.reason;
             action.section = note.section;
             action.cause = note.cause;
+            action.phase = note.phase;
             if (const std::optional<std::size_t> entries = model_.rebuiltEntries(segment)) {
                 action.entries = static_cast<std::int64_t>(*entries);
             }

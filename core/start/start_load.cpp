@@ -177,7 +177,8 @@ void PartitionLoad::recoverUnflushed()
         StartSegment& segment = at->second;
         const Note why{{{kUnflushedReason}, {arg::offset(segment.base().value), arg::offset(recoveryPoint_.value)}},
                        "3.4",
-                       StartCause::Unflushed};
+                       StartCause::Unflushed,
+                       StartPhase::UnflushedSegments};
         std::uint64_t cut = 0;
         try {
             cut = recoverSegment(segment, why, Epochs::Learn);
@@ -198,9 +199,10 @@ void PartitionLoad::recoverUnflushed()
                  {arg::offset(segment.base().value)}});
         }
         if (cut > 0) {
-            deleteSegments(
-                std::next(at),
-                {{{kLaterSegmentsReason}, {arg::offset(segment.base().value)}}, "3.4", StartCause::LaterSegments});
+            deleteSegments(std::next(at), {{{kLaterSegmentsReason}, {arg::offset(segment.base().value)}},
+                                           "3.4",
+                                           StartCause::LaterSegments,
+                                           StartPhase::UnflushedSegments});
             return;
         }
     }

@@ -27,7 +27,7 @@ constexpr Release k37{3, 7, 0, 0};
 /// A segment that recovery failed on; what it cuts itself goes by section 4.
 bool isEmptied(const StartAction& action)
 {
-    return action.op == StartOp::Truncate && action.section == "3.4";
+    return action.op == StartOp::Truncate && action.phase == StartPhase::UnflushedSegments;
 }
 
 class LogWriter {

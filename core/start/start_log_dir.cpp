@@ -435,6 +435,7 @@ private:
             action.to = markedDirName(name, "<random>", "-delete");
             action.reason = {{CORE_TEXT("core", "The replica has moved to another log dir, so this copy is deleted.")}};
             action.section = kMovedReplicaSection;
+            action.phase = StartPhase::MovedReplica;
             renameDir(model, markedDirName(name, kRandom, "-delete"));
             return action;
         }
@@ -537,7 +538,7 @@ private:
             prediction_.rootActions.push_back(std::move(action));
         }
         if (!aborted_ && !prediction_.incompatible.empty()) {
-            fail({StartFailure::Effect::AbortStart, prediction_.incompatible, "2.8"});
+            fail(unfitNodeFailure(prediction_.incompatible));
         }
         if (!prediction_.failure) {
             return;

@@ -5,7 +5,6 @@
 
 #include "core/format/file_name.h"
 #include "core/segment/walk.h"
-#include "core/start/start_strays.h"
 
 namespace core {
 
@@ -175,7 +174,7 @@ const StartAction* strayAction(const PartitionStart& start)
 {
     const auto found = std::ranges::find_if(start.actions, [](const StartAction& action) {
         return action.op == StartOp::MarkStray || (action.op == StartOp::Rename && action.to.ends_with("-delete") &&
-                                                   action.section != kMovedReplicaSection);
+                                                   action.phase != StartPhase::MovedReplica);
     });
     return found == start.actions.end() ? nullptr : &*found;
 }

@@ -39,6 +39,7 @@ struct Note {
     Text reason;
     std::string_view section;
     StartCause cause = StartCause::Other;
+    StartPhase phase = StartPhase::Other;
 };
 
 struct StartContext {

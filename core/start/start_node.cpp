@@ -212,6 +212,12 @@ std::vector<NodeFault> nodeFaults(const ClusterState& cluster, const Settings& s
     return faults;
 }
 
+StartFailure unfitNodeFailure(Text reason)
+{
+    return {
+        .effect = StartFailure::Effect::AbortStart, .reason = std::move(reason), .section = "2.8", .nodeUnfit = true};
+}
+
 NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& others, const StartOptions& options)
 {
     const Release& release = options.settings.release;
@@ -227,12 +233,12 @@ NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& 
             if (fault.check == kLevelCheck) {
                 node.incompatible = fault.reason;
             } else if (!node.failure) {
-                node.failure = StartFailure{StartFailure::Effect::AbortStart, fault.reason, "2.8"};
+                node.failure = unfitNodeFailure(fault.reason);
             }
         }
     }
     if (!node.failure && !node.incompatible.empty() && !options.onlyDir) {
-        node.failure = StartFailure{StartFailure::Effect::AbortStart, node.incompatible, "2.8"};
+        node.failure = unfitNodeFailure(node.incompatible);
     }
     return node;
 }

@@ -70,4 +70,7 @@ std::optional<RequiredRelease> requiredRelease(const ClusterState* cluster);
 /// How far the cluster can be downgraded; empty if that is not known.
 Text downgradeNote(const ClusterState* cluster);
 
+/// The failure of a node that cannot run with its KRaft files or with this Kafka version.
+StartFailure unfitNodeFailure(Text reason);
+
 } // namespace core

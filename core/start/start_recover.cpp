@@ -255,7 +255,7 @@ void PartitionLoad::leaveRecoveryByException(StartSegment& segment, const Rebuil
 // indexes lose their entries, not their bytes.
 std::uint64_t PartitionLoad::emptySegment(StartSegment& segment, Text why)
 {
-    const Note note{std::move(why), "3.4"};
+    const Note note{std::move(why), "3.4", StartCause::Other, StartPhase::UnflushedSegments};
     const std::optional<std::uint64_t> start = segment.locate(segment.base());
     const auto grow = [&](const std::string& file, std::uint64_t maxBytes) {
         if (model_.exists(file)) {

@@ -82,9 +82,11 @@ void StartSegment::openIndexes(const Note& note)
 void StartSegment::openOffsetIndex()
 {
     if (!model_->exists(indexFile())) {
-        model_->create(
-            indexFile(), maxOffsetIndexBytes(model_->settings()),
-            {{{CORE_TEXT("core", "The missing offset index is created and preallocated on first use.")}}, "3.2"});
+        model_->create(indexFile(), maxOffsetIndexBytes(model_->settings()),
+                       {{{CORE_TEXT("core", "The missing offset index is created and preallocated on first use.")}},
+                        "3.2",
+                        StartCause::Other,
+                        StartPhase::InterruptedSwap});
         heldEntries_ = 0;
     }
 }

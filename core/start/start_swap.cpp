@@ -17,17 +17,26 @@ constexpr std::string_view kSwap = ".swap";
 
 Note leftover()
 {
-    return {{{CORE_TEXT("core", "The file was already marked for deletion.")}}, "3.1"};
+    return {{{CORE_TEXT("core", "The file was already marked for deletion.")}},
+            "3.1",
+            StartCause::Other,
+            StartPhase::TemporaryFiles};
 }
 
 Note unfinished()
 {
-    return {{{CORE_TEXT("core", "The file is left over from an interrupted log compaction or segment split.")}}, "3.1"};
+    return {{{CORE_TEXT("core", "The file is left over from an interrupted log compaction or segment split.")}},
+            "3.1",
+            StartCause::Other,
+            StartPhase::TemporaryFiles};
 }
 
 Note completes()
 {
-    return {{{CORE_TEXT("core", "Startup completes an interrupted segment swap.")}}, "3.2"};
+    return {{{CORE_TEXT("core", "Startup completes an interrupted segment swap.")}},
+            "3.2",
+            StartCause::Other,
+            StartPhase::InterruptedSwap};
 }
 
 std::string withoutSwap(const std::string& file)
@@ -100,7 +109,9 @@ void PartitionLoad::finishSwaps(const std::set<std::string>& swaps)
             Offset{*number} >= low && Offset{*number} < high) {
             model_.unlink(entry.name, {{{CORE_TEXT("core", "The swapped-in segments replace offsets %1 to %2.")},
                                         {arg::offset(low.value), arg::offset(high.value)}},
-                                       "3.2"});
+                                       "3.2",
+                                       StartCause::Other,
+                                       StartPhase::InterruptedSwap});
         }
     }
     for (const DirEntry& entry : model_.files()) {
