@@ -5,7 +5,7 @@
 #include <fnmatch.h>
 
 #include "core/base/shell_word.h"
-#include "core/health/adoption/adoption_commands.h"
+#include "core/health/adoption/adoption_paths.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/start/start_node.h"
 
@@ -64,7 +64,7 @@ void offerOwnDirectory(Finding& finding, const Case& subject, const std::string&
     const std::string owner = meta != nullptr && meta->uid != 0 && logDir.diskPath()
                                   ? fmt::format(" && chown {}:{} {}", meta->uid, meta->gid, name)
                                   : std::string();
-    const std::string path = AdoptionPaths(subject, {}, workingDir).shown(logDir);
+    const std::string path = pathInCommand(logDir, workingDir);
     FindingDraft draft(std::move(finding));
     draft.fact("move", fmt::format("(cd {0} && mkdir {1}{2} && mv{3} {1})", shellPath(path), name, owner,
                                    wordsOfKafkaEntries(entries.value(), listing.value())));

@@ -56,7 +56,7 @@ std::vector<std::string> rareAdoptionCommands()
     const core::ClusterTopic topic{"orders", "", {{0, {}}}};
     core::AdoptedPartition partition;
     partition.key = {"orders", 1};
-    partition.topic = &topic;
+    partition.newTopic = &topic;
     std::set<std::string> groups;
     for (char name = 'a'; name <= 'z'; ++name) {
         groups.emplace(1, name);

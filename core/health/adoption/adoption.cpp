@@ -1,9 +1,16 @@
+// adoptionOf() works in three steps:
+//   1. Find the old files. They are those that the user named, or else other log dirs or -stray directories in the case
+//      (new_cluster.h), or else partitions that were copied into the new cluster by hand (copied_in.h). Unless the user
+//      named them, only proof counts, since a healthy cluster must never be told to move its partitions out.
+//   2. For each old partition, choose the replica to adopt (best_old_replica.h).
+//   3. List the partition's targets: the log dirs of the new cluster that must hold it, and what they hold now.
+
 #include "core/health/adoption/adoption.h"
 
 #include <algorithm>
 
-#include "core/format/producer_snapshot.h"
-#include "core/health/adoption/old_replicas.h"
+#include "core/health/adoption/copied_in.h"
+#include "core/health/adoption/new_cluster.h"
 #include "core/input/log_dir_set.h"
 #include "core/segment/scrubbed.h"
 
@@ -11,361 +18,249 @@ namespace core {
 
 namespace {
 
-using Holds = AdoptedPartition::Target::Holds;
+using Target = AdoptedPartition::Target;
 
+/// Returns a path by which to recognise a log dir that is given twice, perhaps through a link.
 std::string locationOfLogDir(const Directory& logDir)
 {
     const std::string path = logDir.displayPath("");
     return realPath(path).value_or(path);
 }
 
-/// A broker that started without its metadata has renamed its partitions to -stray.
-/// In the log dirs `own` of the new cluster, only those are old.
-ReplicasByKey oldReplicasIn(const std::vector<CaseInput>& inputs, const std::set<std::string>& own,
-                            ReplicasByKey& strays)
+/// The partition dirs in the old files.
+struct OldPartitionDirs {
+    ReplicasByKey candidates; // from which the best replica of each partition is chosen
+    ReplicasByKey strays;     // all -stray directories, whether they are candidates or not
+};
+
+/// Returns the path of a -stray directory with records of another topic than the adopted one, or an empty string.
+std::string strayOfOtherTopic(const std::vector<PartitionDir>& strays, const ScannedReplica& adopted)
 {
-    ReplicasByKey live;
-    for (const CaseInput& input : inputs) {
-        for (const LogDirSet::Member& member : logDirsIn(input.opened.directory)) {
-            if (!own.contains(locationOfLogDir(*member.directory))) {
-                addReplicasIn(member.directory, PartitionDirState::Live, live, input.opened.partitionDir);
-            }
-            addReplicasIn(member.directory, PartitionDirState::Stray, strays, input.opened.partitionDir);
+    std::string path;
+    for (const PartitionDir& stray : strays) {
+        if (hasLogBytes(stray) && topicIdIn(stray) != topicIdIn(adopted.files)) {
+            path = stray.directory->displayPath(stray.dir);
         }
     }
-    for (auto& [key, replicas] : strays) {
-        if (std::ranges::none_of(live[key], hasLogBytes)) {
-            live[key] = replicas;
-        }
-    }
-    return live;
+    return path;
 }
 
-/// The checkpoints show that the broker last saw this partition empty.
-bool wasLastSeenEmpty(const PartitionDir& partition)
-{
-    return partition.highWatermark == Offset{0} && partition.recoveryPoint == Offset{0} && partition.frozen == nullptr;
-}
-
-/// A running broker wrote to it after the metadata was read, so it can have newer epochs and producers.
-bool isNewerThanMetadata(const PartitionDir& partition, const ClusterState& cluster)
-{
-    return cluster.liveAsOf && std::ranges::any_of(partition.files, [&](const NamedFile& file) {
-               return file.entry.mtimeMs >= cluster.liveAsOf->value;
-           });
-}
-
-const ClusterPartition* stateByName(const ClusterState& cluster, const PartitionKey& key)
-{
-    const ClusterTopic* const topic = cluster.topicNamed(key.topic);
-    return topic != nullptr ? cluster.partitionOf(topic->id, key.partition) : nullptr;
-}
-
-/// A -stray directory with records from before the metadata, of a topic that it never had.
-bool isSetAside(const PartitionDir& partition, const ClusterState& cluster)
-{
-    const std::string id = topicIdIn(partition);
-    return partition.name->state == PartitionDirState::Stray && cluster.topicOfId(id) == nullptr &&
-           !cluster.quorum.deletedTopicIds.contains(id) && beginsBeforeCluster(partition, cluster);
-}
-
-bool replacesEmptyPartition(const PartitionDir& partition, const ClusterState& cluster)
-{
-    const std::string id = topicIdIn(partition);
-    return !id.empty() && cluster.topicOfId(id) == nullptr && partition.highWatermark == Offset{0};
-}
-
-/// By the small files and the first batches alone.
-bool seemsAheadOf(const PartitionDir& partition, const ClusterPartition& state, std::int64_t nextProducerId)
-{
-    const auto isNewId = [nextProducerId](const auto& each) { return each.producerId >= nextProducerId; };
-    if (partition.leaderEpochs && !partition.leaderEpochs->entries.empty() &&
-        partition.leaderEpochs->entries.back().epoch > state.leaderEpoch) {
-        return true;
-    }
-    for (const Segment* const segment : {&partition.segments.front(), &partition.segments.back()}) {
-        const std::optional<BatchHeader> first = glanceSegment(partition, *segment).firstBatch;
-        if (first && (first->partitionLeaderEpoch > state.leaderEpoch || isNewId(*first))) {
-            return true;
-        }
-    }
-    const auto newest = std::find_if(partition.files.rbegin(), partition.files.rend(), [](const NamedFile& file) {
-        return file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live;
-    });
-    if (newest == partition.files.rend()) {
-        return false;
-    }
-    const Result<FileContent> file = openFile(partition, newest->entry.name);
-    const Result<ProducerSnapshot> snapshot = file ? readProducerSnapshot(file.value().bytes()) : file.error();
-    return snapshot && std::ranges::any_of(snapshot.value().entries, isNewId);
-}
-
-bool looksCopiedIn(const PartitionDir& partition, const ClusterState& cluster)
-{
-    const std::optional<PartitionKey> key = liveKeyOf(partition.name);
-    const ClusterPartition* const state = key ? stateByName(cluster, *key) : nullptr;
-    return state != nullptr && !isNewerThanMetadata(partition, cluster) && beginsBeforeCluster(partition, cluster) &&
-           (wasLastSeenEmpty(partition) || replacesEmptyPartition(partition, cluster) ||
-            seemsAheadOf(partition, *state, cluster.nextProducerId));
-}
-
-/// Of a topic that was deleted and created again, the later one counts.
-ReplicaSurvey bestOf(const std::vector<PartitionDir>& replicas, const SurveyQuery& query, const RunContext& context)
-{
-    std::vector<ReplicaSurvey> surveys;
-    surveys.reserve(replicas.size());
-    for (const PartitionDir& replica : replicas) {
-        surveys.push_back(surveyReplica(replica, query, context));
-    }
-    const std::string id = topicIdIn(std::ranges::max_element(surveys, {}, &ReplicaSurvey::newest)->files);
-    ReplicaSurvey best = *std::ranges::max_element(surveys, {}, [&id](const ReplicaSurvey& each) {
-        return std::tuple(topicIdIn(each.files) == id, each.highestEpoch, each.last ? each.last->lastOffset.value : -1,
-                          each.intact, each.batches);
-    });
-    // A follower learns the log start offset late, and a copy may lack the checkpoint.
-    for (const ReplicaSurvey& each : surveys) {
-        if (each.last && best.last && each.last->crc == best.last->crc) {
-            best.files.logStartCheckpoint = std::max(best.files.logStartCheckpoint, each.files.logStartCheckpoint);
-        }
-    }
-    best.intact = best.intact && std::ranges::none_of(surveys, [&](const ReplicaSurvey& each) {
-                      return topicIdIn(each.files) == id && best.lacksOffsetsOf(each);
-                  });
-    return best;
-}
-
+/// Makes the Adoption for one new cluster. Each builder is used once.
 class AdoptionBuilder {
 public:
-    AdoptionBuilder(const Case& subject, const std::string& clusterId, const RunContext& context)
-        : case_(subject)
+    AdoptionBuilder(const Case& kafkaCase, const NewCluster& cluster, const RunContext& context)
+        : case_(kafkaCase)
+        , cluster_(cluster)
+        , metadata_(*cluster.metadata)
         , context_(context.withoutProgress())
+        , adoption_{
+              .metadata = cluster.metadata, .logDirs = cluster.logDirs, .awaitsOldStrays = cluster.awaitsOldStrays}
     {
-        const auto age = [](const ClusterState& each) { return std::pair(each.lastEpoch, each.asOf); };
-        adoption_.cluster = std::make_shared<const ClusterState>();
-        for (const Broker& broker : subject.brokers()) {
-            if (broker.inView && broker.kraft && broker.clusterId == clusterId) {
-                std::ranges::copy(broker.logDirs, std::back_inserter(adoption_.logDirs));
-                if (broker.cluster != nullptr && age(*broker.cluster) >= age(cluster())) {
-                    adoption_.cluster = broker.cluster;
-                }
-            }
-        }
-        present_ = replicasIn(subject, adoption_.logDirs);
-        findSetAside();
     }
 
-    Adoption of(std::vector<CaseInput> old) &&
+    Adoption fromOldInputs(std::vector<CaseInput> oldInputs) &&
     {
-        adoption_.old = std::move(old);
-        ReplicasByKey strays;
-        std::set<std::string> own;
-        for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(adoption_.logDirs)) {
-            own.insert(locationOfLogDir(*logDir));
-        }
-        own.erase("");
-        for (const auto& [key, replicas] : oldReplicasIn(adoption_.old, own, strays)) {
-            add(key, bestOf(replicas, {}, context_), replicas.size());
-            AdoptedPartition& added = adoption_.partitions.back();
-            added.scrubbed = scrubbedAmong(replicas);
-            for (const PartitionDir& stray : strays[key]) {
-                if (hasLogBytes(stray) && topicIdIn(stray) != topicIdIn(added.best.files)) {
-                    added.leftOut = stray.directory->displayPath(stray.dir);
-                }
-            }
+        adoption_.oldInputs = std::move(oldInputs);
+        OldPartitionDirs old = listOldPartitionDirs();
+
+        for (const auto& [key, replicas] : old.candidates) {
+            AdoptedPartition& partition = addPartition(key, replicas);
+            partition.scrubbedPath = scrubbedAmong(replicas);
+            partition.leftOutStrayPath = strayOfOtherTopic(old.strays[key], partition.best);
         }
         return std::move(adoption_);
     }
 
-    /// The brokers of the case that have records which no metadata knows, if this cluster is unused.
-    std::vector<CaseInput> brokersToAdopt() const
-    {
-        std::vector<CaseInput> old;
-        if (!isCompleteMetadata(&cluster()) || anyReplica(present_, hasLogBytes)) {
-            return old;
-        }
-        for (const Broker& broker : case_.brokers()) {
-            // The metadata of a broker with a broker.id is in ZooKeeper.
-            if (!broker.inView || (broker.nodeId && !broker.kraft) ||
-                std::ranges::count(adoption_.logDirs, broker.logDirs.front()) > 0) {
-                continue;
-            }
-            const ReplicasByKey replicas = replicasIn(case_, broker.logDirs);
-            const bool emptied = broker.cluster != nullptr && broker.cluster->topics.empty();
-            const bool expected = broker.cluster == nullptr && anyReplica(replicas, [this](const PartitionDir& each) {
-                                      return cluster().topicNamed(each.name->topic) != nullptr;
-                                  });
-            if ((emptied || expected) && anyReplica(replicas, hasLogBytes) && !knowsRecordsOf(&cluster(), replicas)) {
-                for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(broker.logDirs)) {
-                    old.push_back({Opened{.directory = logDir}});
-                }
-            }
-        }
-        return old;
-    }
-
-    /// Where the records of the -stray directories are: in the log dirs of the old cluster if the case has them, since
-    /// their checkpoints have the log start offsets, or else in those directories.
-    std::vector<CaseInput> sourcesOfSetAside() const
-    {
-        std::vector<std::size_t> logDirs;
-        for (const Broker& broker : case_.brokers()) {
-            if (!adoption_.setAside || !broker.inView ||
-                std::ranges::count(adoption_.logDirs, broker.logDirs.front()) > 0) {
-                continue;
-            }
-            const ReplicasByKey replicas = replicasIn(case_, broker.logDirs);
-            if (anyReplica(replicas,
-                           [this](const PartitionDir& each) { return setAsideIds_.contains(topicIdIn(each)); })) {
-                std::ranges::copy(broker.logDirs, std::back_inserter(logDirs));
-            }
-        }
-        // A snapshot can be older than what was set aside.
-        const ReplicasByKey old = replicasIn(case_, logDirs);
-        const bool suffices = !anyReplica(setAside_, [&old](const PartitionDir& stray) {
-            const auto same = old.find({stray.name->topic, stray.name->partition});
-            return same == old.end() || std::ranges::none_of(same->second, [&](const PartitionDir& each) {
-                       return glanceLogEnd(each) >= glanceLogEnd(stray);
-                   });
-        });
-        std::vector<CaseInput> sources;
-        for (const auto& logDir : case_.directoriesOf(suffices ? logDirs : adoption_.logDirs)) {
-            sources.push_back({Opened{.directory = logDir}});
-        }
-        return adoption_.setAside ? sources : std::vector<CaseInput>();
-    }
-
-    Adoption ofCopiesInside() &&
+    Adoption fromCopiedInPartitions() &&
     {
         // Epochs and producer IDs are given to registered brokers, so metadata without one proves nothing about them.
-        if (!isCompleteMetadata(&cluster()) || cluster().quorum.brokers.empty()) {
+        if (!isCompleteMetadata(&metadata_) || metadata_.quorum.brokers.empty()) {
             return std::move(adoption_);
         }
-        for (const auto& [key, replicas] : present_) {
-            std::vector<PartitionDir> copies;
-            std::ranges::copy_if(replicas, std::back_inserter(copies), [this](const PartitionDir& each) {
-                return looksCopiedIn(each, cluster()) ||
-                       (cluster().topicOfId(topicIdIn(each)) == nullptr && beginsBeforeCluster(each, cluster()));
+
+        for (const auto& [key, replicas] : cluster_.replicas) {
+            std::vector<PartitionDir> suspects;
+            std::ranges::copy_if(replicas, std::back_inserter(suspects), [this](const PartitionDir& replica) {
+                return looksCopiedIn(replica, metadata_) || isOldAndOfUnknownTopic(replica);
             });
-            if (!copies.empty()) {
-                add(key, bestOf(copies, {.before = cluster().quorum.created}, context_), copies.size());
+            if (!suspects.empty()) {
+                addPartition(key, suspects);
             }
         }
-        if (std::ranges::none_of(adoption_.partitions, [this](const auto& each) { return isProvenOld(each); })) {
+
+        // One proof shows that somebody has copied old files, and then the signs suffice for the other partitions.
+        const auto isProven = [this](const AdoptedPartition& each) {
+            return each.newPartition != nullptr && isProvenCopiedIn(each.best, *each.newPartition, metadata_);
+        };
+        if (std::ranges::none_of(adoption_.partitions, isProven)) {
             adoption_.partitions.clear();
         }
         return std::move(adoption_);
     }
 
 private:
-    const ClusterState& cluster() const { return *adoption_.cluster; }
-
-    void findSetAside()
+    /// Covers copies whose topic was not created in the new cluster, which looksCopiedIn() cannot judge.
+    bool isOldAndOfUnknownTopic(const PartitionDir& replica) const
     {
-        if (!isCompleteMetadata(&cluster())) {
-            return;
-        }
-        bool awaited = false;
-        for (const auto& [key, strays] : replicasIn(case_, adoption_.logDirs, PartitionDirState::Stray)) {
-            for (const PartitionDir& stray : strays) {
-                if (isSetAside(stray, cluster())) {
-                    setAside_[key].push_back(stray);
-                    setAsideIds_.insert(topicIdIn(stray));
-                    awaited = awaited || (stateByName(cluster(), key) != nullptr && present_.contains(key) &&
-                                          !std::ranges::all_of(present_.at(key), hasLogBytes));
-                }
-            }
-        }
-        setAsideIds_.erase("");
-        adoption_.setAside = awaited;
+        return metadata_.topicOfId(topicIdIn(replica)) == nullptr && beginsBeforeCluster(replica, metadata_);
     }
 
-    /// The path of one that would bring filler into the new cluster; empty if there is none.
+    OldPartitionDirs listOldPartitionDirs() const
+    {
+        std::set<std::string> newLogDirs;
+        for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(cluster_.logDirs)) {
+            newLogDirs.insert(locationOfLogDir(*logDir));
+        }
+        newLogDirs.erase(""); // two log dirs without a path need not be the same
+
+        OldPartitionDirs old;
+        for (const CaseInput& input : adoption_.oldInputs) {
+            const std::string& onlyDir = input.opened.partitionDir;
+            for (const LogDirSet::Member& member : logDirsIn(input.opened.directory)) {
+                // --adopt can name a log dir of the new cluster itself. There only the -stray directories are old.
+                if (!newLogDirs.contains(locationOfLogDir(*member.directory))) {
+                    addReplicasIn(member.directory, PartitionDirState::Live, old.candidates, onlyDir);
+                }
+                addReplicasIn(member.directory, PartitionDirState::Stray, old.strays, onlyDir);
+            }
+        }
+
+        // A broker that has started without its metadata has renamed its partitions to -stray. Those directories are
+        // used only if no live one of the partition has records.
+        for (const auto& [key, strays] : old.strays) {
+            std::vector<PartitionDir>& candidates = old.candidates[key];
+            if (std::ranges::none_of(candidates, hasLogBytes)) {
+                candidates = strays;
+            }
+        }
+        return old;
+    }
+
+    /// Returns the path of a replica that would bring filler into the new cluster, or an empty string.
     std::string scrubbedAmong(const std::vector<PartitionDir>& replicas) const
     {
-        PartitionDir unused; // stands for the new partition
-        unused.directory = case_.logDirs()[adoption_.logDirs.front()].directory;
-        unused.root = std::make_shared<const RootState>();
+        // fillerAmong() judges each copy against the others. The new partition is one of them, or else a set of
+        // replicas that are all scrubbed would pass.
+        PartitionDir newPartition;
+        newPartition.directory = case_.logDirs()[cluster_.logDirs.front()].directory;
+        newPartition.root = std::make_shared<const RootState>();
+
         std::vector<const PartitionDir*> copies;
         std::ranges::transform(replicas, std::back_inserter(copies), [](const PartitionDir& each) { return &each; });
-        copies.push_back(&unused);
-        const std::vector<bool> filler = fillerAmong(copies);
+        copies.push_back(&newPartition);
+
+        const std::vector<bool> isFiller = fillerAmong(copies);
         for (std::size_t i = 0; i < replicas.size(); ++i) {
-            if (filler[i]) {
+            if (isFiller[i]) {
                 return replicas[i].directory->displayPath(replicas[i].dir);
             }
         }
         return {};
     }
 
-    bool isProvenOld(const AdoptedPartition& partition) const
+    AdoptedPartition& addPartition(const PartitionKey& key, const std::vector<PartitionDir>& oldReplicas)
     {
-        const ReplicaSurvey& best = partition.best;
-        return partition.state != nullptr &&
-               (best.highestEpoch > partition.state->leaderEpoch ||
-                best.highestProducerId >= cluster().nextProducerId ||
-                (best.newest < *cluster().quorum.created &&
-                 (wasLastSeenEmpty(best.files) || replacesEmptyPartition(best.files, cluster()))));
+        // The new cluster may have appended batches of its own to replicas that lie in its log dirs.
+        const std::optional<TimestampMs> oldBefore = adoption_.isCopiedIn() ? metadata_.quorum.created : std::nullopt;
+
+        AdoptedPartition partition{.key = key,
+                                   .best = chooseBestOldReplica(oldReplicas, oldBefore, context_),
+                                   .oldReplicaCount = oldReplicas.size(),
+                                   .newTopic = metadata_.topicNamed(key.topic),
+                                   .newPartition = partitionNamed(metadata_, key)};
+        partition.targets = targetsOf(partition);
+        return adoption_.partitions.emplace_back(std::move(partition));
     }
 
-    /// The log dir that the controller assigned, or else the broker's first.
-    std::size_t assignedLogDir(const Broker& broker, const ClusterPartition& state) const
+    std::vector<Target> targetsOf(const AdoptedPartition& partition) const
     {
-        const std::string assigned = state.directoryOf(*broker.nodeId);
-        const auto found = std::ranges::find_if(broker.logDirs, [&](std::size_t i) {
-            const auto root = readRoot(*case_.logDirs()[i].directory);
-            const std::string* const id =
-                root && root.value()->meta ? root.value()->meta->find("directory.id") : nullptr;
-            return id != nullptr && *id == assigned;
-        });
-        return found != broker.logDirs.end() ? *found : broker.logDirs.front();
-    }
+        std::vector<Target> targets;
+        std::set<std::size_t> brokersDone; // indexes into Case::brokers()
 
-    Holds contentOf(const PartitionDir& replica, const ReplicaSurvey& best) const
-    {
-        if (!hasLogBytes(replica)) {
-            return Holds::Nothing;
-        }
-        if (adoption_.old.empty()) {
-            return beginsBeforeCluster(replica, cluster()) ? Holds::OldRecords : Holds::OtherRecords;
-        }
-        const ReplicaSurvey here = surveyReplica(replica, {.wanted = best.last}, context_);
-        return here.hasWanted && !here.lacksOffsetsOf(best) ? Holds::OldRecords : Holds::OtherRecords;
-    }
-
-    void add(const PartitionKey& key, ReplicaSurvey best, std::size_t oldReplicas)
-    {
-        AdoptedPartition partition{key, std::move(best), oldReplicas};
-        partition.topic = cluster().topicNamed(key.topic);
-        partition.state = stateByName(cluster(), key);
-        std::set<std::size_t> served; // brokers
-        if (const auto here = present_.find(key); here != present_.end()) {
-            for (const PartitionDir& replica : here->second) {
+        // A partition dir that exists is a target wherever it lies.
+        if (cluster_.replicas.contains(partition.key)) {
+            for (const PartitionDir& replica : cluster_.replicas.at(partition.key)) {
                 const std::size_t logDir = case_.indexOf(replica.directory.get());
-                partition.targets.push_back({logDir, contentOf(replica, partition.best), replica});
-                served.insert(case_.logDirs()[logDir].broker);
+                targets.push_back({.logDir = logDir, .holds = contentOf(replica, partition.best), .files = replica});
+                brokersDone.insert(case_.logDirs()[logDir].broker);
             }
         }
-        for (const std::size_t logDir : adoption_.logDirs) {
+
+        // Each other broker gets at most one target, however many log dirs it has.
+        for (const std::size_t logDir : cluster_.logDirs) {
             const Broker& broker = case_.brokerOf(logDir);
-            if (!served.insert(case_.logDirs()[logDir].broker).second || !broker.nodeId) {
+            const std::size_t brokerIndex = case_.logDirs()[logDir].broker;
+            if (brokersDone.contains(brokerIndex) || !broker.nodeId) {
                 continue;
             }
-            if (partition.state == nullptr) {
-                partition.targets.push_back({logDir});
-            } else if (partition.state->hasReplica(*broker.nodeId)) {
-                partition.targets.push_back({assignedLogDir(broker, *partition.state)});
+            brokersDone.insert(brokerIndex);
+
+            if (partition.newPartition == nullptr) {
+                targets.push_back({.logDir = logDir}); // until the partition is created, any broker may get it
+            } else if (partition.newPartition->hasReplica(*broker.nodeId)) {
+                targets.push_back({.logDir = assignedLogDir(broker, *partition.newPartition)});
             }
         }
-        adoption_.partitions.push_back(std::move(partition));
+        return targets;
+    }
+
+    Target::Holds contentOf(const PartitionDir& replica, const ScannedReplica& best) const
+    {
+        if (!hasLogBytes(replica)) {
+            return Target::Holds::Nothing;
+        }
+        // Copied-in files have no original to be compared with, so only their age tells.
+        const bool isOld = adoption_.isCopiedIn() ? beginsBeforeCluster(replica, metadata_)
+                                                  : hasReceivedRecordsOf(replica, best, context_);
+        return isOld ? Target::Holds::OldRecords : Target::Holds::OtherRecords;
+    }
+
+    /// Returns the log dir to which the controller has assigned the broker's replica, or else the broker's first.
+    std::size_t assignedLogDir(const Broker& broker, const ClusterPartition& partition) const
+    {
+        const std::string assignedId = partition.directoryOf(*broker.nodeId);
+        for (const std::size_t logDir : broker.logDirs) {
+            const auto root = readRoot(*case_.logDirs()[logDir].directory);
+            if (!root || !root.value()->meta) {
+                continue;
+            }
+            const std::string* const directoryId = root.value()->meta->find("directory.id");
+            if (directoryId != nullptr && *directoryId == assignedId) {
+                return logDir;
+            }
+        }
+        return broker.logDirs.front();
     }
 
     const Case& case_;
-    RunContext context_;
+    const NewCluster& cluster_;
+    const ClusterState& metadata_;
+    const RunContext context_;
     Adoption adoption_;
-    ReplicasByKey present_;
-    ReplicasByKey setAside_;
-    std::set<std::string> setAsideIds_;
 };
+
+/// Internal topics are not counted, because they can have records before any client has produced one.
+bool hasRecordsOfClients(const Case& kafkaCase)
+{
+    const auto isOfClients = [](const PartitionDir& replica) {
+        return hasLogBytes(replica) && !hasInternalTopicName(replica.name->topic);
+    };
+    return std::ranges::any_of(kafkaCase.brokers(), [&](const Broker& broker) {
+        return anyReplica(replicasIn(kafkaCase, broker.logDirs), isOfClients);
+    });
+}
+
+/// Returns the time of the newest metadata record of any node. Nothing, for a case without one, compares as oldest.
+std::optional<TimestampMs> lastMetadataTimeOf(const Case& kafkaCase)
+{
+    std::optional<TimestampMs> last;
+    for (const Broker& broker : kafkaCase.brokers()) {
+        if (broker.cluster != nullptr) {
+            last = std::max(last, broker.cluster->lastTime);
+        }
+    }
+    return last;
+}
 
 } // namespace
 
@@ -379,79 +274,74 @@ bool mayBeAdopted(const PartitionDir& partition, const Broker& broker)
     if (!isCompleteMetadata(broker.cluster.get()) || !partition.name) {
         return false;
     }
-    if (isSetAside(partition, *broker.cluster)) {
+    const ClusterState& metadata = *broker.cluster;
+    if (isOldStray(partition, metadata)) {
         return true;
     }
-    return partition.name->topic == kOffsetsTopic ? beginsBeforeCluster(partition, *broker.cluster)
-                                                  : looksCopiedIn(partition, *broker.cluster);
+    // Old commits still name the old topic IDs after a correct adoption, when no other sign is left.
+    if (partition.name->topic == kOffsetsTopic) {
+        return beginsBeforeCluster(partition, metadata);
+    }
+    return looksCopiedIn(partition, metadata);
 }
 
-std::optional<Adoption> adoptionOf(const Case& subject, std::vector<CaseInput> old, const RunContext& context)
+std::optional<Adoption> adoptionOf(const Case& kafkaCase, std::vector<CaseInput> oldInputs, const RunContext& context)
 {
+    // The case can have several clusters, such as the old and the new one, so each is tried in the role of the new.
     std::optional<Adoption> found;
-    std::set<std::string> seen;
-    for (const Broker& broker : subject.brokers()) {
-        if (!broker.inView || !broker.kraft || !seen.insert(broker.clusterId).second) {
+    std::set<std::string> triedClusterIds;
+    for (const Broker& broker : kafkaCase.brokers()) {
+        if (!broker.inView || !broker.kraft || triedClusterIds.contains(broker.clusterId)) {
             continue;
         }
-        AdoptionBuilder builder(subject, broker.clusterId, context);
-        if (old.empty()) {
-            old = builder.brokersToAdopt();
+        triedClusterIds.insert(broker.clusterId);
+        const NewCluster cluster = readNewCluster(kafkaCase, broker.clusterId);
+
+        if (oldInputs.empty()) {
+            oldInputs = logDirsOfOrphanedBrokers(kafkaCase, cluster);
         }
-        if (old.empty()) {
-            old = builder.sourcesOfSetAside();
+        if (oldInputs.empty()) {
+            oldInputs = logDirsWithRecordsOfStrays(kafkaCase, cluster);
         }
-        if (!old.empty()) {
-            return std::move(builder).of(std::move(old));
+        if (!oldInputs.empty()) {
+            return AdoptionBuilder(kafkaCase, cluster, context).fromOldInputs(std::move(oldInputs));
         }
-        Adoption inside = std::move(builder).ofCopiesInside();
-        if (!found || !inside.partitions.empty()) {
-            found = std::move(inside);
+
+        // An adoption without partitions is returned too, because the groups' commits are checked after it is done.
+        Adoption copiedIn = AdoptionBuilder(kafkaCase, cluster, context).fromCopiedInPartitions();
+        if (!found || !copiedIn.partitions.empty()) {
+            found = std::move(copiedIn);
         }
     }
     return found;
 }
 
-bool looksSwapped(const Case& subject, const std::vector<CaseInput>& old, const RunContext& context)
+bool looksSwapped(const Case& kafkaCase, const std::vector<CaseInput>& oldInputs, const RunContext& context)
 {
-    const auto hasOwnRecords = [](const PartitionDir& each) {
-        return hasLogBytes(each) && !each.name->topic.starts_with("__");
-    };
-    const auto isInUse = [&](const Case& cluster) {
-        return std::ranges::any_of(cluster.brokers(), [&](const Broker& each) {
-            return anyReplica(replicasIn(cluster, each.logDirs), hasOwnRecords);
-        });
-    };
-    const auto endOf = [](const Case& cluster) {
-        std::optional<TimestampMs> end;
-        for (const Broker& each : cluster.brokers()) {
-            end = std::max(end, each.cluster != nullptr ? each.cluster->lastTime : std::nullopt);
-        }
-        return end;
-    };
-    const Case other(old, {}, context.withoutProgress());
-    return std::ranges::any_of(other.brokers(), &Broker::kraft) && endOf(other) > endOf(subject) && !isInUse(other) &&
-           isInUse(subject);
+    const Case namedAsOld(oldInputs, StartOptions{}, context.withoutProgress());
+    const bool isNewerKraftCluster = std::ranges::any_of(namedAsOld.brokers(), &Broker::kraft) &&
+                                     lastMetadataTimeOf(namedAsOld) > lastMetadataTimeOf(kafkaCase);
+    return isNewerKraftCluster && !hasRecordsOfClients(namedAsOld) && hasRecordsOfClients(kafkaCase);
 }
 
-std::vector<std::size_t> logDirsWithoutMetadata(const Case& subject)
+std::vector<std::size_t> logDirsWithoutMetadata(const Case& kafkaCase)
 {
+    // A node out of view may still have the metadata, and a second cluster may already be the new one.
+    const std::vector<Broker>& brokers = kafkaCase.brokers();
     std::vector<std::size_t> logDirs;
-    for (const Broker& broker : subject.brokers()) {
-        if (!broker.inView || !broker.kraft || broker.clusterId != subject.brokers().front().clusterId) {
+    for (const Broker& broker : brokers) {
+        if (!broker.inView || !broker.kraft || broker.clusterId != brokers.front().clusterId) {
             return {};
         }
         std::ranges::copy(broker.logDirs, std::back_inserter(logDirs));
     }
-    ReplicasByKey replicas = replicasIn(subject, logDirs);
-    for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(logDirs)) {
-        addReplicasIn(logDir, PartitionDirState::Stray, replicas);
-    }
-    if (!anyReplica(replicas, hasLogBytes)) {
+
+    const ReplicasByKey replicas = liveAndStrayReplicasIn(kafkaCase, logDirs);
+    const auto knowsRecords = [&](const Broker& broker) { return knowsRecordsOf(broker.cluster.get(), replicas); };
+    if (!anyReplica(replicas, hasLogBytes) || std::ranges::any_of(brokers, knowsRecords)) {
         return {};
     }
-    const auto knowsThem = [&](const Broker& broker) { return knowsRecordsOf(broker.cluster.get(), replicas); };
-    return std::ranges::any_of(subject.brokers(), knowsThem) ? std::vector<std::size_t>() : logDirs;
+    return logDirs;
 }
 
 } // namespace core

@@ -1,56 +1,70 @@
 #pragma once
-// Partitions that outlived the metadata of their cluster, and the new cluster that is to adopt them (adoption 1). Their
-// files are given beside the new cluster, or somebody has already copied them into its log dirs.
+// An adoption gives the partitions of a cluster whose metadata is gone to a new KRaft cluster (the manual's page
+// adoption.md). This file finds out which old partitions there are, and what the new cluster has of each.
+// adoption_check.h turns that into findings and steps, and core/repair/adopt copies the files.
 
 #include "core/case/case.h"
-#include "core/health/adoption/replica_survey.h"
+#include "core/health/adoption/best_old_replica.h"
 #include "core/insight/local_replicas.h"
 
 namespace core {
 
+/// One partition of the old cluster.
 struct AdoptedPartition {
-    /// A log dir of the new cluster that has a replica of the partition, or is assigned one.
+    /// A log dir of the new cluster that has a replica of the partition, or is to get one.
     struct Target {
-        enum class Holds : std::uint8_t { Nothing, OldRecords, OtherRecords };
-        std::size_t logDir = 0;
+        enum class Holds : std::uint8_t {
+            Nothing,     // the partition dir is empty or absent
+            OldRecords,  // placed by Seglens, or copied by hand
+            OtherRecords // such as those of a client that connected too early, or only a part of the old ones
+        };
+        std::size_t logDir = 0; // an index into Case::logDirs()
         Holds holds = Holds::Nothing;
-        std::optional<PartitionDir> files = {};
+        std::optional<PartitionDir> files = {}; // nothing if the partition dir is absent
     };
 
     PartitionKey key;
-    ReplicaSurvey best; // the old replica with the highest leader epoch, and among those the longest
-    std::size_t oldReplicas = 0;
+    ScannedReplica best; // the old replica to adopt
+    std::size_t oldReplicaCount = 0;
     std::vector<Target> targets = {};
-    const ClusterTopic* topic = nullptr; // of this name in the new cluster
-    const ClusterPartition* state = nullptr;
-    std::string leftOut = {};  // the path of a -stray directory with the records of an earlier topic of this name
-    std::string scrubbed = {}; // the path of an old replica whose records are filler
+
+    // These point into Adoption::metadata, and are null until the topic or the partition is created in the new cluster.
+    const ClusterTopic* newTopic = nullptr;
+    const ClusterPartition* newPartition = nullptr;
+
+    // These paths are empty if there is no such directory.
+    std::string leftOutStrayPath = {}; // a -stray directory with the records of an earlier topic of this name
+    std::string scrubbedPath = {};     // an old replica whose records `seglens scrub` has replaced with filler
 
     std::string dir() const { return key.topic + '-' + std::to_string(key.partition); }
+    bool hasOldRecords() const { return best.lastBatch.has_value(); }
     bool anyTargetHolds(Target::Holds what) const;
 };
 
 struct Adoption {
-    std::shared_ptr<const ClusterState> cluster; // the newest copy of the new cluster's metadata; never null
-    std::vector<std::size_t> logDirs = {};       // of the new cluster
-    std::vector<CaseInput> old = {};             // empty: the files lie in those log dirs
+    std::shared_ptr<const ClusterState> metadata; // the newest copy of the new cluster's; never null
+    std::vector<std::size_t> logDirs = {};        // of the new cluster, as indexes into Case::logDirs()
+    std::vector<CaseInput> oldInputs = {};        // what --adopt names, or would have to name
     std::vector<AdoptedPartition> partitions = {};
-    bool setAside = false; // the new cluster has renamed older partitions to -stray, and has those topics again
+    bool awaitsOldStrays = false; // the new cluster has renamed old partitions to -stray, and has those topics again
+
+    /// Whether the only old files are live partitions that somebody has copied into the new cluster's log dirs.
+    bool isCopiedIn() const { return oldInputs.empty(); }
 };
 
-/// Whether adoptionOf() may find something because of this partition. Reads a few headers.
+/// Whether this partition is a reason to call adoptionOf(), which scans logs. Reads only a few batch headers.
 bool mayBeAdopted(const PartitionDir& partition, const Broker& broker);
 
-/// `old` is what the user named with --adopt. Without it, only proof counts: an unused cluster beside brokers that have
-/// lost their metadata, records that are older than their cluster and contradict it, or -stray directories of topics
-/// that were created again. Nothing if the case has no
-/// KRaft node.
-std::optional<Adoption> adoptionOf(const Case& subject, std::vector<CaseInput> old, const RunContext& context);
+/// Finds the new cluster in the case, and pairs it with the old partitions. `oldInputs` is what the user named with
+/// --adopt; if that is empty, the old partitions are searched for in the case, and the result may have none.
+/// Returns nothing if no KRaft node is in view.
+std::optional<Adoption> adoptionOf(const Case& kafkaCase, std::vector<CaseInput> oldInputs, const RunContext& context);
 
-/// Whether the case is the old cluster, and `old` a new one that has no records of its own.
-bool looksSwapped(const Case& subject, const std::vector<CaseInput>& old, const RunContext& context);
+/// Whether the user has swapped the arguments: the case is the old cluster, and `oldInputs` an unused newer one.
+bool looksSwapped(const Case& kafkaCase, const std::vector<CaseInput>& oldInputs, const RunContext& context);
 
-/// The log dirs of the case, if its nodes are of one cluster whose metadata knows none of their records.
-std::vector<std::size_t> logDirsWithoutMetadata(const Case& subject);
+/// Returns all log dirs of the case if an adoption is the only way to keep their records: the nodes are of one KRaft
+/// cluster and have records, and the metadata of no node knows any of them. Otherwise the result is empty.
+std::vector<std::size_t> logDirsWithoutMetadata(const Case& kafkaCase);
 
 } // namespace core

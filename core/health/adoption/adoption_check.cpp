@@ -1,12 +1,21 @@
+// An obstacle is a problem that would cost records if the old files were placed now, so `place --adopt` refuses while
+// there is one. The check looks for them in the order in which the user must remove them:
+//   1. Problems that no preparation of the new cluster solves: the old files are scrubbed or corrupt, or the new
+//      partition has other records. These findings have their own advice, and hide the obstacles of step 2.
+//   2. What the new cluster lacks: the topics, producer IDs and leader epochs above the old ones, and a retention that
+//      keeps the old records. These findings share one list of steps, because the order of the steps matters.
+//   3. Without an obstacle, replicas that are still empty get the step to run `place --adopt`.
+// Problems that need not stop `place` follow the obstacles. Most of them are in adoption_warnings.cpp.
+
 #include "core/health/adoption/adoption_check.h"
 
 #include <algorithm>
 
 #include "core/base/escape.h"
-#include "core/health/adoption/adoption_commands.h"
+#include "core/health/adoption/adoption_findings.h"
+#include "core/health/adoption/adoption_paths.h"
+#include "core/health/adoption/adoption_warnings.h"
 #include "core/health/catalogue/adoption_rows.h"
-#include "core/health/catalogue/finding_draft.h"
-#include "core/insight/group_table.h"
 #include "core/insight/retention.h"
 #include "core/payload/cluster_settings.h"
 
@@ -14,382 +23,331 @@ namespace core {
 
 namespace {
 
-using Target = AdoptedPartition::Target;
+using Holds = AdoptedPartition::Target::Holds;
 
-std::int32_t currentEpochOf(const AdoptedPartition& partition)
+/// Shell commands by the name of the {placeholder} that they fill in the steps (catalogue/adoption_rows.cpp).
+using StepCommands = std::map<std::string, std::string>;
+
+/// A partition that is still to be created will begin with epoch 0.
+std::int32_t newLeaderEpochOf(const AdoptedPartition& partition)
 {
-    return partition.state != nullptr ? partition.state->leaderEpoch : 0;
+    return partition.newPartition != nullptr ? partition.newPartition->leaderEpoch : 0;
 }
 
+/// Returns by how much the old batches are ahead of the new partition's leader epoch.
 std::int64_t epochsAheadOf(const AdoptedPartition& partition)
 {
-    return std::int64_t{partition.best.highestEpoch} - currentEpochOf(partition);
+    return std::int64_t{partition.best.highestEpoch} - newLeaderEpochOf(partition);
+}
+
+void addEpochFacts(FindingDraft& finding, const AdoptedPartition& partition)
+{
+    finding.fact("epoch", partition.best.highestEpoch).fact("leaderEpoch", newLeaderEpochOf(partition));
+}
+
+/// Whether somebody has copied a directory in with its partition.metadata. The broker would rename it to -stray.
+bool hasCopyWithOldTopicId(const AdoptedPartition& partition)
+{
+    if (partition.newPartition == nullptr) {
+        return false;
+    }
+    return std::ranges::any_of(partition.targets, [&](const AdoptedPartition::Target& target) {
+        return target.holds == Holds::OldRecords && target.files->metadata &&
+               target.files->metadata->topicId != partition.newTopic->id;
+    });
 }
 
 class AdoptionCheck {
 public:
-    AdoptionCheck(const Case& subject, const Adoption& adoption, const std::string& workingDir,
+    AdoptionCheck(const Case& kafkaCase, const Adoption& adoption, const std::string& workingDir,
                   const RunContext& context)
-        : case_(subject)
+        : case_(kafkaCase)
         , adoption_(adoption)
-        , cluster_(*adoption.cluster)
-        , broker_(subject.brokerOf(adoption.logDirs.front()))
-        , paths_(subject, adoption.logDirs, workingDir)
+        , metadata_(*adoption.metadata)
+        , paths_(kafkaCase, adoption.logDirs, workingDir)
         , context_(context.withoutProgress())
     {
     }
 
     AdoptionChecked run() &&
     {
-        if (checkSources()) {
-            checkTopics();
-            checkProducerIds();
-            checkRetention();
-            checkEpochs();
-            checkPlaced();
-            addSteps();
+        if (!adoption_.isCopiedIn()) {
+            checkOldFilesCanBePlaced();
         }
-        checkStrays();
-        checkTransactions();
-        checkLogStarts();
-        checkGroups();
+        if (obstacles_.empty()) {
+            checkNewCluster();
+        }
+
         AdoptionChecked checked;
-        for (FindingDraft& finding : obstacles_) {
-            checked.findings.push_back(std::move(finding).finish());
-        }
-        if (isBlocked_) {
+        finishInto(checked.findings, obstacles_);
+        if (!checked.findings.empty()) {
             checked.obstacle = checked.findings.front().sentence;
         }
-        for (FindingDraft& finding : others_) {
-            checked.findings.push_back(std::move(finding).finish());
-        }
+        finishInto(checked.findings, readyToPlace_);
+        addAdoptionWarnings(warnings_, case_, adoption_, paths_, context_);
+        finishInto(checked.findings, warnings_);
         return checked;
     }
 
 private:
-    using Test = std::function<bool(const AdoptedPartition&)>;
-    using Describe = std::function<void(FindingDraft&, const AdoptedPartition&)>;
-
-    AdoptedPartitions where(const Test& test) const
+    static void finishInto(std::vector<Finding>& findings, std::vector<FindingDraft>& drafts)
     {
-        AdoptedPartitions found;
-        for (const AdoptedPartition& partition : adoption_.partitions) {
-            if (test(partition)) {
-                found.push_back(&partition);
-            }
-        }
-        // The user knows the cluster by its own topics.
-        std::stable_partition(found.begin(), found.end(),
-                              [](const auto* each) { return !each->key.topic.starts_with("__"); });
-        return found;
-    }
-
-    /// Each log dir gets one finding, about the first of its partitions.
-    static void report(std::vector<FindingDraft>& to, const char* id, Severity severity,
-                       const AdoptedPartitions& partitions, const Describe& describe = {})
-    {
-        std::set<std::size_t> logDirs;
-        for (const AdoptedPartition* const partition : partitions) {
-            for (const Target& target : partition->targets) {
-                if (!logDirs.insert(target.logDir).second) {
-                    continue;
-                }
-                FindingDraft& finding = to.emplace_back(id, severity);
-                finding.logDir = static_cast<std::uint32_t>(target.logDir);
-                finding.dir = target.files ? target.files->dir : "";
-                finding.fact("partition", partition->key.shown()).fact("partitions", partitions.size());
-                if (describe) {
-                    describe(finding, *partition);
-                }
-            }
+        for (FindingDraft& draft : drafts) {
+            findings.push_back(std::move(draft).finish());
         }
     }
 
-    void block(const char* id, Severity severity, const AdoptedPartitions& partitions, const Describe& describe = {})
+    AdoptedPartitions partitionsWhere(const std::function<bool(const AdoptedPartition&)>& test) const
     {
-        const std::size_t before = obstacles_.size();
-        report(obstacles_, id, severity, partitions, describe);
-        isBlocked_ = isBlocked_ || obstacles_.size() > before;
+        return adoptedPartitionsWhere(adoption_, test);
     }
 
-    /// False if no preparation of the new cluster would help.
-    bool checkSources()
+    void addObstacle(const char* id, Severity severity, const AdoptedPartitions& affected,
+                     const DescribeAdopted& describe = {})
     {
-        if (adoption_.old.empty()) {
-            return true;
-        }
-        block("adopt-pending", Severity::Loss, where([](const auto& each) { return !each.scrubbed.empty(); }),
-              [](FindingDraft& finding, const AdoptedPartition& partition) {
-                  finding.variant("scrubbed").fact("source", escapeName(partition.scrubbed));
-              });
-        if (isBlocked_) {
-            return false;
-        }
-        block("adopt-pending", Severity::Loss, where([](const auto& each) { return !each.best.intact; }),
-              [this](FindingDraft& finding, const AdoptedPartition& partition) {
-                  const PartitionDir& files = partition.best.files;
-                  finding.variant("corrupt").fact("source", escapeName(files.directory->displayPath(files.dir)));
-                  finding.fact("checkOld", paths_.checkOf(adoption_.old))
-                      .fact("check", paths_.command("check", adoption_.old));
-              });
-        block("adopt-pending", Severity::Loss, where([](const auto& each) {
-                  return each.best.last && each.anyTargetHolds(Target::Holds::OtherRecords);
-              }),
-              [](FindingDraft& finding, const AdoptedPartition&) { finding.variant("occupied"); });
-        return !isBlocked_;
+        addFindingPerLogDir(obstacles_, id, severity, affected, describe);
     }
 
+    void checkOldFilesCanBePlaced()
+    {
+        const AdoptedPartitions scrubbed =
+            partitionsWhere([](const AdoptedPartition& each) { return !each.scrubbedPath.empty(); });
+        addObstacle("adopt-pending", Severity::Loss, scrubbed, [](FindingDraft& finding, const AdoptedPartition& each) {
+            finding.variant("scrubbed").fact("source", escapeName(each.scrubbedPath));
+        });
+        if (!obstacles_.empty()) {
+            return; // the user must bring the original files, so other faults of these do not matter
+        }
+
+        const AdoptedPartitions corrupt =
+            partitionsWhere([](const AdoptedPartition& each) { return !each.best.intact; });
+        addObstacle("adopt-pending", Severity::Loss, corrupt, [&](FindingDraft& finding, const AdoptedPartition& each) {
+            const PartitionDir& files = each.best.files;
+            finding.variant("corrupt").fact("source", escapeName(files.directory->displayPath(files.dir)));
+            finding.fact("checkOld", paths_.checkOldFilesCommand(adoption_.oldInputs));
+            finding.fact("check", paths_.checkCommand(adoption_.oldInputs));
+        });
+
+        // Placing the old files would overwrite these records.
+        const AdoptedPartitions occupied = partitionsWhere([](const AdoptedPartition& each) {
+            return each.hasOldRecords() && each.anyTargetHolds(Holds::OtherRecords);
+        });
+        addObstacle("adopt-pending", Severity::Loss, occupied,
+                    [](FindingDraft& finding, const AdoptedPartition&) { finding.variant("occupied"); });
+    }
+
+    void checkNewCluster()
+    {
+        checkTopics();
+        checkProducerIds();
+        checkRetention();
+        checkEpochsOfReplicatedPartitions();
+        checkEpochsOfSingleReplicas();
+
+        if (!obstacles_.empty()) {
+            addStepsToObstacles();
+        } else if (!adoption_.isCopiedIn()) {
+            reportEmptyReplicas();
+        }
+    }
+
+    /// A broker serves a partition only if the metadata has it, and under the topic ID of its directory.
     void checkTopics()
     {
-        const AdoptedPartitions missing = where([](const auto& each) { return each.state == nullptr; });
-        block("adopt-topic", Severity::Loss, missing,
-              [](FindingDraft& finding, const AdoptedPartition&) { finding.variant("missing"); });
+        const AdoptedPartitions missing =
+            partitionsWhere([](const AdoptedPartition& each) { return each.newPartition == nullptr; });
         if (!missing.empty()) {
-            commands_["create"] = createTopicsCommand(missing, adoption_);
+            addObstacle("adopt-topic", Severity::Loss, missing,
+                        [](FindingDraft& finding, const AdoptedPartition&) { finding.variant("missing"); });
+            preparation_["create"] = createTopicsCommand(missing, adoption_);
         }
-        block("adopt-topic", Severity::Loss, where([](const AdoptedPartition& each) {
-                  return each.state != nullptr && std::ranges::any_of(each.targets, [&](const Target& target) {
-                             return target.holds == Target::Holds::OldRecords && target.files->metadata &&
-                                    target.files->metadata->topicId != each.topic->id;
-                         });
-              }));
+
+        addObstacle("adopt-topic", Severity::Loss, partitionsWhere(hasCopyWithOldTopicId));
     }
 
+    /// If a new producer gets the ID of an old one, the broker acknowledges its batches and drops them as duplicates.
     void checkProducerIds()
     {
-        const AdoptedPartitions ahead =
-            where([this](const auto& each) { return each.best.highestProducerId >= cluster_.nextProducerId; });
-        block("adopt-producer-id", Severity::Loss, ahead, [this](FindingDraft& finding, const AdoptedPartition& each) {
-            finding.fact("producerId", each.best.highestProducerId).fact("nextProducerId", cluster_.nextProducerId);
-        });
-        if (!ahead.empty()) {
-            const auto idOf = [](const AdoptedPartition* each) { return each->best.highestProducerId; };
-            commands_["skipIds"] = skipProducerIdsCommand(idOf(std::ranges::max(ahead, {}, idOf)));
-        }
-    }
-
-    /// The first offset that retention would keep; nothing if it deletes no old record.
-    std::optional<Offset> keptFrom(const AdoptedPartition& partition) const
-    {
-        if (partition.topic == nullptr || !partition.best.last) {
-            return std::nullopt;
-        }
-        PartitionDir files = partition.best.files;
-        files.highWatermark = partition.best.last->nextOffset();
-        files.cleanerPoint.reset(); // the policy is that of the new topic
-        const Settings settings = settingsOfTopic(broker_.settings, &cluster_, partition.key.topic, broker_.nodeId);
-        const Result<RetentionForecast> forecast = retentionForecast(files, settings, broker_.time, context_);
-        const auto isLost = [](const SegmentFate& fate) { return fate.goes && fate.rule != RetentionRule::LogStart; };
-        return forecast && std::ranges::any_of(forecast.value().segments, isLost) ? forecast.value().logStartAfter
-                                                                                  : std::nullopt;
-    }
-
-    void checkRetention()
-    {
-        const AdoptedPartitions expired = where([this](const auto& each) { return keptFrom(each).has_value(); });
-        block("adopt-retention", Severity::Loss, expired, [this](FindingDraft& finding, const AdoptedPartition& each) {
-            finding.fact("keptFrom", keptFrom(each).value_or(Offset{0}));
-        });
-        if (!expired.empty()) {
-            commands_["keep"] = keepRecordsCommand(expired);
-        }
-    }
-
-    void checkEpochs()
-    {
-        const auto describe = [](FindingDraft& finding, const AdoptedPartition& each) {
-            finding.fact("epoch", each.best.highestEpoch).fact("leaderEpoch", currentEpochOf(each));
-        };
-        const AdoptedPartitions replicated =
-            where([this](const auto& each) { return epochsAheadOf(each) > 0 && replicaCountOf(each, adoption_) > 1; });
-        block("adopt-leader-epoch", Severity::Wrong, replicated, describe);
-        if (!replicated.empty()) {
-            const auto ahead = [](const AdoptedPartition* each) { return epochsAheadOf(*each); };
-            commands_["raiseEpochs"] =
-                raiseEpochsCommand(replicated, ahead(std::ranges::max(replicated, {}, ahead)) + 1);
-        }
-        report(others_, "adopt-leader-epoch", Severity::Degraded, where([](const AdoptedPartition& each) {
-                   return epochsAheadOf(each) > 0 && each.state != nullptr && each.state->replicas.size() == 1;
-               }),
-               [&](FindingDraft& finding, const AdoptedPartition& each) {
-                   describe(finding.variant("one-replica"), each);
-               });
-    }
-
-    void checkPlaced()
-    {
-        if (!adoption_.old.empty() && !isBlocked_) {
-            report(obstacles_, "adopt-pending", Severity::Degraded, where([](const AdoptedPartition& each) {
-                       return each.best.last && each.anyTargetHolds(Target::Holds::Nothing);
-                   }),
-                   [](FindingDraft& finding, const AdoptedPartition&) { finding.dir.clear(); }); // it is about all
-        }
-    }
-
-    /// The traps have one list of steps, because their order matters.
-    void addSteps()
-    {
-        // Preparing the cluster means starting it, which would spring the traps on files that are already inside.
-        const bool inside =
-            !where([](const auto& each) { return each.anyTargetHolds(Target::Holds::OldRecords); }).empty();
-        const FindingText* steps = &kPrepareForAdoption;
-        if (!isBlocked_) {
-            steps = &kPlaceAdopted;
-            commands_ = {{"place", paths_.command("place", adoption_.old)}, {"check", paths_.command("check", {})}};
-        } else if (inside) {
-            steps = &kMoveAdoptedOut;
-            const AdoptionPaths::Move move = paths_.movePartitions(adoption_);
-            commands_ = {{"move", move.command}, {"check", move.check}};
-        } else {
-            commands_["check"] = paths_.command("check", adoption_.old);
-        }
-        for (FindingDraft& finding : obstacles_) {
-            finding.advise(*steps);
-            if (adoption_.setAside) { // so that it explains the -stray directories, and its steps replace theirs
-                finding.severity = Severity::Loss;
-            }
-            // Several old partitions leave no doubt, and these steps must come before any that start the cluster.
-            finding.inferred = finding.inferred && adoption_.old.empty() && adoption_.partitions.size() == 1;
-            for (const auto& [key, command] : commands_) {
-                finding.fact(key, command);
-            }
-        }
-    }
-
-    void checkStrays()
-    {
-        report(others_, "adopt-pending", Severity::Loss, where([](const auto& each) { return !each.leftOut.empty(); }),
-               [](FindingDraft& finding, const AdoptedPartition& each) {
-                   finding.variant("stray").fact("source", escapeName(each.leftOut));
-               });
-    }
-
-    void checkTransactions()
-    {
-        const auto isState = [](const auto& each) { return each.key.topic == kTransactionTopic && each.best.last; };
-        const LocalReplicas& here = replicas();
-        const std::vector<std::int32_t> numbers = here.partitionsOf(kTransactionTopic);
-        const auto hasRecords = [&here](std::int32_t number) {
-            const std::optional<PartitionDir> partition = here.open({kTransactionTopic, number});
-            return !partition || partition->logBytes() > 0;
-        };
-        const bool elsewhere = numbers.empty() && cluster_.topicNamed(kTransactionTopic) != nullptr;
-        if (where(isState).empty() && !elsewhere && std::ranges::none_of(numbers, hasRecords)) {
-            report(others_, "adopt-transactions", Severity::Degraded,
-                   where([](const auto& each) { return !each.best.openTransactions.empty(); }),
-                   [](FindingDraft& finding, const AdoptedPartition& each) {
-                       finding.fact("producerId", *each.best.openTransactions.begin());
-                   });
-        }
-    }
-
-    /// Without the old checkpoints, only the first leader epoch tells: deleting records moves its start offset.
-    std::optional<Offset> inferredLogStartOf(const PartitionDir& old) const
-    {
-        if (old.logStartCheckpoint || (old.recoveryPoint && !adoption_.old.empty()) || old.segments.empty() ||
-            !old.leaderEpochs || old.leaderEpochs->entries.empty()) {
-            return std::nullopt;
-        }
-        const Offset start = old.leaderEpochs->entries.front().startOffset;
-        const std::optional<BatchHeader> first = glanceSegment(old, old.segments.front()).firstBatch;
-        return first && !first->isLegacy() && first->baseOffset < start ? std::optional(start) : std::nullopt;
-    }
-
-    void checkLogStarts()
-    {
-        const auto isLeftBehind = [this](const AdoptedPartition& each) {
-            return !adoption_.old.empty() && std::ranges::any_of(each.targets, [&](const Target& target) {
-                return target.holds == Target::Holds::OldRecords &&
-                       target.files->logStart() < each.best.files.logStartCheckpoint;
-            });
-        };
-        report(others_, "adopt-log-start", Severity::Wrong, where(isLeftBehind),
-               [this](FindingDraft& finding, const AdoptedPartition& each) {
-                   finding.fact("logStart", each.best.files.logStartCheckpoint.value_or(Offset{0}));
-                   finding.fact("place", paths_.command("place", adoption_.old));
-               });
-        // Outside the cluster it can wait for the other steps.
-        report(
-            others_, "adopt-log-start", adoption_.old.empty() ? Severity::Wrong : Severity::Degraded,
-            where([this](const auto& each) { return inferredLogStartOf(each.best.files).has_value(); }),
-            [this](FindingDraft& finding, const AdoptedPartition& each) {
-                finding.variant("inferred").fact("logStart", inferredLogStartOf(each.best.files).value_or(Offset{0}));
-                finding.fact("check", paths_.command("check", adoption_.old) + " --adopt OLD_LOG_DIR");
-            });
-    }
-
-    void checkGroups()
-    {
-        if (!cluster_.quorum.created) {
+        const AdoptedPartitions ahead = partitionsWhere(
+            [this](const AdoptedPartition& each) { return each.best.highestProducerId >= metadata_.nextProducerId; });
+        if (ahead.empty()) {
             return;
         }
-        std::set<std::string> groups;
-        std::optional<PartitionDir> source;
-        for (const Group& group : readGroups(replicas(), {}, context_).groups) {
-            const bool stale = std::ranges::any_of(group.offsets, [this](const auto& each) {
-                const auto& [key, at] = each;
-                const ClusterTopic* const topic = cluster_.topicNamed(key.topic);
-                return at.offset.value >= 0 && at.time < *cluster_.quorum.created && !at.topicId.empty() &&
-                       topic != nullptr && topic->id != at.topicId;
-            });
-            if (stale && !group.removed && !group.movedTo && group.source.topic == kOffsetsTopic) {
-                groups.insert(group.id);
-                source = source ? source : replicas().open(group.source);
-            }
+        addObstacle("adopt-producer-id", Severity::Loss, ahead,
+                    [&](FindingDraft& finding, const AdoptedPartition& each) {
+                        finding.fact("producerId", each.best.highestProducerId)
+                            .fact("nextProducerId", metadata_.nextProducerId);
+                    });
+
+        const auto highestIdOf = [](const AdoptedPartition* each) { return each->best.highestProducerId; };
+        const AdoptedPartition* const furthestAhead = std::ranges::max(ahead, {}, highestIdOf);
+        preparation_["skipIds"] = skipProducerIdsCommand(furthestAhead->best.highestProducerId);
+    }
+
+    /// The old topic settings are lost, and the new topic's retention applies to the old records at the next start.
+    void checkRetention()
+    {
+        const AdoptedPartitions expired =
+            partitionsWhere([this](const AdoptedPartition& each) { return logStartAfterRetention(each).has_value(); });
+        if (expired.empty()) {
+            return;
         }
-        if (source) {
-            FindingDraft& finding = others_.emplace_back("adopt-group-commits", Severity::Degraded);
-            finding.logDir = static_cast<std::uint32_t>(case_.indexOf(source->directory.get()));
-            finding.dir = source->dir;
-            finding.fact("group", escapeName(*groups.begin())).fact("groups", groups.size());
-            finding.fact("command", commitAgainCommand(groups)).fact("check", paths_.command("check", {}));
+        addObstacle("adopt-retention", Severity::Loss, expired,
+                    [&](FindingDraft& finding, const AdoptedPartition& each) {
+                        finding.fact("keptFrom", logStartAfterRetention(each).value_or(Offset{0}));
+                    });
+        preparation_["keep"] = keepRecordsCommand(expired);
+    }
+
+    /// Returns the first offset that the new topic's retention would keep, or nothing if it deletes no old record.
+    std::optional<Offset> logStartAfterRetention(const AdoptedPartition& partition) const
+    {
+        // A topic that is still to be created will have its retention turned off by createTopicsCommand().
+        if (partition.newTopic == nullptr || !partition.hasOldRecords()) {
+            return std::nullopt;
+        }
+
+        // Retention stops at the high watermark, which will reach the end of the log in the new cluster. The old
+        // cleaner checkpoint would suggest compaction, but only the new topic's policy counts.
+        PartitionDir files = partition.best.files;
+        files.highWatermark = partition.best.lastBatch->nextOffset();
+        files.cleanerPoint.reset();
+
+        const Broker& broker = case_.brokerOf(adoption_.logDirs.front());
+        const Settings settings = settingsOfTopic(broker.settings, &metadata_, partition.key.topic, broker.nodeId);
+        const Result<RetentionForecast> forecast = retentionForecast(files, settings, broker.time, context_);
+
+        // The records below the log start offset had been deleted in the old cluster already.
+        const auto isLost = [](const SegmentFate& fate) { return fate.goes && fate.rule != RetentionRule::LogStart; };
+        if (!forecast || std::ranges::none_of(forecast.value().segments, isLost)) {
+            return std::nullopt;
+        }
+        return forecast.value().logStartAfter;
+    }
+
+    /// A follower accepts no batch with a higher epoch than the partition's, so it would never catch up.
+    void checkEpochsOfReplicatedPartitions()
+    {
+        const AdoptedPartitions ahead = partitionsWhere([this](const AdoptedPartition& each) {
+            return epochsAheadOf(each) > 0 && replicaCountOf(each, adoption_) > 1;
+        });
+        if (ahead.empty()) {
+            return;
+        }
+        addObstacle("adopt-leader-epoch", Severity::Wrong, ahead, addEpochFacts);
+
+        // One election more than the difference takes the new epoch above the old ones.
+        const AdoptedPartition* const furthestAhead =
+            std::ranges::max(ahead, {}, [](const AdoptedPartition* each) { return epochsAheadOf(*each); });
+        preparation_["raiseEpochs"] = raiseEpochsCommand(ahead, epochsAheadOf(*furthestAhead) + 1);
+    }
+
+    /// A single replica has no follower to get stuck, and no other replica to elect. So its low epoch is no obstacle,
+    /// although it can make consumers with old commits hang.
+    void checkEpochsOfSingleReplicas()
+    {
+        const AdoptedPartitions ahead = partitionsWhere([](const AdoptedPartition& each) {
+            return epochsAheadOf(each) > 0 && each.newPartition != nullptr && each.newPartition->replicas.size() == 1;
+        });
+        addFindingPerLogDir(warnings_, "adopt-leader-epoch", Severity::Degraded, ahead,
+                            [](FindingDraft& finding, const AdoptedPartition& each) {
+                                addEpochFacts(finding.variant("one-replica"), each);
+                            });
+    }
+
+    void addStepsToObstacles()
+    {
+        // Preparing the cluster means starting it, which would harm old files that already lie in its log dirs. Those
+        // must be moved out first, and the check after that prints the preparation.
+        const bool oldFilesAreInside = std::ranges::any_of(
+            adoption_.partitions, [](const AdoptedPartition& each) { return each.anyTargetHolds(Holds::OldRecords); });
+        if (oldFilesAreInside) {
+            const AdoptionPaths::Move move = paths_.moveOldPartitions(adoption_);
+            addSteps(obstacles_, kMoveAdoptedOut, {{"move", move.command}, {"check", move.nextCheck}});
+        } else {
+            preparation_["check"] = paths_.checkCommand(adoption_.oldInputs);
+            addSteps(obstacles_, kPrepareForAdoption, preparation_);
         }
     }
 
-    const LocalReplicas& replicas()
+    void reportEmptyReplicas()
     {
-        if (!replicas_) {
-            replicas_.emplace(case_.directoriesOf(adoption_.logDirs), adoption_.cluster);
+        const AdoptedPartitions waiting = partitionsWhere(
+            [](const AdoptedPartition& each) { return each.hasOldRecords() && each.anyTargetHolds(Holds::Nothing); });
+        // The finding is about the whole log dir, since one `place` fills all its partitions.
+        addFindingPerLogDir(readyToPlace_, "adopt-pending", Severity::Degraded, waiting,
+                            [](FindingDraft& finding, const AdoptedPartition&) { finding.dir.clear(); });
+        addSteps(readyToPlace_, kPlaceAdopted,
+                 {{"place", paths_.placeCommand(adoption_.oldInputs)}, {"check", paths_.checkCommand()}});
+    }
+
+    void addSteps(std::vector<FindingDraft>& findings, const FindingText& steps, const StepCommands& commands) const
+    {
+        // kMoveAdoptedOut marks a finding as inferred, which ranks it below advice that would start the cluster. That
+        // is right only for one copied-in partition, since several old partitions leave no doubt.
+        const bool isDoubtful = adoption_.isCopiedIn() && adoption_.partitions.size() == 1;
+
+        for (FindingDraft& finding : findings) {
+            finding.advise(steps);
+            finding.inferred = finding.inferred && isDoubtful;
+            // As a loss, the finding explains those about the -stray directories, and its steps replace theirs.
+            if (adoption_.awaitsOldStrays) {
+                finding.severity = Severity::Loss;
+            }
+            for (const auto& [placeholder, command] : commands) {
+                finding.fact(placeholder, command);
+            }
         }
-        return *replicas_;
     }
 
     const Case& case_;
     const Adoption& adoption_;
-    const ClusterState& cluster_;
-    const Broker& broker_;
+    const ClusterState& metadata_; // of the new cluster
     const AdoptionPaths paths_;
     const RunContext context_;
-    std::optional<LocalReplicas> replicas_;
-    std::vector<FindingDraft> obstacles_; // what lies between the old files and their place; they share their steps
-    std::vector<FindingDraft> others_;
-    std::map<std::string, std::string> commands_; // by the name of their fact
-    bool isBlocked_ = false;
+
+    std::vector<FindingDraft> obstacles_;
+    std::vector<FindingDraft> readyToPlace_; // empty if there are obstacles
+    std::vector<FindingDraft> warnings_;
+    StepCommands preparation_; // a step of kPrepareForAdoption whose command is not here is left out
 };
+
+/// Proposes an ID for the new cluster. It differs from the old one, which keeps a forgotten old node out.
+std::string proposeClusterId(std::string oldId)
+{
+    constexpr std::size_t kUuidLength = 22; // in Kafka's base64 form
+    if (oldId.size() != kUuidLength) {
+        return "NEW_CLUSTER_ID";
+    }
+    const std::string prefix = oldId.starts_with("new") ? "NEW" : "new";
+    return oldId.replace(0, prefix.size(), prefix);
+}
 
 } // namespace
 
-AdoptionChecked checkAdoption(const Case& subject, const Adoption& adoption, const std::string& workingDir,
+AdoptionChecked checkAdoption(const Case& kafkaCase, const Adoption& adoption, const std::string& workingDir,
                               const RunContext& context)
 {
-    return AdoptionCheck(subject, adoption, workingDir, context).run();
+    return AdoptionCheck(kafkaCase, adoption, workingDir, context).run();
 }
 
-void offerAdoption(Finding& finding, const Case& subject, const std::string& workingDir)
+void offerAdoption(Finding& finding, const Case& kafkaCase, const std::string& workingDir)
 {
-    const std::vector<std::size_t> logDirs = offersVariant(finding, "adopt") && !finding.has(Trait::ComesFirst)
-                                                 ? logDirsWithoutMetadata(subject)
-                                                 : std::vector<std::size_t>();
+    // The findings of lost_metadata.h come first, and have steps of their own that lead back to the old metadata.
+    if (!offersVariant(finding, "adopt") || finding.has(Trait::ComesFirst)) {
+        return;
+    }
+    const std::vector<std::size_t> logDirs = logDirsWithoutMetadata(kafkaCase);
     if (logDirs.empty()) {
         return;
     }
-    // Another ID keeps a forgotten old node out of the new cluster.
-    constexpr std::size_t kIdLength = 22;
-    std::string id = subject.brokerOf(finding.logDir).clusterId;
-    id = id.size() == kIdLength ? id.replace(0, 3, id.starts_with("new") ? "NEW" : "new") : "NEW_CLUSTER_ID";
-    const AdoptionPaths::Move move = AdoptionPaths(subject, logDirs, workingDir).moveLogDirs();
+
+    const std::string newClusterId = proposeClusterId(kafkaCase.brokerOf(finding.logDir).clusterId);
+    const AdoptionPaths::Move move = AdoptionPaths(kafkaCase, logDirs, workingDir).moveLogDirs();
+
     FindingDraft draft(std::move(finding));
-    draft.variant("adopt").fact("move", move.command).fact("newClusterId", escapeName(id)).fact("check", move.check);
+    draft.variant("adopt");
+    draft.fact("move", move.command).fact("newClusterId", escapeName(newClusterId)).fact("check", move.nextCheck);
     finding = std::move(draft).finish();
 }
 

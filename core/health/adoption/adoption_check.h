@@ -1,5 +1,5 @@
 #pragma once
-// What goes wrong when a new cluster starts on old partitions (adoption 3), and the steps that prevent it.
+// What goes wrong when a new cluster starts on old partitions (adoption.md, section 3), and the steps that prevent it.
 
 #include "core/health/adoption/adoption.h"
 #include "core/health/catalogue/finding.h"
@@ -7,14 +7,16 @@
 namespace core {
 
 struct AdoptionChecked {
-    std::vector<Finding> findings; // one for each trap and log dir
-    std::optional<Text> obstacle;  // why the old files must not be put in place yet
+    std::vector<Finding> findings; // one for each problem and log dir, the obstacles first
+    std::optional<Text> obstacle;  // the first reason why `place --adopt` must not copy the old files yet
 };
 
-AdoptionChecked checkAdoption(const Case& subject, const Adoption& adoption, const std::string& workingDir,
+/// Checks how far the adoption has come. In the commands of the steps, paths below `workingDir` are relative to it.
+AdoptionChecked checkAdoption(const Case& kafkaCase, const Adoption& adoption, const std::string& workingDir,
                               const RunContext& context);
 
-/// Adds the steps of an adoption to a finding about lost metadata, unless a node of the case still has the metadata.
-void offerAdoption(Finding& finding, const Case& subject, const std::string& workingDir);
+/// Gives a finding about lost metadata the first steps of an adoption, for which no new cluster exists yet. Changes
+/// nothing if the finding is of another kind, or if a node of the case still has the metadata.
+void offerAdoption(Finding& finding, const Case& kafkaCase, const std::string& workingDir);
 
 } // namespace core

@@ -1,23 +1,24 @@
+// Kafka has tools to create topics, change their settings and commit offsets. It has none to set a leader epoch or the
+// next producer ID, so those two commands repeat an ordinary operation that raises the number as a side effect.
+
 #include "core/health/adoption/adoption_commands.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 
 #include "core/base/shell_word.h"
-#include "core/case/option_words.h"
-#include "core/change/plan.h"
 #include "core/segment/cleanup_policy.h"
 
 namespace core {
 
 namespace {
 
-// A line with several tools has the placeholder once.
-constexpr const char* kSetServer = "server=HOST:PORT; ";
-constexpr const char* kUseServer = "--bootstrap-server $server";
-constexpr const char* kNewCluster = "--bootstrap-server HOST:PORT";
-constexpr const char* kKeepForever = "retention.ms=-1 --config retention.bytes=-1";
-/// Beyond this, a command addresses all topics or groups of the new cluster.
+constexpr const char* kBootstrapPlaceholder = "--bootstrap-server HOST:PORT";
+// A line that calls several tools sets a variable first, so that the user fills in the placeholder only once.
+constexpr const char* kSetServerVariable = "server=HOST:PORT; ";
+constexpr const char* kBootstrapVariable = "--bootstrap-server $server";
+
+/// With more topics or groups than this, a command addresses all of the new cluster instead of naming them.
 constexpr std::size_t kMostNamed = 10;
 
 std::set<std::string> topicsOf(const AdoptedPartitions& partitions)
@@ -29,12 +30,13 @@ std::set<std::string> topicsOf(const AdoptedPartitions& partitions)
     return topics;
 }
 
-/// `command` ends with the option that takes the topic.
+/// Runs `command`, which ends with the option that takes the topic, once for each topic.
 std::string forEachTopic(const std::set<std::string>& topics, const std::string& command)
 {
     if (topics.size() == 1) {
         return command + ' ' + shellWord(*topics.begin());
     }
+
     std::string words;
     for (const std::string& topic : topics) {
         words += ' ' + shellWord(topic);
@@ -42,55 +44,79 @@ std::string forEachTopic(const std::set<std::string>& topics, const std::string&
     return fmt::format("for topic in{}; do {} \"$topic\"; done", words, command);
 }
 
-void appendCommand(std::string& commands, const std::string& next)
+/// What the new cluster needs of one topic, as far as the old files tell.
+struct NeededTopic {
+    std::int64_t partitionCount = 0;
+    std::size_t replicationFactor = 0;
+    bool compacted = false;
+    bool exists = false; // with too few partitions
+};
+
+std::map<std::string, NeededTopic> neededTopicsOf(const AdoptedPartitions& missing, const Adoption& adoption)
 {
-    commands += (commands.empty() ? "" : " && ") + next;
+    std::map<std::string, NeededTopic> topics;
+    for (const AdoptedPartition* const partition : missing) {
+        NeededTopic& topic = topics[partition->key.topic];
+        topic.partitionCount = std::max(topic.partitionCount, std::int64_t{partition->key.partition} + 1);
+        topic.replicationFactor = std::max(topic.replicationFactor, replicaCountOf(*partition, adoption));
+        topic.compacted = topic.compacted || cleanupPolicyOf(partition->best.files, Settings{}).compacts;
+        topic.exists = partition->newTopic != nullptr;
+    }
+    return topics;
+}
+
+/// Returns the options for kafka-topics.sh.
+std::string topicsToolOptionsFor(const NeededTopic& topic)
+{
+    if (topic.exists) {
+        return fmt::format("--alter --partitions {}", topic.partitionCount);
+    }
+    // The old settings are lost, and the default retention would delete old records. It does not apply to compaction.
+    const char* const config =
+        topic.compacted ? "--config cleanup.policy=compact" : "--config retention.ms=-1 --config retention.bytes=-1";
+    return fmt::format("--create --partitions {} --replication-factor {} {}", topic.partitionCount,
+                       topic.replicationFactor, config);
 }
 
 } // namespace
 
 std::size_t replicaCountOf(const AdoptedPartition& partition, const Adoption& adoption)
 {
-    if (partition.topic != nullptr && !partition.topic->partitions.empty()) {
-        return (partition.state != nullptr ? *partition.state : partition.topic->partitions.begin()->second)
-            .replicas.size();
+    if (partition.newTopic != nullptr && !partition.newTopic->partitions.empty()) {
+        if (partition.newPartition != nullptr) {
+            return partition.newPartition->replicas.size();
+        }
+        // A partition that is added to a topic gets as many replicas as the topic's first.
+        const auto& [number, firstPartition] = *partition.newTopic->partitions.begin();
+        return firstPartition.replicas.size();
     }
+
     // The files of a single broker do not show how many replicas there were.
     constexpr std::size_t kUsualReplicas = 3;
-    const std::size_t wanted = partition.oldReplicas > 1 ? partition.oldReplicas : kUsualReplicas;
-    return std::min(wanted,
-                    std::max({adoption.cluster->quorum.brokers.size(), partition.targets.size(), std::size_t{1}}));
+    const std::size_t wanted = partition.oldReplicaCount > 1 ? partition.oldReplicaCount : kUsualReplicas;
+
+    // Kafka refuses more replicas than it has brokers. Brokers that have never started are not registered, but each
+    // one that was given is a target.
+    const std::size_t registeredBrokers = adoption.metadata->quorum.brokers.size();
+    const std::size_t brokers = std::max({registeredBrokers, partition.targets.size(), std::size_t{1}});
+    return std::min(wanted, brokers);
 }
 
 std::string createTopicsCommand(const AdoptedPartitions& missing, const Adoption& adoption)
 {
-    struct Shape {
-        std::int64_t partitions = 0;
-        std::size_t replicas = 0;
-        bool compacted = false;
-        bool exists = false;
-    };
-    std::map<std::string, Shape> shapes;
-    for (const AdoptedPartition* const partition : missing) {
-        Shape& shape = shapes[partition->key.topic];
-        shape = {std::max(shape.partitions, std::int64_t{partition->key.partition} + 1),
-                 std::max(shape.replicas, replicaCountOf(*partition, adoption)),
-                 shape.compacted || cleanupPolicyOf(partition->best.files, {}).compacts, partition->topic != nullptr};
-    }
+    // Topics with the same options share a loop, which keeps the line short.
     std::map<std::string, std::set<std::string>> topicsByOptions;
-    for (const auto& [topic, shape] : shapes) {
-        const std::string options =
-            shape.exists ? fmt::format("--alter --partitions {}", shape.partitions)
-                         : fmt::format("--create --partitions {} --replication-factor {} --config {}", shape.partitions,
-                                       shape.replicas, shape.compacted ? "cleanup.policy=compact" : kKeepForever);
-        topicsByOptions[options].insert(topic);
+    for (const auto& [name, topic] : neededTopicsOf(missing, adoption)) {
+        topicsByOptions[topicsToolOptionsFor(topic)].insert(name);
     }
-    std::string commands;
+
+    std::vector<std::string> commands;
+    commands.reserve(topicsByOptions.size());
     for (const auto& [options, topics] : topicsByOptions) {
-        appendCommand(commands,
-                      forEachTopic(topics, fmt::format("kafka-topics.sh {} {} --topic", kUseServer, options)));
+        commands.push_back(
+            forEachTopic(topics, fmt::format("kafka-topics.sh {} {} --topic", kBootstrapVariable, options)));
     }
-    return kSetServer + commands;
+    return fmt::format("{}{}", kSetServerVariable, fmt::join(commands, " && "));
 }
 
 std::string keepRecordsCommand(const AdoptedPartitions& partitions)
@@ -98,29 +124,44 @@ std::string keepRecordsCommand(const AdoptedPartitions& partitions)
     return forEachTopic(topicsOf(partitions),
                         fmt::format("kafka-configs.sh {} --alter --add-config retention.ms=-1,retention.bytes=-1 "
                                     "--entity-type topics --entity-name",
-                                    kNewCluster));
+                                    kBootstrapPlaceholder));
 }
 
 std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t elections)
 {
+    // Only an election raises a leader epoch, and a preferred election happens only if the first replica is not the
+    // leader. So each round reads the assignment, moves the first replica to the end, and elects the new first one.
     // The assignment is read when the command runs, because the topics may not exist yet.
+    //
+    // This filter turns each line "Topic: t  Partition: 0 ... Replicas: 1,2,3  Isr: ..." of --describe into
+    // {"topic":"t","partition":0,"replicas":[2,3,1]}, and joins them into the JSON file that the other two tools read.
     constexpr const char* kRotateReplicas =
         R"(sed -nE 's/.*Topic: (\S+)\s+Partition: ([0-9]+).*\sReplicas: ([0-9]+),([0-9,]+)\s+Isr.*/)"
         R"({"topic":"\1","partition":\2,"replicas":[\4,\3]}/p' | paste -sd, | sed 's/.*/{"partitions":[&]}/')";
+
     const std::set<std::string> topics = topicsOf(partitions);
-    const std::string selection =
-        topics.size() > kMostNamed ? "" : " --topic " + shellWord(fmt::format("{}", fmt::join(topics, ",")));
-    return kSetServer +
-           fmt::format("for i in $(seq {0}); do kafka-topics.sh {1} --describe{2} | {3} >rotated.json && "
-                       "kafka-reassign-partitions.sh {1} --execute --reassignment-json-file rotated.json && "
-                       "kafka-leader-election.sh {1} --election-type preferred --path-to-json-file rotated.json; done",
-                       elections, kUseServer, selection, kRotateReplicas);
+    std::string topicOption;
+    if (topics.size() <= kMostNamed) {
+        topicOption = " --topic " + shellWord(fmt::format("{}", fmt::join(topics, ",")));
+    }
+
+    return kSetServerVariable +
+           fmt::format("for i in $(seq {elections}); do "
+                       "kafka-topics.sh {server} --describe{topics} | {rotate} >rotated.json && "
+                       "kafka-reassign-partitions.sh {server} --execute --reassignment-json-file rotated.json && "
+                       "kafka-leader-election.sh {server} --election-type preferred --path-to-json-file rotated.json; "
+                       "done",
+                       fmt::arg("elections", elections), fmt::arg("server", kBootstrapVariable),
+                       fmt::arg("topics", topicOption), fmt::arg("rotate", kRotateReplicas));
 }
 
 std::string skipProducerIdsCommand(std::int64_t highestOldId)
 {
-    // Kafka's tools take one ID per start of a JVM. This sends InitProducerId, version 1, and gives up after about a
-    // minute of refusals.
+    // Kafka's tools take one ID per start of a JVM, so this line speaks the protocol itself. It sends InitProducerId
+    // requests until the ID in a response is above the old ones.
+    //   Request:  size 16, API key 22, version 1, correlation ID 0, no client ID, no transactional ID, timeout 0.
+    //   Response: 14 bytes (size, correlation ID, throttle time, error code), the producer ID, 2 bytes of epoch.
+    // A refusal has the ID -1. The 300,000 extra attempts make the line give up after about a minute of refusals.
     return fmt::format(
         R"py(python3 -c 'import socket,struct,sys; s=socket.create_connection(sys.argv[1].rsplit(":",1)); )py"
         R"py(sys.exit(not any(s.send(struct.pack(">ihhihhi",16,22,1,0,-1,-1,0)) and )py"
@@ -131,104 +172,16 @@ std::string skipProducerIdsCommand(std::int64_t highestOldId)
 
 std::string commitAgainCommand(const std::set<std::string>& groups)
 {
-    std::string selection;
-    for (const std::string& group : groups) {
-        selection += " --group " + shellWord(group);
-    }
-    return fmt::format("kafka-consumer-groups.sh {}{} --all-topics --reset-offsets --to-current --execute", kNewCluster,
-                       groups.size() > kMostNamed ? " --all-groups" : selection);
-}
-
-AdoptionPaths::AdoptionPaths(const Case& subject, std::vector<std::size_t> logDirs, std::string workingDir)
-    : case_(subject)
-    , logDirs_(std::move(logDirs))
-    , workingDir_(std::move(workingDir))
-{
-}
-
-std::string AdoptionPaths::shown(const Directory& directory, const std::string& dir) const
-{
-    const std::optional<std::string> path = directory.diskPath();
-    if (!path) {
-        return joinPath("LOG_DIR", dir); // only the user knows where the files of an archive belong
-    }
-    const bool below = !workingDir_.empty() && path->starts_with(workingDir_ + '/');
-    return joinPath(below ? path->substr(workingDir_.size() + 1) : *path, dir);
-}
-
-std::string AdoptionPaths::wordOf(const CaseInput& input) const
-{
-    return shellPath(input.paths.empty() ? shown(*input.opened.directory) : input.paths.front());
-}
-
-std::string AdoptionPaths::asideOf(std::size_t logDir) const
-{
-    const Directory& directory = *case_.logDirs()[logDir].directory;
-    // Beside a mount point is another disk, or the layer of a container that its restart discards.
-    if (const std::optional<std::string> path = directory.diskPath();
-        path && stampOf(*path).device != stampOf(*path + "/..").device) {
-        return fmt::format("PERSISTENT_DIR/old-{}", logDir + 1);
-    }
-    std::string suffix = "-old";
-    while (directory.diskPath() && stampOf(*directory.diskPath() + suffix).exists) {
-        suffix += "-old";
-    }
-    return shellPath(shown(directory) + suffix);
-}
-
-std::string AdoptionPaths::command(const char* verb, const std::vector<CaseInput>& old) const
-{
-    std::string line = fmt::format("seglens {}", verb);
-    for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(logDirs_)) {
-        line += ' ' + shellPath(shown(*logDir));
-    }
-    for (const CaseInput& input : old) {
-        line += " --adopt " + wordOf(input);
-    }
-    return verb == std::string_view("check") ? line + settingWords(case_.given().settings) : line;
-}
-
-std::string AdoptionPaths::checkOf(const std::vector<CaseInput>& old) const
-{
-    std::string line = "seglens check";
-    for (const CaseInput& input : old) {
-        line += ' ' + wordOf(input);
-    }
-    return line;
-}
-
-AdoptionPaths::Move AdoptionPaths::moveLogDirs() const
-{
-    Move move{{}, command("check", {})};
-    for (const std::size_t i : logDirs_) {
-        appendCommand(move.command,
-                      fmt::format("mv {} {}", shellPath(shown(*case_.logDirs()[i].directory)), asideOf(i)));
-        move.check += " --adopt " + asideOf(i);
-    }
-    return move;
-}
-
-AdoptionPaths::Move AdoptionPaths::movePartitions(const Adoption& adoption) const
-{
-    std::map<std::size_t, std::string> words; // by log dir
-    for (const AdoptedPartition& partition : adoption.partitions) {
-        for (const AdoptedPartition::Target& target : partition.targets) {
-            if (target.holds == AdoptedPartition::Target::Holds::OldRecords) {
-                words[target.logDir] += ' ' + shellPath(shown(*target.files->directory, target.files->dir));
-            }
+    std::string groupOptions;
+    if (groups.size() > kMostNamed) {
+        groupOptions = " --all-groups";
+    } else {
+        for (const std::string& group : groups) {
+            groupOptions += " --group " + shellWord(group);
         }
     }
-    Move move{{}, command("check", adoption.old)};
-    for (const auto& [i, dirs] : words) {
-        appendCommand(move.command, fmt::format("mkdir {0} && mv{1} {0}", asideOf(i), dirs));
-        // The broker forgets the log start offset of a partition that it does not find.
-        const Directory& logDir = *case_.logDirs()[i].directory;
-        if (const auto found = logDir.find(kLogStartFile); found && found.value()) {
-            appendCommand(move.command, fmt::format("cp {} {}", shellPath(shown(logDir, kLogStartFile)), asideOf(i)));
-        }
-        move.check += " --adopt " + asideOf(i);
-    }
-    return move;
+    return fmt::format("kafka-consumer-groups.sh {}{} --all-topics --reset-offsets --to-current --execute",
+                       kBootstrapPlaceholder, groupOptions);
 }
 
 } // namespace core

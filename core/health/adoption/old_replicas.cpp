@@ -6,42 +6,84 @@ namespace core {
 
 namespace {
 
-/// The records of the other internal topics refer to topic IDs, and mean nothing in another cluster.
-bool isAdoptable(const std::string& topic)
+/// The records of these internal topics refer to topic IDs, and so mean nothing in another cluster.
+bool isBoundToItsCluster(const std::string& topic)
 {
-    return topic != kMetadataTopic && topic != kShareStateTopic && topic != kRemoteLogMetadataTopic;
+    return topic == kMetadataTopic || topic == kShareStateTopic || topic == kRemoteLogMetadataTopic;
+}
+
+/// Stands for a partition dir that cannot be listed. Its one segment cannot be opened, so a scan finds the replica
+/// corrupt instead of taking it for an empty log.
+PartitionDir unlistableReplica(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
+                               const PartitionDirName& name, const std::shared_ptr<const RootState>& root)
+{
+    PartitionDir replica;
+    replica.directory = logDir;
+    replica.dir = dir;
+    replica.name = name;
+    replica.segments = {Segment{}};
+    replica.root = root;
+    return replica;
 }
 
 } // namespace
 
 void addReplicasIn(const std::shared_ptr<const Directory>& logDir, PartitionDirState state, ReplicasByKey& replicas,
-                   const std::string& only)
+                   const std::string& onlyDir)
 {
     const Result<LogDirListing> listing = listLogDir(*logDir);
     const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
     if (!listing || !root) {
         return;
     }
+
     for (const std::string& dir : listing.value().partitionDirs) {
-        const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-        if (!name || name->state != state || !isAdoptable(name->topic) || !(only.empty() || only == dir)) {
+        if (!onlyDir.empty() && dir != onlyDir) {
             continue;
         }
-        // One that cannot be listed gets an unreadable segment, so that it is not mistaken for empty.
-        Result<PartitionDir> partition = glancePartition(logDir, dir, root.value());
+        const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
+        if (!name || name->state != state || isBoundToItsCluster(name->topic)) {
+            continue;
+        }
+
+        Result<PartitionDir> replica = glancePartition(logDir, dir, root.value());
         replicas[{name->topic, name->partition}].push_back(
-            partition ? std::move(partition).value()
-                      : PartitionDir{logDir, dir, name, {}, {}, {Segment{}}, {}, {}, root.value(), {}, {}, {}, {}});
+            replica ? std::move(replica).value() : unlistableReplica(logDir, dir, *name, root.value()));
     }
 }
 
-ReplicasByKey replicasIn(const Case& subject, const std::vector<std::size_t>& logDirs, PartitionDirState state)
+ReplicasByKey replicasIn(const Case& kafkaCase, const std::vector<std::size_t>& logDirs, PartitionDirState state)
 {
     ReplicasByKey replicas;
-    for (const std::shared_ptr<const Directory>& logDir : subject.directoriesOf(logDirs)) {
+    for (const std::shared_ptr<const Directory>& logDir : kafkaCase.directoriesOf(logDirs)) {
         addReplicasIn(logDir, state, replicas);
     }
     return replicas;
+}
+
+ReplicasByKey liveAndStrayReplicasIn(const Case& kafkaCase, const std::vector<std::size_t>& logDirs)
+{
+    ReplicasByKey replicas = replicasIn(kafkaCase, logDirs);
+    for (const std::shared_ptr<const Directory>& logDir : kafkaCase.directoriesOf(logDirs)) {
+        addReplicasIn(logDir, PartitionDirState::Stray, replicas);
+    }
+    return replicas;
+}
+
+bool logDirContains(const Directory& logDir, const std::string& name)
+{
+    const auto entry = logDir.find(name);
+    return entry && entry.value();
+}
+
+bool anyReplica(const ReplicasByKey& replicas, const ReplicaTest& test)
+{
+    for (const auto& [key, dirs] : replicas) {
+        if (std::ranges::any_of(dirs, test)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool hasLogBytes(const PartitionDir& partition)
@@ -54,29 +96,51 @@ std::string topicIdIn(const PartitionDir& partition)
     return partition.metadata && !partition.metadata->fault ? partition.metadata->topicId : std::string();
 }
 
-bool anyReplica(const ReplicasByKey& replicas, const std::function<bool(const PartitionDir&)>& test)
+bool hasInternalTopicName(const std::string& topic)
 {
-    return std::ranges::any_of(replicas, [&](const auto& each) { return std::ranges::any_of(each.second, test); });
+    return topic.starts_with("__");
 }
 
-bool knowsRecordsOf(const ClusterState* cluster, const ReplicasByKey& replicas)
+bool isCompleteMetadata(const ClusterState* metadata)
 {
-    return cluster != nullptr && anyReplica(replicas, [cluster](const PartitionDir& each) {
-               return hasLogBytes(each) && cluster->topicOfId(topicIdIn(each)) != nullptr;
-           });
+    if (metadata == nullptr) {
+        return false;
+    }
+    const bool hasFirstRecord = metadata->quorum.created.has_value();
+    const bool writtenByTwoQuorums = metadata->quorum.duplicateTopic.has_value(); // one creates no topic twice
+    return hasFirstRecord && metadata->isWhole() && !writtenByTwoQuorums;
 }
 
-bool isCompleteMetadata(const ClusterState* cluster)
+bool knowsRecordsOf(const ClusterState* metadata, const ReplicasByKey& replicas)
 {
-    return cluster != nullptr && cluster->quorum.created && cluster->isWhole() && !cluster->quorum.duplicateTopic;
+    if (metadata == nullptr) {
+        return false;
+    }
+    return anyReplica(replicas, [metadata](const PartitionDir& replica) {
+        return hasLogBytes(replica) && metadata->topicOfId(topicIdIn(replica)) != nullptr;
+    });
 }
 
-/// Not a proof: producers choose the timestamps.
-bool beginsBeforeCluster(const PartitionDir& partition, const ClusterState& cluster)
+bool hasOrHadTopicOf(const ClusterState& metadata, const PartitionDir& partition)
 {
-    const std::optional<TimestampMs> first =
-        partition.segments.empty() ? std::nullopt : glanceSegment(partition, partition.segments.front()).firstTimestamp;
-    return first && first->value >= 0 && *first < *cluster.quorum.created;
+    const std::string topicId = topicIdIn(partition);
+    return metadata.topicOfId(topicId) != nullptr || metadata.quorum.deletedTopicIds.contains(topicId);
+}
+
+bool beginsBeforeCluster(const PartitionDir& partition, const ClusterState& metadata)
+{
+    if (partition.segments.empty()) {
+        return false;
+    }
+    const std::optional<TimestampMs> first = glanceSegment(partition, partition.segments.front()).firstTimestamp;
+    const bool hasTimestamp = first && first->value >= 0; // Kafka writes -1 for none
+    return hasTimestamp && *first < *metadata.quorum.created;
+}
+
+const ClusterPartition* partitionNamed(const ClusterState& metadata, const PartitionKey& key)
+{
+    const ClusterTopic* const topic = metadata.topicNamed(key.topic);
+    return topic != nullptr ? metadata.partitionOf(topic->id, key.partition) : nullptr;
 }
 
 } // namespace core

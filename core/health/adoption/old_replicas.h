@@ -1,27 +1,47 @@
 #pragma once
-// The partition dirs of brokers, held against cluster metadata that may be younger than they are.
+// Lists the partition dirs of log dirs by topic and partition, and asks how they relate to cluster metadata that may be
+// younger than they are. Nothing here scans a log: only names, small files and first batch headers are read.
 
 #include "core/case/case.h"
 #include "core/insight/local_replicas.h"
 
 namespace core {
 
+/// The directories of each partition, from one log dir or from several.
 using ReplicasByKey = std::map<PartitionKey, std::vector<PartitionDir>>;
 
-/// Those of topics that another cluster can adopt. `only` is the name of one partition dir.
+/// Adds the partition dirs of `logDir` that are in `state`, such as live or -stray. Internal topics that no other
+/// cluster can adopt are left out. If `onlyDir` is not empty, only the partition dir of that name is added.
 void addReplicasIn(const std::shared_ptr<const Directory>& logDir, PartitionDirState state, ReplicasByKey& replicas,
-                   const std::string& only = {});
-ReplicasByKey replicasIn(const Case& subject, const std::vector<std::size_t>& logDirs,
+                   const std::string& onlyDir = {});
+/// Lists the same for several log dirs, which are given as indexes into Case::logDirs().
+ReplicasByKey replicasIn(const Case& kafkaCase, const std::vector<std::size_t>& logDirs,
                          PartitionDirState state = PartitionDirState::Live);
+/// Also lists the -stray directories, since a broker that has started without its metadata has renamed its partitions.
+ReplicasByKey liveAndStrayReplicasIn(const Case& kafkaCase, const std::vector<std::size_t>& logDirs);
+/// Whether the root of the log dir has a file or directory of this name. False if that cannot be read.
+bool logDirContains(const Directory& logDir, const std::string& name);
 
+using ReplicaTest = std::function<bool(const PartitionDir&)>;
+bool anyReplica(const ReplicasByKey& replicas, const ReplicaTest& test);
+/// Whether any of the partition's .log files is not empty.
 bool hasLogBytes(const PartitionDir& partition);
-/// Empty if it has none.
+/// Returns the topic ID in partition.metadata, or an empty string if that file is missing or corrupt.
 std::string topicIdIn(const PartitionDir& partition);
-bool anyReplica(const ReplicasByKey& replicas, const std::function<bool(const PartitionDir&)>& test);
-bool knowsRecordsOf(const ClusterState* cluster, const ReplicasByKey& replicas);
-/// It is readable from its first record on.
-bool isCompleteMetadata(const ClusterState* cluster);
-/// The metadata must be complete.
-bool beginsBeforeCluster(const PartitionDir& partition, const ClusterState& cluster);
+/// Whether the topic is an internal one, such as __consumer_offsets.
+bool hasInternalTopicName(const std::string& topic);
+
+/// Whether the metadata log is readable from its first record on, and was written by one quorum. Only then is it known
+/// when the cluster was created, and only then does the absence of a topic prove that the cluster never had it.
+bool isCompleteMetadata(const ClusterState* metadata);
+/// Whether the metadata has the topic ID of a replica that has records. False without metadata.
+bool knowsRecordsOf(const ClusterState* metadata, const ReplicasByKey& replicas);
+/// Whether the metadata has the partition's topic ID, or the deletion of that topic.
+bool hasOrHadTopicOf(const ClusterState& metadata, const PartitionDir& partition);
+/// Whether the partition's first batch is older than the cluster. That is a sign and no proof, because producers choose
+/// the timestamps. The metadata must be complete.
+bool beginsBeforeCluster(const PartitionDir& partition, const ClusterState& metadata);
+/// Finds a partition by its topic's name, whatever the topic ID. Returns null if the metadata has no such partition.
+const ClusterPartition* partitionNamed(const ClusterState& metadata, const PartitionKey& key);
 
 } // namespace core

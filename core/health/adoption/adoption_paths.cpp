@@ -1,0 +1,145 @@
+#include "core/health/adoption/adoption_paths.h"
+
+#include <fmt/format.h>
+
+#include "core/base/shell_word.h"
+#include "core/case/option_words.h"
+#include "core/change/plan.h"
+#include "core/health/adoption/old_replicas.h"
+
+namespace core {
+
+namespace {
+
+bool isMountPoint(const std::string& path)
+{
+    return stampOf(path).device != stampOf(path + "/..").device;
+}
+
+} // namespace
+
+std::string pathInCommand(const Directory& logDir, const std::string& workingDir, const std::string& entry)
+{
+    const std::optional<std::string> path = logDir.diskPath();
+    if (!path) {
+        return joinPath("LOG_DIR", entry); // only the user knows where the files of an archive belong
+    }
+    const bool isBelowWorkingDir = !workingDir.empty() && path->starts_with(workingDir + '/');
+    return joinPath(isBelowWorkingDir ? path->substr(workingDir.size() + 1) : *path, entry);
+}
+
+std::string asidePathOf(const Case& kafkaCase, std::size_t logDir, const std::string& workingDir)
+{
+    const Directory& directory = *kafkaCase.logDirs()[logDir].directory;
+    const std::optional<std::string> path = directory.diskPath();
+
+    // Beside a mount point is another disk, or the layer of a container that its restart discards. So the user must
+    // choose the directory.
+    if (path && isMountPoint(*path)) {
+        return fmt::format("PERSISTENT_DIR/old-{}", logDir + 1);
+    }
+
+    // An earlier attempt may have taken the name, and mv would then put the files inside that directory.
+    std::string suffix = "-old";
+    while (path && stampOf(*path + suffix).exists) {
+        suffix += "-old";
+    }
+    return shellPath(pathInCommand(directory, workingDir) + suffix);
+}
+
+std::string chainCommands(const std::vector<std::string>& commands)
+{
+    return fmt::format("{}", fmt::join(commands, " && "));
+}
+
+AdoptionPaths::AdoptionPaths(const Case& kafkaCase, std::vector<std::size_t> newLogDirs, std::string workingDir)
+    : case_(kafkaCase)
+    , newLogDirs_(std::move(newLogDirs))
+    , workingDir_(std::move(workingDir))
+{
+}
+
+std::string AdoptionPaths::checkCommand(const std::vector<CaseInput>& oldInputs) const
+{
+    // Without the user's settings, the next check could overlook that retention would delete the old records.
+    return "seglens check" + arguments(oldInputs) + settingWords(case_.given().settings);
+}
+
+std::string AdoptionPaths::placeCommand(const std::vector<CaseInput>& oldInputs) const
+{
+    return "seglens place" + arguments(oldInputs);
+}
+
+std::string AdoptionPaths::checkOldFilesCommand(const std::vector<CaseInput>& oldInputs) const
+{
+    std::string command = "seglens check";
+    for (const CaseInput& input : oldInputs) {
+        command += ' ' + quotedPathOf(input);
+    }
+    return command;
+}
+
+AdoptionPaths::Move AdoptionPaths::moveLogDirs() const
+{
+    std::vector<std::string> commands;
+    std::string nextCheck = checkCommand();
+    for (const std::size_t logDir : newLogDirs_) {
+        const std::string aside = asidePathOf(case_, logDir, workingDir_);
+        commands.push_back(fmt::format("mv {} {}", quotedPathOf(*case_.logDirs()[logDir].directory), aside));
+        nextCheck += " --adopt " + aside;
+    }
+    return {.command = chainCommands(commands), .nextCheck = std::move(nextCheck)};
+}
+
+AdoptionPaths::Move AdoptionPaths::moveOldPartitions(const Adoption& adoption) const
+{
+    std::map<std::size_t, std::vector<std::string>> pathsByLogDir;
+    for (const AdoptedPartition& partition : adoption.partitions) {
+        for (const AdoptedPartition::Target& target : partition.targets) {
+            if (target.holds == AdoptedPartition::Target::Holds::OldRecords) {
+                pathsByLogDir[target.logDir].push_back(quotedPathOf(*target.files->directory, target.files->dir));
+            }
+        }
+    }
+
+    std::vector<std::string> commands;
+    std::string nextCheck = checkCommand(adoption.oldInputs);
+    for (const auto& [logDir, paths] : pathsByLogDir) {
+        const std::string aside = asidePathOf(case_, logDir, workingDir_);
+        commands.push_back("mkdir " + aside);
+        commands.push_back(fmt::format("mv {} {}", fmt::join(paths, " "), aside));
+
+        // The broker forgets the log start offset of a partition that it does not find, so the checkpoint goes along.
+        const Directory& directory = *case_.logDirs()[logDir].directory;
+        if (logDirContains(directory, kLogStartFile)) {
+            commands.push_back(fmt::format("cp {} {}", quotedPathOf(directory, kLogStartFile), aside));
+        }
+        nextCheck += " --adopt " + aside;
+    }
+    return {.command = chainCommands(commands), .nextCheck = std::move(nextCheck)};
+}
+
+std::string AdoptionPaths::arguments(const std::vector<CaseInput>& oldInputs) const
+{
+    std::string words;
+    for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(newLogDirs_)) {
+        words += ' ' + quotedPathOf(*logDir);
+    }
+    for (const CaseInput& input : oldInputs) {
+        words += " --adopt " + quotedPathOf(input);
+    }
+    return words;
+}
+
+std::string AdoptionPaths::quotedPathOf(const CaseInput& input) const
+{
+    const bool wasNamedByUser = !input.paths.empty();
+    return wasNamedByUser ? shellPath(input.paths.front()) : quotedPathOf(*input.opened.directory);
+}
+
+std::string AdoptionPaths::quotedPathOf(const Directory& logDir, const std::string& entry) const
+{
+    return shellPath(pathInCommand(logDir, workingDir_, entry));
+}
+
+} // namespace core

@@ -1,0 +1,52 @@
+#pragma once
+// The shell commands of an adoption that name directories: the calls of Seglens, and the moves that take old files out
+// of the way. The commands for Kafka's tools are in adoption_commands.h.
+
+#include "core/health/adoption/adoption.h"
+
+namespace core {
+
+/// Returns the path of a log dir, or of `entry` in it, as a command names it but not yet quoted. A path below
+/// `workingDir` is relative to it. A log dir in an archive is called LOG_DIR.
+std::string pathInCommand(const Directory& logDir, const std::string& workingDir, const std::string& entry = {});
+
+/// Returns a quoted path that does not exist yet, to which the log dir or some of its entries can be moved.
+/// `logDir` is an index into Case::logDirs().
+std::string asidePathOf(const Case& kafkaCase, std::size_t logDir, const std::string& workingDir);
+
+/// Joins shell commands so that each runs only if the one before has succeeded.
+std::string chainCommands(const std::vector<std::string>& commands);
+
+/// Writes the commands for the log dirs of one new cluster.
+class AdoptionPaths {
+public:
+    AdoptionPaths(const Case& kafkaCase, std::vector<std::size_t> newLogDirs, std::string workingDir);
+
+    /// Returns "seglens check NEW... --adopt OLD...", with the settings that the user gave to the present check.
+    std::string checkCommand(const std::vector<CaseInput>& oldInputs = {}) const;
+    /// Returns "seglens place NEW... --adopt OLD...".
+    std::string placeCommand(const std::vector<CaseInput>& oldInputs) const;
+    /// Returns "seglens check OLD...", which checks the old files by themselves.
+    std::string checkOldFilesCommand(const std::vector<CaseInput>& oldInputs) const;
+
+    struct Move {
+        std::string command;
+        std::string nextCheck; // checks the new log dirs, with --adopt for what was moved
+    };
+    /// Moves each log dir aside as a whole, so that a new cluster can be formatted at the same paths.
+    Move moveLogDirs() const;
+    /// Moves the old partitions that lie in the new log dirs aside, so that the cluster can run without them.
+    Move moveOldPartitions(const Adoption& adoption) const;
+
+private:
+    /// Returns " NEW... --adopt OLD...".
+    std::string arguments(const std::vector<CaseInput>& oldInputs) const;
+    std::string quotedPathOf(const CaseInput& input) const;
+    std::string quotedPathOf(const Directory& logDir, const std::string& entry = {}) const;
+
+    const Case& case_;
+    std::vector<std::size_t> newLogDirs_;
+    std::string workingDir_;
+};
+
+} // namespace core

@@ -1,0 +1,111 @@
+// Records that are older than their cluster are no proof of copying, because producers choose the timestamps. So a
+// partition counts as copied in only if its old records also contradict the cluster, in one of these ways:
+//   - The broker's checkpoints say that the partition was empty when the broker last saw it.
+//   - The batches have a leader epoch or a producer ID that the controller has not given out yet.
+// looksCopiedIn() looks for that cheaply, to decide whether to scan the logs. isProvenCopiedIn() judges the scan.
+
+#include "core/health/adoption/copied_in.h"
+
+#include <algorithm>
+
+#include "core/format/producer_snapshot.h"
+#include "core/health/adoption/old_replicas.h"
+
+namespace core {
+
+namespace {
+
+/// A running broker writes its checkpoints only now and then, so there they can be 0 although it has taken records.
+bool wasEmptyAtLastCheckpoint(const PartitionDir& partition)
+{
+    const bool brokerIsRunning = partition.frozen != nullptr;
+    return partition.highWatermark == Offset{0} && partition.recoveryPoint == Offset{0} && !brokerIsRunning;
+}
+
+/// The directory was copied with its partition.metadata, over a new partition that had no committed records.
+bool replacesEmptyPartition(const PartitionDir& partition, const ClusterState& metadata)
+{
+    const std::string topicId = topicIdIn(partition);
+    const bool hasForeignTopicId = !topicId.empty() && metadata.topicOfId(topicId) == nullptr;
+    return hasForeignTopicId && partition.highWatermark == Offset{0};
+}
+
+bool contradictsCheckpoints(const PartitionDir& partition, const ClusterState& metadata)
+{
+    return wasEmptyAtLastCheckpoint(partition) || replacesEmptyPartition(partition, metadata);
+}
+
+/// A running broker wrote to the partition after the metadata was read, so newer epochs and producers are normal.
+bool isNewerThanMetadata(const PartitionDir& partition, const ClusterState& metadata)
+{
+    if (!metadata.liveAsOf) {
+        return false;
+    }
+    return std::ranges::any_of(partition.files,
+                               [&](const NamedFile& file) { return file.entry.mtimeMs >= metadata.liveAsOf->value; });
+}
+
+bool newestSnapshotHasUnassignedId(const PartitionDir& partition, std::int64_t nextProducerId)
+{
+    // The files are sorted by name, and so the snapshots by offset.
+    const auto newest = std::find_if(partition.files.rbegin(), partition.files.rend(), [](const NamedFile& file) {
+        return file.name.kind == FileKind::ProducerSnapshot && file.name.state == FileState::Live;
+    });
+    if (newest == partition.files.rend()) {
+        return false;
+    }
+
+    const Result<FileContent> file = openFile(partition, newest->entry.name);
+    if (!file) {
+        return false;
+    }
+    const Result<ProducerSnapshot> snapshot = readProducerSnapshot(file.value().bytes());
+    const auto isUnassigned = [nextProducerId](const ProducerEntry& each) { return each.producerId >= nextProducerId; };
+    return snapshot && std::ranges::any_of(snapshot.value().entries, isUnassigned);
+}
+
+/// Looks for a leader epoch or producer ID from the cluster's future, wherever that is possible without a scan.
+/// The partition must have a segment.
+bool seemsAheadOfCluster(const PartitionDir& partition, const ClusterPartition& state, std::int64_t nextProducerId)
+{
+    const bool hasEpochs = partition.leaderEpochs && !partition.leaderEpochs->entries.empty();
+    if (hasEpochs && partition.leaderEpochs->entries.back().epoch > state.leaderEpoch) {
+        return true;
+    }
+
+    for (const Segment* const segment : {&partition.segments.front(), &partition.segments.back()}) {
+        const std::optional<BatchHeader> batch = glanceSegment(partition, *segment).firstBatch;
+        if (batch && (batch->partitionLeaderEpoch > state.leaderEpoch || batch->producerId >= nextProducerId)) {
+            return true;
+        }
+    }
+
+    return newestSnapshotHasUnassignedId(partition, nextProducerId);
+}
+
+} // namespace
+
+bool looksCopiedIn(const PartitionDir& partition, const ClusterState& metadata)
+{
+    const std::optional<PartitionKey> key = liveKeyOf(partition.name);
+    const ClusterPartition* const state = key ? partitionNamed(metadata, *key) : nullptr;
+    if (state == nullptr) {
+        return false; // the signs below compare the files with the cluster's partition of the same name
+    }
+    if (isNewerThanMetadata(partition, metadata) || !beginsBeforeCluster(partition, metadata)) {
+        return false;
+    }
+    return contradictsCheckpoints(partition, metadata) ||
+           seemsAheadOfCluster(partition, *state, metadata.nextProducerId);
+}
+
+bool isProvenCopiedIn(const ScannedReplica& replica, const ClusterPartition& state, const ClusterState& metadata)
+{
+    if (replica.highestEpoch > state.leaderEpoch || replica.highestProducerId >= metadata.nextProducerId) {
+        return true;
+    }
+    const bool allRecordsAreOlder = replica.newestTimestamp < *metadata.quorum.created;
+    return allRecordsAreOlder && contradictsCheckpoints(replica.files, metadata);
+}
+
+} // namespace core

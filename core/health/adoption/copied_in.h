@@ -1,0 +1,18 @@
+#pragma once
+// Recognises a partition that somebody has copied from an old cluster into a log dir of a new one.
+// Both functions need the new cluster's metadata to be complete (isCompleteMetadata()).
+
+#include "core/health/adoption/best_old_replica.h"
+#include "core/payload/cluster_state.h"
+
+namespace core {
+
+/// Whether there are signs that this live partition was copied in. Reads only small files and two batch headers, so it
+/// can be asked of every partition.
+bool looksCopiedIn(const PartitionDir& partition, const ClusterState& metadata);
+
+/// Whether a scan has proved that the cluster cannot have written this replica. `state` is the partition of the same
+/// name in `metadata`, and the scan must have counted only the batches from before the cluster was created.
+bool isProvenCopiedIn(const ScannedReplica& replica, const ClusterPartition& state, const ClusterState& metadata);
+
+} // namespace core
