@@ -1,79 +1,72 @@
-// No single fact identifies a copy: a partition's number is only in its name, old clusters have no topic ids, and marks
-// are lost by copying. So every fact that is present must agree, from the cheapest to the batches themselves.
+// No single fact identifies a copy: a partition's number is only in its name, old clusters have no topic IDs, and the
+// extended attributes that Seglens sets are lost by copying. So every fact that is present must agree, from the
+// cheapest to the batches themselves:
+//   1. The original must not have been written from the copy, which would mean swapped arguments.
+//   2. Log dirs must agree in the IDs of meta.properties and share a partition. Partition dirs must agree in the name.
+//   3. Each partition must have real records, the right topic ID, and batches that are related to the original's.
+// A copy may lack records, since that is what a repair of a corrupt log leaves. place_loss.h adds those up.
 
 #include "core/repair/place_check.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <tuple>
 
 #include "core/base/kafka_names.h"
 #include "core/compare/compare.h"
 #include "core/io/extended_attributes.h"
 #include "core/payload/cluster_state.h"
 #include "core/segment/scrubbed.h"
-#include "core/segment/walk.h"
 
 namespace core {
 
 namespace {
 
+/// Whether a broker uses a directory of this name as a replica, unlike one that ends with -delete or -stray.
 bool isInService(const std::string& dir)
 {
     const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
     return name && (name->state == PartitionDirState::Live || name->state == PartitionDirState::Future);
 }
 
-bool isLossForOriginal(RangeState state)
+/// Returns null if meta.properties lacks this ID. In ZooKeeper mode, the node's ID has another key.
+const std::string* idInMetaProperties(const MetaProperties& meta, const std::string& key)
 {
-    using enum RangeState;
-    constexpr RangeState kLosses[] = {OnlyInA, FewerInB, FewerInBoth, Records, DamagedInB};
-    return std::ranges::count(kLosses, state) > 0;
+    const std::string* const value = meta.find(key);
+    return value == nullptr && key == "node.id" ? meta.find("broker.id") : value;
 }
 
-/// Replicas that diverge differ in the leader epoch, and unrelated logs in sizes and times.
+/// Whether a partition of the original's topic in the original's log dir has this topic ID.
+bool isTopicIdOfSibling(const std::string& topicId, const PartitionDir& original)
+{
+    const auto entries = original.directory->names("");
+    if (!entries || !original.name) {
+        return false;
+    }
+    return std::ranges::any_of(entries.value(), [&](const DirEntry& entry) {
+        const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
+        if (!name || name->topic != original.name->topic || !isInService(entry.name)) {
+            return false;
+        }
+        const Result<FileContent> file = original.directory->open(joinPath(entry.name, kPartitionMetadataFile));
+        return file && readPartitionMetadata(file.value().bytes()).topicId == topicId;
+    });
+}
+
+/// Whether the two batches at this difference have the same header but other keys or values, which is what scrubbing
+/// leaves. Replicas that diverge differ in the leader epoch, and unrelated logs in sizes and times.
 bool differsOnlyInContent(const CompareDifference& difference)
 {
-    const auto& [a, b] = difference.at;
-    const auto shape = [](const auto& side) {
-        const BatchHeader* const batch = side && side->batch ? &*side->batch : nullptr;
-        return batch != nullptr ? std::optional(std::tuple(batch->lastOffset, batch->size, batch->maxTimestamp,
-                                                           batch->partitionLeaderEpoch))
-                                : std::nullopt;
-    };
-    return difference.state == RangeState::Records && shape(a) && shape(a) == shape(b);
-}
-
-/// The offsets between the intact batches that have corrupt bytes between them.
-std::vector<LostRange> corruptOffsetsOf(const PartitionDir& partition, const RunContext& context)
-{
-    constexpr std::size_t kMostRanges = 10'000;
-    std::vector<LostRange> ranges;
-    for (const Segment& segment : partition.segments) {
-        const Result<FileContent> log = openFile(partition, segment.log.name);
-        Offset next = segment.base;
-        std::uint64_t pos = 0; // behind the last intact batch
-        const auto reach = [&](std::uint64_t at, Offset offset) {
-            if (at > pos && offset > next && ranges.size() < kMostRanges) {
-                ranges.push_back({.from = next, .to = offset, .dir = partition.dir});
-            }
-        };
-        const auto takeBlock = [&](const WalkBlock& block) {
-            for (const WalkedBatch& batch : block.batches) {
-                if (batch.crcValid()) {
-                    reach(static_cast<std::uint64_t>(batch.header.pos.value), batch.header.baseOffset);
-                    next = batch.header.nextOffset();
-                    pos = batch.header.end();
-                }
-            }
-            return true;
-        };
-        if (log && walkLog(log.value(), {}, context.withoutProgress(), takeBlock)) {
-            const std::optional<Offset> end = std::max(partition.highWatermark, partition.recoveryPoint);
-            reach(log.value().size(), segment.nextBase.value_or(end.value_or(next)));
-        }
+    const std::optional<LogSpot>& inOriginal = difference.at[numberOf(kSideOfOriginal)];
+    const std::optional<LogSpot>& inCopy = difference.at[numberOf(kSideOfCopy)];
+    const auto hasBatch = [](const std::optional<LogSpot>& spot) { return spot && spot->batch; };
+    if (difference.state != RangeState::Records || !hasBatch(inOriginal) || !hasBatch(inCopy)) {
+        return false;
     }
-    return ranges;
+
+    const BatchHeader& original = *inOriginal->batch;
+    const BatchHeader& copy = *inCopy->batch;
+    const bool sameExtent = original.lastOffset == copy.lastOffset && original.size == copy.size;
+    return sameExtent && original.maxTimestamp == copy.maxTimestamp &&
+           original.partitionLeaderEpoch == copy.partitionLeaderEpoch;
 }
 
 class CopyCheck {
@@ -88,22 +81,235 @@ public:
 
     Result<PlaceLoss> run()
     {
-        const auto copyRoot = readRoot(*copy_.opened.directory);
-        const auto originalRoot = copyRoot ? readRoot(*original_.opened.directory) : copyRoot;
-        if (!originalRoot) {
-            return originalRoot.error();
+        if (const Status read = readRootFiles(); !read) {
+            return read.error();
         }
-        copyRoot_ = copyRoot.value();
-        originalRoot_ = originalRoot.value();
         if (original_.source() == copy_.path) {
             return refusal(
                 CORE_TEXT("core", "you swapped COPY and ORIGINAL: %2 is the copy of %1. Name the copy first"));
         }
-        const Status fits = original_.opened.what == Opened::What::LogDir ? checkLogDir() : checkPartitionDir();
-        return fits ? Result<PlaceLoss>(std::move(loss_)) : fits.error();
+
+        const Status isCopy = original_.opened.what == Opened::What::LogDir ? checkLogDir() : checkPartitionDir();
+        if (!isCopy) {
+            return isCopy.error();
+        }
+        return std::move(loss_);
     }
 
 private:
+    Status readRootFiles()
+    {
+        const auto ofCopy = readRoot(*copy_.opened.directory);
+        if (!ofCopy) {
+            return ofCopy.error();
+        }
+        const auto ofOriginal = readRoot(*original_.opened.directory);
+        if (!ofOriginal) {
+            return ofOriginal.error();
+        }
+        copyRoot_ = ofCopy.value();
+        originalRoot_ = ofOriginal.value();
+        return Done{};
+    }
+
+    Status checkLogDir()
+    {
+        if (Status same = checkMetaProperties(); !same) {
+            return same;
+        }
+
+        const Result<LogDirListing> listing = listLogDir(*original_.opened.directory);
+        if (!listing) {
+            return listing.error();
+        }
+        std::vector<std::string> dirs = listing.value().partitionDirs;
+        std::erase_if(dirs, [](const std::string& dir) { return !isInService(dir); });
+
+        // Before Kafka 3.7 there is no directory.id, so only their partitions tell the log dirs of one broker apart.
+        const auto isInCopy = [&](const std::string& dir) { return realPath(joinPath(copy_.path, dir)).has_value(); };
+        if (!writtenFromOriginal_ && !dirs.empty() && std::ranges::none_of(dirs, isInCopy)) {
+            return notACopy(sentence(CORE_TEXT("core", "it has no %1"), {arg::path(dirs.front())}));
+        }
+
+        for (const std::string& dir : dirs) {
+            if (Status isCopy = checkPartition(dir, dir); !isCopy) {
+                return isCopy;
+            }
+        }
+
+        // The log dir as a whole can be marked as scrubbed, even if none of its partitions has shown filler. It may
+        // replace only another scrubbed one, where no real records are at stake.
+        const bool copyIsScrubbed = markOf(copy_.path, kScrubbedMark) || isScrubbedLogDir(*copy_.opened.directory);
+        if (copyIsScrubbed && !isScrubbedLogDir(*original_.opened.directory)) {
+            return scrubbed();
+        }
+        return Done{};
+    }
+
+    Status checkMetaProperties() const
+    {
+        const std::optional<MetaProperties>& ofOriginal = originalRoot_->meta;
+        const std::optional<MetaProperties>& ofCopy = copyRoot_->meta;
+        if (!ofOriginal) {
+            return Done{};
+        }
+        if (!ofCopy) {
+            return notACopy(sentence(CORE_TEXT("core", "it has no %1"), {arg::name(kMetaPropertiesFile)}));
+        }
+        if (ofOriginal->fault) {
+            return Done{}; // the IDs in a corrupt file prove nothing
+        }
+
+        for (const char* const key : {"cluster.id", "node.id", "directory.id"}) {
+            const std::string* const originalId = idInMetaProperties(*ofOriginal, key);
+            const std::string* const copyId = idInMetaProperties(*ofCopy, key);
+            if (originalId != nullptr && copyId != nullptr && *copyId != *originalId) {
+                return otherId(key, *copyId, *originalId);
+            }
+        }
+        return Done{};
+    }
+
+    Status checkPartitionDir()
+    {
+        // `place` moves the copy, which would take a replica away from its broker. A log dir that --output wrote
+        // belongs to no broker, and a scrubbed copy is refused for that reason instead, in checkPartition().
+        const bool liesInLogDir = copyRoot_->known && isInService(copy_.opened.partitionDir);
+        if (liesInLogDir && !writtenFromOriginal_ && !markOf(copy_.path, kScrubbedMark)) {
+            return refusal(CORE_TEXT("core", "%1 is inside a log dir, and place would remove it from there. To replace "
+                                             "%2 with it, copy it out of its log dir first"));
+        }
+
+        // The user chooses the name of an --output directory, so the name of its source counts if that is known.
+        const std::string source = copy_.source();
+        const std::string copyName = lastName(source.empty() ? copy_.path : source);
+        if (namesOtherPartition(copyName)) {
+            return otherId("partition", copyName, original_.opened.partitionDir);
+        }
+
+        return checkPartition(copy_.opened.partitionDir, original_.opened.partitionDir);
+    }
+
+    /// A name such as "fix-2" is a valid partition name too. So a name only speaks against the copy if it is of the
+    /// original's topic, or of a partition in the original's log dir.
+    bool namesOtherPartition(const std::string& copyName) const
+    {
+        const std::optional<PartitionDirName> original = parsePartitionDirName(original_.opened.partitionDir);
+        const std::optional<PartitionDirName> copy = parsePartitionDirName(copyName);
+        if (!original || !copy) {
+            return false;
+        }
+        if (copy->topic == original->topic) {
+            return copy->partition != original->partition;
+        }
+
+        // If the copy lies beside the original, the directory of that name can be the copy itself.
+        const auto sibling = original_.opened.directory->find(copyName);
+        const bool liesBesideOriginal = parentPath(copy_.path) == parentPath(original_.path);
+        return sibling && sibling.value() && !liesBesideOriginal;
+    }
+
+    /// Checks one partition dir of the copy against the original's, and adds what it lacks to the loss.
+    Status checkPartition(const std::string& copyDir, const std::string& originalDir)
+    {
+        const Result<PartitionDir> original = glancePartition(original_.opened.directory, originalDir, originalRoot_);
+        if (!original) {
+            return original.error();
+        }
+        const auto copyEntry = copy_.opened.directory->find(copyDir);
+        if (!copyEntry) {
+            return copyEntry.error();
+        }
+
+        // A partition that the copy of a log dir lacks is compared as an empty one, so all its records count as lost.
+        PartitionDir copy;
+        copy.root = copyRoot_;
+        if (copyEntry.value()) {
+            Result<PartitionDir> listed = glancePartition(copy_.opened.directory, copyDir, copyRoot_);
+            if (!listed) {
+                return listed.error();
+            }
+            copy = std::move(listed).value();
+            if (bringsFiller(copy, original.value())) {
+                return scrubbed();
+            }
+        }
+
+        if (Status same = checkTopicId(copy, original.value()); !same) {
+            return same;
+        }
+
+        const Result<Comparison> compared = compareBatches(copy, original.value());
+        if (!compared) {
+            return compared.error();
+        }
+        addPlaceLoss(loss_, original.value(), compared.value(), context_);
+        return checkRecords(compared.value(), originalDir);
+    }
+
+    Result<Comparison> compareBatches(const PartitionDir& copy, const PartitionDir& original) const
+    {
+        std::array<CompareInput, 2> sides;
+        sides[numberOf(kSideOfOriginal)] = {.partition = &original, .segments = original.segments};
+        sides[numberOf(kSideOfCopy)] = {.partition = &copy, .segments = copy.segments};
+
+        // What cannot be read counts as corrupt: lost if it is the copy's, and no loss if it is the original's.
+        const auto ignoreUnreadable = [](const Error&) {};
+        return compareLogs(sides, context_, ignoreUnreadable);
+    }
+
+    Status checkTopicId(const PartitionDir& copy, const PartitionDir& original) const
+    {
+        const auto topicIdOf = [](const PartitionDir& partition) {
+            return partition.metadata && !partition.metadata->fault ? partition.metadata->topicId : std::string();
+        };
+        const std::string copyId = topicIdOf(copy);
+        const std::string originalId = topicIdOf(original);
+        if (copyId.empty() || copyId == originalId) {
+            return Done{};
+        }
+
+        // The original's topic ID may be the very thing that was repaired. Then the copy has the ID that the cluster
+        // metadata gives the topic, or without metadata that of the topic's other partitions.
+        const auto metadata = readClusterState(*original.directory, {.stop = context_.stop});
+        const bool canLookUp = metadata && metadata.value() && original.name;
+        const ClusterTopic* const topic = canLookUp ? metadata.value()->topicNamed(original.name->topic) : nullptr;
+        const std::string& expectedId = topic != nullptr ? topic->id : originalId;
+        if (expectedId.empty() || expectedId == copyId) {
+            return Done{};
+        }
+        if (topic == nullptr && isTopicIdOfSibling(copyId, original)) {
+            return Done{};
+        }
+        return otherId("topic_id", copyId, expectedId);
+    }
+
+    /// Only other records at the same offsets can show that the logs are unrelated. Missing records cannot.
+    Status checkRecords(const Comparison& compared, const std::string& dir) const
+    {
+        if (batchesOfOriginal(compared, RangeState::Records) == 0 || !compared.divergence) {
+            return Done{};
+        }
+
+        const TextArgs where = {arg::path(dir), arg::offset(compared.divergence->offset.value)};
+        if (differsOnlyInContent(*compared.divergence)) {
+            return notACopy(sentence(CORE_TEXT("core", "in %1 it has the same batch at offset %2 with other keys or "
+                                                       "values, as a scrubbed copy does"),
+                                     where));
+        }
+
+        // A true copy can have other records at some offsets, because a repair that corrects a base offset moves them.
+        const std::uint64_t commonBatches = batchesOfOriginal(compared, RangeState::Equal) +
+                                            batchesOfOriginal(compared, RangeState::SameRecords) +
+                                            batchesOfOriginal(compared, RangeState::Epoch);
+        if (writtenFromOriginal_ || commonBatches > 0) {
+            return Done{};
+        }
+        return notACopy(
+            sentence(CORE_TEXT("core", "in %1 it has other records at offset %2, and no batch in common"), where));
+    }
+
+    /// In `pattern`, %1 is the copy and %2 the original.
     Error refusal(const char* pattern) const
     {
         return makeError(Errc::Refused, pattern, {arg::path(copy_.path), arg::path(original_.path)});
@@ -115,71 +321,10 @@ private:
                          {arg::path(copy_.path), arg::path(original_.path), arg::text(std::move(why))});
     }
 
-    Error otherId(const char* key, const std::string& ofCopy, const std::string& ofOriginal) const
+    Error otherId(const char* key, const std::string& ofCopy, const std::string& expected) const
     {
         return notACopy(sentence(CORE_TEXT("core", "its %1 is %2 instead of %3"),
-                                 {arg::name(key), arg::path(ofCopy), arg::path(ofOriginal)}));
-    }
-
-    Status checkLogDir()
-    {
-        const std::optional<MetaProperties>& meta = originalRoot_->meta;
-        if (meta && !copyRoot_->meta) {
-            return notACopy(sentence(CORE_TEXT("core", "it has no %1"), {arg::name(kMetaPropertiesFile)}));
-        }
-        for (const char* const key : {"cluster.id", "node.id", "directory.id"}) {
-            const std::string* const wanted = meta && !meta->fault ? identityOf(*meta, key) : nullptr;
-            const std::string* const found = wanted != nullptr ? identityOf(*copyRoot_->meta, key) : nullptr;
-            if (found != nullptr && *found != *wanted) {
-                return otherId(key, *found, *wanted);
-            }
-        }
-        const Result<LogDirListing> listing = listLogDir(*original_.opened.directory);
-        if (!listing) {
-            return listing.error();
-        }
-        std::vector<std::string> dirs = listing.value().partitionDirs;
-        std::erase_if(dirs, [](const std::string& dir) { return !isInService(dir); });
-        // Before Kafka 3.7, nothing else tells the log dirs of one broker apart.
-        const auto isInCopy = [&](const std::string& dir) { return realPath(joinPath(copy_.path, dir)).has_value(); };
-        if (!writtenFromOriginal_ && !dirs.empty() && std::ranges::none_of(dirs, isInCopy)) {
-            return notACopy(sentence(CORE_TEXT("core", "it has no %1"), {arg::path(dirs.front())}));
-        }
-        for (const std::string& dir : dirs) {
-            if (Status fits = compare(dir, dir); !fits) {
-                return fits;
-            }
-        }
-        const bool marked = markOf(copy_.path, kScrubbedMark) || isScrubbedLogDir(*copy_.opened.directory);
-        return marked && !isScrubbedLogDir(*original_.opened.directory) ? Status(scrubbed()) : Done{};
-    }
-
-    /// The node's id has another key in ZooKeeper mode.
-    static const std::string* identityOf(const MetaProperties& meta, const std::string& key)
-    {
-        const std::string* const value = meta.find(key);
-        return value == nullptr && key == "node.id" ? meta.find("broker.id") : value;
-    }
-
-    Status checkPartitionDir()
-    {
-        if (copyRoot_->known && isInService(copy_.opened.partitionDir) && !writtenFromOriginal_ &&
-            !markOf(copy_.path, kScrubbedMark)) {
-            return refusal(CORE_TEXT("core", "%1 is inside a log dir, and place would remove it from there. To replace "
-                                             "%2 with it, copy it out of its log dir first"));
-        }
-        // "fix-2" is a valid partition name too, so a name counts only if it is of this topic or this log dir.
-        const std::optional<PartitionDirName> own = parsePartitionDirName(original_.opened.partitionDir);
-        const std::string named = lastName(copy_.source().empty() ? copy_.path : copy_.source());
-        const std::optional<PartitionDirName> name = parsePartitionDirName(named);
-        if (own && name && std::tie(own->topic, own->partition) != std::tie(name->topic, name->partition)) {
-            const auto sibling = original_.opened.directory->find(named);
-            const bool inLogDir = sibling && sibling.value() && parentPath(copy_.path) != parentPath(original_.path);
-            if (own->topic == name->topic || inLogDir) {
-                return otherId("partition", named, original_.opened.partitionDir);
-            }
-        }
-        return compare(copy_.opened.partitionDir, original_.opened.partitionDir);
+                                 {arg::name(key), arg::path(ofCopy), arg::path(expected)}));
     }
 
     Error scrubbed() const
@@ -187,134 +332,10 @@ private:
         return notACopy(sentence(CORE_TEXT("core", "it was scrubbed, so its records are filler")));
     }
 
-    Status compare(const std::string& copyDir, const std::string& originalDir)
-    {
-        const Result<PartitionDir> original = glancePartition(original_.opened.directory, originalDir, originalRoot_);
-        const auto present = original ? copy_.opened.directory->find(copyDir) : original.error();
-        if (!present) {
-            return present.error();
-        }
-        PartitionDir absent;
-        absent.root = copyRoot_;
-        const Result<PartitionDir> copy =
-            present.value() ? glancePartition(copy_.opened.directory, copyDir, copyRoot_) : absent;
-        if (!copy) {
-            return copy.error();
-        }
-        if (present.value() && bringsFiller(copy.value(), original.value())) {
-            return scrubbed();
-        }
-        if (Status same = checkTopicId(copy.value(), original.value()); !same) {
-            return same;
-        }
-        // What cannot be read counts as corrupt: lost if it is the copy's, and no loss if it is the original's.
-        const Result<Comparison> compared = compareLogs({CompareInput{&original.value(), original.value().segments},
-                                                         CompareInput{&copy.value(), copy.value().segments}},
-                                                        context_, [](const Error&) {});
-        if (!compared) {
-            return compared.error();
-        }
-        addLosses(compared.value(), originalDir);
-        if (const ComparedCopy& old = compared.value().copy(CopySide::A); old.damagedBytes > 0 || old.unsound > 0) {
-            std::ranges::move(corruptOffsetsOf(original.value(), context_), std::back_inserter(loss_.givenUp));
-        }
-        return checkRecords(compared.value(), originalDir);
-    }
-
-    /// The original's id may be what is wrong with it, so the cluster's is right too, or else that of another
-    /// partition.
-    Status checkTopicId(const PartitionDir& copy, const PartitionDir& original)
-    {
-        const auto idOf = [](const PartitionDir& partition) {
-            return partition.metadata && !partition.metadata->fault ? partition.metadata->topicId : std::string();
-        };
-        const std::string found = idOf(copy);
-        std::string wanted = idOf(original);
-        if (found.empty() || found == wanted) {
-            return Done{};
-        }
-        const auto cluster = readClusterState(*original.directory, {context_.stop});
-        const ClusterTopic* const topic =
-            cluster && cluster.value() && original.name ? cluster.value()->topicNamed(original.name->topic) : nullptr;
-        wanted = topic != nullptr ? topic->id : wanted;
-        const bool fits = wanted.empty() || wanted == found || (topic == nullptr && isIdOfSibling(found, original));
-        return fits ? Status(Done{}) : otherId("topic_id", found, wanted);
-    }
-
-    static bool isIdOfSibling(const std::string& id, const PartitionDir& original)
-    {
-        const auto entries = original.directory->names("");
-        return entries && original.name && std::ranges::any_of(entries.value(), [&](const DirEntry& entry) {
-                   const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
-                   if (!name || name->topic != original.name->topic || !isInService(entry.name)) {
-                       return false;
-                   }
-                   const Result<FileContent> file =
-                       original.directory->open(joinPath(entry.name, kPartitionMetadataFile));
-                   return file && readPartitionMetadata(file.value().bytes()).topicId == id;
-               });
-    }
-
-    Status checkRecords(const Comparison& compared, const std::string& dir) const
-    {
-        const auto batches = [&](RangeState state) { return compared.batches[static_cast<std::size_t>(state)][0]; };
-        if (batches(RangeState::Records) == 0 || !compared.divergence) {
-            return Done{};
-        }
-        const TextArgs where = {arg::path(dir), arg::offset(compared.divergence->offset.value)};
-        if (differsOnlyInContent(*compared.divergence)) {
-            return notACopy(sentence(CORE_TEXT("core", "in %1 it has the same batch at offset %2 with other keys or "
-                                                       "values, as a scrubbed copy does"),
-                                     where));
-        }
-        // A repair that corrects a base offset moves records too.
-        const bool related =
-            writtenFromOriginal_ ||
-            batches(RangeState::Equal) + batches(RangeState::SameRecords) + batches(RangeState::Epoch) > 0;
-        return related
-                   ? Status(Done{})
-                   : notACopy(sentence(
-                         CORE_TEXT("core", "in %1 it has other records at offset %2, and no batch in common"), where));
-    }
-
-    void addLosses(const Comparison& compared, const std::string& dir)
-    {
-        const ComparedCopy& original = compared.copy(CopySide::A);
-        const std::size_t before = loss_.ranges.size();
-        const auto add = [&](Offset from, Offset to, std::uint64_t bytes) {
-            from = std::max(from, original.logStart.value_or(from));
-            if (loss_.ranges.size() > before && loss_.ranges.back().to >= from) {
-                loss_.ranges.back().to = std::max(loss_.ranges.back().to, to);
-                loss_.ranges.back().bytes += bytes;
-            } else if (from < to) {
-                loss_.ranges.push_back({.from = from, .to = to, .bytes = bytes, .dir = dir});
-            }
-        };
-        auto unlisted = compared.batches;
-        std::uint64_t unlistedBytes = original.logBytes;
-        for (const ComparedRange& range : compared.ranges) {
-            unlisted[static_cast<std::size_t>(range.state)][0] -= range.batches[0];
-            unlistedBytes -= std::min(unlistedBytes, range.bytes[0]);
-            if (isLossForOriginal(range.state)) {
-                add(range.from, range.to + 1, range.bytes[0]);
-            }
-        }
-        // The list of ranges has a limit. A loss beyond it can be anywhere in the rest of the log.
-        for (std::size_t state = 0; state < kRangeStates; ++state) {
-            if (unlisted[state][0] > 0 && isLossForOriginal(static_cast<RangeState>(state)) && original.logEnd) {
-                add(compared.ranges.back().to + 1, *original.logEnd, unlistedBytes);
-                break;
-            }
-        }
-        if (loss_.ranges.size() > before) {
-            loss_.partitions.push_back(dir);
-        }
-    }
-
     const PlacedDir& copy_;
     const PlacedDir& original_;
     const RunContext& context_;
-    bool writtenFromOriginal_;
+    const bool writtenFromOriginal_; // proves that it is a copy, but false proves nothing
     std::shared_ptr<const RootState> copyRoot_;
     std::shared_ptr<const RootState> originalRoot_;
     PlaceLoss loss_;
@@ -324,11 +345,14 @@ private:
 
 std::string PlacedDir::source() const
 {
-    std::optional<std::string> from = markOf(path, kCopyOfMark);
-    if (const auto ofParent = markOf(parentPath(path), kCopyOfMark); ofParent && !from) {
-        from = resolvedPath(joinPath(*ofParent, lastName(path)));
+    if (const std::optional<std::string> ownSource = markOf(path, kCopyOfMark)) {
+        return *ownSource;
     }
-    return from.value_or("");
+    // If --output wrote a whole log dir, only that has the attribute, and its partition dirs have kept their names.
+    if (const std::optional<std::string> sourceLogDir = markOf(parentPath(path), kCopyOfMark)) {
+        return resolvedPath(joinPath(*sourceLogDir, lastName(path))).value_or("");
+    }
+    return {};
 }
 
 Result<PlaceLoss> checkCopy(const PlacedDir& copy, const PlacedDir& original, const RunContext& context)

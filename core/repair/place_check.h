@@ -1,32 +1,28 @@
 #pragma once
-// Whether a directory is a copy of the one that it is to replace, and which records would go with the original.
+// The guard of `seglens place COPY ORIGINAL`, which puts a repaired copy where the original is. It refuses a directory
+// that is no copy of the one that it is to replace.
 
 #include <string>
-#include <vector>
 
 #include "core/base/run_context.h"
+#include "core/repair/place_loss.h"
 #include "core/segment/open.h"
-#include "core/start/lost_range.h"
 
 namespace core {
 
-/// A partition dir or a log dir on disk.
+/// One argument of `place`: a partition dir or a log dir on disk.
 struct PlacedDir {
     std::string path; // absolute, without links
     Opened opened;    // by the path as it was given, so a partition that is a link has the log dir of the link
 
-    /// The directory from which --output wrote it; empty if that is not known.
+    /// Returns the directory from which a repair with --output wrote this one, or an empty string if that is unknown.
+    /// Seglens notes it in an extended attribute, which most ways of copying drop.
     std::string source() const;
 };
 
-struct PlaceLoss {
-    std::vector<LostRange> ranges;
-    std::vector<LostRange> givenUp = {}; // as in RepairPlan
-    std::vector<std::string> partitions; // that have such ranges
-};
-
-/// Both are of one kind. Refused if the copy is a replica in a log dir, is the source of `original`, is scrubbed, or
-/// belongs to another partition, topic, node or cluster. Reads the logs of both.
+/// Returns the records that would go with the original. Both must be partition dirs, or both log dirs. Refused if the
+/// copy is a replica in a log dir, is the source of `original`, is scrubbed, or belongs to another partition, topic,
+/// node or cluster. Reads the logs of both.
 Result<PlaceLoss> checkCopy(const PlacedDir& copy, const PlacedDir& original, const RunContext& context);
 
 } // namespace core

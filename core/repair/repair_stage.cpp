@@ -1,3 +1,7 @@
+// Repairs also write root files directly to the overlay, without telling the stage. The overlay counts such writes in
+// rootVersion(), and the cache is dropped whenever that number has moved. Only setCheckpointLine(), which runs for each
+// repaired partition, keeps the cache: it makes the same change to the parsed files as to the bytes.
+
 #include "core/repair/repair_stage.h"
 
 #include "core/format/java_text.h"
@@ -10,33 +14,48 @@ namespace {
 
 FileContent contentOrEmpty(const Overlay& overlay, const std::string& file)
 {
-    return orThrow(overlay.find(file)) ? orThrow(overlay.open(file)) : FileContent();
+    const bool exists = orThrow(overlay.find(file)).has_value();
+    return exists ? orThrow(overlay.open(file)) : FileContent();
 }
 
 } // namespace
 
-std::shared_ptr<Overlay> RepairStage::overlayOf(const std::shared_ptr<const Directory>& logDir)
+RepairStage RepairStage::inPlace(const std::shared_ptr<Overlay>& overlay)
 {
-    const auto earlier = std::dynamic_pointer_cast<const Overlay>(logDir);
-    return earlier ? std::make_shared<Overlay>(*earlier) : std::make_shared<Overlay>(logDir);
+    RepairStage stage(overlay->baseDirectory());
+    stage.overlay_ = overlay;
+    return stage;
 }
 
-RepairStage::Root& RepairStage::current() const
+std::shared_ptr<Overlay> RepairStage::overlayOf(const std::shared_ptr<const Directory>& logDir)
 {
-    if (root_->state == nullptr || root_->version != overlay_->rootVersion()) {
-        *root_ = {std::make_shared<RootState>(*orThrow(readRoot(*overlay_))), overlay_->rootVersion(), {}};
+    // The result of an earlier repair is copied instead of getting a second overlay on top. All changes are then
+    // against the real log dir, and make one plan.
+    if (const auto earlierRepair = std::dynamic_pointer_cast<const Overlay>(logDir)) {
+        return std::make_shared<Overlay>(*earlierRepair);
     }
-    return *root_;
+    return std::make_shared<Overlay>(logDir);
+}
+
+RepairStage::RootCache& RepairStage::validCache() const
+{
+    const bool isValid = cache_->state != nullptr && cache_->overlayVersion == overlay_->rootVersion();
+    if (!isValid) {
+        // The state is copied, because setCheckpointLine() changes it.
+        *cache_ = {.state = std::make_shared<RootState>(*orThrow(readRoot(*overlay_))),
+                   .overlayVersion = overlay_->rootVersion()};
+    }
+    return *cache_;
 }
 
 std::shared_ptr<const RootState> RepairStage::root() const
 {
-    return current().state;
+    return validCache().state;
 }
 
-OffsetCheckpoint& RepairStage::parsed(const std::string& file) const
+OffsetCheckpoint& RepairStage::cachedCheckpoint(const std::string& file) const
 {
-    auto& checkpoints = current().checkpoints;
+    std::map<std::string, OffsetCheckpoint>& checkpoints = validCache().checkpoints;
     if (!checkpoints.contains(file)) {
         const FileContent content = contentOrEmpty(*overlay_, file);
         checkpoints[file] = content.size() > 0 ? readOffsetCheckpoint(content.bytes()) : OffsetCheckpoint();
@@ -47,16 +66,19 @@ OffsetCheckpoint& RepairStage::parsed(const std::string& file) const
 bool RepairStage::setCheckpointLine(const std::string& file, const PartitionDirName& name,
                                     std::optional<Offset> offset) const
 {
-    OffsetCheckpoint& lines = parsed(file);
+    // checkpointWithLine() also updates `parsed`, which is the cached checkpoint.
+    OffsetCheckpoint& parsed = cachedCheckpoint(file);
     const FileContent before = contentOrEmpty(*overlay_, file);
-    std::vector<std::byte> after = checkpointWithLine(before.bytes(), lines, name, offset);
+    std::vector<std::byte> after = checkpointWithLine(before.bytes(), parsed, name, offset);
     if (textOf(before.bytes()) == textOf(after)) {
         return false;
     }
     orThrow(overlay_->write(file, std::move(after)));
-    checkpointOf(*root_->state, parseFileName(file).kind)
-        ->set(name.topic, name.partition, lines.find(name.topic, name.partition));
-    root_->version = overlay_->rootVersion();
+
+    // With the same line in the root state, the whole cache fits the overlay's new version.
+    checkpointOf(*cache_->state, parseFileName(file).kind)
+        ->set(name.topic, name.partition, parsed.find(name.topic, name.partition));
+    cache_->overlayVersion = overlay_->rootVersion();
     return true;
 }
 

@@ -1,6 +1,10 @@
 #pragma once
-// The log dir that repairs are planned on. Copies of a stage share one overlay and the parsed root files, so the cost
-// of repairing a partition does not depend on the number of partitions.
+// The log dir on which repairs are planned. A repair changes only the stage's overlay, which lies in memory over the
+// real log dir; the plan is later made from the difference.
+//
+// A RepairStage is a handle. Its copies share one overlay and one cache of the parsed root files, and its const
+// functions can change both. So a checkpoint is parsed once and not once per partition, and the cost of repairing a
+// partition does not depend on the number of partitions.
 
 #include "core/io/overlay.h"
 #include "core/segment/partition.h"
@@ -9,51 +13,53 @@ namespace core {
 
 /// What the case knows beyond the log dir that is repaired.
 struct Surroundings {
-    std::vector<std::shared_ptr<const Directory>> logDirs = {}; // the others of its cluster
-    bool knowsTopicSettings = false;
+    std::vector<std::shared_ptr<const Directory>> logDirs = {}; // the other log dirs of its cluster
+    bool knowsTopicSettings = false;                            // from the cluster metadata or a tool's output
 };
 
 class RepairStage {
 public:
-    /// The result of an earlier repair is copied, so that all changes are against one base.
+    /// Makes a stage with a new overlay, so `logDir` itself never changes. The conversion is implicit, so that a repair
+    /// can be called with a stage or with a plain directory.
     template <class Dir>
-    RepairStage(const std::shared_ptr<Dir>& logDir) // NOLINT(google-explicit-constructor): a verb takes either
+    RepairStage(const std::shared_ptr<Dir>& logDir) // NOLINT(google-explicit-constructor): see above
         : overlay_(overlayOf(logDir))
     {
     }
 
-    /// Works on `overlay` itself.
-    static RepairStage inPlace(const std::shared_ptr<Overlay>& overlay)
-    {
-        RepairStage stage(overlay->baseDirectory());
-        stage.overlay_ = overlay;
-        return stage;
-    }
+    /// Makes a stage whose changes go to `overlay` itself.
+    static RepairStage inPlace(const std::shared_ptr<Overlay>& overlay);
 
     const std::shared_ptr<Overlay>& overlay() const { return overlay_; }
     const Surroundings& surroundings() const { return *surroundings_; }
+    /// Sets the surroundings of this handle, and of the copies that are made of it from now on.
     void surround(Surroundings with) { surroundings_ = std::make_shared<const Surroundings>(std::move(with)); }
 
-    // These throw Error.
+    // The following functions throw Error if a file cannot be read or written.
+
+    /// Returns the root files of the log dir, such as its checkpoints, as they are after the changes so far.
     std::shared_ptr<const RootState> root() const;
-    /// One of the four offset checkpoints; empty if the file is missing.
-    const OffsetCheckpoint& checkpoint(const std::string& file) const { return parsed(file); }
-    /// See checkpointWithLine(). False if the file stays as it is.
+    /// Returns one of the four offset checkpoints by its file name. A missing file gives an empty checkpoint.
+    const OffsetCheckpoint& checkpoint(const std::string& file) const { return cachedCheckpoint(file); }
+    /// Sets a partition's line in such a checkpoint, or removes it if there is no offset. The other lines keep their
+    /// bytes. Returns whether the file has changed.
     bool setCheckpointLine(const std::string& file, const PartitionDirName& name, std::optional<Offset> offset) const;
 
 private:
-    struct Root {
-        std::shared_ptr<RootState> state;
-        std::uint64_t version = 0;
-        std::map<std::string, OffsetCheckpoint> checkpoints; // read strictly, because they are written back
+    struct RootCache {
+        std::shared_ptr<RootState> state; // null until it is first needed
+        std::uint64_t overlayVersion = 0; // the Overlay::rootVersion() for which the cache is valid
+        /// By file name. These are written back, so an unreadable file is an error here, whereas `state` takes it for
+        /// an empty one.
+        std::map<std::string, OffsetCheckpoint> checkpoints = {};
     };
 
     static std::shared_ptr<Overlay> overlayOf(const std::shared_ptr<const Directory>& logDir);
-    Root& current() const;
-    OffsetCheckpoint& parsed(const std::string& file) const;
+    RootCache& validCache() const;
+    OffsetCheckpoint& cachedCheckpoint(const std::string& file) const;
 
     std::shared_ptr<Overlay> overlay_;
-    std::shared_ptr<Root> root_ = std::make_shared<Root>();
+    std::shared_ptr<RootCache> cache_ = std::make_shared<RootCache>();
     std::shared_ptr<const Surroundings> surroundings_ = std::make_shared<const Surroundings>();
 };
 
