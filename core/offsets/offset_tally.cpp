@@ -121,8 +121,8 @@ void OffsetTally::endSegment()
     if (!corruptTo_) {
         return;
     }
-    // Corrupt bytes at the end stand for the offsets up to the next segment. In the active one, only their headers
-    // tell.
+    // Corrupt bytes at the end of a file stand for the offsets up to the next segment. In the active segment, only the
+    // headers among them tell how far they reach.
     const Offset corruptEnd = nextBase_.value_or(*corruptTo_);
     parts_.push_back({.kind = SegmentPart::Kind::Corrupt, .segment = segment_, .offsets = {reached_, corruptEnd}});
     endsInCorruption_ = !nextBase_;

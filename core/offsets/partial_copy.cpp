@@ -36,8 +36,8 @@ Segment listedSegment(const PartitionDir& partition, Offset base, std::optional<
             .snapshot = sentFile(".snapshot")};
 }
 
-/// The indexes without a .log file. Snapshots are left out, because a clean shutdown leaves one where no segment
-/// starts.
+/// The indexes without a .log file. Snapshots are left out, because a clean shutdown also leaves one at an
+/// offset where no segment starts.
 std::vector<Witness> orphanIndexesOf(const PartitionDir& partition)
 {
     std::vector<Witness> orphans = orphansOf(partition);
@@ -149,8 +149,8 @@ Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bo
                              const RunContext& context)
 {
     const PartitionDir whole = withUnsent(partition, causes.unsent);
-    // The cleaner joins segments, and a crash can leave their indexes behind. So these prove no loss in a compacted
-    // log.
+    // The cleaner joins segments, and a crash can leave their indexes behind. So in a compacted log, an index
+    // without its .log file proves no loss.
     const std::vector<Witness> lostIndexes =
         causes.compacted() == Tristate::Yes ? std::vector<Witness>() : orphanIndexesOf(whole);
 

@@ -169,8 +169,8 @@ private:
         }
     }
 
-    /// For each replica, the offset up to which it may give batches of `wanted`: as far as it has the epochs of
-    /// `history`.
+    /// For each replica, the offset up to which it may give batches of `wanted`. That is where its leader epochs
+    /// leave those of `history`, or the beginning of `wanted` if it is no source.
     std::vector<Offset> limitsOfSources(OffsetSpan wanted, const ReplicaState& history) const
     {
         std::vector<Offset> limits(replicas_.size(), wanted.from);

@@ -1,6 +1,5 @@
 #pragma once
-// The last step of compareReplicas(): which offsets each replica lacks, and from which other replica they can be
-// copied.
+// The last step of compareReplicas(): which offsets each replica lacks, and which other replica has them.
 
 #include "core/replicas/replica_model.h"
 
