@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/io/path.h"
-#include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/case_dir.h"
 
 namespace ui {
 

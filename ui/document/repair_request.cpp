@@ -4,7 +4,7 @@
 
 #include "core/health/incident.h"
 #include "core/io/path.h"
-#include "core/repair/planner/replica_copies.h"
+#include "core/repair/planner/vanished_partitions.h"
 #include "core/repair/repair_findings.h"
 
 namespace ui {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/health/replicas/replica_survey.h"
-#include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/plan_case_repair.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
 

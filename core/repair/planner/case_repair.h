@@ -1,164 +1,216 @@
 #pragma once
-// The one `repair`, rehearsed on overlays. Each round takes the first of these ways that changes anything, and then
-// assesses the result. The request only says where that order ends, so a stronger option never repairs less.
-//   1. Logs and names are corrected from the partition's own files.
-//   2. Replicas are restored from each other or from the copies of the case, where that loses nothing. Other findings
-//      can result from that damage.
-//   3. A flipped bit is restored although nobody asked for that, if the alternative is to lose its batch. Segments
-//      that are still corrupt are left to tiered storage, if that has them. If the request allows no bit to be
-//      restored, its batch stays.
-//   4. Each other finding gets its own repair.
-//   5. Only then, and only if the request allows it, corrupt bytes and diverged records are given up,
-//   6. files that cost no record are replaced although some of their content is lost,
-//   7. and the journal records the offsets that are still missing as given up.
-// A round whose result is worse than it announces fails the whole request. `check` rehearses its steps with this class,
-// so a printed command plans what was rehearsed.
+// Decides what `seglens repair` does. Nothing is written here: each change is made on an overlay, an in-memory layer
+// over a log dir, from which the plan is derived afterwards. A request is worked off in rounds. Each round
+//   1. tries the phases of repair_phase.h in order, from corrections to giving up records, and stops at the first one
+//      that changes anything,
+//   2. checks the changed partitions again, since one repair can resolve other findings or make other repairs possible,
+//   3. has the guard (plan_guard.h) compare before and after. A result that is worse than the round announces fails the
+//      whole request.
+// `check` rehearses its steps with this class, so a command that it prints plans exactly what was rehearsed.
+//
+// A survey is the result of reading and comparing the replicas of one partition. An account says of each offset of one
+// replica whether it is readable, and if not, why. The copies are what the user named with --replica.
 
 #include "core/health/assessment.h"
-#include "core/health/replicas/earlier_reading.h"
+#include "core/repair/planner/assess_for_repair.h"
+#include "core/repair/planner/case_dir.h"
 #include "core/repair/planner/log_dir_work.h"
 #include "core/repair/planner/plan_guard.h"
 #include "core/repair/planner/plan_repair.h"
+#include "core/repair/planner/repair_phase.h"
 #include "core/repair/repair_findings.h"
 #include "core/repair/restore/restore.h"
 
 namespace core {
 
+struct SpreadLogStart;
+
 class CaseRepair {
 public:
+    /// What the caller repairs. That decides how far a request goes that names no finding.
     enum class Scope : std::uint8_t {
-        Case,        // a request that names no finding repairs the restorable and the lossless ones
+        Case,        // all log dirs in view; it restores replicas, and makes the repairs that lose nothing
         Rehearsal,   // the same, but of a large log only the segments that change are checked again
-        OneDirectory // it repairs all that have a repair, and the plan says why the others stay
+        OneDirectory // one log dir or partition dir; it repairs every finding that has a repair
     };
 
-    /// `subject`, `context` and `events` must outlive this object. `found` is its assessment.
-    CaseRepair(const Case& subject, Assessment found, Scope scope, const RunContext& context,
+    /// `original`, `context` and `events` must outlive this object. `assessment` is that of `original`.
+    CaseRepair(const Case& original, Assessment assessment, Scope scope, const RunContext& context,
                const RepairEvents& events);
 
-    /// Adds to the earlier requests. After an error, this object must not be used any more.
+    /// Works off a request on top of the earlier ones. After an error, this object must not be used any more.
     Status apply(const RepairRequest& request);
 
     /// The findings after the requests so far, with the names that they have in their log dirs.
     const std::vector<Finding>& findings() const { return findings_; }
-    /// The first reason why a restore was left out, in this partition or in any.
+    /// The changes so far, by log dir.
+    const std::map<std::size_t, LogDirWork>& work() const { return work_; }
+
+    /// The last request restored or gave up batches. With --accept-loss, correcting them counts too.
+    bool repairedBatches() const { return restoredOrRemovedBatches_ || (changedLogFile_ && request_.acceptLoss); }
+    /// The last request changed logs only by correcting them from their own files.
+    bool onlyCorrectedLogs() const { return changedLogFile_ && !restoredOrRemovedBatches_; }
+
+    /// The first reason why a repair was left out in the partition `dir`, or in any if that is empty.
     std::optional<Error> refusal(const std::string& dir = {}) const;
     /// The same for any partition, but without the restores that only wait for --restore-bits.
     std::optional<Error> refusalApartFromBits() const;
-    /// The last request restored or gave up batches. With --accept-loss, correcting them counts too.
-    bool mendedLogs() const { return changedLogs_ || (correctedLogs_ && request_.acceptLoss); }
-    /// The last request changed logs only by correcting them from their own files.
-    bool onlyCorrectedLogs() const { return correctedLogs_ && !changedLogs_; }
-    /// Why the last request has had no use for the copies of the case; nothing if it has, or there are none.
+    /// Why the last request has had no use for the copies. Nothing if it has, or if there are none.
     std::optional<Error> unusedCopies() const;
-    /// By log dir.
-    const std::map<std::size_t, LogDirWork>& work() const { return work_; }
 
 private:
-    using Replica = ReplicaKey; // an empty partition dir is the root
-    using Changed = std::set<Replica>;
-    enum class Way : std::uint8_t { Corrections, Lossless, Bits, Remote, Findings, Lossy, Salvage, Rest, Gaps };
+    using DirSet = std::set<CaseDir>;
+    using FindingsByDir = std::map<std::string, std::vector<Finding>>; // of one log dir; "" is its root
 
-    /// What the request in hand allows, with its scope and the copies of the case.
+    /// What the current request allows. This follows from its options, the scope and whether there are copies.
     struct Rules {
-        bool withCopies = false;
-        bool aimed = false;       // it names findings or copies, so it is not told about all that stays
-        bool restores = false;    // from other replicas
-        bool takesManual = false; // repairs that are not automatic, as long as no batch was restored or given up
-        bool takesNotes = false;  // findings that are no problems, likewise
-        bool inPlace = false;     // not for --output, whose copy has neither tiered storage nor a journal
-        bool mayLose = false;     // at once, or after a question
+        bool withCopies = false;            // only the copies may give batches, and no other broker of the case
+        bool namesFindingsOrCopies = false; // the user has asked for something specific
+        bool restoresFromOthers = false;    // batches may be copied from other replicas
+        bool inPlace = false;               // false for --output, whose copy has neither tiered storage nor a journal
+        bool mayLose = false;               // records may be given up, at once or after a question
+
+        // These two hold only as long as no batch was restored or given up.
+        bool takesManualRepairs = false; // also the repairs that are not automatic or lose something
+        bool takesNonProblems = false;   // also the findings that are only information
     };
 
-    static bool corrects(Way way) { return way == Way::Corrections || way == Way::Bits || way == Way::Remote; }
-    static bool changesLogs(Way way) { return way != Way::Findings && way != Way::Rest; }
-    static bool repairsFindings(Way way) { return corrects(way) || !changesLogs(way); }
-    static bool needsAcceptedLoss(Way way) { return way >= Way::Rest; }
+    /// A phase that has had its turn on a directory. Without this record, a repair that does not resolve its finding
+    /// would be made again in every round.
+    struct Attempt {
+        CaseDir dir;
+        RepairPhase phase = RepairPhase::Correct;
+        // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
+        friend auto operator<=>(const Attempt&, const Attempt&) = default;
+    };
 
-    Status takeRequest(const RepairRequest& request);
-    bool isNamed(const Finding& finding) const;
-    bool isInReach(const std::string& dir) const;
-    bool isAsked(std::size_t logDir, const std::string& dir) const;
-    bool mayChangeLog(const Replica& replica) const;
-    bool isFirstTry(const Replica& replica, Way way);
+    /// What is checked again after a round.
+    struct Recheck {
+        /// The partition dirs to read, by log dir. Nothing: all that are in view.
+        std::map<std::size_t, std::optional<std::vector<std::string>>> dirsByLogDir = {};
+        /// The partitions whose replicas are compared again on all brokers.
+        std::set<std::string> partitions = {};
+    };
+
+    // case_repair.cpp runs the rounds. A phase returns the directories that it has changed.
+    Status beginRequest(const RepairRequest& request);
+    Rules rulesOfRequest(bool withCopies) const;
+    Status runRounds();
+    Result<DirSet> runFirstPhaseThatChangesAnything();
+    Result<DirSet> runCurrentPhase();
+    /// The request names this finding's id, or no id at all.
+    bool isRequested(const Finding& finding) const;
+    /// The directory is in view, and --partition does not exclude it.
+    bool isRequested(const CaseDir& dir) const;
+    /// The directory is a requested replica on a stopped broker.
+    bool mayChangeLog(const CaseDir& dir) const;
+    /// The request allows giving up the records that this finding is about.
+    bool mayGiveUp(const Finding& finding) const;
+    /// The replica still needs batches from others, so that the repairs from its own files must wait.
+    bool awaitsRestore(const CaseDir& replica) const;
+    /// Notes that the current phase tries this directory. Returns false if it has done so before.
+    bool beginAttempt(const CaseDir& dir);
+    /// Adds a repair to the plan and its directory to `changed`, or notes why the repair was refused.
+    Status recordOutcome(const CaseDir& dir, Result<RepairOutcome> outcome, DirSet& changed);
+    /// Notes a refusal, both for the plan's text and for refusal().
+    void recordRefusal(const CaseDir& dir, const Error& why);
+    /// Returns the changes of this log dir, and creates its overlay at the first call.
     LogDirWork& workOf(std::size_t logDir);
-    Settings settingsOf(const Replica& replica) const;
-    bool awaitsRestore(const Replica& replica) const;
+    Settings settingsOf(const CaseDir& dir) const;
 
-    bool mayLoseAny(const Finding& finding) const;
-    AllowedLoss allowedLoss(const SurveyedPartition& surveyed) const;
+    // case_repair_surveys.cpp reads the replicas that the assessment has not surveyed.
     void surveyLoneReplicas();
-    void addSurveys(std::set<Replica> wanted);
-    Status surveyWithCopies(const Case& files, const std::set<std::string>& dirs,
-                            std::vector<SurveyedPartition>& surveys) const;
-    Result<Changed> restoreReplicas(Way way);
-    std::optional<Error> obstacleToRestore(const SurveyedPartition& surveyed, const std::vector<std::size_t>& toChange,
-                                           AllowedLoss allowed) const;
-    Result<bool> restore(RestoreRequest request, Changed& changed);
+    bool needsSurvey(const Finding& finding) const;
+    void addSurveys(const Case& files, const DirSet& replicas, const EarlierReading* earlier,
+                    std::vector<SurveyedPartition>& surveys) const;
+    Status replaceWithSurveysOfCopies(const Case& files, const std::set<std::string>& partitions,
+                                      std::vector<SurveyedPartition>& surveys) const;
+
+    // case_repair_restore.cpp has the phases RestoreWithoutLoss and RestoreWithLoss.
+    /// By replica, the segments whose derived files have a problem. Nothing stands for the active segment.
+    using SuspectSegments = std::map<CaseDir, std::set<std::optional<Offset>>>;
+    Result<DirSet> restoreReplicas();
+    AllowedLoss allowedLoss(const SurveyedPartition& surveyed) const;
+    Status restorePartition(const SurveyedPartition& surveyed, AllowedLoss allowed, SuspectSegments& suspect,
+                            DirSet& changed);
+    Result<bool> restoreOneReplica(RestoreRequest request, DirSet& changed);
+    Result<std::optional<Error>> whyNotRestore(const RestoreRequest& request, const SpreadLogStart& spread);
+    std::optional<Error> obstacleAmongReplicas(const RestoreRequest& request, const SpreadLogStart& spread) const;
+    std::vector<CaseDir> requestedAdopters(const SurveyedPartition& surveyed, const SpreadLogStart& spread) const;
+    Status lowerLogStarts(const std::vector<CaseDir>& adopters, const SpreadLogStart& spread, DirSet& changed);
+
+    // case_repair_findings.cpp has the phases that run the findings' own repairs.
+    Result<DirSet> runRepairsOfFindings();
+    /// Returns what repairFindings() may do in the current phase.
     FindingRepairRequest findingRequest() const;
-    bool isTaken(const Finding& finding) const;
-    Result<Changed> repairFindings();
-    Status repairFindingsOf(std::size_t logDir, std::map<std::string, std::vector<Finding>>& byDir, Changed& changed);
-    Result<Changed> salvage();
-    Changed giveUpGaps();
-    Status keep(const Replica& replica, Result<RepairOutcome> outcome, Changed& changed);
-    Result<Changed> nextRound();
+    bool isWanted(const Finding& finding) const;
+    bool belongsToCurrentPhase(const Finding& finding) const;
+    bool mustKeepTopicIds() const;
+    bool justifiesRepairOfLogDir(const Finding& finding) const;
+    Status repairLogDir(std::size_t logDir, FindingsByDir& findingsByDir, DirSet& changed);
+    Status shareRootFindingsWithPartitions(std::size_t logDir, FindingsByDir& findingsByDir) const;
+    void holdBackHarmfulRepairs(const CaseDir& dir, std::vector<Finding>& findings) const;
+    bool mustWaitForRestore(const Finding& finding) const;
+    Status repairDir(const CaseDir& dir, std::vector<Finding>& findings, DirSet& changed);
 
+    // case_repair_give_up.cpp has the phases Salvage and GiveUpGaps.
+    Result<DirSet> salvageLogs();
+    bool asksForSalvage(const Finding& finding) const;
+    DirSet giveUpGaps();
+
+    // case_repair_review.cpp checks the files again after a round.
     static AccountIndex indexOf(std::vector<ReplicaAccount> accounts);
-    Status assessAgain(const Changed& changed);
-    void takeChangedSegments(EarlierReading& earlier);
-    void chooseCheckedSegments(EarlierReading& earlier, const Changed& changed) const;
-    void forgetTries(const std::set<std::string>& dirs);
-    void forgetLossesThatOthersHave(const Changed& changed, const SurveyIndex& after);
-    Status guardRound(const Changed& changed, const Case& after, Assessment& result, const AccountIndex& accounts,
-                      const EarlierReading& earlier);
-    Status guardRecoveries();
-    void explainWhatStays();
+    Status reviewRound(const DirSet& changed);
+    void noteChangedSegments(EarlierReading& earlier);
+    void limitCheckOfLargeLogs(EarlierReading& earlier, const DirSet& changed) const;
+    Result<Case> caseWithAllChanges() const;
+    Recheck chooseRecheck(const DirSet& changed, const Case& after) const;
+    void replaceFindings(const std::vector<Finding>& fresh, const DirSet& changed, const Recheck& recheck,
+                         const Case& after);
+    void replaceSurveys(std::vector<SurveyedPartition> fresh, const Recheck& recheck);
+    bool isWorthRetrying(const Attempt& attempt, const Recheck& recheck) const;
 
-    const Case& subject_;
+    // case_repair_guard.cpp tells the guard what was changed and which losses were announced.
+    Status guardRound(const DirSet& changed, const Case& after, Assessment& assessedAfter,
+                      const AccountIndex& accountsAfter, const EarlierReading& earlier);
+    void forgetLossesThatOthersHave(const DirSet& replicas, const SurveyIndex& surveysAfter);
+    Status guardForcedRecoveries();
+    GuardedPlan::Recovery recoveryRuleFor(const LogDirWork& work) const;
+
+    // case_repair_refusals.cpp says what was not repaired, and why.
+    void reportUnmetIds() const;
+    void explainWhatStays();
+    void mentionWrongCopies();
+
+    const Case& original_;
     Scope scope_;
     const RunContext& context_;
     const RepairEvents& events_;
-    Case now_; // with the overlays
+
+    // The state after the last round.
+    Case current_; // original_ with the overlays
     std::vector<Finding> findings_;
     AccountIndex accounts_;
     std::vector<SurveyedPartition> surveys_;
-    SurveyIndex surveyed_;                             // of surveys_, while a request is applied
-    std::map<std::size_t, std::size_t> assessedNotes_; // by log dir, how many of its changes findings_ reflects
-    std::map<std::size_t, LogDirWork> work_;
-    std::map<Replica, Error> refusals_;
-    std::set<Replica> keptForBits_; // their last restore was left out because it would drop a batch with a flipped bit
+    SurveyIndex surveyIndex_; // points into surveys_, and is only valid while a request is applied
 
-    // Of the request in hand.
+    // What all requests so far have done and left out.
+    std::map<std::size_t, LogDirWork> work_;           // by log dir
+    std::map<std::size_t, std::size_t> reviewedNotes_; // by log dir, how many of its changes findings_ reflects
+    std::map<CaseDir, Error> refusals_;
+    DirSet keptForFlippedBit_; // their last restore was left out because it would drop a batch with a flipped bit
+
+    // The current request.
     RepairRequest request_;
     Rules rules_;
-    std::set<std::pair<Replica, Way>> tried_; // since the partition's logs last changed
-    Way way_ = Way::Lossless;                 // of the last round
-    bool changedLogs_ = false;
-    bool correctedLogs_ = false;
-    std::set<std::size_t> mayForceRecovery_; // log dirs
+    RepairPhase phase_ = RepairPhase::RestoreWithoutLoss; // the one that runs, or whose round is reviewed
+    std::set<Attempt> attempts_;
+    bool restoredOrRemovedBatches_ = false;
+    bool changedLogFile_ = false;                       // in any phase
+    std::set<std::size_t> logDirsThatMayForceRecovery_; // changed by something other than a restore
 };
 
-/// Assesses the case for a repair. Errors: Cancelled; Io if nothing could be read; Refused if a part of several brokers
-/// was not, because the repair of the others depends on it.
-Result<Assessment> assessForRepair(const Case& subject, const RepairRequest& request, const RunContext& context,
-                                   const RepairEvents& events);
-/// Why the replicas of the case must not be repaired; nothing if they may.
-std::optional<Error> unreadReplicas(const Case& subject, const Assessment& assessment);
-
-/// One plan for each log dir in view that needs a change; together they are one change, with one undo. A running broker
-/// only serves as a donor. `found`: an assessment of the case with the request's options, if the caller has one.
-/// Errors: Refused if the brokers are not on disk, or if what needs restoring cannot be; Io, Cancelled.
-Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const RepairRequest& request,
-                                               const RunContext& context, const RepairEvents& events = {},
-                                               const Assessment* found = nullptr);
-
-/// An assessment names a finding as in its input, "broker-1/orders-0". This makes it "orders-0".
-void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& subject);
-
-/// What the finding's replica needs from the others. Null unless it was surveyed with at least one.
-const ReplicaNeeds* needsAmongPeers(const Finding& finding, std::span<const SurveyedPartition> surveys);
-/// It names a finding that only other replicas can repair.
+/// Tells whether the request names a finding that only other replicas can repair.
 bool restoresFromReplicas(const RepairRequest& request);
 
 } // namespace core

@@ -1,36 +1,54 @@
-// From a case and a request to the plans of `repair`.
+// planCaseRepair() assesses the case, tests the request against it, and then takes one of two routes.
+//   - Without --replica, one CaseRepair (case_repair.h) repairs all log dirs together, so that each replica can be
+//     restored from the other brokers.
+//   - With --replica, each log dir that lacks records is planned on its own by planRepair(), because copies always
+//     belong to one log dir.
+// On both routes, a partition that cannot be repaired does not hold up the others. Its refusal becomes the answer only
+// if the plans would not do what the user came for.
+
+#include "core/repair/planner/plan_case_repair.h"
 
 #include <algorithm>
 
-#include "core/io/read_failures.h"
 #include "core/repair/plan_changes.h"
+#include "core/repair/planner/assess_for_repair.h"
 #include "core/repair/planner/case_repair.h"
-#include "core/repair/planner/replica_copies.h"
+#include "core/repair/planner/vanished_partitions.h"
 
 namespace core {
 
 namespace {
 
-/// An absent replica counts too.
-bool hasPartition(const Case& subject, const Assessment& assessment, const std::string& dir)
+bool hasPartitionDir(const Directory& logDir, const std::string& dir)
 {
-    const auto isIn = [&dir](const CaseLogDir& logDir) {
-        const auto entry = logDir.directory->find(dir);
-        return logDir.viewOf(dir) != nullptr && entry && entry.value();
-    };
-    return std::ranges::any_of(subject.logDirs(), isIn) ||
-           std::ranges::any_of(assessment.findings,
-                               [&](const Finding& each) { return lastName(each.partition()) == dir; });
+    const auto entry = logDir.find(dir);
+    return entry && entry.value();
 }
 
-/// The partition dirs that lack records or are absent, by log dir.
-std::map<std::size_t, std::set<std::string>> lackingReplicas(const Assessment& assessment)
+/// Tells whether --partition may name `dir`. A replica whose directory is gone counts too, since it has a finding.
+bool caseHasPartition(const Case& files, const Assessment& assessment, const std::string& dir)
+{
+    const auto hasItInView = [&dir](const CaseLogDir& logDir) {
+        return hasPartitionDir(*logDir.directory, dir) && logDir.viewOf(dir) != nullptr;
+    };
+    const auto isAboutIt = [&dir](const Finding& finding) { return lastName(finding.partition()) == dir; };
+    return std::ranges::any_of(files.logDirs(), hasItInView) || std::ranges::any_of(assessment.findings, isAboutIt);
+}
+
+/// Returns the path of a partition dir as --replica would name it.
+std::string diskPathOfPartition(const Directory& logDir, const std::string& dir)
+{
+    return joinPath(logDir.diskPath().value_or(""), dir);
+}
+
+/// Returns the partition dirs that lack records or are absent, by log dir.
+std::map<std::size_t, std::set<std::string>> replicasThatLackRecords(const Assessment& assessment)
 {
     std::map<std::size_t, std::set<std::string>> lacking;
     for (const ReplicaAccount& replica : assessment.accounts) {
-        const Account& account = replica.account; // a backup may turn up after its records were given up
-        if (std::ranges::any_of(account.ranges, &AccountRange::isUnexplained) ||
-            account.count(OffsetState::GivenUp) > 0) {
+        const bool isDamaged = std::ranges::any_of(replica.account.ranges, &AccountRange::isUnexplained);
+        // A backup may turn up after its records were given up.
+        if (isDamaged || replica.account.count(OffsetState::GivenUp) > 0) {
             lacking[replica.logDir].insert(lastName(replica.name));
         }
     }
@@ -40,76 +58,137 @@ std::map<std::size_t, std::set<std::string>> lackingReplicas(const Assessment& a
     return lacking;
 }
 
-/// The replicas of the case that have what this one lacks, as paths.
-std::set<std::string> donorsOf(const Assessment& assessment, std::size_t logDir, const std::string& dir)
+/// Returns the paths of the other replicas in the case that have what this one lacks.
+std::set<std::string> pathsOfHelpfulPeers(const Assessment& assessment, const CaseDir& replica)
 {
     std::set<std::string> paths;
     for (const SurveyedPartition& surveyed : assessment.replicas) {
-        for (std::size_t i = 0; surveyed.partition.name == dir && i < surveyed.comparison.needs.size(); ++i) {
-            if (surveyed.partition.replicas[i].logDir != logDir) {
+        if (surveyed.partition.name != replica.name) {
+            continue;
+        }
+        for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+            if (surveyed.partition.replicas[i].logDir != replica.logDir) {
                 continue;
             }
             for (const ReplicaFill& fill : surveyed.comparison.needs[i].fills) {
-                paths.insert(joinPath(surveyed.files[fill.source].files.directory->diskPath().value_or(""), dir));
+                paths.insert(diskPathOfPartition(*surveyed.files[fill.source].files.directory, replica.name));
             }
         }
     }
     return paths;
 }
 
-/// Only copies may give batches to such a plan. So the peers that can help join them, and nothing is given up that one
-/// of those has.
-Result<RequestedPlan> planForLogDir(const Case& subject, const Assessment& assessment, std::size_t logDir,
-                                    const std::set<std::string>& dirs, RepairRequest request, const RunContext& context,
-                                    const RepairEvents& events)
+/// Plans the restore of the partition dirs `dirs` in one log dir from the copies of the request.
+Result<RequestedPlan> planLogDirWithCopies(const Case& files, const Assessment& assessment, std::size_t logDir,
+                                           const std::set<std::string>& dirs, RepairRequest request,
+                                           const RunContext& context, const RepairEvents& events)
 {
+    // Only copies may give batches to such a plan. So the peers that can help join them, and nothing is given up that
+    // one of those has.
     for (const std::string& dir : dirs) {
-        std::ranges::copy(donorsOf(assessment, logDir, dir), std::back_inserter(request.replicas));
+        std::ranges::copy(pathsOfHelpfulPeers(assessment, {logDir, dir}), std::back_inserter(request.replicas));
     }
-    request.start = subject.contextOf(logDir);
-    RepairTarget target{.logDir = subject.logDirs()[logDir].directory, .namesFromRoot = true};
-    // The copy of a single partition may have any name. An absent one has no path that a command could take.
-    const auto entry = target.logDir->find(*dirs.begin());
-    if (dirs.size() == 1 && entry && entry.value()) {
-        target.dirs = {*dirs.begin()};
+    request.start = files.contextOf(logDir);
+
+    // A single partition becomes the target itself, because its copy may then have any name. An absent one has no path
+    // that a command could take, so it is selected from its log dir, as several are.
+    RepairTarget target{.logDir = files.logDirs()[logDir].directory, .namesFromRoot = true};
+    const std::string& firstDir = *dirs.begin();
+    if (hasPartitionDir(*target.logDir, firstDir) && dirs.size() == 1) {
+        target.dirs = {firstDir};
+        request.partitions.clear();
+    } else {
+        request.partitions = dirs;
     }
-    request.partitions = target.dirs.empty() ? dirs : std::set<std::string>();
-    return planRepair(subject, std::move(target), request, context, events);
+    return planRepair(files, std::move(target), request, context, events);
 }
 
-/// The first refusal is the answer if the copies help no log dir.
-Result<std::vector<RepairPlan>> planWithCopies(const Case& subject, const Assessment& assessment,
+/// Tells whether the request wants this partition dir restored from the copies.
+bool isToRestoreFromCopies(const CaseLogDir& logDir, const std::string& dir, const RepairRequest& request)
+{
+    const bool isItselfACopy = std::ranges::count(request.replicas, diskPathOfPartition(*logDir.directory, dir)) > 0;
+    const bool isRequested = request.partitions.empty() || request.partitions.contains(dir);
+    return !isItselfACopy && isRequested && logDir.viewOf(dir) != nullptr;
+}
+
+Result<std::vector<RepairPlan>> planWithCopies(const Case& files, const Assessment& assessment,
                                                const RepairRequest& request, const RunContext& context,
                                                RepairEvents events)
 {
-    events.assessed = {}; // that of the whole case was told
+    events.assessed = {}; // the caller has the assessment of the whole case, and must not get one for each log dir
+
     std::vector<RepairPlan> plans;
-    std::optional<Error> refusal;
-    for (auto& [logDir, dirs] : lackingReplicas(assessment)) {
-        const CaseLogDir& at = subject.logDirs()[logDir];
-        std::erase_if(dirs, [&](const std::string& dir) {
-            const bool isCopy =
-                std::ranges::count(request.replicas, joinPath(at.directory->diskPath().value_or(""), dir)) > 0;
-            const bool isAsked = request.partitions.empty() || request.partitions.contains(dir);
-            return isCopy || !isAsked || at.viewOf(dir) == nullptr;
-        });
+    std::optional<Error> firstRefusal;
+    for (auto& [logDir, dirs] : replicasThatLackRecords(assessment)) {
+        const CaseLogDir& caseLogDir = files.logDirs()[logDir];
+        std::erase_if(dirs, [&](const std::string& dir) { return !isToRestoreFromCopies(caseLogDir, dir, request); });
         if (dirs.empty()) {
             continue;
         }
-        Result<RequestedPlan> made = planForLogDir(subject, assessment, logDir, dirs, request, context, events);
+
+        Result<RequestedPlan> made = planLogDirWithCopies(files, assessment, logDir, dirs, request, context, events);
         if (made) {
             plans.push_back(std::move(made).value().plan);
         } else if (made.error().code != Errc::Refused) {
             return made.error();
-        } else {
-            refusal = refusal.value_or(made.error());
+        } else if (!firstRefusal) {
+            firstRefusal = made.error();
         }
     }
-    if (refusal) {
+
+    // The refusal is the answer if the copies help no log dir. Otherwise the plan mentions it.
+    if (firstRefusal) {
         if (plans.empty()) {
-            return *refusal;
+            return *firstRefusal;
         }
-        plans.front().omissions.push_back({{}, {}, sentence(CORE_TEXT("core", "%1."), {arg::error(*refusal)})});
+        const Text why = sentence(CORE_TEXT("core", "%1."), {arg::error(*firstRefusal)});
+        plans.front().omissions.push_back({.segment = {}, .file = {}, .why = why});
+    }
+    undoTogether(plans);
+    return plans;
+}
+
+/// Returns the refusal that is a truer answer than `plans`, if there is one.
+std::optional<Error> refusalInsteadOfPlans(const CaseRepair& repair, const RepairRequest& request,
+                                           const std::vector<RepairPlan>& plans)
+{
+    // Whoever asks for everything must not take a few lesser repairs for the restore. A batch that stays for
+    // --restore-bits does not hold up the other partitions, because the plan names the option that saves it.
+    const bool asksForEverything = !request.lossless && request.ids.empty();
+    if (asksForEverything && !repair.repairedBatches()) {
+        if (std::optional<Error> refusal = repair.refusalApartFromBits()) {
+            return refusal;
+        }
+    }
+
+    // Empty plans would read as if there were nothing to repair.
+    const bool changesNothing = std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.isEmpty(); });
+    return changesNothing ? repair.refusal() : std::nullopt;
+}
+
+Result<std::vector<RepairPlan>> planAmongBrokers(const Case& files, Assessment assessment, const RepairRequest& request,
+                                                 const RunContext& context, const RepairEvents& events)
+{
+    CaseRepair repair(files, std::move(assessment), CaseRepair::Scope::Case, context, events);
+    if (const Status applied = repair.apply(request); !applied) {
+        return applied.error();
+    }
+
+    std::vector<RepairPlan> plans;
+    const std::string command = commandLineOf(request, files.paths());
+    for (const auto& [logDir, work] : repair.work()) {
+        Result<RepairPlan> plan = work.plan("repair", command, context);
+        if (!plan) {
+            return plan.error();
+        }
+        // A plan without a change is kept if it says what was left out.
+        if (!plan.value().isEmpty() || !plan.value().omissions.empty()) {
+            plans.push_back(std::move(plan).value());
+        }
+    }
+
+    if (std::optional<Error> refusal = refusalInsteadOfPlans(repair, request, plans)) {
+        return std::move(*refusal);
     }
     undoTogether(plans);
     return plans;
@@ -117,102 +196,32 @@ Result<std::vector<RepairPlan>> planWithCopies(const Case& subject, const Assess
 
 } // namespace
 
-std::optional<Error> unreadReplicas(const Case& subject, const Assessment& assessment)
-{
-    const auto unread = std::ranges::find(subject.unread(), Unread::Kind::Data, &Unread::kind);
-    if (unread == subject.unread().end() && (!assessment.error || subject.brokers().size() == 1)) {
-        return std::nullopt;
-    }
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "%1. A repair depends on all replicas, so run it as a user who can read them"),
-                     {arg::error(unread != subject.unread().end() ? unread->why : *assessment.error)});
-}
-
-Result<Assessment> assessForRepair(const Case& subject, const RepairRequest& request, const RunContext& context,
-                                   const RepairEvents& events)
-{
-    AssessOptions options = AssessOptions::atDepth(request.depth);
-    options.sorted = false;
-    bool readAny = false;
-    AssessEvents progress;
-    progress.partition = [&](const PartitionChecked& one) {
-        readAny = true;
-        if (events.partitionRead) {
-            events.partitionRead(one.files);
-        }
-        return true;
-    };
-    progress.failed = [&events](const std::string&, const Error& error) {
-        if (error.code != Errc::Cancelled && events.unread) {
-            events.unread(error);
-        }
-    };
-    const ReadFailures failures;
-    Assessment result = assess(subject, options, context, progress);
-    if (result.error && (result.isCancelled() || !readAny)) {
-        return *result.error;
-    }
-    for (const CaseLogDir& logDir : subject.logDirs()) { // the findings are incomplete, and the disk may be failing
-        if (const auto unread = failures.affecting(logDir.directory->displayPath("")); !unread.empty()) {
-            return unread.front().error;
-        }
-    }
-    if (std::optional<Error> refusal = unreadReplicas(subject, result)) {
-        return std::move(*refusal);
-    }
-    if (events.assessed) {
-        events.assessed(result);
-    }
-    return result;
-}
-
-Result<std::vector<RepairPlan>> planCaseRepair(const Case& subject, const RepairRequest& request,
+Result<std::vector<RepairPlan>> planCaseRepair(const Case& files, const RepairRequest& request,
                                                const RunContext& context, const RepairEvents& events,
-                                               const Assessment* found)
+                                               const Assessment* assessment)
 {
     Result<Assessment> assessed =
-        found != nullptr ? Result<Assessment>(*found) : assessForRepair(subject, request, context, events);
+        assessment != nullptr ? Result<Assessment>(*assessment) : assessForRepair(files, request, context, events);
     if (!assessed) {
         return assessed.error();
     }
-    if (std::optional<Error> refusal = unreadReplicas(subject, assessed.value())) {
+    // The caller's assessment has not been tested for this.
+    if (std::optional<Error> refusal = unreadReplicas(files, assessed.value())) {
         return std::move(*refusal);
     }
+
+    // A mistyped name would otherwise select nothing, and look like a healthy partition.
     for (const std::string& dir : request.partitions) {
-        if (!hasPartition(subject, assessed.value(), dir)) {
+        if (!caseHasPartition(files, assessed.value(), dir)) {
             return makeError(Errc::Refused, CORE_TEXT("core", "--partition: these paths have no partition %1"),
                              {arg::path(dir)});
         }
     }
+
     if (!request.replicas.empty()) {
-        return planWithCopies(subject, assessed.value(), request, context, events);
+        return planWithCopies(files, assessed.value(), request, context, events);
     }
-    CaseRepair repair(subject, std::move(assessed).value(), CaseRepair::Scope::Case, context, events);
-    if (const Status done = repair.apply(request); !done) {
-        return done.error();
-    }
-    std::vector<RepairPlan> plans;
-    const std::string command = commandLineOf(request, subject.paths());
-    for (const auto& each : repair.work()) {
-        Result<RepairPlan> plan = each.second.plan("repair", command, context);
-        if (!plan) {
-            return plan.error();
-        }
-        if (!plan.value().isEmpty() || !plan.value().omissions.empty()) {
-            plans.push_back(std::move(plan).value());
-        }
-    }
-    // Whoever asks for everything must not take a few lesser repairs for the restore. A batch that stays for
-    // --restore-bits does not hold up the other partitions, because the plan names the option that saves it.
-    const bool restoredNothing = !request.lossless && request.ids.empty() && !repair.mendedLogs();
-    if (const std::optional<Error> refusal = repair.refusalApartFromBits(); refusal && restoredNothing) {
-        return *refusal;
-    }
-    if (repair.refusal() && std::ranges::all_of(plans, [](const RepairPlan& plan) { return plan.isEmpty(); })) {
-        return *repair.refusal();
-    }
-    undoTogether(plans);
-    return plans;
+    return planAmongBrokers(files, std::move(assessed).value(), request, context, events);
 }
 
 } // namespace core

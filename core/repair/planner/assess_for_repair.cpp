@@ -1,0 +1,83 @@
+#include "core/repair/planner/assess_for_repair.h"
+
+#include <algorithm>
+
+#include "core/io/read_failures.h"
+
+namespace core {
+
+namespace {
+
+/// Returns the first error that may have hidden a replica.
+std::optional<Error> errorThatHidesReplicas(const Case& files, const Assessment& assessment)
+{
+    // A path that could not be opened may hold whole log dirs.
+    const auto unread = std::ranges::find(files.unread(), Unread::Kind::Data, &Unread::kind);
+    if (unread != files.unread().end()) {
+        return unread->why;
+    }
+
+    // On a single broker, an unreadable partition is no replica of the others, and those can still be repaired.
+    if (files.brokers().size() == 1) {
+        return std::nullopt;
+    }
+    return assessment.error;
+}
+
+} // namespace
+
+std::optional<Error> unreadReplicas(const Case& files, const Assessment& assessment)
+{
+    const std::optional<Error> cause = errorThatHidesReplicas(files, assessment);
+    if (!cause) {
+        return std::nullopt;
+    }
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "%1. A repair depends on all replicas, so run it as a user who can read them"),
+                     {arg::error(*cause)});
+}
+
+Result<Assessment> assessForRepair(const Case& files, const RepairRequest& request, const RunContext& context,
+                                   const RepairEvents& events)
+{
+    AssessOptions options = AssessOptions::atDepth(request.depth);
+    options.sorted = false; // the planner sorts the findings of each directory itself
+
+    bool readAnyPartition = false;
+    AssessEvents progress;
+    progress.partition = [&](const PartitionChecked& checked) {
+        readAnyPartition = true;
+        if (events.partitionRead) {
+            events.partitionRead(checked.files);
+        }
+        return true; // go on
+    };
+    progress.failed = [&events](const std::string&, const Error& error) {
+        if (error.code != Errc::Cancelled && events.unread) {
+            events.unread(error);
+        }
+    };
+
+    const ReadFailures failures; // collects the failed reads from here on
+    Assessment assessment = assess(files, options, context, progress);
+    if (assessment.error && (assessment.isCancelled() || !readAnyPartition)) {
+        return *assessment.error;
+    }
+
+    // After a failed read the findings are incomplete, and the disk may be failing.
+    for (const CaseLogDir& logDir : files.logDirs()) {
+        if (const auto failed = failures.affecting(logDir.directory->displayPath("")); !failed.empty()) {
+            return failed.front().error;
+        }
+    }
+    if (std::optional<Error> refusal = unreadReplicas(files, assessment)) {
+        return std::move(*refusal);
+    }
+
+    if (events.assessed) {
+        events.assessed(assessment);
+    }
+    return assessment;
+}
+
+} // namespace core

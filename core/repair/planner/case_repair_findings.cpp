@@ -1,0 +1,299 @@
+// The phases of CaseRepair that run the repair which a finding itself names: Correct, RestoreBit, UseTieredCopy,
+// RepairFindings and ReplaceFiles. The files are changed by repairFindings() (repair_findings.h); this file decides
+// which findings it gets. Each of these phases
+//   1. selects the findings that the request asks for and that belong to the phase,
+//   2. chooses the log dirs in which one of them is a reason to change anything,
+//   3. holds back, in each directory, the repairs that would erase the evidence of a loss or confirm wrong batches,
+//   4. runs the others.
+
+#include <algorithm>
+
+#include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/finding_classes.h"
+
+namespace core {
+
+namespace {
+
+/// The finding is about a root file, but its repair is made in each partition dir.
+bool isRepairedInEveryPartition(const Finding& ofRoot)
+{
+    return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
+}
+
+/// The log has valid batches of another log, because a write went to the wrong place on the disk.
+bool isMisdirected(const Finding& finding)
+{
+    return finding.has(Trait::Misdirected);
+}
+
+/// A wrong batch header or file name makes valid indexes, snapshots and checkpoints look wrong, or intact records
+/// corrupt, until it is corrected.
+bool misleadsOtherChecks(const Finding& finding)
+{
+    const RepairVerb verb = finding.repair.verb;
+    return (verb == RepairVerb::PatchHeader || verb == RepairVerb::Names) && isCorrection(finding);
+}
+
+/// The finding's repair may lose what a checkpoint said, but no record.
+bool costsNoRecord(const Finding& finding)
+{
+    switch (finding.repair.verb) {
+    case RepairVerb::Checkpoint:
+    case RepairVerb::LeaderEpochs:
+        return true;
+    case RepairVerb::Propose:  // only a person can decide
+    case RepairVerb::HandOver: // forces log recovery, which may truncate
+    case RepairVerb::Salvage:
+    case RepairVerb::Truncate:
+        return false;
+    default: // a topic ID decides whose records these are, so accepting a loss does not change it
+        return finding.repair.loses.empty() && !finding.has(Trait::ForeignTopicId);
+    }
+}
+
+bool anyHasTrait(std::span<const Finding> findings, Trait trait)
+{
+    return std::ranges::any_of(findings, [trait](const Finding& finding) { return finding.has(trait); });
+}
+
+/// The log ends in corrupt bytes, and some of their offsets lie below the high watermark.
+bool hasCorruptAcknowledgedEnd(std::span<const Finding> findings)
+{
+    return std::ranges::any_of(findings, [](const Finding& finding) { return acknowledgedInCorruptEnd(finding) > 0; });
+}
+
+} // namespace
+
+Result<CaseRepair::DirSet> CaseRepair::runRepairsOfFindings()
+{
+    // The one directory that the user has named is visited even without a problem: its other findings are repaired too,
+    // and --downgrade needs no finding at all.
+    std::set<std::size_t> logDirsToRepair;
+    if (scope_ == Scope::OneDirectory && phase_ == RepairPhase::RepairFindings) {
+        logDirsToRepair.insert(original_.indexOf());
+    }
+
+    const bool keepsTopicIds = mustKeepTopicIds();
+    std::map<std::size_t, FindingsByDir> selected; // by log dir
+    for (const Finding& finding : findings_) {
+        if (!isWanted(finding) || !belongsToCurrentPhase(finding)) {
+            continue;
+        }
+        if (keepsTopicIds && finding.has(Trait::ForeignTopicId)) {
+            continue;
+        }
+        selected[finding.logDir][finding.partition()].push_back(finding);
+        if (justifiesRepairOfLogDir(finding)) {
+            logDirsToRepair.insert(finding.logDir);
+        }
+    }
+
+    DirSet changed;
+    for (const std::size_t logDir : logDirsToRepair) {
+        if (const Status repaired = repairLogDir(logDir, selected[logDir], changed); !repaired) {
+            return repaired.error();
+        }
+    }
+    return changed;
+}
+
+FindingRepairRequest CaseRepair::findingRequest() const
+{
+    FindingRepairRequest wanted;
+    wanted.ids = request_.ids;
+    if (!request_.topicId.empty()) {
+        wanted.topicId = request_.topicId;
+    }
+
+    // ReplaceFiles is there for the repairs that lose something, and only gets the findings that cost no record.
+    const bool takesManualRepairs =
+        phase_ == RepairPhase::ReplaceFiles || (rules_.takesManualRepairs && !restoredOrRemovedBatches_);
+    wanted.lossless = request_.lossless || correctsLogs(phase_) || !takesManualRepairs;
+
+    // A bit that is very likely right is better than a lost batch. But a batch from another replica is certain, so
+    // without --restore-bits this waits for its own phase, which follows the restore.
+    wanted.restoreBits = request_.restoreBits || (phase_ == RepairPhase::RestoreBit && rules_.mayLose);
+
+    // No finding selects --downgrade, so it would otherwise be made in whichever phase comes first.
+    wanted.downgrade = request_.downgrade && phase_ == RepairPhase::RepairFindings;
+    return wanted;
+}
+
+/// Tells whether the request covers a finding of this severity in this directory. Findings with other ids than the
+/// named ones pass too: holdBackHarmfulRepairs() must see them, and repairFindings() leaves them alone.
+bool CaseRepair::isWanted(const Finding& finding) const
+{
+    const bool takesNonProblems = rules_.takesNonProblems && !restoredOrRemovedBatches_;
+    const bool isSevereEnough = takesNonProblems ? !finding.harmless : isProblem(finding);
+    if (!isSevereEnough && !request_.ids.contains(finding.id)) {
+        return false;
+    }
+
+    const bool isOnlyContext = original_.logDirs()[finding.logDir].views.empty();
+    if (isOnlyContext) {
+        return false;
+    }
+
+    // Without --partition, every line of a checkpoint counts, even one about a partition that is not in view.
+    const bool isOfRootFile = finding.dir.empty();
+    return isRequested(CaseDir::of(finding)) || (isOfRootFile && request_.partitions.empty());
+}
+
+bool CaseRepair::belongsToCurrentPhase(const Finding& finding) const
+{
+    // The repair of these findings leaves records to tiered storage, which a copy for --output does not have. A missing
+    // segment can be left to it at once. A corrupt one may have been uploaded with its damage, so another replica
+    // comes first.
+    if (lastUploadedOffset(finding)) {
+        const RepairPhase itsPhase = isCorruptButUploaded(finding) ? RepairPhase::UseTieredCopy : RepairPhase::Correct;
+        return rules_.inPlace && phase_ == itsPhase;
+    }
+
+    // Misdirected batches are not repaired here. Their finding goes along so that it holds back other repairs.
+    const bool needsOtherReplica = finding.repair.verb == RepairVerb::Restore;
+    switch (phase_) {
+    case RepairPhase::Correct:
+        if (mayHaveFlippedBits(finding)) {
+            return request_.restoreBits;
+        }
+        return misleadsOtherChecks(finding) || isMisdirected(finding);
+    case RepairPhase::RestoreBit:
+        return isMisdirected(finding) || (mayHaveFlippedBits(finding) && rules_.mayLose);
+    case RepairPhase::UseTieredCopy: // takes only the findings above
+        return false;
+    case RepairPhase::ReplaceFiles:
+        return costsNoRecord(finding) && !needsOtherReplica;
+    default: // RepairPhase::RepairFindings
+        return !needsOtherReplica;
+    }
+}
+
+/// If the broker as a whole has a finding, such as a lost metadata log, the topic IDs of its partitions are right
+/// although the metadata disagrees. Replacing them would contradict the fix of the metadata log, so the user must ask.
+bool CaseRepair::mustKeepTopicIds() const
+{
+    const bool mayBeAskedFor = !request_.topicId.empty() || !request_.ids.empty();
+    return !mayBeAskedFor && anyHasTrait(findings_, Trait::ConcernsBroker);
+}
+
+/// A log dir is changed only for a problem, or for a finding that was named. Lesser findings are then repaired with it.
+bool CaseRepair::justifiesRepairOfLogDir(const Finding& finding) const
+{
+    // Among several brokers, a running one is skipped. The one directory that the user has named still gets its plan,
+    // whose preconditions keep it from being executed on a running broker.
+    if (scope_ != Scope::OneDirectory && original_.brokerOf(finding.logDir).running) {
+        return false;
+    }
+    return request_.ids.empty() ? isProblem(finding) : request_.ids.contains(finding.id);
+}
+
+Status CaseRepair::repairLogDir(std::size_t logDir, FindingsByDir& findingsByDir, DirSet& changed)
+{
+    findingsByDir.try_emplace(""); // the root is visited even without a finding, for --downgrade
+    if (Status shared = shareRootFindingsWithPartitions(logDir, findingsByDir); !shared) {
+        return shared;
+    }
+
+    for (auto& [name, findings] : findingsByDir) {
+        // The findings of root files can have brought in partitions that the request does not cover.
+        const CaseDir dir{logDir, name};
+        const bool isExcluded = !dir.isLogDirRoot() && !isRequested(dir);
+        if (isExcluded || !beginAttempt(dir)) {
+            continue;
+        }
+
+        holdBackHarmfulRepairs(dir, findings);
+        if (Status repaired = repairDir(dir, findings, changed); !repaired) {
+            return repaired;
+        }
+    }
+    return Done{};
+}
+
+Status CaseRepair::shareRootFindingsWithPartitions(std::size_t logDir, FindingsByDir& findingsByDir) const
+{
+    std::vector<Finding> shared;
+    std::ranges::copy_if(findingsByDir[""], std::back_inserter(shared), isRepairedInEveryPartition);
+    if (shared.empty()) {
+        return Done{};
+    }
+
+    const Result<LogDirListing> listing = listLogDir(*current_.logDirs()[logDir].directory);
+    if (!listing) {
+        return listing.error();
+    }
+    for (const std::string& partition : listing.value().partitionDirs) {
+        std::ranges::copy(shared, std::back_inserter(findingsByDir[partition]));
+    }
+    return Done{};
+}
+
+/// Removes from `findings` those whose repair would do harm while other damage in the directory remains.
+void CaseRepair::holdBackHarmfulRepairs(const CaseDir& dir, std::vector<Finding>& findings) const
+{
+    // Files that are derived from misdirected batches would confirm them. The repair of the batches rebuilds those.
+    if (anyHasTrait(findings, Trait::Misdirected)) {
+        std::erase_if(findings, [](const Finding& finding) {
+            const bool dependsOnBatches =
+                finding.has(kOfDerivedFiles | Trait::CorruptLog | Trait::CorruptHeader | Trait::BeyondLogEnd);
+            return dependsOnBatches && !isMisdirected(finding);
+        });
+    }
+
+    // Where only the indexes show that the log was longer, they are rebuilt only if the request names their finding.
+    if (anyHasTrait(findings, Trait::ShownByIndexes)) {
+        std::erase_if(findings, [this](const Finding& finding) {
+            return finding.has(Trait::OffsetIndex | Trait::TimeIndex) && !request_.ids.contains(finding.id);
+        });
+    }
+
+    // A corrupt end with acknowledged records, and the checkpoints and snapshots beyond it, are the evidence of a loss.
+    // --lossless keeps them until the records are restored or given up.
+    if (request_.lossless && request_.ids.empty() && hasCorruptAcknowledgedEnd(findings)) {
+        std::erase_if(findings,
+                      [](const Finding& finding) { return finding.has(Trait::BeyondLogEnd | Trait::CorruptTail); });
+    }
+
+    if (awaitsRestore(dir)) {
+        std::erase_if(findings, [this](const Finding& finding) { return mustWaitForRestore(finding); });
+    }
+}
+
+/// Tells whether this finding stays as long as its replica still needs batches from others. Most findings do.
+bool CaseRepair::mustWaitForRestore(const Finding& finding) const
+{
+    // The remote segment may have the same damage, and another replica has not.
+    if (isCorruptButUploaded(finding)) {
+        return true;
+    }
+
+    // A correction of a corrupt batch is proven by its CRC, whatever the other replicas have.
+    if (correctsLogs(phase_) && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
+        return false;
+    }
+
+    // A finding that the user has named is repaired, except in the files that record transactions. Rebuilt from a log
+    // with a gap, these would be false evidence of their outcome.
+    const bool recordsTransactions = finding.has(Trait::TxnIndex | Trait::Snapshot);
+    return recordsTransactions || !request_.ids.contains(finding.id);
+}
+
+Status CaseRepair::repairDir(const CaseDir& dir, std::vector<Finding>& findings, DirSet& changed)
+{
+    FindingRepairRequest wanted = findingRequest();
+    wanted.settings = settingsOf(dir);
+    sortFindings(findings);
+    Result<RepairOutcome> outcome = repairFindings(workOf(dir.logDir).stage(), dir.name, findings, wanted, context_);
+
+    // A transaction whose outcome can change counts as a loss. The change is already on the overlay, so the whole
+    // request fails.
+    const bool mustKeepAll = wanted.lossless && !request_.acceptLoss;
+    if (outcome && mustKeepAll && !outcome.value().transactions.empty()) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+                         {arg::text(outcome.value().transactions.front().consequence)});
+    }
+    return recordOutcome(dir, std::move(outcome), changed);
+}
+
+} // namespace core

@@ -1,0 +1,107 @@
+// The two phases of CaseRepair that give up what no restore has dealt with.
+//   - Salvage rewrites a log without the batches that a restore cannot remove, such as one that has a valid CRC
+//     and does not decode.
+//   - GiveUpGaps changes no file, because a deleted segment leaves nothing to remove. It lists the missing offsets as
+//     lost. They then go into the journal, which tells later checks that they are no longer a problem.
+// Neither touches a replica that can still get batches from another one.
+
+#include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/copy_refusals.h"
+#include "core/repair/planner/finding_classes.h"
+#include "core/repair/repair_verbs.h"
+
+namespace core {
+
+namespace {
+
+/// A gap in the metadata log stops the node, and cannot be accepted.
+bool showsAcceptableGap(const Finding& finding)
+{
+    const bool lacksRecords = isProblem(finding) && finding.has(Trait::MissingRecords);
+    return lacksRecords && finding.partition() != kClusterMetadataDir;
+}
+
+bool isGapToGiveUp(const AccountRange& range)
+{
+    // Offsets that compaction or an incomplete copy of the files could explain are not called lost.
+    const bool isSurelyMissing = range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
+    // A missing end is given up by lowering the checkpoints instead, since the broker writes new records there.
+    const bool isAtLogEnd = range.location == AccountRange::Location::End;
+    return isSurelyMissing && !range.hasCopy() && !isAtLogEnd;
+}
+
+} // namespace
+
+Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
+{
+    DirSet changed;
+    for (const Finding& finding : findings_) {
+        const CaseDir replica = CaseDir::of(finding);
+        if (!asksForSalvage(finding) || !mayChangeLog(replica)) {
+            continue;
+        }
+        if (awaitsRestore(replica) || !beginAttempt(replica)) {
+            continue;
+        }
+
+        // With copies, a salvage is the last resort: they have restored nothing, and are damaged at the same offsets.
+        const SurveyedPartition* const surveyed = surveyIndex_.find(replica.key());
+        if (rules_.withCopies) {
+            const bool isLastResort = !restoredOrRemovedBatches_ && surveyed != nullptr && isLostInCopies(*surveyed);
+            if (!isLastResort) {
+                continue;
+            }
+        }
+
+        // The other replicas may show the outcome of a transaction whose marker is among the corrupt bytes.
+        const SalvageRequest request{.settings = settingsOf(replica),
+                                     .witnesses = surveyed != nullptr ? witnessesOf(*surveyed) : MarkerWitnesses()};
+        Result<RepairOutcome> outcome = salvageLog(workOf(replica.logDir).stage(), replica.name, request, context_);
+        if (const Status recorded = recordOutcome(replica, std::move(outcome), changed); !recorded) {
+            return recorded.error();
+        }
+    }
+    return changed;
+}
+
+bool CaseRepair::asksForSalvage(const Finding& finding) const
+{
+    // The repair of corrupt bytes after the last batch is usually a truncation, so needsRemoving() does not cover them.
+    // If the earlier phases have left them, --accept-loss removes them here.
+    const bool isAcceptedCorruptTail = request_.acceptLoss && finding.has(Trait::CorruptTail) && !finding.harmless;
+    return (needsRemoving(finding) || isAcceptedCorruptTail) && mayGiveUp(finding);
+}
+
+CaseRepair::DirSet CaseRepair::giveUpGaps()
+{
+    DirSet changed;
+    if (!rules_.inPlace) { // a copy for --output has no journal
+        return changed;
+    }
+
+    for (const Finding& finding : findings_) {
+        const CaseDir replica = CaseDir::of(finding);
+        const auto found = accounts_.find(replica.key());
+        if (!showsAcceptableGap(finding) || found == accounts_.end() || !mayChangeLog(replica)) {
+            continue;
+        }
+
+        // A refused repair on any replica of the partition may still bring the records back once its obstacle is gone.
+        const bool mayStillBeRestored = refusal(replica.name) || awaitsRestore(replica);
+        if (mayStillBeRestored || !beginAttempt(replica)) {
+            continue;
+        }
+
+        const Account& account = found->second;
+        for (const AccountRange& range : account.ranges) {
+            if (isGapToGiveUp(range)) {
+                const LostRange lost{.from = range.offsets.from, .to = range.offsets.to, .dir = replica.name};
+                workOf(replica.logDir).lost().push_back(lost);
+                changed.insert(replica);
+            }
+        }
+    }
+    return changed;
+}
+
+} // namespace core

@@ -1,0 +1,278 @@
+// The phases RestoreWithoutLoss and RestoreWithLoss of CaseRepair. They differ only in the loss that they allow. The
+// batches are copied by restoreReplica() (restore.h); this file decides where that may run. For each partition,
+//   1. the options and the brokers at hand say how much may be lost,
+//   2. each requested replica that lacks something is restored, unless there is a reason against it. A refusal is
+//      noted, and the other replicas and partitions go on,
+//   3. if a leader lost its oldest segments, its followers have adopted its higher log start offset. These "adopters"
+//      get the former one back, or their retention would delete the restored records again (spread_log_start.h).
+
+#include <algorithm>
+#include <numeric>
+
+#include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/copy_refusals.h"
+#include "core/repair/planner/finding_classes.h"
+#include "core/repair/planner/flipped_bit_refusal.h"
+#include "core/repair/restore/spread_log_start.h"
+
+namespace core {
+
+namespace {
+
+CaseDir dirOfReplica(const SurveyedPartition& surveyed, std::size_t replica)
+{
+    return {surveyed.partition.replicas[replica].logDir, surveyed.partition.name};
+}
+
+/// Returns the indexes of the compared replicas, by falling log end offset.
+std::vector<std::size_t> longestReplicasFirst(const SurveyedPartition& surveyed)
+{
+    std::vector<std::size_t> indexes(surveyed.comparison.needs.size());
+    std::iota(indexes.begin(), indexes.end(), std::size_t{0});
+    std::ranges::stable_sort(indexes, std::greater(),
+                             [&surveyed](std::size_t i) { return surveyed.partition.replicas[i].end; });
+    return indexes;
+}
+
+/// Returns the first replica with batches whose CRC is valid and whose header is wrong, and that no other replica has.
+std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surveyed)
+{
+    for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
+        if (surveyed.comparison.needs[i].manual) {
+            return i;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
+{
+    // A restore rebuilds the indexes and snapshots of the segments that it writes, and also these.
+    SuspectSegments suspect;
+    for (const Finding& finding : findings_) {
+        if (isProblem(finding) && finding.has(kOfDerivedFiles)) {
+            suspect[CaseDir::of(finding)].insert(finding.segment);
+        }
+    }
+
+    DirSet changed;
+    for (SurveyedPartition& surveyed : surveys_) {
+        const bool withLoss = phase_ == RepairPhase::RestoreWithLoss;
+        const AllowedLoss allowed = withLoss ? allowedLoss(surveyed) : AllowedLoss::None;
+        if (withLoss && allowed == AllowedLoss::None) { // RestoreWithoutLoss has already tried that
+            continue;
+        }
+
+        // A lone replica is only surveyed for a finding that the request asks for, and takes nothing from others.
+        const bool isAlone = surveyed.files.size() == 1;
+        if (!isAlone && !rules_.restoresFromOthers) {
+            continue;
+        }
+
+        // A restore leaves a gap only if no further replica could fill it. A user who accepts any loss has said so. For
+        // a lone replica it is assumed, since a marker that other files prove needs no other replica; `allowed` still
+        // protects its records. Other phases share the survey, so the assumption is taken back afterwards.
+        const bool noOtherCopiesAsSurveyed = surveyed.partition.noOtherCopies;
+        surveyed.partition.noOtherCopies = noOtherCopiesAsSurveyed || allowed == AllowedLoss::Any || isAlone;
+        if (const Status restored = restorePartition(surveyed, allowed, suspect, changed); !restored) {
+            return restored.error();
+        }
+        surveyed.partition.noOtherCopies = noOtherCopiesAsSurveyed;
+    }
+    return changed;
+}
+
+/// Returns what the phase RestoreWithLoss may give up in this partition.
+AllowedLoss CaseRepair::allowedLoss(const SurveyedPartition& surveyed) const
+{
+    if (request_.lossless) {
+        return AllowedLoss::None;
+    }
+
+    // A broker that is not here may have what these replicas lack. Without metadata, no such broker is known.
+    const PartitionReplicas& partition = surveyed.partition;
+    const bool allReplicasRead = !partition.assignment || partition.isComplete();
+    if (request_.acceptLoss || (request_.asksFirst && allReplicasRead)) {
+        return AllowedLoss::Any;
+    }
+
+    // Otherwise only bytes may go that are corrupt on several replicas. If a broker is missing, even that must be asked
+    // for, by the id of a finding or by naming copies.
+    const bool hasSeveralReplicas = surveyed.files.size() > 1;
+    if (hasSeveralReplicas && (allReplicasRead || rules_.namesFindingsOrCopies)) {
+        return AllowedLoss::CorruptBytes;
+    }
+    return AllowedLoss::None;
+}
+
+Status CaseRepair::restorePartition(const SurveyedPartition& surveyed, AllowedLoss allowed, SuspectSegments& suspect,
+                                    DirSet& changed)
+{
+    for (const std::size_t replica : longestReplicasFirst(surveyed)) {
+        const ReplicaState& state = surveyed.partition.replicas[replica];
+        const CaseDir dir = dirOfReplica(surveyed, replica);
+        if (state.isCopy() || !isRequested(dir)) { // such a replica only gives batches
+            continue;
+        }
+        if (!needsRestoring(surveyed.partition, surveyed.comparison, replica) || !beginAttempt(dir)) {
+            continue;
+        }
+
+        RestoreRequest request{surveyed, replica, settingsOf(dir), allowed};
+        if (const std::vector<Segment>& segments = surveyed.files[replica].files.segments; !segments.empty()) {
+            const Offset activeSegment = segments.back().base;
+            for (const std::optional<Offset>& segment : suspect[dir]) {
+                request.suspect.insert(segment.value_or(activeSegment));
+            }
+        }
+
+        const Result<bool> restored = restoreOneReplica(std::move(request), changed);
+        if (!restored) {
+            return restored.error();
+        }
+        if (!restored.value()) {
+            continue;
+        }
+        changed.insert(dir);
+
+        // Once a compacted replica is whole, its keys may contradict the replica from which the next one would be
+        // copied. So the others wait for the next round, in which the partition is compared again.
+        if (phase_ == RepairPhase::RestoreWithoutLoss && state.facts.wasCleaned()) {
+            break;
+        }
+    }
+    return Done{};
+}
+
+/// Returns whether the replica has changed; a refusal is no error. The adopters that change are added to `changed`.
+Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& changed)
+{
+    const SurveyedPartition& surveyed = request.surveyed;
+    const CaseDir dir = dirOfReplica(surveyed, request.replica);
+    LogDirWork& work = workOf(dir.logDir);
+
+    // Unless this plan can lower the log start offset on every replica, the restore tells the user how to do that. The
+    // brokers of copies are always out of reach.
+    SpreadLogStart spread;
+    if (!rules_.withCopies) {
+        spread = spreadLogStart(surveyed, request.replica).value_or(SpreadLogStart());
+    }
+    const std::vector<CaseDir> adopters = requestedAdopters(surveyed, spread);
+    const bool reachesAllAdopters = adopters.size() == spread.adopters.size() && surveyed.partition.isComplete();
+    request.lowersLogStart = !rules_.withCopies && reachesAllAdopters;
+
+    const Result<std::optional<Error>> obstacle = whyNotRestore(request, spread);
+    if (!obstacle) {
+        return obstacle.error();
+    }
+    Result<RepairOutcome> outcome =
+        obstacle.value() ? *obstacle.value() : restoreReplica(work.stage(), request, context_);
+    if (!outcome) {
+        if (outcome.error().code != Errc::Refused) {
+            return outcome.error();
+        }
+        // A lone replica has nothing to copy from, so it is no news that it cannot be restored without a loss.
+        const bool isAloneAndLossless = surveyed.files.size() <= 1 && request.allowed == AllowedLoss::None;
+        if (!isAloneAndLossless) {
+            recordRefusal(dir, outcome.error());
+        }
+        return false;
+    }
+
+    refusals_.erase(dir); // of an earlier phase or round
+    if (events_.restored) {
+        events_.restored(surveyed, request.replica);
+    }
+    if (const Status lowered = lowerLogStarts(adopters, spread, changed); !lowered) {
+        return lowered.error();
+    }
+    return work.add(dir.name, std::move(outcome).value());
+}
+
+/// Returns the refusal if the restore must not even be tried, and keeps keptForFlippedBit_ up to date.
+Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& request, const SpreadLogStart& spread)
+{
+    const CaseDir dir = dirOfReplica(request.surveyed, request.replica);
+    keptForFlippedBit_.erase(dir);
+
+    if (std::optional<Error> obstacle = obstacleAmongReplicas(request, spread)) {
+        return obstacle;
+    }
+
+    // --accept-loss has restored every bit that it can before it gives anything up.
+    const bool bitsWereTried = request_.acceptLoss && phase_ == RepairPhase::RestoreWithLoss;
+    if (bitsWereTried) {
+        return std::optional<Error>();
+    }
+
+    Result<std::optional<Error>> refusedForBit = refusalForFlippedBit(request.surveyed, request.replica, context_);
+    if (refusedForBit && refusedForBit.value()) {
+        keptForFlippedBit_.insert(dir);
+    }
+    return refusedForBit;
+}
+
+/// Returns the reasons against a restore that the survey already shows.
+std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& request,
+                                                       const SpreadLogStart& spread) const
+{
+    const SurveyedPartition& surveyed = request.surveyed;
+    if (rules_.withCopies) {
+        // Nothing is given up on the word of a copy that was named by mistake. Whether the broker is running is left to
+        // the preconditions of the plan.
+        return request_.acceptLoss ? wrongCopyAmong(surveyed) : std::nullopt;
+    }
+
+    // A running broker may give batches, but its files are never changed.
+    std::vector<std::size_t> toChange = spread.adopters;
+    toChange.insert(toChange.begin(), request.replica);
+    for (const std::size_t replica : toChange) {
+        if (surveyed.partition.replicas[replica].running) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "the broker of %1 is running"),
+                             {arg::path(surveyed.files[replica].shown)});
+        }
+    }
+
+    // Wrong headers must be corrected before anything is given up.
+    const std::optional<std::size_t> withWrongHeaders = replicaWithWrongHeaders(surveyed);
+    if (withWrongHeaders && request.allowed != AllowedLoss::None) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 has batches with a valid CRC and a wrong header, which may hold "
+                                           "the missing records"),
+                         {arg::path(surveyed.files[*withWrongHeaders].shown)});
+    }
+    return std::nullopt;
+}
+
+/// Returns the replicas that have adopted too high a log start offset, as far as the request may change them.
+std::vector<CaseDir> CaseRepair::requestedAdopters(const SurveyedPartition& surveyed,
+                                                   const SpreadLogStart& spread) const
+{
+    std::vector<CaseDir> adopters;
+    for (const std::size_t replica : spread.adopters) {
+        if (CaseDir dir = dirOfReplica(surveyed, replica); isRequested(dir)) {
+            adopters.push_back(std::move(dir));
+        }
+    }
+    return adopters;
+}
+
+/// Any error ends the request, even a refusal, because the restore before it counts on the lower log start offset.
+Status CaseRepair::lowerLogStarts(const std::vector<CaseDir>& adopters, const SpreadLogStart& spread, DirSet& changed)
+{
+    for (const CaseDir& adopter : adopters) {
+        LogDirWork& work = workOf(adopter.logDir);
+        Result<RepairOutcome> lowered =
+            lowerLogStart(work.stage(), adopter.name, spread, settingsOf(adopter), context_);
+        if (!lowered) {
+            return lowered.error();
+        }
+        work.add(adopter.name, std::move(lowered).value());
+        changed.insert(adopter);
+    }
+    return Done{};
+}
+
+} // namespace core

@@ -1,0 +1,100 @@
+#include "core/repair/planner/copy_refusals.h"
+
+#include <algorithm>
+
+#include "core/repair/planner/copy_survey.h"
+#include "core/replicas/epoch_history.h"
+
+namespace core {
+
+namespace {
+
+/// A copy may have any name. Only within a log dir does a name like "orders-1" say which partition it is.
+bool isNamedAsOtherPartition(const PartitionDir& copy, const std::string& partition)
+{
+    const bool hasPartitionName = copy.name.has_value();
+    const bool isInLogDir = hasPartitionName && copy.root->known;
+    return isInLogDir && copy.dir != partition;
+}
+
+} // namespace
+
+bool isAsCompleteAsCopies(const SurveyedPartition& surveyed)
+{
+    const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+    const auto hasSameHistory = [](const ReplicaNeeds& each) { return !each.otherTopic && !each.divergedAt; };
+    if (needs.empty() || !std::ranges::all_of(needs, hasSameHistory)) {
+        return false;
+    }
+
+    const ReplicaState& own = surveyed.partition.replicas.front();
+    return !hasHolesOrLostEnd(own) && own.end >= surveyed.comparison.end;
+}
+
+bool isLostInCopies(const SurveyedPartition& surveyed)
+{
+    if (surveyed.comparison.needs.empty()) {
+        return false;
+    }
+
+    // Corrupt bytes after the last intact batch have no known offsets, so `lost` need not show them.
+    const bool hasLostOffsets = !surveyed.comparison.needs.front().lost.empty();
+    const bool hasCorruptTail = surveyed.partition.replicas.front().tail.isCorrupt();
+    return hasLostOffsets || hasCorruptTail;
+}
+
+std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
+{
+    // A superfluous copy does no harm if the others have everything.
+    if (!isLostInCopies(surveyed)) {
+        return std::nullopt;
+    }
+
+    const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+    const ReplicaNeeds& ownNeeds = needs.front();
+    for (std::size_t i = 1; i < needs.size(); ++i) {
+        const ReplicaFiles& copy = surveyed.files[i];
+        if (needs[i].otherTopic) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 has another topic ID"), {arg::path(copy.shown)});
+        }
+
+        // All partitions of a topic share its ID, so only the name can show that mistake. A copy that has some of the
+        // missing offsets is left to the restore, which tests that it is the same log.
+        const bool givesBatches = std::ranges::count(ownNeeds.fills, i, &ReplicaFill::source) > 0;
+        if (isNamedAsOtherPartition(copy.files, surveyed.partition.name) && !givesBatches) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 is another partition"), {arg::path(copy.shown)});
+        }
+    }
+    return std::nullopt;
+}
+
+Error nothingToRestore(const SurveyedPartition& surveyed)
+{
+    const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
+    const TextArg lastCopyPath = arg::path(surveyed.files.back().shown);
+    if (needs.empty() || needs.back().otherTopic) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has another topic ID"), {lastCopyPath});
+    }
+
+    // After an unclean election, two replicas can have different records at the same offsets.
+    const ReplicaState& own = surveyed.partition.replicas.front();
+    const ReplicaState& lastCopy = surveyed.partition.replicas.back();
+    if (const std::optional<Offset> conflict = firstEpochConflict(own, lastCopy)) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 has another leader epoch from offset %2 on, so its records "
+                                           "there are not the missing ones"),
+                         {lastCopyPath, arg::offset(conflict->value)});
+    }
+
+    const std::vector<OffsetSpan>& lostEverywhere = needs.front().lost;
+    if (lostEverywhere.empty()) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has nothing that is missing here"), {lastCopyPath});
+    }
+    const OffsetSpan firstLost = lostEverywhere.front();
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "%1 does not have offsets %2 to %3 intact either. If no other replica has them, "
+                                       "add --accept-loss"),
+                     {lastCopyPath, arg::offset(firstLost.from.value), arg::offset(firstLost.to.value - 1)});
+}
+
+} // namespace core

@@ -1,0 +1,254 @@
+// surveyCopies()
+//   1. lists the files of the replica and of its copies, and reads their batches,
+//   2. supplies what the cluster metadata says among brokers: the current topic ID, and who has a replica,
+//   3. takes from the options whether the user vouches that no other replica exists,
+//   4. decides whether the copies are the whole partition or a part of it,
+//   5. runs the same comparison as among brokers.
+
+#include "core/repair/planner/copy_survey.h"
+
+#include <algorithm>
+
+#include "core/health/replicas/replica_accounts.h"
+#include "core/health/replicas/replica_contents.h"
+#include "core/insight/remote_uploads.h"
+#include "core/segment/scrubbed.h"
+
+namespace core {
+
+namespace {
+
+/// The index of the replica to restore in the survey. Its copies follow.
+constexpr std::size_t kOwnReplica = 0;
+
+/// The id of a broker that is never among the surveyed ones.
+constexpr std::int32_t kBrokerNotAtHand = -1;
+
+struct ReplicaWithCopies {
+    std::vector<ReplicaFiles> files = {}; // the replica, and then its copies
+    bool isAbsent = false;                // the replica's directory does not exist
+};
+
+/// Whether a copy starts where its partition does.
+enum class CopyStart : std::uint8_t { Unknown, AtLogStart, Later };
+
+Result<ReplicaWithCopies> listReplicaWithCopies(const CaseLogDir& logDir, const std::string& dir)
+{
+    const auto root = readRoot(*logDir.directory);
+    if (!root) {
+        return root.error();
+    }
+    const auto entry = logDir.directory->find(dir);
+    if (!entry) {
+        return entry.error();
+    }
+
+    ReplicaWithCopies listed{.isAbsent = !entry.value()};
+    Result<PartitionDir> replica = listed.isAbsent ? absentPartition(logDir.directory, dir, root.value())
+                                                   : glancePartition(logDir.directory, dir, root.value());
+    if (!replica) {
+        return replica.error();
+    }
+    listed.files.push_back({std::move(replica).value(), logDir.directory->displayPath(dir)});
+
+    for (const ReplicaCopy& copy : logDir.copies->at(dir)) {
+        // `seglens scrub` replaces keys and values with filler, which must never be restored as real records.
+        if (bringsFiller(copy.files, listed.files[kOwnReplica].files)) {
+            return scrubbedSource(copy.shown);
+        }
+        listed.files.push_back({copy.files, copy.shown});
+    }
+    return listed;
+}
+
+/// Of copies that seem equally good, a restore takes the first. In a compacted log a missing segment leaves no visible
+/// hole, so the copy with the most bytes goes first.
+void putLargestCopyFirst(std::vector<ReplicaFiles>& replicaAndCopies)
+{
+    const std::span<ReplicaFiles> copies = std::span(replicaAndCopies).subspan(kOwnReplica + 1);
+    std::ranges::stable_sort(copies, std::greater(), [](const ReplicaFiles& copy) { return copy.files.logBytes(); });
+}
+
+Error whyNotSurveyed(const ReplicaFiles& files, const RunContext& context)
+{
+    if (context.stopRequested()) {
+        return Error{Errc::Cancelled, "stopped"};
+    }
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "%1 cannot be compared; seglens check says what is wrong with it"),
+                     {arg::path(files.shown)});
+}
+
+/// Reads every batch of the replica and of its copies. `options` are those for the copies.
+Result<std::vector<ReplicaState>> readReplicaAndCopies(ReplicaWithCopies& listed, std::size_t logDir,
+                                                       const SurveyOptions& options, const RunContext& context)
+{
+    // Unless its topic is known to be tiered, missing first segments of the replica count as a hole, so that it takes
+    // them if a copy has them.
+    SurveyOptions ownOptions = options;
+    if (options.facts.tiered == Tristate::Unknown) {
+        ownOptions.facts.tiered = Tristate::No;
+    }
+
+    std::vector<ReplicaState> states;
+    for (std::size_t i = 0; i < listed.files.size(); ++i) {
+        const bool isOwn = i == kOwnReplica;
+        std::optional<ReplicaState> state;
+        if (isOwn && listed.isAbsent) {
+            state = ReplicaState{.absent = true};
+        } else {
+            state = surveyReplica(listed.files[i], isOwn ? ownOptions : options, context);
+        }
+        if (!state) {
+            return whyNotSurveyed(listed.files[i], context);
+        }
+
+        // Without broker ids, elections play no part: whoever names a copy wants all that it has, whether this replica
+        // can be elected or not.
+        state->node.reset();
+        state->logDir = isOwn ? logDir : ReplicaState::kCopy;
+        states.push_back(std::move(*state));
+    }
+    return states;
+}
+
+/// Returns the ID of the topic to restore. A replica or copy with another one is of another topic with the same name.
+std::string currentTopicId(const PartitionReplicas& partition, const Broker& broker, const Settings& settings,
+                           const RepairRequest& request)
+{
+    // --topic-id comes first, because this broker's copy of the metadata may be as old as its replica.
+    if (!request.topicId.empty()) {
+        return request.topicId;
+    }
+
+    const std::string& ownId = partition.replicas[kOwnReplica].topicId;
+    const std::optional<Assignment> inMetadata =
+        broker.cluster ? assignmentOf(*broker.cluster, partition.name, settings) : std::nullopt;
+    if (!inMetadata) {
+        return ownId;
+    }
+
+    // The metadata overrules the replica's own ID only if a copy agrees with it.
+    const bool isConfirmed = std::ranges::count(partition.replicas, inMetadata->topicId, &ReplicaState::topicId) > 0;
+    return ownId.empty() || isConfirmed ? inMetadata->topicId : ownId;
+}
+
+/// Tells whether the restore may act as if no further replica had what the copies lack.
+bool mayAssumeNoOtherCopies(const std::vector<ReplicaState>& states, const RepairRequest& request)
+{
+    if (request.acceptLoss) {
+        return true;
+    }
+    // A transaction marker that other files prove needs no other replica, and --lossless refuses to give up anything
+    // else.
+    const bool mayLackMarker =
+        hasHolesOrLostEnd(states[kOwnReplica]) && std::ranges::any_of(states, &ReplicaState::transactional);
+    return request.lossless && mayLackMarker;
+}
+
+/// Returns the index of the copy with the lowest first offset. Nothing if there is no copy.
+std::optional<std::size_t> earliestCopy(const std::vector<ReplicaState>& states)
+{
+    std::optional<std::size_t> earliest;
+    for (std::size_t i = kOwnReplica + 1; i < states.size(); ++i) {
+        if (!earliest || states[i].start < states[*earliest].start) {
+            earliest = i;
+        }
+    }
+    return earliest;
+}
+
+/// Retention also removes the leader epochs of what it deletes. So if a leader epoch begins below the first segment of
+/// a copy, the partition has earlier segments that were not copied.
+CopyStart copyStartOf(const ReplicaState& copy, const ReplicaFiles& files)
+{
+    if (copy.epochs.empty()) {
+        return CopyStart::Unknown;
+    }
+    if (copy.epochs.front().startOffset < copy.start) {
+        return CopyStart::Later;
+    }
+    // Without leader-epoch-checkpoint, the epochs come from the copied batches, and say nothing about earlier ones.
+    return files.files.leaderEpochs ? CopyStart::AtLogStart : CopyStart::Unknown;
+}
+
+/// Sets PartitionReplicas::partialCopies, and refuses to fill an empty replica with a known part of its partition.
+Status judgeExtentOfCopies(SurveyedPartition& surveyed)
+{
+    PartitionReplicas& partition = surveyed.partition;
+    partition.partialCopies = true;
+    const std::optional<std::size_t> earliest = earliestCopy(partition.replicas);
+    if (!earliest) {
+        return Done{};
+    }
+    const ReplicaState& copy = partition.replicas[*earliest];
+    const CopyStart start = copyStartOf(copy, surveyed.files[*earliest]);
+
+    // As leader, such a replica would make the others delete what they have before its start.
+    const bool replicaIsEmpty = surveyed.files[kOwnReplica].runs.empty();
+    if (replicaIsEmpty && start == CopyStart::Later && !partition.noOtherCopies) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "an empty replica needs a copy of the whole partition, and this one lacks "
+                                           "the offsets before %1. If no replica has them, add "
+                                           "--accept-loss"),
+                         {arg::offset(copy.start.value)});
+    }
+
+    // The copies count as whole replicas only where that is both proven and needed: the partition's log start offset
+    // has passed the end of this replica, which is outdated and must begin anew.
+    const bool replicaIsOutdated = start == CopyStart::AtLogStart && partition.replicas[kOwnReplica].end < copy.start;
+    partition.partialCopies = !replicaIsOutdated;
+    return Done{};
+}
+
+} // namespace
+
+bool hasHolesOrLostEnd(const ReplicaState& replica)
+{
+    return !replica.holes.empty() || replica.lostItsEnd();
+}
+
+Result<SurveyedPartition> surveyCopies(const Case& files, std::size_t logDir, const std::string& dir,
+                                       const RepairRequest& request, const RunContext& context)
+{
+    Result<ReplicaWithCopies> found = listReplicaWithCopies(files.logDirs()[logDir], dir);
+    if (!found) {
+        return found.error();
+    }
+    ReplicaWithCopies& listed = found.value();
+
+    const Broker& broker = files.brokerOf(logDir);
+    const Settings settings = broker.settingsOf(listed.files[kOwnReplica].files);
+    const bool topicSettingsKnown = broker.cluster != nullptr || settings.topics != nullptr;
+    const SurveyOptions options = surveyOptionsFor(listed.files, settings, tieringOf(settings, topicSettingsKnown));
+    if (options.facts.compacted) {
+        putLargestCopyFirst(listed.files);
+    }
+
+    Result<std::vector<ReplicaState>> states = readReplicaAndCopies(listed, logDir, options, context);
+    if (!states) {
+        return states.error();
+    }
+    SurveyedPartition surveyed;
+    surveyed.files = std::move(listed.files);
+    PartitionReplicas& partition = surveyed.partition;
+    partition.name = surveyed.files[kOwnReplica].files.dir;
+    partition.replicas = std::move(states).value();
+
+    // No set of copies proves that every replica was read, so the partition is assigned to a broker that is not here.
+    partition.assignment = Assignment{.state = {.replicas = {kBrokerNotAtHand}, .isr = {}, .directories = {}},
+                                      .topicId = currentTopicId(partition, broker, settings, request)};
+
+    // Whoever names the copies and accepts a loss wants their history, whether this replica can be elected or not.
+    partition.followsCopies = request.acceptLoss;
+    partition.noOtherCopies = mayAssumeNoOtherCopies(partition.replicas, request);
+    if (const Status usable = judgeExtentOfCopies(surveyed); !usable) {
+        return usable.error();
+    }
+
+    compareContents(surveyed, options, context);
+    explainHoles(surveyed, files, *uploadsIn(files, broker), settings, context);
+    return surveyed;
+}
+
+} // namespace core

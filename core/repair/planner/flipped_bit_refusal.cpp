@@ -1,0 +1,83 @@
+// Each replica is searched at the offsets that the restore would give up. The segments are read again for that. The
+// findings cannot tell, because the check only searches the first corrupt batch of each segment for a flipped bit.
+
+#include "core/repair/planner/flipped_bit_refusal.h"
+
+#include <algorithm>
+
+#include "core/health/log/bit_flip.h"
+
+namespace core {
+
+namespace {
+
+constexpr Offset kBeyondAnyLog{INT64_MAX};
+
+/// Returns the base offset of the first batch in `offsets` whose CRC mismatch one flipped bit explains.
+Result<std::optional<Offset>> firstBatchWithFlippedBit(const PartitionDir& partition, const OffsetSet& offsets,
+                                                       const RunContext& context)
+{
+    std::optional<Offset> found;
+    const auto searchBlock = [&](const WalkBlock& block) {
+        for (const WalkedBatch& batch : block.batches) {
+            const Offset base = batch.header.baseOffset;
+            const auto hasBase = [base](const OffsetSpan& span) { return span.from <= base && base < span.to; };
+            if (!batch.crcValid() && std::ranges::any_of(offsets.spans(), hasBase) && findBitFlip(batch)) {
+                found = base;
+                return false; // ends the walk
+            }
+        }
+        return true;
+    };
+
+    for (const Segment& segment : partition.segments) {
+        const OffsetSet ofSegment({{segment.base, segment.nextBase.value_or(kBeyondAnyLog)}});
+        if (commonOffsets(ofSegment, offsets).empty()) {
+            continue;
+        }
+
+        const Result<FileContent> log = openFile(partition, segment.log.name);
+        if (!log) {
+            return log.error();
+        }
+        const Result<WalkSummary> walked = walkLog(log.value(), WalkOptions(), context.withoutProgress(), searchBlock);
+        if (found) { // then it does not matter how the walk ended
+            break;
+        }
+        if (!walked) {
+            return walked.error();
+        }
+    }
+    return found;
+}
+
+} // namespace
+
+Result<std::optional<Error>> refusalForFlippedBit(const SurveyedPartition& surveyed, std::size_t replica,
+                                                  const RunContext& context)
+{
+    for (std::size_t searched = 0; searched < surveyed.files.size(); ++searched) {
+        std::vector<OffsetSpan> givenUp = surveyed.comparison.needs[replica].lost;
+        // After a crash, no checkpoint may show the last batches. A restore removes the replica's own corrupt tail
+        // without counting a loss, so that tail is searched too.
+        if (searched == replica && surveyed.partition.replicas[replica].tail.isCorrupt()) {
+            givenUp.push_back({surveyed.comparison.end, kBeyondAnyLog});
+        }
+
+        const ReplicaFiles& files = surveyed.files[searched];
+        const auto batch = firstBatchWithFlippedBit(files.files, OffsetSet(std::move(givenUp)), context);
+        if (!batch) {
+            return batch.error();
+        }
+        if (batch.value()) {
+            return std::optional(
+                makeError(Errc::Refused,
+                          CORE_TEXT("core", "no replica has the batch at offset %1 intact, but in %2 only one bit of "
+                                            "it is flipped. A repair of that replica with --restore-bits saves it"),
+                          {arg::offset(batch.value()->value), arg::path(files.shown)}));
+        }
+    }
+    return std::optional<Error>();
+}
+
+} // namespace core
