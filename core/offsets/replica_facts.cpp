@@ -63,10 +63,14 @@ OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tristate tier
     // A log that is not tiered can have an outdated checkpoint below its first segment, or none. Its leader epochs
     // follow retention, whereas those of a tiered log go on to cover the uploaded offsets.
     const std::vector<EpochEntry> epochs = checkpointedEpochs(replica);
-    if (epochs.empty()) {
-        return {};
+    if (!epochs.empty()) {
+        return {std::max(checkpointedStart, epochs.front().startOffset), firstLocal};
     }
-    return {std::max(checkpointedStart, epochs.front().startOffset), firstLocal};
+
+    // The epochs are lost. A checkpoint cannot be outdated after a clean shutdown, and only a tiered log has one of 0.
+    const bool checkpointShowsTiering =
+        replica.logStartCheckpoint && (replica.root->cleanMarker || checkpointedStart == Offset{0});
+    return checkpointShowsTiering ? OffsetSpan{checkpointedStart, firstLocal} : OffsetSpan();
 }
 
 std::vector<AccountRange> explainCorruptOffsets(const PartitionDir& replica, const OffsetSet& corrupt,

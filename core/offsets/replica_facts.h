@@ -45,7 +45,7 @@ ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, con
 ReplicaFacts factsOfReplica(const PartitionDir& replica, ReplicaFacts shared);
 
 /// The offsets from the log start offset to the first local segment, which only tiered storage can have. Empty if the
-/// log starts with its local segments. Unless the topic is known to be tiered, the leader epochs must show them.
+/// log starts with its local segments. Unless the topic is known to be tiered, the replica's files must show them.
 OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tristate tiered);
 
 /// The part of the `corrupt` offsets that tiered storage can serve instead.

@@ -166,8 +166,11 @@ private:
                                                                outcome == TxnEnd::Abort,
                                                                cut.timestamp});
             marker.offset = offset;
-            marker.leaderEpoch =
-                std::max(hole.epochBefore, std::min(checkpointedEpoch(own(), offset).value_or(-1), hole.epochAfter));
+            // Before the first local batch, and without the checkpoint, only the batch after the hole has an epoch.
+            const bool onlyNextBatchTells = hole.epochBefore < 0 && !hole.atEnd;
+            const std::int32_t neighbourEpoch = onlyNextBatchTells ? hole.epochAfter : hole.epochBefore;
+            const std::int32_t epoch = checkpointedEpoch(own(), offset).value_or(neighbourEpoch);
+            marker.leaderEpoch = std::max(hole.epochBefore, std::min(epoch, hole.epochAfter));
             return marker;
         }
         return std::nullopt;

@@ -186,6 +186,22 @@ class TestLostMarkers : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aTransactionFromTieredStorageIsFollowedWithoutLeaderEpochs()
+    {
+        // Producer 7 writes 0-4, which only tiered storage has, and aborts at 5, the first local offset.
+        PartitionBuilder builder;
+        builder.logStart(0).segment().leaderEpoch(3).producer(7, 0, true).records(5);
+        builder.segment().leaderEpoch(3).marker(kAbortType, 7, 0).noProducer().records(5);
+        const FileMap local =
+            withoutFiles(builder.files(), {"00000.log", "00000.index", "00000.timeindex", "leader-epoch-checkpoint"});
+
+        const core::LostMarker lost = onlyLost(without(local, 5, 5));
+
+        QVERIFY(lost.marker && lost.marker->abort);
+        QCOMPARE(lost.marker->offset.value, 5);
+        QCOMPARE(lost.marker->leaderEpoch, 3);
+    }
+
     void theCrcRestoresAMarkerByteForByte()
     {
         const FileMap whole = alternating();
