@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "core/change/journal.h"
-#include "core/report/plan/damaged_records.h"
+#include "core/report/plan/damage_phrases.h"
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"

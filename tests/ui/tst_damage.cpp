@@ -151,7 +151,7 @@ private Q_SLOTS:
         const ui::PlanView& plan = *drill.shown->view<ui::PlanView>("plan");
         QTRY_VERIFY_WITH_TIMEOUT(plan.state() == State::Ready && drill.shown->isReady(), 30'000);
         QCOMPARE(plan.plan()->command, "seglens repair " + drill.path + " --lossless");
-        QVERIFY(plan.ladder().stages().copy.standing == core::PlanStage::Standing::Included);
+        QVERIFY(plan.ladder().stages().copy.use == core::PlanStage::Use::Included);
         QCOMPARE(plan.afterBar().content().account.count(core::OffsetState::Corrupt), 0);
         QCOMPARE(plan.outlook().look, ui::Look::Ok);
         clickButton(plan, u"plan.execute"_s);

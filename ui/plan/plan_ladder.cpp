@@ -16,7 +16,7 @@ namespace ui {
 
 namespace {
 
-using Standing = core::PlanStage::Standing;
+using Use = core::PlanStage::Use;
 
 constexpr int kRungIndent = 58;
 constexpr int kRungTop = 12;
@@ -126,12 +126,12 @@ public:
     void setStage(const core::PlanStage& stage, Look included)
     {
         const Tints tints = Tints::current();
-        isIncluded = stage.standing == Standing::Included;
+        isIncluded = stage.use == Use::Included;
         layout()->setContentsMargins(scaled(kRungIndent), scaled(kRungTop), 12, scaled(14));
         title_->setMinimumHeight(scaled(kRungNumber));
         title_->setText(localized(stage.title));
         title_->setFont(rungFont(true));
-        setInk(title_, tints.color(stage.standing == Standing::Needless ? Tint::Text2 : Tint::Text));
+        setInk(title_, tints.color(stage.use == Use::NotNeeded ? Tint::Text2 : Tint::Text));
         if (box_ != nullptr) {
             box_->setText(title_->text());
             box_->setFont(title_->font());
@@ -219,10 +219,10 @@ void PlanLadder::setStages(core::PlanStages stages, Choices choices)
 
 void PlanLadder::refresh()
 {
-    const bool wantsCopy = stages_.copy.standing == Standing::Open || !stages_.copy.remark.empty();
+    const bool wantsCopy = stages_.copy.use == Use::Possible || !stages_.copy.remark.empty();
     drop_->setPaths(choices_.replicas, wantsCopy ? choices_.offered : std::vector<std::string>());
     drop_->setVisible(wantsCopy || !choices_.replicas.empty());
-    giveUp_->setVisible(choices_.givesUp || stages_.giveUp.standing == Standing::Open);
+    giveUp_->setVisible(choices_.givesUp || stages_.giveUp.use == Use::Possible);
     giveUp_->setChecked(choices_.givesUp);
     rungs_[0]->setStage(stages_.correct, Look::Ok);
     rungs_[1]->setStage(stages_.copy, Look::Ok);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/report/plan/damage_phrases.h"
 #include "core/steps/loss_text.h"
 #include "ui/look/words.h"
 

@@ -12,6 +12,7 @@
 #include "core/io/path.h"
 #include "core/io/system.h"
 #include "core/repair/planner/plan_repair.h"
+#include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"

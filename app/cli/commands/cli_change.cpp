@@ -11,6 +11,7 @@
 #include "core/change/write_copy.h"
 #include "core/io/copy_tree.h"
 #include "core/report/plan/plan_stages.h"
+#include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
 
 namespace app {

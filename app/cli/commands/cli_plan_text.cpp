@@ -8,7 +8,7 @@ namespace app {
 
 namespace {
 
-using Standing = core::PlanStage::Standing;
+using Use = core::PlanStage::Use;
 
 core::PlanStages stagesFor(const Session& session, const core::PlanSummary& summary)
 {
@@ -20,7 +20,7 @@ core::PlanStages stagesFor(const Session& session, const core::PlanSummary& summ
 void printStageBody(Session& session, const core::PlanStage& stage, const std::string& indent)
 {
     const Wording say = session.wording(core::readable);
-    const bool lost = stage.standing == Standing::Included;
+    const bool lost = stage.use == Use::Included;
     for (const core::RangeWords& range : stage.ranges) {
         core::Text row = core::sentence(lost ? CORE_TEXT("core", "lost: %2 (%1)") : CORE_TEXT("core", "%1: %2"),
                                         {core::arg::text(range.count), core::arg::text(range.offsets)});
@@ -71,7 +71,7 @@ void printStages(Session& session, const core::PlanSummary& summary)
     }
     const Wording say = session.wording(core::readable);
     core::PlanStages stages = stagesFor(session, summary);
-    if (stages.giveUp.standing == Standing::Included) { // on one line, the count would stand twice
+    if (stages.giveUp.use == Use::Included) { // on one line, the count would stand twice
         stages.giveUp.result = core::sentence(CORE_TEXT("core", "In this plan"));
     }
     printAccounts(session, summary);
@@ -82,7 +82,7 @@ void printStages(Session& session, const core::PlanSummary& summary)
         session.document().line(say(core::sentence(CORE_TEXT("core", "%1. %2. %3."),
                                                    {core::arg::number(++number), core::arg::text(stage.title),
                                                     core::arg::text(stage.result)})),
-                                stage.standing == Standing::Included ? core::Tone::Strong : core::Tone::Plain);
+                                stage.use == Use::Included ? core::Tone::Strong : core::Tone::Plain);
         if (!stage.remark.empty()) {
             session.document().line(indent + say(stage.remark));
         }
@@ -97,7 +97,7 @@ void printStages(Session& session, const core::PlanSummary& summary)
             ? CORE_TEXT("core", "Then repair one replica's directory with --replica and its path.")
             : CORE_TEXT("core", "Then add --replica and its path.");
     print(stages.copy, stages.copy.command.empty() ? nullptr : howToCopy);
-    print(stages.giveUp, stages.giveUp.standing == Standing::Open && !session.arguments().acceptLoss
+    print(stages.giveUp, stages.giveUp.use == Use::Possible && !session.arguments().acceptLoss
                              ? CORE_TEXT("core", "--accept-loss gives them up.")
                              : nullptr);
     session.document().line();
@@ -112,7 +112,7 @@ void printStages(Session& session, const core::PlanSummary& summary)
 
 void printLosses(Session& session, const core::PlanSummary& summary)
 {
-    if (const core::PlanStage stage = stagesFor(session, summary).giveUp; stage.standing == Standing::Included) {
+    if (const core::PlanStage stage = stagesFor(session, summary).giveUp; stage.use == Use::Included) {
         printStageBody(session, stage, "");
     }
 }

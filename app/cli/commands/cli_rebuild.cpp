@@ -7,7 +7,7 @@
 #include "core/change/plan.h"
 #include "core/health/repair_command.h"
 #include "core/repair/planner/loss_evidence.h"
-#include "core/report/plan/plan_summary.h"
+#include "core/report/plan/summarize_plans.h"
 
 namespace app {
 

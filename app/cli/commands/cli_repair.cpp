@@ -9,9 +9,9 @@
 #include "core/base/release_rules.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/input/log_dir_set.h"
-#include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/plan_case_repair.h"
 #include "core/repair/planner/plan_repair.h"
-#include "core/report/plan/plan_summary.h"
+#include "core/report/plan/plan_notes.h"
 #include "core/segment/open_input.h"
 #include "core/start/start_node.h"
 

@@ -1,7 +1,10 @@
+// The replicas of a partition can disagree about an offset: one has it corrupt but correctable, and another has lost
+// its segment. damagedRanges() lists each offset once, with the best prospect that any replica has for it. To do so, it
+// goes through the prospects from the best to the worst, and skips the offsets that it has already listed.
+
 #include "core/report/plan/damaged_records.h"
 
 #include <algorithm>
-#include <cstring>
 #include <map>
 
 #include "core/health/incident.h"
@@ -13,9 +16,10 @@ namespace {
 
 using Prospect = DamagedRecords::Prospect;
 
+/// False for a gap that is only inferred, and for one that compaction or an incomplete copy may explain.
 bool isSurelyDamaged(const AccountRange& range)
 {
-    return range.state >= OffsetState::Corrupt && !range.inferred && range.unless == AccountRange::Unless::Nothing;
+    return isDamage(range.state) && !range.inferred && range.unless == AccountRange::Unless::Nothing;
 }
 
 Prospect prospectOf(const AccountRange& range)
@@ -29,50 +33,90 @@ Prospect prospectOf(const AccountRange& range)
     return range.hasCopy() ? Prospect::Elsewhere : Prospect::NoCopy;
 }
 
-/// Where the replicas disagree about an offset, the best prospect counts.
-void addDamagedRanges(std::vector<DamagedRecords>& all, const std::string& partition,
-                      std::span<const Account* const> replicas)
+/// Whether each offset of the partition was a record. A replica without readable records cannot tell, so it does not
+/// count against the others.
+bool hasOnlyRecords(std::span<const Account* const> replicas)
 {
-    const auto first = std::ssize(all);
-    OffsetSet listed;
-    for (const Prospect prospect : {Prospect::Correctable, Prospect::Elsewhere, Prospect::NoCopy, Prospect::GivenUp}) {
-        const bool givenUp = prospect == Prospect::GivenUp;
-        for (const Account* const other : givenUp ? replicas : replicas.first(0)) {
-            listed = listed | offsetsIn(*other, OffsetState::Readable);
+    const auto agreesOrCannotTell = [](const Account* replica) {
+        return replica->onlyRecords || replica->count(OffsetState::Readable) == 0;
+    };
+    return std::ranges::any_of(replicas, &Account::onlyRecords) && std::ranges::all_of(replicas, agreesOrCannotTell);
+}
+
+/// Collects the damaged ranges of one partition from the accounts of its replicas.
+class PartitionDamage {
+public:
+    PartitionDamage(const std::string& partition, std::span<const Account* const> replicas)
+        : partition_(partition)
+        , replicas_(replicas)
+    {
+    }
+
+    std::vector<DamagedRecords> collect() &&
+    {
+        addRangesWith(Prospect::Correctable);
+        addRangesWith(Prospect::Elsewhere);
+        addRangesWith(Prospect::NoCopy);
+
+        // What one replica has given up is not lost to the partition while another replica can read it.
+        for (const Account* const replica : replicas_) {
+            covered_ = covered_ | offsetsIn(*replica, OffsetState::Readable);
         }
-        for (const Account* const account : replicas) {
+        addRangesWith(Prospect::GivenUp);
+
+        const bool onlyRecords = hasOnlyRecords(replicas_);
+        for (DamagedRecords& range : ranges_) {
+            range.onlyRecords = onlyRecords;
+        }
+        std::ranges::sort(ranges_, {}, [](const DamagedRecords& range) { return range.offsets.from; });
+        return std::move(ranges_);
+    }
+
+private:
+    void addRangesWith(Prospect prospect)
+    {
+        for (const Account* const replica : replicas_) {
+            // Each state is taken alone, so that a corrupt range is not merged with a missing one next to it.
             for (const OffsetState state : {OffsetState::Corrupt, OffsetState::Missing, OffsetState::GivenUp}) {
-                const OffsetSet own = offsetsWhere(*account, [&](const AccountRange& range) {
-                    return range.state == state && prospectOf(range) == prospect && (givenUp || isSurelyDamaged(range));
-                });
-                const OffsetSet unlisted = own - listed;
-                for (const OffsetSpan& span : unlisted.spans()) {
-                    all.push_back(rangeIn(*account, partition, span, prospect));
-                }
-                listed = listed | own;
+                addRangesOf(*replica, state, prospect);
             }
         }
     }
-    const bool onlyRecords =
-        std::ranges::any_of(replicas, &Account::onlyRecords) && std::ranges::all_of(replicas, [](const Account* each) {
-            return each->onlyRecords || each->count(OffsetState::Readable) == 0;
+
+    void addRangesOf(const Account& replica, OffsetState state, Prospect prospect)
+    {
+        const OffsetSet matching = offsetsWhere(replica, [state, prospect](const AccountRange& range) {
+            const bool isCertain = range.state == OffsetState::GivenUp || isSurelyDamaged(range);
+            return isCertain && range.state == state && prospectOf(range) == prospect;
         });
-    std::for_each(all.begin() + first, all.end(), [&](DamagedRecords& each) { each.onlyRecords = onlyRecords; });
-    std::sort(all.begin() + first, all.end(),
-              [](const DamagedRecords& a, const DamagedRecords& b) { return a.offsets.from < b.offsets.from; });
+
+        const OffsetSet unlisted = matching - covered_;
+        for (const OffsetSpan& span : unlisted.spans()) {
+            ranges_.push_back(rangeIn(replica, partition_, span, prospect));
+        }
+        covered_ = covered_ | matching;
+    }
+
+    const std::string& partition_;
+    std::span<const Account* const> replicas_;
+    std::vector<DamagedRecords> ranges_;
+    OffsetSet covered_; // the offsets that no further range may list
+};
+
+/// Whether the finding is a problem of this replica, and of a kind that makes records unreadable.
+bool makesRecordsUnreadable(const Finding& finding, std::size_t logDir, const std::string& partition)
+{
+    if (finding.logDir != logDir || !isProblem(finding) || lastName(finding.partition()) != partition) {
+        return false;
+    }
+    return finding.has(Trait::CorruptLog | Trait::WrongCrc | Trait::CorruptHeader | Trait::MissingRecords);
 }
 
-/// The date and the time of day. Nothing for a time that has no date.
-std::optional<std::pair<TextArg, TextArg>> minuteOf(std::optional<TimestampMs> time, bool roundsUp)
+/// Returns where the gap begins, if the finding is about one.
+std::optional<Offset> firstMissingOffsetOf(const Finding& finding)
 {
-    constexpr std::int64_t kMinuteMs = 60'000;
-    constexpr std::int64_t kYear9999Ms = 253'370'764'800'000;
-    if (!time || time->value <= 0 || time->value > kYear9999Ms) {
-        return std::nullopt;
-    }
-    const std::string text = englishTime(time->value + (roundsUp ? kMinuteMs - 1 : 0));
-    const std::size_t space = text.find(' ');
-    return std::pair(arg::name(text.substr(0, space)), arg::name(text.substr(space + 1, std::strlen("12:13"))));
+    const std::optional<TextArg> fact = finding.evidence.find("firstMissing");
+    return fact ? std::optional(Offset{fact->number}) : std::nullopt;
 }
 
 } // namespace
@@ -86,48 +130,63 @@ OffsetSet suspectedOffsets(const Account& account)
 {
     return offsetsWhere(account, [](const AccountRange& range) {
         const bool seemsMissing = range.state == OffsetState::Missing && range.inferred;
-        return seemsMissing && range.unless == AccountRange::Unless::Nothing && prospectOf(range) == Prospect::NoCopy;
+        const bool mayBeHarmless = range.unless != AccountRange::Unless::Nothing;
+        return seemsMissing && !mayBeHarmless && prospectOf(range) == Prospect::NoCopy;
     });
 }
 
 bool hasVanished(const Account& account)
 {
+    // An account begins at offset 0, so its end is also the number of its offsets.
     return !account.ranges.empty() && suspectedOffsets(account).size() == account.end().value;
 }
 
 Account withLostEnd(Account account, const OffsetSet& lost)
 {
-    if (const OffsetSet behind = lost.from(account.end()); !behind.empty() && behind.first() == account.end()) {
-        account.ranges.push_back(
-            {.offsets = behind.spans().front(), .state = OffsetState::GivenUp, .site = AccountRange::Site::End});
+    // The ranges of an account have no gaps between them, so only offsets that adjoin its end can be added.
+    const OffsetSet beyondEnd = lost.from(account.end());
+    if (!beyondEnd.empty() && beyondEnd.first() == account.end()) {
+        account.ranges.push_back({.offsets = beyondEnd.spans().front(),
+                                  .state = OffsetState::GivenUp,
+                                  .location = AccountRange::Location::End});
     }
     return account;
 }
 
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets, Prospect prospect)
 {
-    DamagedRecords range{std::move(partition), offsets, OffsetState::Present, prospect, account.onlyRecords};
+    DamagedRecords range{.partition = std::move(partition),
+                         .offsets = offsets,
+                         .state = OffsetState::Present,
+                         .prospect = prospect,
+                         .onlyRecords = account.onlyRecords};
+
     const AccountRange* const first = account.at(offsets.from);
     const AccountRange* const last = account.at(offsets.to + -1);
-    if (first != nullptr && last != nullptr) {
-        range.state = first->state;
-        if (!first->writtenAfter || !last->writtenBefore || first->writtenAfter <= last->writtenBefore) {
-            range.writtenAfter = first->writtenAfter;
-            range.writtenBefore = last->writtenBefore;
-        }
+    if (first == nullptr || last == nullptr) {
+        return range; // the offsets reach beyond the account, which therefore gives them no state and no times
+    }
+    range.state = first->state;
+
+    // Producers can set any timestamp, so the two ends may be out of order. They then bound nothing.
+    const bool outOfOrder = first->writtenAfter && last->writtenBefore && *first->writtenAfter > *last->writtenBefore;
+    if (!outOfOrder) {
+        range.writtenAfter = first->writtenAfter;
+        range.writtenBefore = last->writtenBefore;
     }
     return range;
 }
 
 std::vector<DamagedRecords> damagedRanges(std::span<const ReplicaAccount> replicas)
 {
-    std::map<std::string, std::vector<const Account*>> partitions;
+    std::map<std::string, std::vector<const Account*>> accountsByPartition;
     for (const ReplicaAccount& replica : replicas) {
-        partitions[lastName(replica.name)].push_back(&replica.account);
+        accountsByPartition[lastName(replica.name)].push_back(&replica.account);
     }
+
     std::vector<DamagedRecords> ranges;
-    for (const auto& [partition, accounts] : partitions) {
-        addDamagedRanges(ranges, partition, accounts);
+    for (const auto& [partition, accounts] : accountsByPartition) {
+        std::ranges::move(PartitionDamage(partition, accounts).collect(), std::back_inserter(ranges));
     }
     return ranges;
 }
@@ -136,76 +195,38 @@ std::vector<DamagedRecords> withProspect(std::span<const DamagedRecords> ranges,
 {
     std::vector<DamagedRecords> chosen;
     std::ranges::copy_if(ranges, std::back_inserter(chosen),
-                         [prospect](const DamagedRecords& each) { return each.prospect == prospect; });
+                         [prospect](const DamagedRecords& range) { return range.prospect == prospect; });
     return chosen;
 }
 
 const Finding* causeOf(std::span<const Finding> findings, const ReplicaAccount& replica, OffsetSpan offsets)
 {
     const auto isInside = [offsets](std::optional<Offset> offset) {
-        return offset >= offsets.from && offset < offsets.to;
+        return offset && *offset >= offsets.from && *offset < offsets.to;
     };
-    const std::string dir = lastName(replica.name);
-    const Finding* ofReplica = nullptr; // it names no offset there, so another one is preferred
+    const std::string partition = lastName(replica.name);
+
+    const Finding* fallback = nullptr;
     for (const Finding& finding : findings) {
-        if (finding.logDir != replica.logDir || !isProblem(finding) || lastName(finding.partition()) != dir ||
-            !finding.has(Trait::CorruptLog | Trait::WrongCrc | Trait::CorruptHeader | Trait::MissingRecords)) {
+        if (!makesRecordsUnreadable(finding, replica.logDir, partition)) {
             continue;
         }
-        const std::optional<TextArg> missing = finding.evidence.find("firstMissing");
-        if (missing ? isInside(Offset{missing->number})
-                    : std::ranges::any_of(finding.places, isInside, &FindingPlace::offset)) {
+
+        // The best cause names an offset in the range: the start of its gap, or else one of its positions in a file.
+        const std::optional<Offset> gapStart = firstMissingOffsetOf(finding);
+        const bool namesOffsetInside =
+            gapStart ? isInside(gapStart) : std::ranges::any_of(finding.places, isInside, &FindingPlace::offset);
+        if (namesOffsetInside) {
             return &finding;
         }
-        if (ofReplica == nullptr && (isInside(finding.segment) || (!missing && finding.places.empty()))) {
-            ofReplica = &finding;
+
+        // Without such a finding, the first one counts whose segment begins in the range, or that names no offset.
+        const bool namesNoOffset = !gapStart && finding.places.empty();
+        if (fallback == nullptr && (isInside(finding.segment) || namesNoOffset)) {
+            fallback = &finding;
         }
     }
-    return ofReplica;
-}
-
-RecordCount countOf(std::span<const DamagedRecords> ranges)
-{
-    RecordCount count;
-    for (const DamagedRecords& range : ranges) {
-        count.offsets += std::min(range.offsets.size(), INT64_MAX - count.offsets);
-        count.onlyRecords = count.onlyRecords && range.onlyRecords;
-    }
-    return count;
-}
-
-Text recordsPhrase(RecordCount count)
-{
-    return count.onlyRecords ? Text{{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, count.offsets}
-                             : Text{{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, count.offsets};
-}
-
-Text statePhrase(const DamagedRecords& range)
-{
-    const TextArg count = arg::count(range.offsets.size());
-    switch (range.state) {
-    case OffsetState::Corrupt:
-        return sentence(CORE_TEXT("core", "%1 corrupt"), {count});
-    case OffsetState::Missing:
-        return sentence(CORE_TEXT("core", "%1 missing"), {count});
-    default:
-        return recordsPhrase(countOf({&range, 1}));
-    }
-}
-
-Text timeSpanPhrase(const DamagedRecords& range)
-{
-    const auto from = minuteOf(range.writtenAfter, false);
-    const auto to = minuteOf(range.writtenBefore, true);
-    if (from && to) {
-        return sentence(from->first == to->first ? CORE_TEXT("core", "%1 between %2 and %4 UTC")
-                                                 : CORE_TEXT("core", "between %1 %2 and %3 %4 UTC"),
-                        {from->first, from->second, to->first, to->second});
-    }
-    if (from) {
-        return sentence(CORE_TEXT("core", "after %1 %2 UTC"), {from->first, from->second});
-    }
-    return to ? sentence(CORE_TEXT("core", "before %1 %2 UTC"), {to->first, to->second}) : Text();
+    return fallback;
 }
 
 } // namespace core

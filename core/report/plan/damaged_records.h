@@ -1,6 +1,7 @@
 #pragma once
-// The records that consumers cannot read, by partition instead of by replica, with what can still bring them back.
-// Plans and reports list them in the same words.
+// The records that consumers cannot read, and what can still bring them back. An account (core/offsets/account.h)
+// describes one replica. People ask about partitions, so these functions merge the accounts of a partition's replicas.
+// Plans and reports both list the result, in the words of damage_phrases.h.
 
 #include <span>
 
@@ -9,50 +10,51 @@
 
 namespace core {
 
+/// One range of offsets of a partition whose records are corrupt, missing or given up.
 struct DamagedRecords {
+    /// What can bring the records back.
     enum class Prospect : std::uint8_t {
-        Correctable, // from the files of a replica
-        Elsewhere,   // another replica or tiered storage has them
-        NoCopy,      // among the files that were given
-        GivenUp
+        Correctable, // the replica's own files tell the right value of a header field or a flipped bit
+        Elsewhere,   // another replica or tiered storage has the records
+        NoCopy,      // none of the files that were given has the records
+        GivenUp      // a repair has accepted their loss
     };
+
     std::string partition = {}; // "orders-0"
     OffsetSpan offsets = {};
     OffsetState state = OffsetState::Missing;
     Prospect prospect = Prospect::NoCopy;
-    bool onlyRecords = false; // as in Account
+    /// Each offset was a record. Otherwise transaction markers or compaction may make the records fewer.
+    bool onlyRecords = false;
+    /// The timestamps of the intact records before and after the range, where they are known.
     std::optional<TimestampMs> writtenAfter = {};
     std::optional<TimestampMs> writtenBefore = {};
 };
 
-/// Corrupt, or missing without a doubt.
+/// Returns the offsets that are corrupt, or missing without a doubt.
 OffsetSet damagedOffsets(const Account& account);
-/// The files suggest that these are missing, but do not prove it. No copy at hand has them.
+
+/// Returns the offsets whose loss the files suggest but do not prove, and that no copy at hand has.
 OffsetSet suspectedOffsets(const Account& account);
-/// All its offsets are suspected, as when no broker has the partition any more.
+
+/// Whether all offsets of the account are suspected, as when no broker has the partition any more.
 bool hasVanished(const Account& account);
-/// An account ends with its log. This one goes on with those of the `lost` offsets that lay behind it.
+
+/// Extends the account by those of the `lost` offsets that directly follow its end. An account ends with its log, so
+/// without this a repair that gives up the end of a log would seem to have lost nothing.
 Account withLostEnd(Account account, const OffsetSet& lost);
 
-/// With the state of its first offset, and the times that the account has at both ends.
+/// Describes these offsets with the state of the first one, and with the times that the account has at both ends.
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets,
                        DamagedRecords::Prospect prospect = DamagedRecords::Prospect::NoCopy);
-/// By partition and offset. What several replicas lack is listed once.
-std::vector<DamagedRecords> damagedRanges(std::span<const ReplicaAccount> replicas);
-std::vector<DamagedRecords> withProspect(std::span<const DamagedRecords> ranges, DamagedRecords::Prospect prospect);
-/// The problem of this replica that explains why the offsets cannot be read; null if none does.
-const Finding* causeOf(std::span<const Finding> findings, const ReplicaAccount& replica, OffsetSpan offsets);
 
-struct RecordCount {
-    std::int64_t offsets = 0;
-    bool onlyRecords = true;
-};
-RecordCount countOf(std::span<const DamagedRecords> ranges);
-/// "17 records", or "up to 17 records".
-Text recordsPhrase(RecordCount count);
-/// "1,566 missing"
-Text statePhrase(const DamagedRecords& range);
-/// "2026-12-28 between 12:13 and 13:35 UTC", rounded outward. Empty if the times are unknown.
-Text timeSpanPhrase(const DamagedRecords& range);
+/// Returns the damaged and the given-up ranges, by partition and offset. What several replicas lack is listed once.
+std::vector<DamagedRecords> damagedRanges(std::span<const ReplicaAccount> replicas);
+
+/// Returns those of `ranges` that have this prospect.
+std::vector<DamagedRecords> withProspect(std::span<const DamagedRecords> ranges, DamagedRecords::Prospect prospect);
+
+/// Returns the problem of this replica that explains why the offsets cannot be read, or null if none does.
+const Finding* causeOf(std::span<const Finding> findings, const ReplicaAccount& replica, OffsetSpan offsets);
 
 } // namespace core

@@ -1,3 +1,13 @@
+// Each stage is worded by one function of StageWriter. It lists what the plan does in that stage, then what the stage
+// could still do, and from these decides whether the stage is included, possible or not needed. The damage that
+// remains after the plan is shared out by its prospect:
+//
+//   Correctable   stage 1 could correct it
+//   Elsewhere     stage 2 could copy it from a replica that is known
+//   NoCopy        stage 2 asks the user for a replica, and stage 3 could give it up
+//
+// Records whose loss is only suspected count as NoCopy, and the sentences about them say that it is not proven.
+
 #include "core/report/plan/plan_stages.h"
 
 #include <algorithm>
@@ -5,25 +15,55 @@
 
 #include "core/base/shell_word.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/report/plan/damage_phrases.h"
 
 namespace core {
 
 namespace {
 
-/// What only seems to be missing after the plan. The summary's own lists have what is proven.
+/// Returns what only seems to be missing after the plan, once for each partition. PlanSummary::remaining has only what
+/// is proven.
 std::vector<DamagedRecords> suspectedRanges(const PlanSummary& summary)
 {
     std::vector<DamagedRecords> ranges;
-    std::map<std::string, OffsetSet> listed;
+    std::map<std::string, OffsetSet> listedByPartition;
     for (const PlanSummary::Replica& replica : summary.replicas) {
-        const std::string& dir = replica.former.dir;
-        const OffsetSet own = suspectedOffsets(replica.after) - listed[dir];
-        for (const OffsetSpan& span : own.spans()) {
-            ranges.push_back(rangeIn(replica.after, dir, span));
+        OffsetSet& listed = listedByPartition[replica.partition()];
+        const OffsetSet unlisted = suspectedOffsets(replica.after) - listed;
+        for (const OffsetSpan& span : unlisted.spans()) {
+            ranges.push_back(rangeIn(replica.after, replica.partition(), span));
         }
-        listed[dir] = listed[dir] | own;
+        listed = listed | unlisted;
     }
     return ranges;
+}
+
+bool coversSeveralPartitions(const PlanSummary& summary)
+{
+    const bool amongReplicas = std::ranges::any_of(summary.replicas, [&summary](const PlanSummary::Replica& replica) {
+        return replica.partition() != summary.replicas.front().partition();
+    });
+    // A summary that was made without a check has losses, but no replicas.
+    const bool amongLosses = std::ranges::any_of(summary.lost, [&summary](const DamagedRecords& range) {
+        return range.partition != summary.lost.front().partition;
+    });
+    return amongReplicas || amongLosses;
+}
+
+/// Returns "17 records", as the argument of a sentence.
+TextArg recordsIn(std::span<const DamagedRecords> ranges)
+{
+    return arg::text(recordsPhrase(countOf(ranges)));
+}
+
+Text recoversPhrase(std::span<const DamagedRecords> ranges)
+{
+    return sentence(CORE_TEXT("core", "Recovers %1"), {recordsIn(ranges)});
+}
+
+Text notInPlanPhrase()
+{
+    return sentence(CORE_TEXT("core", "Not in this plan"));
 }
 
 class StageWriter {
@@ -31,254 +71,361 @@ public:
     StageWriter(const PlanSummary& summary, const StageOptions& options)
         : summary_(summary)
         , options_(options)
+        , namesPartitions_(coversSeveralPartitions(summary))
+        , suspected_(suspectedRanges(summary))
+        , withoutCopy_(withProspect(summary.remaining, Prospect::NoCopy))
     {
-        std::ranges::copy(suspected_, std::back_inserter(noCopy_));
-        const auto isOther = [&summary](const PlanSummary::Replica& each) {
-            return each.former.dir != summary.replicas.front().former.dir;
-        };
-        several_ = std::ranges::any_of(summary.replicas, isOther) ||
-                   std::ranges::any_of(summary.lost, [&summary](const DamagedRecords& each) {
-                       return each.partition != summary.lost.front().partition;
-                   });
+        withoutCopy_.insert(withoutCopy_.end(), suspected_.begin(), suspected_.end());
     }
 
     PlanStages write() const
     {
-        PlanStages stages{correct(), copy(), giveUp()};
-        if (summary_.remaining.empty() && suspected_.empty()) {
-            return stages;
-        }
-        const auto corrupt = std::ranges::find(summary_.remaining, OffsetState::Corrupt, &DamagedRecords::state);
-        if (summary_.remaining.empty()) {
-            stages.outlook = sentence(CORE_TEXT("core", "After this plan, a replica still seems to lack %1."),
-                                      {arg::text(recordsPhrase(countOf(suspected_)))});
-        } else if (corrupt == summary_.remaining.end() || corrupt->prospect == Prospect::Elsewhere) {
-            stages.outlook = sentence(CORE_TEXT("core", "After this plan, a replica still lacks %1."),
-                                      {arg::text(recordsPhrase(countOf(summary_.remaining)))});
-        } else {
-            stages.outlook =
-                sentence(several_ ? CORE_TEXT("core", "After this plan, consumers of %2 still stop at "
-                                                      "offset %1.")
-                                  : CORE_TEXT("core", "After this plan, consumers still stop at offset %1."),
-                         {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
-        }
-        if (!noCopy_.empty()) {
-            stages.remedy =
-                sentence(corrupt == summary_.remaining.end() ? CORE_TEXT("core", "Only step 2 brings them back.")
-                                                             : CORE_TEXT("core", "Step 2 or 3 fixes that."));
-        }
-        return stages;
+        return {.correct = correctStage(),
+                .copy = copyStage(),
+                .giveUp = giveUpStage(),
+                .outlook = outlook(),
+                .remedy = remedy()};
     }
 
 private:
     using Prospect = DamagedRecords::Prospect;
-    using Standing = PlanStage::Standing;
+    using Use = PlanStage::Use;
 
-    static Text recovers(std::span<const DamagedRecords> ranges)
+    // Rows, for all stages.
+
+    /// Returns "offsets 5 to 9", or "offsets 5 to 9 of orders-0".
+    Text offsetsOf(const DamagedRecords& range) const
     {
-        return sentence(CORE_TEXT("core", "Recovers %1"), {arg::text(recordsPhrase(countOf(ranges)))});
+        Text offsets = offsetsPhrase(OffsetSet({range.offsets}));
+        if (!namesPartitions_) {
+            return offsets;
+        }
+        return sentence(CORE_TEXT("core", "%1 of %2"), {arg::text(offsets), arg::path(range.partition)});
     }
 
-    Text placeOf(const std::string& partition, OffsetSpan offsets) const
+    /// Returns "Offsets 5 to 9: STATEMENT", after the partition's name if there are several.
+    Text lineAbout(const std::string& partition, OffsetSpan offsets, const Text& statement) const
     {
-        const Text phrase = offsetsPhrase(OffsetSet({offsets}));
-        return several_ ? sentence(CORE_TEXT("core", "%1 of %2"), {arg::text(phrase), arg::path(partition)}) : phrase;
+        const char* const format =
+            offsets.size() == 1 ? CORE_TEXT("core", "Offset %1: %3") : CORE_TEXT("core", "Offsets %1 to %2: %3");
+        Text line = sentence(
+            format, {arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1), arg::text(statement)});
+        if (!namesPartitions_) {
+            return line;
+        }
+        return sentence("%1 · %2", {arg::path(partition), arg::text(line)});
     }
 
-    Text lineAbout(const std::string& partition, OffsetSpan offsets, const Text& said) const
+    /// Returns the first of `rows`, as many as fit into a stage that already has `usedRows`.
+    template <class Row>
+    std::span<const Row> rowsThatFit(const std::vector<Row>& rows, std::size_t usedRows) const
     {
-        const Text line = sentence(
-            offsets.size() == 1 ? CORE_TEXT("core", "Offset %1: %3") : CORE_TEXT("core", "Offsets %1 to %2: %3"),
-            {arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1), arg::text(said)});
-        return several_ ? sentence("%1 · %2", {arg::path(partition), arg::text(line)}) : line;
+        return std::span(rows).first(std::min(rows.size(), options_.mostRows - usedRows));
     }
 
-    /// Whether the stage has room for another of `all` rows.
-    bool lists(PlanStage& stage, std::size_t all) const
+    /// Returns "and 5 more" for a stage that would have `rows`, or an empty text if they all fit.
+    Text unlistedPhrase(std::size_t rows) const
     {
-        const std::size_t listed = stage.lines.size() + stage.ranges.size();
-        if (listed >= options_.mostRows) {
-            stage.unlisted =
-                sentence(CORE_TEXT("core", "and %1 more"), {arg::count(static_cast<std::int64_t>(all - listed))});
+        if (rows <= options_.mostRows) {
+            return {};
         }
-        return stage.unlisted.empty();
+        const auto leftOut = static_cast<std::int64_t>(rows - options_.mostRows);
+        return sentence(CORE_TEXT("core", "and %1 more"), {arg::count(leftOut)});
     }
 
-    void addRanges(PlanStage& stage, std::span<const DamagedRecords> ranges) const
-    {
-        const std::size_t all = stage.lines.size() + ranges.size();
-        for (auto range = ranges.begin(); range != ranges.end() && lists(stage, all); ++range) {
-            const Text time = timeSpanPhrase(*range);
-            stage.ranges.push_back(
-                {range->state, statePhrase(*range), placeOf(range->partition, range->offsets),
-                 time.empty() ? time : sentence(CORE_TEXT("core", "written %1"), {arg::text(time)})});
-        }
-    }
+    // Stage 1.
 
-    PlanStage correct() const
+    PlanStage correctStage() const
     {
-        PlanStage stage{.title = sentence(CORE_TEXT("core", "Correct from the partition's own files")),
-                        .result = sentence(CORE_TEXT("core", "Nothing to correct"))};
-        const std::vector<DamagedRecords> open = withProspect(summary_.remaining, Prospect::Correctable);
-        const std::size_t all = summary_.corrections.size() + summary_.otherFixes.size() + open.size();
-        std::vector<DamagedRecords> corrected;
-        for (const auto& [range, how] : summary_.corrections) {
-            corrected.push_back(range);
-            if (lists(stage, all)) {
-                stage.lines.push_back(
-                    lineAbout(range.partition, range.offsets,
-                              how.empty() ? sentence(CORE_TEXT("core", "They become readable again.")) : how));
-            }
-        }
-        for (auto fix = summary_.otherFixes.begin(); fix != summary_.otherFixes.end() && lists(stage, all); ++fix) {
-            stage.lines.push_back(*fix);
-        }
-        for (auto range = open.begin(); range != open.end() && lists(stage, all); ++range) {
-            stage.lines.push_back(lineAbout(range->partition, range->offsets,
-                                            sentence(CORE_TEXT("core", "They can be corrected, but not by this plan. "
-                                                                       "A flipped bit needs --restore-bits."))));
-        }
-        if (!corrected.empty()) {
-            stage.standing = Standing::Included;
-            stage.result = recovers(corrected);
+        PlanStage stage{.title = sentence(CORE_TEXT("core", "Correct from the partition's own files"))};
+        const std::vector<DamagedRecords> stillCorrectable = withProspect(summary_.remaining, Prospect::Correctable);
+        listCorrections(stage, stillCorrectable);
+
+        // Recovered records matter more than repaired files, so the result names files only if there are no records.
+        if (!summary_.corrections.empty()) {
+            std::vector<DamagedRecords> corrected;
+            std::ranges::transform(summary_.corrections, std::back_inserter(corrected),
+                                   &PlanSummary::Correction::range);
+            stage.use = Use::Included;
+            stage.result = recoversPhrase(corrected);
         } else if (summary_.otherFiles > 0) {
-            stage.standing = Standing::Included;
-            stage.result = {{CORE_TEXT_N("core", "Repairs %n files"), "Repairs %n file"},
-                            {},
-                            static_cast<std::int64_t>(summary_.otherFiles)};
-        } else if (!open.empty()) {
-            stage.standing = Standing::Open;
-            stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
+            const auto files = static_cast<std::int64_t>(summary_.otherFiles);
+            stage.use = Use::Included;
+            stage.result = {{CORE_TEXT_N("core", "Repairs %n files"), "Repairs %n file"}, {}, files};
+        } else if (!stillCorrectable.empty()) {
+            stage.use = Use::Possible;
+            stage.result = notInPlanPhrase();
+        } else {
+            stage.result = sentence(CORE_TEXT("core", "Nothing to correct"));
         }
         return stage;
     }
 
-    PlanStage copy() const
+    void listCorrections(PlanStage& stage, const std::vector<DamagedRecords>& stillCorrectable) const
     {
-        PlanStage stage{.title = sentence(CORE_TEXT("core", "Copy from another replica")),
-                        .result = sentence(CORE_TEXT("core", "Not needed"))};
-        const std::vector<DamagedRecords> elsewhere = withProspect(summary_.remaining, Prospect::Elsewhere);
-        const std::size_t all = summary_.copies.size() + elsewhere.size();
-        for (auto each = summary_.copies.begin(); each != summary_.copies.end() && lists(stage, all); ++each) {
-            stage.lines.push_back(
-                lineAbout(each->partition, each->offsets,
-                          sentence(options_.hasCopies ? CORE_TEXT("core", "%1 copied from %2.")
-                                                      : CORE_TEXT("core", "%1 from %2 to %3."),
-                                   {arg::fileSize(each->bytes), arg::text(each->source), arg::text(each->target)})));
+        for (const auto& [range, how] : rowsThatFit(summary_.corrections, stage.lines.size())) {
+            const Text statement = how.empty() ? sentence(CORE_TEXT("core", "They become readable again.")) : how;
+            stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
         }
-        for (auto range = elsewhere.begin(); range != elsewhere.end() && lists(stage, all); ++range) {
-            stage.lines.push_back(lineAbout(range->partition, range->offsets,
-                                            sentence(CORE_TEXT("core", "Another replica or tiered storage has them, "
-                                                                       "but this plan does not copy them."))));
+        for (const Text& fix : rowsThatFit(summary_.otherFixes, stage.lines.size())) {
+            stage.lines.push_back(fix);
         }
-        std::vector<DamagedRecords> wanted = noCopy_;
-        std::ranges::copy_if(summary_.lost, std::back_inserter(wanted),
-                             [](const DamagedRecords& each) { return each.state >= OffsetState::Corrupt; });
+        for (const DamagedRecords& range : rowsThatFit(stillCorrectable, stage.lines.size())) {
+            const Text statement = sentence(CORE_TEXT("core", "They can be corrected, but not by this plan. "
+                                                              "A flipped bit needs --restore-bits."));
+            stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
+        }
+        stage.unlisted =
+            unlistedPhrase(summary_.corrections.size() + summary_.otherFixes.size() + stillCorrectable.size());
+    }
+
+    // Stage 2.
+
+    PlanStage copyStage() const
+    {
+        PlanStage stage{.title = sentence(CORE_TEXT("core", "Copy from another replica"))};
+        const std::vector<DamagedRecords> stillElsewhere = withProspect(summary_.remaining, Prospect::Elsewhere);
+        listCopies(stage, stillElsewhere);
+
+        // Even a plan that copies some records asks for a replica that has the others.
+        const std::vector<DamagedRecords> wanted = rangesThatNeedAnotherReplica();
         if (!wanted.empty()) {
-            askForCopy(stage, wanted);
-        } else if (!elsewhere.empty()) {
-            stage.standing = Standing::Open;
-            stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
+            askForReplica(stage, wanted.front());
         }
+
         if (!summary_.copies.empty()) {
-            stage.standing = Standing::Included;
+            // The copied offsets need not have been corrupt or missing in the target, and then none is "recovered".
+            stage.use = Use::Included;
             stage.result = summary_.copied.empty() ? sentence(CORE_TEXT("core", "Makes the replicas agree"))
-                                                   : recovers(summary_.copied);
+                                                   : recoversPhrase(summary_.copied);
+        } else if (!wanted.empty()) {
+            stage.use = Use::Possible;
+            stage.result = mayRecoverPhrase(countOf(wanted));
+        } else if (!stillElsewhere.empty()) {
+            stage.use = Use::Possible;
+            stage.result = notInPlanPhrase();
+        } else {
+            stage.result = sentence(CORE_TEXT("core", "Not needed"));
         }
         return stage;
     }
 
-    void askForCopy(PlanStage& stage, std::span<const DamagedRecords> wanted) const
+    void listCopies(PlanStage& stage, const std::vector<DamagedRecords>& stillElsewhere) const
     {
-        const RecordCount count = countOf(wanted);
-        const std::string& partition = wanted.front().partition;
-        stage.standing = Standing::Open;
-        stage.result = summary_.corrections.empty() || !count.onlyRecords
-                           ? sentence(CORE_TEXT("core", "May recover %1"), {arg::text(recordsPhrase(count))})
-                           : sentence(CORE_TEXT("core", "May recover the other %1"), {arg::count(count.offsets)});
-        const bool alone = std::ranges::count(summary_.replicas, partition,
-                                              [](const PlanSummary::Replica& each) { return each.former.dir; }) == 1;
+        // With --replica, the target is the directory that the user named. Among brokers, it can be any of them.
+        const char* const format =
+            options_.hasCopies ? CORE_TEXT("core", "%1 copied from %2.") : CORE_TEXT("core", "%1 from %2 to %3.");
+        for (const CopiedBatches& copy : rowsThatFit(summary_.copies, stage.lines.size())) {
+            const Text statement =
+                sentence(format, {arg::fileSize(copy.bytes), arg::text(copy.source), arg::text(copy.target)});
+            stage.lines.push_back(lineAbout(copy.partition, copy.offsets, statement));
+        }
+        for (const DamagedRecords& range : rowsThatFit(stillElsewhere, stage.lines.size())) {
+            const Text statement = sentence(CORE_TEXT("core", "Another replica or tiered storage has them, "
+                                                              "but this plan does not copy them."));
+            stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
+        }
+        stage.unlisted = unlistedPhrase(summary_.copies.size() + stillElsewhere.size());
+    }
+
+    /// Returns the damage that has no copy at hand, whether it remains or the plan gives it up. Intact records that the
+    /// plan removes need no copy.
+    std::vector<DamagedRecords> rangesThatNeedAnotherReplica() const
+    {
+        std::vector<DamagedRecords> ranges = withoutCopy_;
+        std::ranges::copy_if(summary_.lost, std::back_inserter(ranges),
+                             [](const DamagedRecords& range) { return isDamage(range.state); });
+        return ranges;
+    }
+
+    Text mayRecoverPhrase(RecordCount count) const
+    {
+        // "The other 17" continues the "Recovers 5 records" of stage 1, and has no room for "up to".
+        if (!summary_.corrections.empty() && count.onlyRecords) {
+            return sentence(CORE_TEXT("core", "May recover the other %1"), {arg::count(count.offsets)});
+        }
+        return sentence(CORE_TEXT("core", "May recover %1"), {arg::text(recordsPhrase(count))});
+    }
+
+    /// Says why no replica has supplied the range, and how to fetch one if that can help.
+    void askForReplica(PlanStage& stage, const DamagedRecords& range) const
+    {
         if (options_.hasUnusedCopy) {
             stage.remark = sentence(CORE_TEXT("core", "One is open, but not in this plan."));
             return;
         }
-        const auto& unseen = summary_.unseenBrokers;
-        if (unseen && unseen->empty() && !options_.hasCopies) {
-            stage.remark = sentence(CORE_TEXT("core", "No broker has %1, but a backup may."),
-                                    {arg::text(placeOf(partition, wanted.front().offsets))});
+
+        const bool caseHasAllReplicas = summary_.unseenBrokers && summary_.unseenBrokers->empty();
+        if (caseHasAllReplicas && !options_.hasCopies) {
+            stage.remark =
+                sentence(CORE_TEXT("core", "No broker has %1, but a backup may."), {arg::text(offsetsOf(range))});
             return;
         }
-        stage.remark =
-            sentence(alone && !options_.hasCopies ? CORE_TEXT("core", "None was given.")
-                                                  : CORE_TEXT("core", "The given ones do not supply all records."));
-        const auto home = std::ranges::find(summary_.replicas, partition,
-                                            [](const PlanSummary::Replica& each) { return each.former.dir; });
-        if (home != summary_.replicas.end()) {
-            stage.lines.push_back(unseen && !unseen->empty()
-                                      ? sentence(CORE_TEXT("core", "To fetch %1 from %2:"),
-                                                 {arg::path(partition), arg::text(nodesPhrase(*unseen))})
-                                      : sentence(CORE_TEXT("core", "To fetch one from another broker that has %1:"),
-                                                 {arg::path(partition)}));
-            stage.command = "scp -rp OTHER-BROKER:" + shellWord(home->path) + " /var/tmp/";
+
+        const auto replicas = std::ranges::count(summary_.replicas, range.partition, &PlanSummary::Replica::partition);
+        const bool noOtherWasGiven = replicas == 1 && !options_.hasCopies;
+        stage.remark = sentence(noOtherWasGiven ? CORE_TEXT("core", "None was given.")
+                                                : CORE_TEXT("core", "The given ones do not supply all records."));
+        addFetchCommand(stage, range.partition);
+    }
+
+    void addFetchCommand(PlanStage& stage, const std::string& partition) const
+    {
+        const auto replica = std::ranges::find(summary_.replicas, partition, &PlanSummary::Replica::partition);
+        if (replica == summary_.replicas.end()) {
+            return; // no path is known that the command could name
         }
+
+        const bool knowsBrokers = summary_.unseenBrokers && !summary_.unseenBrokers->empty();
+        if (knowsBrokers) {
+            stage.lines.push_back(sentence(CORE_TEXT("core", "To fetch %1 from %2:"),
+                                           {arg::path(partition), arg::text(nodesPhrase(*summary_.unseenBrokers))}));
+        } else {
+            stage.lines.push_back(
+                sentence(CORE_TEXT("core", "To fetch one from another broker that has %1:"), {arg::path(partition)}));
+        }
+
+        // The command assumes that the other broker keeps the partition under the same path.
+        stage.command = "scp -rp OTHER-BROKER:" + shellWord(replica->path) + " /var/tmp/";
     }
 
-    /// Its partition has vanished from all brokers, so a repair has no files in which to give it up.
-    bool hasNoLog(const DamagedRecords& range) const
+    // Stage 3.
+
+    PlanStage giveUpStage() const
     {
-        return std::ranges::any_of(summary_.replicas, [&range](const PlanSummary::Replica& each) {
-            return each.former.dir == range.partition && hasVanished(each.after);
-        });
+        PlanStage stage{.title = sentence(CORE_TEXT("core", "Give up the rest"))};
+
+        // A transaction whose outcome changes counts as a loss, even if no record is removed.
+        const bool planLoses =
+            !summary_.lost.empty() || !summary_.otherLosses.empty() || !summary_.transactions.empty();
+        if (planLoses) {
+            describeLosses(stage);
+        } else {
+            describePossibleLosses(stage);
+        }
+        return stage;
     }
 
-    PlanStage giveUp() const
+    /// Says what the plan loses.
+    void describeLosses(PlanStage& stage) const
     {
-        PlanStage stage{.title = sentence(CORE_TEXT("core", "Give up the rest")),
-                        .result = sentence(CORE_TEXT("core", "Not needed")),
-                        .lines = summary_.otherLosses};
+        // These lines are never left out. Only ranges can be, because their total is in the title.
+        stage.lines = summary_.otherLosses;
         for (const Text& consequence : summary_.transactions) {
             stage.lines.push_back(sentence(CORE_TEXT("core", "transaction: %1"), {arg::text(consequence)}));
         }
-        const bool loses = !summary_.lost.empty() || !stage.lines.empty();
-        std::vector<DamagedRecords> ranges = loses ? summary_.lost : noCopy_;
-        if (!loses && std::erase_if(ranges, [this](const DamagedRecords& each) { return hasNoLog(each); }) > 0) {
-            stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
+
+        stage.use = Use::Included;
+        if (summary_.lost.empty()) {
+            stage.result = sentence(CORE_TEXT("core", "In this plan"));
+        } else {
+            stage.result = sentence(CORE_TEXT("core", "Loses %1"), {recordsIn(summary_.lost)});
+            listRangesToGiveUp(stage, summary_.lost);
         }
-        const TextArg records = arg::text(recordsPhrase(countOf(ranges)));
+    }
+
+    /// Says what a plan that accepts a loss would lose.
+    void describePossibleLosses(PlanStage& stage) const
+    {
+        const std::vector<DamagedRecords> ranges = exceptInVanishedPartitions(withoutCopy_);
         if (!ranges.empty()) {
-            stage.title = sentence(CORE_TEXT("core", "Give up the rest: %1"), {records});
-            stage.remark = sentence(CORE_TEXT("core", "Only if no replica or backup has them."));
-            stage.standing = Standing::Open;
-            stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
-        }
-        std::vector<DamagedRecords> unproven = suspected_;
-        std::erase_if(unproven, [this](const DamagedRecords& each) { return hasNoLog(each); });
-        if (!loses && !unproven.empty()) {
-            stage.lines = {sentence(CORE_TEXT("core", "The files suggest the loss of %1, but do not prove it."),
-                                    {arg::text(recordsPhrase(countOf(unproven)))})};
-        }
-        if (!loses && ranges.empty() && !options_.otherLoss.empty()) {
+            stage.use = Use::Possible;
+            stage.result = notInPlanPhrase();
+            listRangesToGiveUp(stage, ranges);
+
+            const std::vector<DamagedRecords> unproven = exceptInVanishedPartitions(suspected_);
+            if (!unproven.empty()) {
+                stage.lines = {sentence(CORE_TEXT("core", "The files suggest the loss of %1, but do not prove it."),
+                                        {recordsIn(unproven)})};
+            }
+        } else if (!options_.otherLoss.empty()) {
+            stage.use = Use::Possible;
+            stage.result = notInPlanPhrase();
             stage.lines = {sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(options_.otherLoss)})};
-            stage.standing = Standing::Open;
-            stage.result = sentence(CORE_TEXT("core", "Not in this plan"));
+        } else if (!withoutCopy_.empty()) {
+            // Only vanished partitions lack records. The stage cannot be offered, but "Not needed" would be untrue.
+            stage.result = notInPlanPhrase();
+        } else {
+            stage.result = sentence(CORE_TEXT("core", "Not needed"));
         }
-        if (loses) {
-            stage.standing = Standing::Included;
-            stage.result = ranges.empty() ? sentence(CORE_TEXT("core", "In this plan"))
-                                          : sentence(CORE_TEXT("core", "Loses %1"), {records});
+    }
+
+    /// A partition that has vanished from all brokers has no files in which a repair could give its records up.
+    std::vector<DamagedRecords> exceptInVanishedPartitions(std::vector<DamagedRecords> ranges) const
+    {
+        std::erase_if(ranges, [this](const DamagedRecords& range) {
+            return std::ranges::any_of(summary_.replicas, [&range](const PlanSummary::Replica& replica) {
+                return replica.partition() == range.partition && hasVanished(replica.after);
+            });
+        });
+        return ranges;
+    }
+
+    void listRangesToGiveUp(PlanStage& stage, const std::vector<DamagedRecords>& ranges) const
+    {
+        stage.title = sentence(CORE_TEXT("core", "Give up the rest: %1"), {recordsIn(ranges)});
+        stage.remark = sentence(CORE_TEXT("core", "Only if no replica or backup has them."));
+
+        for (const DamagedRecords& range : rowsThatFit(ranges, /*usedRows=*/0)) {
+            RangeWords row{.state = range.state, .count = statePhrase(range), .offsets = offsetsOf(range)};
+            if (const Text times = timeSpanPhrase(range); !times.empty()) {
+                row.written = sentence(CORE_TEXT("core", "written %1"), {arg::text(times)});
+            }
+            stage.ranges.push_back(std::move(row));
         }
-        // Only the ranges are summed up, because their total is in the title.
-        std::vector<Text> lines = std::exchange(stage.lines, {});
-        addRanges(stage, ranges);
-        stage.lines = std::move(lines);
-        return stage;
+        stage.unlisted = unlistedPhrase(ranges.size());
+    }
+
+    // After the stages.
+
+    /// Returns null if no corrupt range remains.
+    const DamagedRecords* firstRemainingCorruption() const
+    {
+        const auto range = std::ranges::find(summary_.remaining, OffsetState::Corrupt, &DamagedRecords::state);
+        return range != summary_.remaining.end() ? &*range : nullptr;
+    }
+
+    Text outlook() const
+    {
+        if (summary_.remaining.empty() && suspected_.empty()) {
+            return {};
+        }
+        if (summary_.remaining.empty()) {
+            return sentence(CORE_TEXT("core", "After this plan, a replica still seems to lack %1."),
+                            {recordsIn(suspected_)});
+        }
+
+        // Consumers skip a gap, but fail at a corrupt batch. If an intact copy exists, only this replica is affected.
+        const DamagedRecords* const corrupt = firstRemainingCorruption();
+        const bool stopsConsumers = corrupt != nullptr && corrupt->prospect != Prospect::Elsewhere;
+        if (!stopsConsumers) {
+            return sentence(CORE_TEXT("core", "After this plan, a replica still lacks %1."),
+                            {recordsIn(summary_.remaining)});
+        }
+        const char* const format = namesPartitions_
+                                       ? CORE_TEXT("core", "After this plan, consumers of %2 still stop at offset %1.")
+                                       : CORE_TEXT("core", "After this plan, consumers still stop at offset %1.");
+        return sentence(format, {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
+    }
+
+    Text remedy() const
+    {
+        if (withoutCopy_.empty()) {
+            return {};
+        }
+
+        // Giving up corrupt batches lets consumers read on. Giving up a gap changes nothing for them.
+        if (firstRemainingCorruption() != nullptr) {
+            return sentence(CORE_TEXT("core", "Step 2 or 3 fixes that."));
+        }
+        return sentence(CORE_TEXT("core", "Only step 2 brings them back."));
     }
 
     const PlanSummary& summary_;
     const StageOptions& options_;
-    std::vector<DamagedRecords> suspected_ = suspectedRanges(summary_);
-    std::vector<DamagedRecords> noCopy_ = withProspect(summary_.remaining, Prospect::NoCopy);
-    bool several_ = false; // partitions
+    bool namesPartitions_; // each row names its partition, because there are several
+    std::vector<DamagedRecords> suspected_;
+    std::vector<DamagedRecords> withoutCopy_; // what remains without a copy at hand, followed by `suspected_`
 };
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/report/plan/damage_phrases.h"
 #include "core/report/ticket/report_words.h"
 #include "core/steps/case_commands.h"
 

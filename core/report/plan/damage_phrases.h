@@ -1,0 +1,28 @@
+#pragma once
+// The words for ranges of damaged records: how many they are, and when they were written. Plans and reports share
+// them, so that both describe a loss alike.
+
+#include "core/report/plan/damaged_records.h"
+
+namespace core {
+
+/// A number of offsets, which is the number of their records or an upper bound for it.
+struct RecordCount {
+    std::int64_t offsets = 0;
+    bool onlyRecords = true; // each offset was a record, so the number is exact
+};
+
+/// Adds up the offsets of the ranges. The sum stops at INT64_MAX.
+RecordCount countOf(std::span<const DamagedRecords> ranges);
+
+/// Returns "17 records", or "up to 17 records" if the count is not exact.
+Text recordsPhrase(RecordCount count);
+
+/// Returns "1,566 missing" or "17 corrupt". For a range in any other state, it returns recordsPhrase().
+Text statePhrase(const DamagedRecords& range);
+
+/// Returns "2026-12-28 between 12:13 and 13:35 UTC", or an empty text if no time is known. The times are rounded
+/// outward to whole minutes, so that the span still covers all records.
+Text timeSpanPhrase(const DamagedRecords& range);
+
+} // namespace core

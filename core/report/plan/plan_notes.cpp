@@ -1,0 +1,92 @@
+#include "core/report/plan/plan_notes.h"
+
+#include <algorithm>
+
+#include "core/health/incident.h"
+#include "core/io/path.h"
+#include "core/repair/planner/replica_copies.h"
+#include "core/repair/restore/restore_pieces.h"
+
+namespace core {
+
+namespace {
+
+Text brokerOrPathOf(const SurveyedPartition& surveyed, std::size_t replica)
+{
+    if (const std::optional<std::int32_t> node = surveyed.partition.replicas[replica].node) {
+        return sentence(CORE_TEXT("core", "Broker %1"), {arg::number(*node)});
+    }
+    return sentence("%1", {arg::path(surveyed.files[replica].shown)});
+}
+
+/// Appends the batches that the restore of the replica `target` takes from the other replicas.
+void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedPartition& surveyed, std::size_t target,
+                         const RunContext& context)
+{
+    RestoredLog log;
+    try {
+        log = restoredLogOf(surveyed, target, context);
+    } catch (const Error&) {
+        // The same call succeeded for the plan a moment ago. So either the work was stopped, or the files have changed
+        // and the checks before the execution will refuse the plan.
+        return;
+    }
+
+    std::size_t previousSource = target;
+    for (const auto& [source, batches] : log.pieces) {
+        const bool continuesLastCopy = source == previousSource;
+        previousSource = source;
+        if (source == target) {
+            continue; // the replica keeps these batches of its own
+        }
+
+        // A piece ends at each segment boundary. For a person, consecutive pieces from one source are one copy.
+        if (continuesLastCopy) {
+            copies.back().offsets.to = batches.offsets.to;
+            copies.back().bytes += batches.bytes;
+        } else {
+            copies.push_back({.partition = surveyed.partition.name,
+                              .logDir = surveyed.partition.replicas[target].logDir,
+                              .offsets = batches.offsets,
+                              .bytes = batches.bytes,
+                              .source = brokerOrPathOf(surveyed, source),
+                              .target = brokerOrPathOf(surveyed, target),
+                              .proof = log.proofs[source]});
+        }
+    }
+}
+
+} // namespace
+
+void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& partitions)
+{
+    std::ranges::copy_if(assessment.findings, std::back_inserter(problems), isProblem);
+
+    std::set<std::string> partitionsWithFindings;
+    for (const Finding& finding : assessment.findings) {
+        const std::string partition = lastName(finding.partition());
+        const bool isRequested = partitions.empty() || partitions.contains(partition);
+        if (!finding.harmless && isRequested) {
+            partitionsWithFindings.insert(partition);
+        }
+    }
+
+    // The healthy replicas of such a partition are kept too. A partition that no broker has any more was not read, so
+    // its account is not among those of the assessment.
+    const auto partitionHasFindings = [&partitionsWithFindings](const ReplicaAccount& replica) {
+        return partitionsWithFindings.contains(lastName(replica.name));
+    };
+    std::ranges::copy_if(assessment.accounts, std::back_inserter(accounts), partitionHasFindings);
+    std::ranges::copy_if(accountsOfVanished(assessment), std::back_inserter(accounts), partitionHasFindings);
+    checked = true;
+}
+
+void PlanNotes::listenTo(RepairEvents& events, const RepairRequest& request, const RunContext& context)
+{
+    events.assessed = [this, &request](const Assessment& assessment) { take(assessment, request.partitions); };
+    events.restored = [this, quiet = context.withoutProgress()](const SurveyedPartition& surveyed, std::size_t target) {
+        appendCopiedBatches(copies, surveyed, target, quiet);
+    };
+}
+
+} // namespace core

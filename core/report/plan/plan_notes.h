@@ -1,0 +1,37 @@
+#pragma once
+// A RepairPlan holds only the changes to files. To say what happens to the records, its summary (plan_summary.h) also
+// needs the check before the repair, and which batches came from which replica. The planner finds out both, so the
+// notes listen to it instead of reading the logs a second time.
+
+#include "core/health/assessment.h"
+#include "core/repair/planner/plan_repair.h"
+
+namespace core {
+
+/// Consecutive batches that one replica gets from another.
+struct CopiedBatches {
+    std::string partition = {};
+    std::size_t logDir = 0; // of the target
+    OffsetSpan offsets = {};
+    std::uint64_t bytes = 0;
+    Text source = {}; // "Broker 2", or a path if the node ID is unknown
+    Text target = {}; // likewise
+    Text proof = {};  // what shows that the batches belong to the target's log
+};
+
+/// What planning finds out on its way, and a plan does not hold.
+struct PlanNotes {
+    bool checked = false;                      // take() was called, so `problems` and `accounts` are known
+    std::vector<Finding> problems = {};        // before the plan
+    std::vector<ReplicaAccount> accounts = {}; // before the plan, of the partitions with findings
+    std::vector<CopiedBatches> copies = {};
+
+    /// Keeps the problems of the check before the repair, and the accounts of the partitions that have findings.
+    /// `partitions` limits the accounts to these names ("orders-0"), unless it is empty.
+    void take(const Assessment& assessment, const std::set<std::string>& partitions);
+
+    /// Sets the handlers in `events` that fill these notes. This object and `request` must outlive `events`.
+    void listenTo(RepairEvents& events, const RepairRequest& request, const RunContext& context);
+};
+
+} // namespace core

@@ -1,0 +1,371 @@
+// A plan lists changes to files. What they mean for the records follows from the accounts before and after it:
+//
+//   1. The losses are those that the plans announce (plan_losses.h).
+//   2. In each replica, the offsets that were corrupt or missing and become readable are recovered. Those that the
+//      planner took from another replica count as copied, and the others as corrected.
+//   3. What the accounts after the plans still show as corrupt or missing remains.
+//   4. The findings behind those ranges tell which files are explained, and which brokers may have a copy.
+//   5. The changes to files that none of this accounts for are listed as other fixes (other_fixes.h).
+//
+// Each step uses what the earlier ones have put into the summary. Ranges are listed by partition, so what several
+// replicas recover or lose appears once.
+
+#include "core/report/plan/summarize_plans.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/change/plan_after.h"
+#include "core/health/catalogue/marks.h"
+#include "core/health/replicas/replica_check.h"
+#include "core/io/path.h"
+#include "core/repair/repair_findings.h"
+#include "core/report/plan/journaled_account.h"
+#include "core/report/plan/other_fixes.h"
+#include "core/report/plan/plan_losses.h"
+#include "core/report/plan/write_times.h"
+
+namespace core {
+
+namespace {
+
+AccountsByReplica indexByReplica(std::span<const ReplicaAccount> accounts)
+{
+    AccountsByReplica index;
+    for (const ReplicaAccount& replica : accounts) {
+        index[{replica.logDir, lastName(replica.name)}] = &replica;
+    }
+    return index;
+}
+
+/// Says how the repair of this finding makes its records readable. The text is empty if that repair is no correction.
+Text describeCorrection(const Finding& finding)
+{
+    // A mark is the exact position of the damage. Where it knows the right value, it says more than the finding's fix.
+    const Mark mark = finding.places.empty() ? Mark() : markOf(finding, 0);
+    if (mark.flippedBit) {
+        return sentence(CORE_TEXT("core", "One flipped bit at position %1 is restored, and the CRC matches again."),
+                        {arg::byte(static_cast<std::int64_t>(mark.pos))});
+    }
+    if (mark.field != nullptr && mark.stored && mark.right) {
+        return sentence(
+            CORE_TEXT("core", "%1 is %2 and becomes %3."),
+            {arg::name(std::string(mark.field->name)), arg::offset(*mark.stored), arg::offset(*mark.right)});
+    }
+    return isCorrection(finding) ? finding.repair.how : Text();
+}
+
+/// Whether the replica lacks records before the plan.
+bool lacksRecords(const ReplicaAccount& replica, std::span<const Finding> problems)
+{
+    if (!damagedOffsets(replica.account).empty() || hasVanished(replica.account)) {
+        return true;
+    }
+
+    // Records whose loss is only suspected may still be in flight. They count if a problem says that they are gone.
+    const OffsetSet suspected = suspectedOffsets(replica.account);
+    return !suspected.empty() && causeOf(problems, replica, suspected.spans().front()) != nullptr;
+}
+
+/// Makes one summary, in the steps at the top of this file.
+class Summarizer {
+public:
+    Summarizer(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes, const PlanOutcome* after)
+        : plans_(plans)
+        , case_(subject)
+        , notes_(notes)
+        , accountsBefore_(indexByReplica(notes.accounts))
+        , accountsAfter_(indexByReplica(after != nullptr ? after->accounts : notes.accounts))
+    {
+    }
+
+    PlanSummary run() &&
+    {
+        summary_.hasSeveralBrokers = case_.brokers().size() > 1;
+        addCopies();
+
+        LossLister losses(summary_, accountsBefore_, case_.logDirs());
+        for (const RepairPlan& plan : plans_) {
+            const std::size_t logDir = case_.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
+            planByLogDir_[logDir] = &plan;
+            losses.add(plan, logDir);
+        }
+
+        addReplicas(losses);
+        addRemainingDamage();
+        addCausesOfDamage();
+        addOtherFixes(summary_, plans_);
+        return std::move(summary_);
+    }
+
+private:
+    /// The copies are sorted, because offsetsCopiedTo() searches them for each replica.
+    void addCopies()
+    {
+        summary_.copies = notes_.copies;
+        std::ranges::stable_sort(summary_.copies, {},
+                                 [](const CopiedBatches& copy) { return std::tie(copy.partition, copy.logDir); });
+    }
+
+    OffsetSet offsetsCopiedTo(const ReplicaAccount& replica) const
+    {
+        const std::string partition = lastName(replica.name);
+        std::vector<OffsetSpan> spans;
+        for (const CopiedBatches& copy :
+             std::ranges::equal_range(summary_.copies, partition, {}, &CopiedBatches::partition)) {
+            if (copy.logDir == replica.logDir) {
+                spans.push_back(copy.offsets);
+            }
+        }
+        return OffsetSet(std::move(spans));
+    }
+
+    const ReplicaAccount& accountAfter(const ReplicaAccount& before) const
+    {
+        // A plan can rename the partition dir.
+        std::string dir = lastName(before.name);
+        if (const auto plan = planByLogDir_.find(before.logDir); plan != planByLogDir_.end()) {
+            dir = dirAfter(*plan->second, dir);
+        }
+
+        // A replica that was not checked again, as when its records do not change, keeps its account.
+        const auto after = accountsAfter_.find({before.logDir, dir});
+        return after != accountsAfter_.end() ? *after->second : before;
+    }
+
+    void addReplicas(const LossLister& losses)
+    {
+        for (const auto& [key, before] : accountsBefore_) {
+            const OffsetSet lost = losses.offsetsLostBy(key);
+            const bool isAffected =
+                lacksRecords(*before, notes_.problems) || !lost.empty() || !offsetsCopiedTo(*before).empty();
+            if (isAffected) {
+                addReplica(*before, withLostEnd(accountAfter(*before).account, lost));
+            }
+        }
+
+        std::ranges::stable_partition(summary_.replicas,
+                                      [](const PlanSummary::Replica& replica) { return !replica.recovered.empty(); });
+    }
+
+    void addReplica(const ReplicaAccount& before, const Account& after)
+    {
+        const std::string partition = lastName(before.name);
+        const OffsetSet damaged =
+            offsetsIn(before.account, OffsetState::Corrupt) | offsetsIn(before.account, OffsetState::Missing);
+        const OffsetSet recovered = commonOffsets(damaged, offsetsIn(after, OffsetState::Readable));
+        const RecoveredOffsets byMeans = splitByMeans(before, recovered);
+
+        OffsetSet& listed = listedAsRecovered_[partition];
+        addRecoveredRanges(before, after, {.corrected = byMeans.corrected - listed, .copied = byMeans.copied - listed});
+        listed = listed | recovered;
+
+        makeLostCountsExact(before, after);
+
+        const std::string logDirPath = case_.logDirs()[before.logDir].directory->diskPath().value_or("");
+        summary_.replicas.push_back({.before = before,
+                                     .after = after,
+                                     .recovered = recovered,
+                                     .path = joinPath(logDirPath, partition),
+                                     .former = formerLogOf(withTimesOfLosses(before), notes_.problems, byMeans)});
+    }
+
+    RecoveredOffsets splitByMeans(const ReplicaAccount& replica, const OffsetSet& recovered) const
+    {
+        const OffsetSet copied = commonOffsets(recovered, offsetsCopiedTo(replica));
+        OffsetSet corrected = recovered - copied;
+
+        // A transaction marker that the repair writes may take the offset of a lost record. That offset is readable
+        // again, but its record is not back.
+        const std::string partition = lastName(replica.name);
+        for (const DamagedRecords& lost : summary_.lost) {
+            if (lost.partition == partition) {
+                corrected = corrected - OffsetSet({lost.offsets});
+            }
+        }
+        return {.corrected = corrected, .copied = copied};
+    }
+
+    void addRecoveredRanges(const ReplicaAccount& before, const Account& after, const RecoveredOffsets& recovered)
+    {
+        const std::string partition = lastName(before.name);
+        const auto describe = [&](OffsetSpan span) {
+            DamagedRecords range = rangeIn(before.account, partition, span);
+            range.onlyRecords = after.onlyRecords; // only the later check could read these records
+            return range;
+        };
+
+        for (const OffsetSpan& span : recovered.corrected.spans()) {
+            const Finding* const cause = causeOf(notes_.problems, before, span);
+            const Text how = cause != nullptr ? describeCorrection(*cause) : Text();
+            summary_.corrections.push_back({.range = describe(span), .how = how});
+        }
+        for (const OffsetSpan& span : recovered.copied.spans()) {
+            summary_.copied.push_back(describe(span));
+        }
+    }
+
+    /// Whether the account of this replica covers the lost range.
+    static bool coversLoss(const ReplicaAccount& replica, const std::string& partition, const DamagedRecords& lost)
+    {
+        return lost.partition == partition && lost.offsets.to <= replica.account.end();
+    }
+
+    /// A replica without readable records, such as an absent one, cannot tell whether each offset was a record. The
+    /// restored replica can, which turns "up to 17 records" into "17 records".
+    void makeLostCountsExact(const ReplicaAccount& before, const Account& after)
+    {
+        if (!after.onlyRecords || before.account.count(OffsetState::Readable) != 0) {
+            return;
+        }
+        const std::string partition = lastName(before.name);
+        for (DamagedRecords& lost : summary_.lost) {
+            if (coversLoss(before, partition, lost) && isDamage(lost.state)) {
+                lost.onlyRecords = true;
+            }
+        }
+    }
+
+    /// Puts the times of the lost ranges into the account for the journal, because later the files no longer tell them.
+    ReplicaAccount withTimesOfLosses(ReplicaAccount replica) const
+    {
+        const std::string partition = lastName(replica.name);
+        for (const DamagedRecords& lost : summary_.lost) {
+            if (!coversLoss(replica, partition, lost)) {
+                continue;
+            }
+            for (AccountRange* const range : replica.account.cutOut(lost.offsets)) {
+                range->writtenAfter = lost.writtenAfter;
+                range->writtenBefore = lost.writtenBefore;
+            }
+        }
+        return replica;
+    }
+
+    void addRemainingDamage()
+    {
+        std::vector<ReplicaAccount> accounts;
+        for (const auto& [key, before] : accountsBefore_) {
+            accounts.push_back(accountAfter(*before));
+        }
+        std::vector<DamagedRecords>& remaining = summary_.remaining;
+        remaining = damagedRanges(accounts);
+
+        // What these plans or earlier repairs have given up is no longer a problem.
+        std::erase_if(remaining,
+                      [](const DamagedRecords& range) { return range.prospect == DamagedRecords::Prospect::GivenUp; });
+
+        for (std::size_t i = 0; i < std::min(remaining.size(), kMostRangesWithTimes); ++i) {
+            readWriteTimes(remaining[i], case_.logDirs());
+        }
+    }
+
+    /// Fills `explainedFiles` and `unseenBrokers`.
+    void addCausesOfDamage()
+    {
+        // Each search for a cause goes through all findings, so only the first ranges get one.
+        constexpr std::size_t kMostRanges = 100;
+
+        // A plan that gives everything up leaves no damage, and another broker may still have what it loses.
+        const std::span<const DamagedRecords> ranges = summary_.remaining.empty() ? summary_.lost : summary_.remaining;
+
+        for (const DamagedRecords& range : ranges.first(std::min(ranges.size(), kMostRanges))) {
+            for (const PlanSummary::Replica& replica : summary_.replicas) {
+                if (replica.partition() != range.partition) {
+                    continue;
+                }
+                const Finding* const cause = causeOf(notes_.problems, replica.before, range.offsets);
+                if (cause == nullptr) {
+                    continue;
+                }
+                summary_.explainedFiles.insert(joinPath(range.partition, cause->file));
+
+                // The stages show how to fetch a copy for only one partition.
+                if (range.partition == ranges.front().partition) {
+                    summary_.unseenBrokers = unseenReplicasOf(case_, *cause);
+                }
+            }
+        }
+    }
+
+    std::span<const RepairPlan> plans_;
+    const Case& case_;
+    const PlanNotes& notes_;
+    AccountsByReplica accountsBefore_;
+    AccountsByReplica accountsAfter_;
+    std::map<std::size_t, const RepairPlan*> planByLogDir_;
+    std::map<std::string, OffsetSet> listedAsRecovered_; // by partition
+    PlanSummary summary_;
+};
+
+/// Narrows the view of the case to the partitions whose records the plans change, with all their replicas.
+Case viewingChangedPartitions(const Case& subject, std::span<const RepairPlan> plans)
+{
+    std::set<std::string> changedDirs;
+    for (const RepairPlan& plan : plans) {
+        changedDirs.merge(dirsWithChangedRecords(plan));
+    }
+
+    std::map<std::size_t, std::optional<std::vector<std::string>>> dirsByLogDir;
+    for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
+        std::vector<std::string> dirsInView;
+        for (const std::string& dir : changedDirs) {
+            if (subject.logDirs()[logDir].viewOf(dir) != nullptr) {
+                dirsInView.push_back(dir);
+            }
+        }
+        if (!dirsInView.empty()) {
+            dirsByLogDir[logDir] = std::move(dirsInView);
+        }
+    }
+    return subject.viewing(dirsByLogDir);
+}
+
+} // namespace
+
+PlanSummary summarize(std::span<const RepairPlan> plans)
+{
+    // Without a case, there are no accounts, no other replicas and no indexes of log dirs.
+    const AccountsByReplica noAccounts;
+    PlanSummary summary;
+    LossLister losses(summary, noAccounts, /*logDirs=*/{});
+    for (const RepairPlan& plan : plans) {
+        losses.add(plan, /*logDir=*/0);
+    }
+    return summary;
+}
+
+PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
+                      const PlanOutcome* after)
+{
+    return Summarizer(plans, subject, notes, after).run();
+}
+
+Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, PlanNotes notes,
+                                      const RunContext& context)
+{
+    if (!changesRecords(plans)) {
+        return summarize(plans, subject, notes, /*after=*/nullptr);
+    }
+    const Case changedPartitions = viewingChangedPartitions(subject, plans);
+    const AssessOptions options = AssessOptions::atDepth(Depth::Walk);
+
+    // Commands such as `truncate` and `rebuild` plan without a check.
+    if (!notes.checked) {
+        const Assessment before = assess(changedPartitions, options, context);
+        if (before.error) {
+            return *before.error;
+        }
+        notes.take(before, /*partitions=*/{});
+        // take() keeps only the partitions with findings, but such a command can also change a healthy one.
+        notes.accounts = before.accounts;
+    }
+
+    const Result<PlanOutcome> after = planOutcome(plans, changedPartitions, options, context);
+    if (!after) {
+        return after.error();
+    }
+    return summarize(plans, subject, notes, &after.value());
+}
+
+} // namespace core

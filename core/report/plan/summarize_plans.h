@@ -1,0 +1,23 @@
+#pragma once
+// Makes the PlanSummary of a repair, by comparing the account of each replica before the plans with that after them.
+// The three functions differ in how much their caller already knows, or is willing to read.
+
+#include "core/repair/planner/plan_outcome.h"
+#include "core/report/plan/plan_summary.h"
+
+namespace core {
+
+/// Summarizes only what the plans announce as lost. This needs no check.
+PlanSummary summarize(std::span<const RepairPlan> plans);
+
+/// Summarizes from checks that the caller has made. `notes` has the one before the plans. `after` is the one after
+/// them, and may be null unless changesRecords().
+PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
+                      const PlanOutcome* after);
+
+/// Checks the partitions whose records change as they will be after the plans, and then summarizes. If the notes have
+/// no check from before the plans, it makes that one too. Fails if a check does.
+Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const Case& subject, PlanNotes notes,
+                                      const RunContext& context);
+
+} // namespace core
