@@ -10,19 +10,40 @@
 
 namespace core {
 
+namespace {
+
+/// Returns what a repair may consult beyond its own log dir: the broker's other log dirs, and those of its peers.
+Surroundings surroundingsOfLogDir(const Case& subject, std::size_t logDir)
+{
+    const Broker& broker = subject.brokerOf(logDir);
+    std::vector<std::size_t> otherLogDirs = broker.logDirs;
+    std::erase(otherLogDirs, logDir);
+    otherLogDirs.insert(otherLogDirs.end(), broker.peerLogDirs.begin(), broker.peerLogDirs.end());
+
+    return {.logDirs = subject.directoriesOf(otherLogDirs),
+            .knowsTopicSettings = broker.cluster != nullptr || broker.settings.topics != nullptr};
+}
+
+/// Omissions that agree in these values read the same.
+struct OmissionIdentity {
+    std::optional<Offset> segment;
+    std::string file;
+    std::string englishReason;
+
+    friend auto operator<=>(const OmissionIdentity&, const OmissionIdentity&) = default;
+};
+
+} // namespace
+
 LogDirWork::LogDirWork(const Case& subject, const std::shared_ptr<const Directory>& logDir, bool namesPartitions)
     : stage_(logDir)
     , namesPartitions_(namesPartitions)
 {
-    const std::size_t own = subject.indexOf(logDir.get());
-    const Broker& broker = subject.brokerOf(own);
-    std::vector<std::size_t> others = broker.logDirs;
-    std::erase(others, own);
-    others.insert(others.end(), broker.peerLogDirs.begin(), broker.peerLogDirs.end());
-    stage_.surround({subject.directoriesOf(others), broker.cluster != nullptr || broker.settings.topics != nullptr});
+    stage_.surround(surroundingsOfLogDir(subject, subject.indexOf(logDir.get())));
     made_.after = stage_.overlay();
 }
 
+// Copies of a RepairStage share their overlay. A stage that is made from the overlay gets a copy of it instead.
 LogDirWork::LogDirWork(const LogDirWork& other)
     : stage_(other.made_.after)
     , namesPartitions_(other.namesPartitions_)
@@ -35,26 +56,45 @@ LogDirWork::LogDirWork(const LogDirWork& other)
 
 bool LogDirWork::add(const std::string& dir, RepairOutcome outcome, bool tentative)
 {
-    const bool changed = !outcome.notes.empty();
+    const bool changedFiles = !outcome.notes.empty();
+
     made_.after = std::move(outcome.after);
     made_.logChanged = made_.logChanged || outcome.logChanged;
     std::ranges::move(outcome.notes, std::back_inserter(made_.notes));
     std::ranges::move(outcome.lost, std::back_inserter(made_.lost));
     std::ranges::move(outcome.transactions, std::back_inserter(made_.transactions));
-    if (const auto earlier = omissions_.find(dir);
-        earlier != omissions_.end() && (changed || !outcome.omissions.empty())) {
+
+    // A repair that has neither done nor said anything leaves the earlier reasons in force.
+    if (changedFiles || !outcome.omissions.empty()) {
+        dropTentativeOmissions(dir);
+    }
+    addOmissions(dir, std::move(outcome.omissions), tentative);
+
+    // Most partitions of a large log dir do not change, and what the overlay has read of them would only take memory.
+    if (!dir.empty() && !made_.after->isChanged(dir)) {
+        made_.after->forget(dir);
+    }
+    return changedFiles;
+}
+
+void LogDirWork::dropTentativeOmissions(const std::string& dir)
+{
+    if (const auto earlier = omissions_.find(dir); earlier != omissions_.end()) {
         earlier->second.tentative.clear();
     }
-    for (PlanOmission& omission : outcome.omissions) {
+}
+
+void LogDirWork::addOmissions(const std::string& dir, std::vector<PlanOmission> omissions, bool tentative)
+{
+    for (PlanOmission& omission : omissions) {
+        // The repair of a partition can also leave out a file in the root, such as a checkpoint.
         if (namesPartitions_ && !isRootFile(parseFileName(omission.file).kind)) {
             omission.file = joinPath(dir, omission.file);
         }
-        (tentative ? omissions_[dir].tentative : omissions_[dir].settled).push_back(std::move(omission));
+        Omissions& ofDir = omissions_[dir];
+        std::vector<PlanOmission>& list = tentative ? ofDir.tentative : ofDir.settled;
+        list.push_back(std::move(omission));
     }
-    if (!dir.empty() && !made_.after->isChanged(dir)) {
-        made_.after->forget(dir); // most partitions of a large log dir
-    }
-    return changed;
 }
 
 bool LogDirWork::mayForceRecovery() const
@@ -66,7 +106,8 @@ bool LogDirWork::mayForceRecovery() const
 
 void LogDirWork::leaveOut(const std::string& dir, const Error& why)
 {
-    omissions_[dir].tentative = {{{}, dir, sentence(CORE_TEXT("core", "Left unchanged: %1."), {arg::error(why)})}};
+    const Text reason = sentence(CORE_TEXT("core", "Left unchanged: %1."), {arg::error(why)});
+    omissions_[dir].tentative = {PlanOmission{.segment = {}, .file = dir, .why = reason}};
 }
 
 void LogDirWork::omit(const std::string& dir, PlanOmission omission)
@@ -80,6 +121,27 @@ bool LogDirWork::hasOmissions(const std::string& dir) const
     return found != omissions_.end() && !found->second.tentative.empty();
 }
 
+/// The repair of each partition repeats the omissions about root files, and the plan lists them once.
+std::vector<PlanOmission> LogDirWork::distinctOmissions() const
+{
+    std::vector<PlanOmission> distinct;
+    std::set<OmissionIdentity> seen;
+    const auto appendNewOnes = [&](const std::vector<PlanOmission>& omissions) {
+        for (const PlanOmission& omission : omissions) {
+            const bool isNew = seen.insert({omission.segment, omission.file, english(omission.why)}).second;
+            if (isNew) {
+                distinct.push_back(omission);
+            }
+        }
+    };
+
+    for (const auto& [dir, omissions] : omissions_) {
+        appendNewOnes(omissions.tentative);
+        appendNewOnes(omissions.settled);
+    }
+    return distinct;
+}
+
 Result<RepairPlan> LogDirWork::plan(const std::string& verb, const std::string& command,
                                     const RunContext& context) const
 {
@@ -87,16 +149,10 @@ Result<RepairPlan> LogDirWork::plan(const std::string& verb, const std::string& 
     if (!plan) {
         return plan;
     }
-    std::vector<PlanOmission> all;
-    std::set<std::tuple<std::optional<Offset>, std::string, std::string>> known; // each partition repeats the root's
-    for (const auto& each : omissions_) {
-        for (const std::vector<PlanOmission>* const some : {&each.second.tentative, &each.second.settled}) {
-            std::ranges::copy_if(*some, std::back_inserter(all), [&known](const PlanOmission& omission) {
-                return known.emplace(omission.segment, omission.file, english(omission.why)).second;
-            });
-        }
-    }
-    plan.value().omissions.insert(plan.value().omissions.begin(), all.begin(), all.end());
+
+    const std::vector<PlanOmission> collected = distinctOmissions();
+    std::vector<PlanOmission>& omissions = plan.value().omissions;
+    omissions.insert(omissions.begin(), collected.begin(), collected.end());
     return plan;
 }
 

@@ -1,5 +1,11 @@
 #pragma once
-// The repairs of one log dir, collected on one overlay, so that they become one plan with one undo.
+// Collects the repairs of one log dir, so that they become one plan with one undo. Each repair changes the overlay of
+// stage(), where it sees the results of the earlier ones, and its caller passes its outcome to add(). In the end,
+// plan() takes the difference between the overlay and the disk.
+//
+// A plan also lists its omissions: what was asked for and is left out. A partition can be repaired in several rounds,
+// and a later round may do what an earlier one had to leave out. So an omission is either tentative, and is dropped
+// when that happens, or settled.
 
 #include <map>
 
@@ -9,30 +15,41 @@ namespace core {
 
 class Case;
 
+/// In this class, `dir` is the name of a partition dir. An empty `dir` stands for the files in the root of the log dir.
 class LogDirWork {
 public:
-    /// `namesPartitions`: omissions name their file with its partition dir.
+    /// `logDir` is one of `subject`. With `namesPartitions`, an omission names its file together with the partition
+    /// dir, as a plan for several partitions needs.
     LogDirWork(const Case& subject, const std::shared_ptr<const Directory>& logDir, bool namesPartitions);
-    /// The copy has an overlay of its own.
+    /// The copy has an overlay of its own, so further repairs on it leave the original as it is.
     LogDirWork(const LogDirWork& other);
     LogDirWork& operator=(const LogDirWork&) = delete;
     ~LogDirWork() = default;
 
+    /// Returns the log dir on which the next repair is to be made.
     const RepairStage& stage() const { return stage_; }
+    /// Returns the outcomes so far as one, without their omissions. It has a note for each change to a file.
     const RepairOutcome& made() const { return made_; }
+    /// Whether no repair has changed a file or given up offsets.
     bool isEmpty() const { return made_.notes.empty() && made_.lost.empty(); }
-    /// It has removed the clean shutdown file or changed a recovery point.
+    /// Whether a repair has touched the clean shutdown file or the recovery points. These decide which segments the
+    /// next startup puts through log recovery.
     bool mayForceRecovery() const;
+    /// Returns the losses that the plan will announce, for the caller to add to or to withdraw from.
     std::vector<LostRange>& lost() { return made_.lost; }
 
-    /// A repair of the partition dir `dir`, or of the root if that is empty. If it is `tentative`, the next repair of
-    /// `dir` replaces its omissions. Returns whether it changed anything.
+    /// Adds the outcome of a repair of `dir`, and returns whether it changed anything. `tentative` says which kind its
+    /// omissions are.
     bool add(const std::string& dir, RepairOutcome outcome, bool tentative = false);
-    /// Until a later repair of `dir` succeeds.
+    /// Notes that `dir` stays unchanged because its repair failed. This replaces the tentative omissions of `dir`, and
+    /// is tentative itself.
     void leaveOut(const std::string& dir, const Error& why);
+    /// Adds a settled omission.
     void omit(const std::string& dir, PlanOmission omission);
+    /// Whether a tentative omission already says why `dir` is not repaired.
     bool hasOmissions(const std::string& dir) const;
 
+    /// Makes the plan. `verb` is the name of the command, such as "repair", and `command` is its whole command line.
     Result<RepairPlan> plan(const std::string& verb, const std::string& command, const RunContext& context) const;
 
 private:
@@ -41,10 +58,14 @@ private:
         std::vector<PlanOmission> tentative;
     };
 
+    void dropTentativeOmissions(const std::string& dir);
+    void addOmissions(const std::string& dir, std::vector<PlanOmission> omissions, bool tentative);
+    std::vector<PlanOmission> distinctOmissions() const;
+
     RepairStage stage_;
     bool namesPartitions_;
-    RepairOutcome made_; // without omissions
-    std::map<std::string, Omissions> omissions_;
+    RepairOutcome made_;
+    std::map<std::string, Omissions> omissions_; // by `dir`
 };
 
 } // namespace core

@@ -1,3 +1,10 @@
+// announceErasedLoss() goes from the cheap questions to the expensive one, because nearly every rebuild is of a log
+// that has lost nothing:
+//
+//   1. Does the plan replace an existing file of the partition, and leave its .log files alone?
+//   2. Do the last batches of the segments suggest a loss?
+//   3. Which offsets does the whole account show as missing before the plan, and no longer after it?
+
 #include "core/repair/planner/loss_evidence.h"
 
 #include <algorithm>
@@ -12,6 +19,7 @@ namespace core {
 
 namespace {
 
+/// Whether the plan replaces a file in `dir`, such as an index, without changing a .log file or the directory itself.
 bool replacesFilesBesideLog(const RepairPlan& plan, const std::string& dir)
 {
     bool replacesAny = false;
@@ -19,49 +27,59 @@ bool replacesFilesBesideLog(const RepairPlan& plan, const std::string& dir)
         if (step.dir != dir) {
             continue;
         }
-        if (step.file.empty() || parseFileName(step.file).kind == FileKind::Log) {
-            return false;
+        const bool isAboutDirectory = step.file.empty();
+        if (isAboutDirectory || parseFileName(step.file).kind == FileKind::Log) {
+            return false; // such a plan lists its own losses
         }
         replacesAny = replacesAny || step.before.exists;
     }
     return replacesAny;
 }
 
-/// Not true of a gap that compaction or an incomplete copy may explain.
+/// Whether the offsets are missing, and neither compaction nor an incomplete copy may explain that.
 bool isMissing(const AccountRange& range)
 {
     return range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
 }
 
-bool isMissingByIndexOrSnapshot(const AccountRange& range)
+/// Whether the evidence is an index or a snapshot: one without a .log file, or one that reaches beyond its .log file.
+bool isIndexOrSnapshot(const Witness& witness)
 {
-    return isMissing(range) && std::ranges::any_of(range.witnesses, [](const Witness& witness) {
-               return witness.isOrphan() || witness.kind == Witness::Kind::EmptiedSegment ||
-                      witness.kind == Witness::Kind::CutSegment;
-           });
+    return witness.isOrphan() || witness.kind == Witness::Kind::EmptiedSegment ||
+           witness.kind == Witness::Kind::CutSegment;
 }
 
-/// Judges by the last batches of each segment, so that a healthy log is not read a second time.
+/// Whether the offsets are missing, and a file that a rebuild replaces is among the evidence for that.
+bool isMissingByIndexOrSnapshot(const AccountRange& range)
+{
+    return isMissing(range) && std::ranges::any_of(range.witnesses, isIndexOrSnapshot);
+}
+
+/// Whether an index or a snapshot may show a loss. Only the last batches of each segment are read, so that a healthy
+/// log is not read a second time.
 bool suggestsLoss(const PartitionDir& partition, const Broker& broker, const RunContext& context)
 {
-    const GapCauses known = gapCausesOf(partition, broker.settingsOf(partition), broker.cluster.get());
-    const Account account = glanceAccount(partition, known, context);
+    const GapCauses gapCauses = gapCausesOf(partition, broker.settingsOf(partition), broker.cluster.get());
+    const Account account = glanceAccount(partition, gapCauses, context);
 
     return std::ranges::any_of(account.ranges, [&partition](const AccountRange& range) {
         if (range.state != OffsetState::Missing) {
             return false;
         }
-        // The account asks the indexes about a gap only in a compacted log, which may take all batches to recognise.
+
+        // The account consults the indexes about a gap only if the log is compacted, and the last batches may not show
+        // that. So the indexes are consulted here too.
         const Segment* const segment = partition.segmentOf(range.offsets.from);
         const bool isIndexed = segment != nullptr && indexedEnd(partition, *segment) > range.offsets.from;
         return isIndexed || isMissingByIndexOrSnapshot(range);
     });
 }
 
-OffsetSet announcedOffsets(const RepairPlan& plan, const std::string& dir)
+OffsetSet offsetsAlreadyListedAsLost(const RepairPlan& plan, const std::string& dir)
 {
     std::vector<OffsetSpan> spans;
     for (const LostRange& lost : plan.lost) {
+        // A plan for a single partition need not name it in each loss.
         if (lost.dir.empty() || lost.dir == dir) {
             spans.push_back({lost.from, lost.to});
         }
@@ -78,7 +96,8 @@ Result<PartitionDir> partitionAfter(const RepairPlan& plan, const PartitionDir& 
     return glancePartition(directory.value(), partition.dir, partition.root);
 }
 
-Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before, const GapCauses& known,
+/// Returns the missing offsets that no file will show after the plan.
+Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before, const GapCauses& gapCauses,
                              const RunContext& context)
 {
     const Result<PartitionDir> after = partitionAfter(plan, before);
@@ -86,7 +105,7 @@ Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before,
         return after.error();
     }
 
-    // The plan changes no batch, so one tally serves both accounts.
+    // The plan changes no batch, so the log is read once, and its tally of batches serves both accounts.
     OffsetTally tally;
     for (const Segment& segment : before.segments) {
         tallyBatches(tally, before, segment, context);
@@ -96,9 +115,10 @@ Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before,
     }
 
     // A loss that other files still prove is left out: a journal would turn that problem into a note.
-    const OffsetSet missingBefore = offsetsWhere(accountOf(before, tally, known, context), isMissingByIndexOrSnapshot);
-    const OffsetSet missingAfter = offsetsWhere(accountOf(after.value(), tally, known, context), isMissing);
-    return missingBefore - missingAfter - announcedOffsets(plan, before.dir);
+    const OffsetSet missingBefore =
+        offsetsWhere(accountOf(before, tally, gapCauses, context), isMissingByIndexOrSnapshot);
+    const OffsetSet missingAfter = offsetsWhere(accountOf(after.value(), tally, gapCauses, context), isMissing);
+    return missingBefore - missingAfter - offsetsAlreadyListedAsLost(plan, before.dir);
 }
 
 } // namespace
@@ -119,6 +139,7 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
         return Done{};
     }
 
+    // The loss goes into the journal, and the omission tells the user that it is not the plan which loses the records.
     for (const OffsetSpan& span : lost.value().spans()) {
         plan.lost.push_back({.from = span.from, .to = span.to, .dir = partition.dir});
     }

@@ -1,3 +1,13 @@
+// guardPlan() makes four comparisons between the files before and after a plan, and the first that fails refuses it:
+//
+//   1. A broker that would start before the plan must still start.
+//   2. Where the plan changes batches, each intact record must still be there and survive the next startup, unless the
+//      plan announces its loss. This compares offsets, as the survey of the partition's replicas gives them.
+//   3. Where the plan corrects batches, as many records as before must be there. Only the numbers are compared, because
+//      a corrected base offset moves records to other offsets.
+//   4. If the plan forces log recovery, that must not discard more intact records than the startup would anyway. This
+//      covers all partitions of the log dir. Depending on the plan, the result is a refusal or only a warning.
+
 #include "core/repair/planner/plan_guard.h"
 
 #include <algorithm>
@@ -12,35 +22,283 @@ namespace core {
 
 namespace {
 
-SurveyedPartition surveyAlone(const std::shared_ptr<const Directory>& logDir, const std::string& dir,
-                              const Broker& broker, const RunContext& context)
+OffsetSet offsetsAnnouncedAsLost(const GuardedPlan& plan, const std::string& dir)
 {
-    const auto root = readRoot(*logDir);
-    Result<PartitionDir> files = root ? glancePartition(logDir, dir, root.value()) : root.error();
-    if (!files) {
+    std::vector<OffsetSpan> spans;
+    for (const LostRange& range : plan.announced) {
+        // A plan for a single partition need not name it in each loss.
+        if (range.dir.empty() || range.dir == dir) {
+            spans.push_back({range.from, range.to});
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
+// 1. The broker still starts.
+
+Status checkBrokerStillStarts(const GuardedFiles& before, const GuardedFiles& after, std::size_t logDir)
+{
+    const auto keepsLogDirOffline = [logDir](const Finding& finding) {
+        const bool isFatal = finding.effect == BrokerEffect::WillNotStart || finding.effect == BrokerEffect::DirOffline;
+        return finding.logDir == logDir && isProblem(finding) && isFatal;
+    };
+
+    // A broker that did not start before may need several repairs, so this one need not be enough.
+    const auto failure = std::ranges::find_if(after.findings, keepsLogDirOffline);
+    if (failure == after.findings.end() || std::ranges::any_of(before.findings, keepsLogDirOffline)) {
+        return Done{};
+    }
+    return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, the broker did not start after the plan: %1"),
+                     {arg::clause(failure->sentence)});
+}
+
+// 2. Changed logs keep their records.
+
+/// Whether any replica of the partition could be surveyed. The comparison then has an entry for each.
+bool couldBeSurveyed(const SurveyedPartition& surveyed)
+{
+    return !surveyed.comparison.needs.empty();
+}
+
+OffsetSet intactOffsetsOf(const SurveyedPartition& surveyed)
+{
+    return outcomeOf(surveyed.partition, surveyed.comparison).intact;
+}
+
+/// Surveys one replica as if its partition had no others. If that fails, couldBeSurveyed() is false for the result.
+SurveyedPartition surveyAsOnlyReplica(const Case& files, std::size_t logDir, const std::string& dir,
+                                      const RunContext& context)
+{
+    const std::shared_ptr<const Directory>& directory = files.logDirs()[logDir].directory;
+    const auto root = readRoot(*directory);
+    if (!root) {
         return {};
     }
-    SurveyedPartition surveyed{{dir}, {{std::move(files).value()}}};
-    const SurveyOptions options =
-        surveyOptionsFor(surveyed.files, broker.settingsOf(surveyed.files.front().files), Tristate::Unknown);
-    if (std::optional<ReplicaState> state = surveyReplica(surveyed.files.front(), options, context)) {
-        state->recoveryCut.reset(); // compareRecoveries() asks the startup model
+    Result<PartitionDir> partition = glancePartition(directory, dir, root.value());
+    if (!partition) {
+        return {};
+    }
+
+    SurveyedPartition surveyed{.partition = {.name = dir}, .files = {{.files = std::move(partition).value()}}};
+    ReplicaFiles& replica = surveyed.files.front();
+    const Settings settings = files.brokerOf(logDir).settingsOf(replica.files);
+    const SurveyOptions options = surveyOptionsFor(surveyed.files, settings, Tristate::Unknown);
+
+    if (std::optional<ReplicaState> state = surveyReplica(replica, options, context)) {
+        state->recoveryCut.reset(); // what log recovery truncates is left to comparison 4, which simulates the startup
         surveyed.partition.replicas.push_back(std::move(*state));
         surveyed.comparison = compareReplicas(surveyed.partition);
     }
     return surveyed;
 }
 
-/// The intact records that a startup on `logDir` discards, by partition dir.
-Result<std::map<std::string, std::uint64_t>> discardedAtStartup(const std::shared_ptr<const Directory>& logDir,
-                                                                const Settings& settings, const RunContext& context)
+/// A salvage keeps the first batch that it finds for each offset. If batches of another log have got into the files, it
+/// can keep those, and they either prolong the log or push the log's own batches out.
+Status checkSalvageKeepsNoForeignBatches(const SurveyedPartition& before, const SurveyedPartition& after)
+{
+    const TextArg dir = arg::path(before.partition.name);
+
+    const Offset formerEnd =
+        std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
+    if (after.comparison.end > formerEnd) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
+                                           "belong to another log"),
+                         {dir, arg::offset(formerEnd.value)});
+    }
+
+    const OffsetSet displaced = intactOffsetsOf(before) - intactOffsetsOf(after);
+    if (!displaced.empty()) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "%1 would keep misplaced batches, and lose the intact records at %2"),
+                         {dir, arg::text(offsetsPhrase(displaced))});
+    }
+    return Done{};
+}
+
+/// Returns the offsets that the log cannot have reached. An offset is stored relative to its segment's base offset in
+/// 32 bits, so it is at most INT32_MAX beyond the highest offset that a segment's name or a checkpoint shows. A batch
+/// that claims more has a corrupt base offset, which its CRC does not cover.
+OffsetSet impossibleOffsetsOf(const SurveyedPartition& surveyed)
+{
+    Offset highestShown;
+    for (const ReplicaFiles& replica : surveyed.files) {
+        const Offset activeBase = replica.files.segments.empty() ? Offset{} : replica.files.segments.back().base;
+        highestShown = std::max({highestShown, activeBase, checkpointedEnd(replica.files)});
+    }
+
+    const bool sumWouldOverflow = highestShown >= Offset{INT64_MAX - INT32_MAX};
+    if (sumWouldOverflow) {
+        return {};
+    }
+    return OffsetSet({OffsetSpan{highestShown + INT32_MAX, Offset{INT64_MAX}}});
+}
+
+/// Returns the offsets below a replica's checkpointed log start offset, which no consumer could read.
+OffsetSet offsetsBelowLogStartOf(const SurveyedPartition& surveyed)
+{
+    std::vector<OffsetSpan> spans;
+    for (std::size_t replica = 0; replica < surveyed.files.size(); ++replica) {
+        // The start of another topic with the same name says nothing about this one.
+        if (!surveyed.comparison.needs[replica].otherTopic) {
+            const Offset logStart = surveyed.files[replica].files.logStartCheckpoint.value_or(Offset{});
+            spans.push_back({Offset{}, logStart});
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
+/// Returns the offsets that the partition may lose without the plan being refused.
+OffsetSet acceptableLossOf(const SurveyedPartition& before, const GuardedPlan& plan)
+{
+    OffsetSet acceptable = offsetsAnnouncedAsLost(plan, before.partition.name) | offsetsBelowLogStartOf(before);
+
+    // A batch at impossible offsets need not be listed under them, but the plan must admit to some loss.
+    if (!plan.announced.empty()) {
+        acceptable = acceptable | impossibleOffsetsOf(before);
+    }
+    return acceptable;
+}
+
+/// Leaves out the spans in which no replica has a batch. A survey counts the gaps that compaction has left among the
+/// intact offsets, but losing such a gap loses no record.
+OffsetSet onlySpansWithBatches(const OffsetSet& offsets, const SurveyedPartition& surveyed)
+{
+    std::vector<OffsetSpan> spans;
+    for (const OffsetSpan& span : offsets.spans()) {
+        const auto hasBatch = [&span](const ReplicaFiles& replica) { return hasBatchIn(replica, span); };
+        if (std::ranges::any_of(surveyed.files, hasBatch)) {
+            spans.push_back(span);
+        }
+    }
+    return OffsetSet(std::move(spans));
+}
+
+Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const SurveyedPartition& after,
+                                 const GuardedPlan& plan)
+{
+    // There is nothing to compare with, as in a partition with the leftovers of a swap. The repairs for those list
+    // their losses themselves.
+    if (!couldBeSurveyed(before)) {
+        return Done{};
+    }
+    const TextArg dir = arg::path(before.partition.name);
+    if (!couldBeSurveyed(after)) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, %1 could not be read after the plan"),
+                         {dir});
+    }
+
+    // `manual` means that a replica has valid batches which do not fit into the log, and which no other replica has.
+    const bool hasMisfitBatches = std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::manual);
+    if (plan.salvages && hasMisfitBatches) {
+        if (Status safe = checkSalvageKeepsNoForeignBatches(before, after); !safe) {
+            return safe;
+        }
+    }
+
+    const OffsetSet lost =
+        lossBetween(outcomeOf(before.partition, before.comparison), outcomeOf(after.partition, after.comparison));
+    const OffsetSet unannounced = onlySpansWithBatches(lost - acceptableLossOf(before, plan), before);
+    if (unannounced.empty()) {
+        return Done{};
+    }
+    return makeError(
+        Errc::Refused,
+        CORE_TEXT("core",
+                  "in a rehearsal, the repair lost the records at %2 of %1, although its plan does not list them"),
+        {dir, arg::text(offsetsPhrase(unannounced))});
+}
+
+Status checkChangedLogKeepsRecords(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
+                                   const std::string& dir, const RunContext& context)
+{
+    // Commands such as `truncate` plan without a check, and so have no surveys.
+    if (before.surveys == nullptr || after.surveys == nullptr) {
+        return checkSurveyLosesNoRecords(surveyAsOnlyReplica(before.files, plan.logDir, dir, context),
+                                         surveyAsOnlyReplica(after.files, plan.logDir, dir, context), plan);
+    }
+
+    const SurveyedPartition notSurveyed;
+    const auto surveyIn = [&](const GuardedFiles& files) -> const SurveyedPartition& {
+        const SurveyedPartition* const survey = files.surveys->find({plan.logDir, dir});
+        return survey != nullptr ? *survey : notSurveyed;
+    };
+    return checkSurveyLosesNoRecords(surveyIn(before), surveyIn(after), plan);
+}
+
+// 3. Corrected logs keep the number of their records.
+
+Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
+                                   const std::string& dir)
+{
+    using enum OffsetState;
+
+    // A dir has no account on one side if the plan renames it, or if it was no replica.
+    const auto entryBefore = before.accounts->find({plan.logDir, dir});
+    const auto entryAfter = after.accounts->find({plan.logDir, dir});
+    if (entryBefore == before.accounts->end() || entryAfter == after.accounts->end()) {
+        return Done{};
+    }
+    const Account& accountBefore = entryBefore->second;
+    const Account& accountAfter = entryAfter->second;
+
+    // What consumers could read before still counts as kept if the later check has not read it (Present), or explains
+    // it by compaction.
+    std::int64_t lost = accountBefore.count(Readable) + accountBefore.count(Tiered);
+    for (const OffsetState kept : {Readable, Present, Tiered, Compacted}) {
+        lost -= accountAfter.count(kept);
+    }
+
+    // `announced` also has the losses of the repair's earlier rounds. Those were gone before this round, so only the
+    // announced offsets that could still be read are deducted.
+    const OffsetSet readableBefore = offsetsIn(accountBefore, Readable) | offsetsIn(accountBefore, Tiered);
+    lost -= commonOffsets(readableBefore, offsetsAnnouncedAsLost(plan, dir)).size();
+
+    if (lost <= 0) {
+        return Done{};
+    }
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "in a rehearsal, the repair lost records of %1 (offsets: %2), although its plan "
+                                       "does not list them"),
+                     {arg::path(dir), arg::count(lost)});
+}
+
+/// Makes the comparisons 1 to 3, and returns the first refusal.
+Status checkBrokerAndLogs(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
+                          const RunContext& context)
+{
+    if (Status safe = checkBrokerStillStarts(before, after, plan.logDir); !safe) {
+        return safe;
+    }
+    for (const std::string& dir : plan.dirs) {
+        if (Status safe = checkChangedLogKeepsRecords(before, after, plan, dir, context.withoutProgress()); !safe) {
+            return safe;
+        }
+    }
+    for (const std::string& dir : plan.corrected) {
+        if (Status safe = checkCorrectedLogKeepsCount(before, after, plan, dir); !safe) {
+            return safe;
+        }
+    }
+    return Done{};
+}
+
+// 4. Forced log recovery discards no more than before.
+
+using DiscardedRecordsByDir = std::map<std::string, std::uint64_t>;
+
+/// Simulates a startup on `logDir`, and counts the intact records that it discards. A partition that loses none has no
+/// entry.
+Result<DiscardedRecordsByDir> discardedAtStartup(const std::shared_ptr<const Directory>& logDir,
+                                                 const Settings& settings, const RunContext& context)
 {
     const Result<StartPrediction> prediction =
         predictStart(logDir, {.settings = settings, .keepsFiles = false, .predictsNext = false}, context);
     if (!prediction) {
         return prediction.error();
     }
-    std::map<std::string, std::uint64_t> discarded;
+
+    DiscardedRecordsByDir discarded;
     for (const PartitionStart& partition : prediction.value().partitions) {
         const Result<StartLoss> loss = startLoss(*logDir, partition, context);
         if (!loss) {
@@ -53,160 +311,37 @@ Result<std::map<std::string, std::uint64_t>> discardedAtStartup(const std::share
     return discarded;
 }
 
-Status compareSalvaged(const SurveyedPartition& before, const SurveyedPartition& after)
+/// Returns a warning for each partition in which the startup discards more intact records with the plan than without.
+Result<std::vector<Text>> warningsAboutForcedRecovery(const Case& before, const Case& after, std::size_t logDir,
+                                                      const RunContext& context)
 {
-    const TextArg dir = arg::path(before.partition.name);
-    const Offset reached = std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
-    if (after.comparison.end > reached) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
-                                           "belong to another log"),
-                         {dir, arg::offset(reached.value)});
-    }
-    const OffsetSet displaced =
-        outcomeOf(before.partition, before.comparison).intact - outcomeOf(after.partition, after.comparison).intact;
-    if (!displaced.empty()) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep misplaced batches, and lose the intact records at %2"),
-                         {dir, arg::text(offsetsPhrase(displaced))});
-    }
-    return Done{};
-}
-
-std::vector<OffsetSpan> announcedOffsets(const GuardedPlan& plan, const std::string& dir)
-{
-    std::vector<OffsetSpan> spans;
-    for (const LostRange& range : plan.announced) {
-        if (range.dir.empty() || range.dir == dir) {
-            spans.push_back({range.from, range.to});
-        }
-    }
-    return spans;
-}
-
-Status compareOffsets(const SurveyedPartition& before, const SurveyedPartition& after, const GuardedPlan& plan)
-{
-    if (before.comparison.needs.empty()) { // as with leftovers of a swap, whose verbs list their losses themselves
-        return Done{};
-    }
-    const TextArg dir = arg::path(before.partition.name);
-    if (after.comparison.needs.empty()) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, %1 could not be read after the plan"),
-                         {dir});
-    }
-    if (plan.salvages && std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::manual)) {
-        if (Status safe = compareSalvaged(before, after); !safe) {
-            return safe;
-        }
-    }
-    std::vector<OffsetSpan> excused = announcedOffsets(plan, before.partition.name);
-    Offset witnessed;
-    for (const ReplicaFiles& each : before.files) {
-        const Offset active = each.files.segments.empty() ? Offset{} : each.files.segments.back().base;
-        witnessed = std::max({witnessed, active, checkpointedEnd(each.files)});
-    }
-    if (witnessed < Offset{INT64_MAX - INT32_MAX} && !plan.announced.empty()) { // such an offset is itself the damage
-        excused.push_back({witnessed + INT32_MAX, Offset{INT64_MAX}});
-    }
-    for (std::size_t i = 0; i < before.files.size(); ++i) { // no consumer could read these
-        if (!before.comparison.needs[i].otherTopic) {
-            excused.push_back({{}, before.files[i].files.logStartCheckpoint.value_or(Offset{})});
-        }
-    }
-    const OffsetSet lost =
-        lossBetween(outcomeOf(before.partition, before.comparison), outcomeOf(after.partition, after.comparison)) -
-        OffsetSet(std::move(excused));
-    std::vector<OffsetSpan> withBatches;
-    std::ranges::copy_if(lost.spans(), std::back_inserter(withBatches), [&](const OffsetSpan& span) {
-        return std::ranges::any_of(before.files, [&](const ReplicaFiles& each) { return hasBatchIn(each, span); });
-    });
-    if (withBatches.empty()) {
-        return Done{};
-    }
-    return makeError(
-        Errc::Refused,
-        CORE_TEXT("core",
-                  "in a rehearsal, the repair lost the records at %2 of %1, although its plan does not list them"),
-        {dir, arg::text(offsetsPhrase(OffsetSet(std::move(withBatches))))});
-}
-
-Status compareReplica(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
-                      const std::string& dir, const RunContext& context)
-{
-    if (before.surveys == nullptr || after.surveys == nullptr) {
-        const auto alone = [&](const Case& files) {
-            return surveyAlone(files.logDirs()[plan.logDir].directory, dir, files.brokerOf(plan.logDir), context);
-        };
-        return compareOffsets(alone(before.files), alone(after.files), plan);
-    }
-    const SurveyedPartition* const was = before.surveys->find({plan.logDir, dir});
-    const SurveyedPartition* const now = after.surveys->find({plan.logDir, dir});
-    const SurveyedPartition unread;
-    return compareOffsets(was != nullptr ? *was : unread, now != nullptr ? *now : unread, plan);
-}
-
-Status compareAccounts(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
-                       const std::string& dir)
-{
-    using enum OffsetState;
-    const auto was = before.accounts->find({plan.logDir, dir});
-    const auto now = after.accounts->find({plan.logDir, dir});
-    if (was == before.accounts->end() || now == after.accounts->end()) { // it is renamed, or was no replica
-        return Done{};
-    }
-    std::int64_t lost = was->second.count(Readable) + was->second.count(Tiered);
-    for (const OffsetState kept : {Readable, Present, Tiered, Compacted}) {
-        lost -= now->second.count(kept);
-    }
-    const OffsetSet served = offsetsIn(was->second, Readable) | offsetsIn(was->second, Tiered);
-    // What earlier rounds have announced is no longer among them.
-    lost -= commonOffsets(served, OffsetSet(announcedOffsets(plan, dir))).size();
-    if (lost <= 0) {
-        return Done{};
-    }
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "in a rehearsal, the repair lost records of %1 (offsets: %2), although its plan "
-                                       "does not list them"),
-                     {arg::path(dir), arg::count(lost)});
-}
-
-Status compareBrokerStarts(const GuardedFiles& before, const GuardedFiles& after, std::size_t logDir)
-{
-    const auto stopsBroker = [logDir](const Finding& each) {
-        return each.logDir == logDir && isProblem(each) && each.effect <= BrokerEffect::DirOffline;
-    };
-    const auto failure = std::ranges::find_if(after.findings, stopsBroker);
-    if (failure != after.findings.end() && std::ranges::none_of(before.findings, stopsBroker)) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "in a rehearsal, the broker did not start after the plan: %1"),
-                         {arg::clause(failure->sentence)});
-    }
-    return Done{};
-}
-
-Result<std::vector<Text>> compareRecoveries(const Case& before, const Case& after, const GuardedPlan& plan,
-                                            const RunContext& context)
-{
-    const Settings& settings = before.brokerOf(plan.logDir).settings;
-    const auto with = discardedAtStartup(after.logDirs()[plan.logDir].directory, settings, context);
-    auto without = with && !with.value().empty()
-                       ? discardedAtStartup(before.logDirs()[plan.logDir].directory, settings, context)
-                       : with;
-    if (!without) {
-        return without.error();
-    }
+    const Settings& settings = before.brokerOf(logDir).settings;
     std::vector<Text> warnings;
-    for (const auto& [dir, records] : with.value()) {
-        if (const std::uint64_t anyway = without.value()[dir]; records > anyway) {
+
+    const Result<DiscardedRecordsByDir> withPlan =
+        discardedAtStartup(after.logDirs()[logDir].directory, settings, context);
+    if (!withPlan) {
+        return withPlan.error();
+    }
+    if (withPlan.value().empty()) {
+        return warnings; // nothing can be worse, so the second simulation is saved
+    }
+
+    Result<DiscardedRecordsByDir> withoutPlan =
+        discardedAtStartup(before.logDirs()[logDir].directory, settings, context);
+    if (!withoutPlan) {
+        return withoutPlan.error();
+    }
+
+    for (const auto& [dir, discarded] : withPlan.value()) {
+        const std::uint64_t discardedAnyway = withoutPlan.value()[dir];
+        if (discarded > discardedAnyway) {
             warnings.push_back(sentence(
                 CORE_TEXT("core", "This plan forces log recovery, which truncates %1. Intact records discarded at "
                                   "startup: %2 instead of %3. Repair that partition first."),
-                {arg::path(dir), arg::count(static_cast<std::int64_t>(records)),
-                 arg::count(static_cast<std::int64_t>(anyway))}));
+                {arg::path(dir), arg::count(static_cast<std::int64_t>(discarded)),
+                 arg::count(static_cast<std::int64_t>(discardedAnyway))}));
         }
-    }
-    if (!warnings.empty() && plan.recovery == GuardedPlan::Recovery::MustKeepAll) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"), {arg::text(warnings.front())});
     }
     return warnings;
 }
@@ -216,13 +351,9 @@ Result<std::vector<Text>> compareRecoveries(const Case& before, const Case& afte
 Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
                                     const RunContext& context)
 {
-    Status safe = compareBrokerStarts(before, after, plan.logDir);
-    for (auto dir = plan.dirs.begin(); safe && dir != plan.dirs.end(); ++dir) {
-        safe = compareReplica(before, after, plan, *dir, context.withoutProgress());
-    }
-    for (auto dir = plan.corrected.begin(); safe && dir != plan.corrected.end(); ++dir) {
-        safe = compareAccounts(before, after, plan, *dir);
-    }
+    const Status safe = checkBrokerAndLogs(before, after, plan, context);
+
+    // A cancelled survey is incomplete, so neither a refusal nor its absence means anything.
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "planning was cancelled"};
     }
@@ -232,14 +363,22 @@ Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFil
     if (plan.recovery == GuardedPlan::Recovery::NotForced) {
         return std::vector<Text>();
     }
-    return compareRecoveries(before.files, after.files, plan, context);
+
+    Result<std::vector<Text>> warnings = warningsAboutForcedRecovery(before.files, after.files, plan.logDir, context);
+    const bool discardsMore = warnings && !warnings.value().empty();
+    if (discardsMore && plan.recovery == GuardedPlan::Recovery::MustKeepAll) {
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+                         {arg::text(warnings.value().front())});
+    }
+    return warnings;
 }
 
 std::set<std::string> dirsWithChangedLogs(const RepairPlan& plan)
 {
     std::set<std::string> dirs;
     for (const PlanStep& step : plan.steps) {
-        if (liveBase(parseFileName(step.file), FileKind::Log) && dirAfter(plan, step.dir) == step.dir) {
+        const bool changesLogFile = liveBase(parseFileName(step.file), FileKind::Log).has_value(); // not a leftover
+        if (changesLogFile && dirAfter(plan, step.dir) == step.dir) {
             dirs.insert(step.dir);
         }
     }

@@ -1,6 +1,7 @@
 #pragma once
-// The one guard of all repairs. It compares what the next start would leave of the records without a plan and with it.
-// If that is worse than the plan announces, or cannot be computed, nothing is written.
+// The one guard of all repairs. A plan announces which records it loses. The guard does not trust that list: it
+// compares what the broker's next startup would leave of the records without the plan and with it. If the result is
+// worse than the plan announces, or cannot be computed, the plan is refused and nothing is written.
 
 #include "core/case/case.h"
 #include "core/change/plan.h"
@@ -10,36 +11,46 @@
 
 namespace core {
 
+/// The account of each replica, by its log dir and partition dir.
 using AccountIndex = std::map<ReplicaKey, Account>;
 
-/// The files before or after a plan, with what is already known of them.
+/// The files before or after a plan, with what the caller's check has already found out about them.
 struct GuardedFiles {
     const Case& files;
-    const SurveyIndex* surveys = nullptr; // null: each replica is read, and counts alone
+    /// The comparisons of each partition's replicas. If this is null, the guard reads each changed replica itself, and
+    /// what the other replicas have does not count.
+    const SurveyIndex* surveys = nullptr;
     std::span<const Finding> findings = {};
-    const AccountIndex* accounts = nullptr;
+    const AccountIndex* accounts = nullptr; // must be set if the plan has `corrected` partitions
 };
 
 /// What a plan does to one log dir.
 struct GuardedPlan {
     /// A plan that forces log recovery makes the broker truncate at any corruption that is left, in every partition.
-    enum class Recovery : std::uint8_t { NotForced, MayDiscard, MustKeepAll };
+    enum class Recovery : std::uint8_t {
+        NotForced,
+        MayDiscard, // forced; intact records that it discards get a warning
+        MustKeepAll // forced; if it discards intact records, the plan is refused
+    };
 
     std::size_t logDir = 0;
-    std::set<std::string> dirs = {}; // the partition dirs whose batches it changes
-    std::span<const LostRange> announced = {};
-    bool salvages = false; // it keeps the first batch with each offset, and that may be a foreign one
+    std::set<std::string> dirs = {};           // the partition dirs whose batches the plan changes
+    std::span<const LostRange> announced = {}; // the losses that the plan lists
+    /// The plan keeps the first batch that it finds for each offset, and that may be one from another log.
+    bool salvages = false;
     Recovery recovery = Recovery::NotForced;
-    /// The partition dirs that it corrects. That can move batches to other offsets, so their accounts are only counted.
+    /// The partition dirs that the plan corrects. A correction can move batches to other offsets, so their records are
+    /// only counted.
     std::set<std::string> corrected = {};
 };
 
-/// Refused if the broker no longer starts, if offsets with batches are gone or only now can be discarded by a start and
-/// are not announced, or if a partition can no longer be read. Otherwise the warnings that the plan must show.
+/// Returns the warnings that the plan must show. The plan is refused if the broker no longer starts, if a partition can
+/// no longer be read, or if it does not announce records that are gone or that a startup can now discard.
 Result<std::vector<Text>> guardPlan(const GuardedFiles& before, const GuardedFiles& after, const GuardedPlan& plan,
                                     const RunContext& context);
 
-/// The partition dirs in which the plan changes a .log file, except for those that it renames.
+/// Returns the partition dirs in which the plan changes a .log file. A dir that the plan renames is left out, because
+/// the guard compares dirs of the same name.
 std::set<std::string> dirsWithChangedLogs(const RepairPlan& plan);
 
 } // namespace core

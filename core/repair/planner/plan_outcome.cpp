@@ -7,26 +7,38 @@ namespace core {
 
 namespace {
 
-Result<PlanOutcome> outcomeOf(const Case& before, Case after, std::span<const RepairPlan> plans,
-                              const AssessOptions& options, const RunContext& context)
+/// Returns the offset of the finding's first position, if the finding is about a .log file.
+std::optional<Offset> offsetInLogFileOf(const Finding& finding)
 {
-    after.assumeChanges(before, plans);
-    Assessment result = assess(after, options, context);
-    if (result.error) {
-        return *result.error;
+    if (finding.places.empty() || !finding.file.ends_with(".log")) {
+        return std::nullopt;
     }
-    PlanOutcome outcome{std::move(result.verdict)};
-    outcome.accounts = std::move(result.accounts);
-    for (const Finding& finding : result.findings) {
+    return finding.places.front().offset;
+}
+
+/// `after` is the case `before` with the files that `plans` leave.
+Result<PlanOutcome> checkFilesAfterPlans(const Case& before, Case after, std::span<const RepairPlan> plans,
+                                         const AssessOptions& options, const RunContext& context)
+{
+    // A later check will read the journals of these plans. Without them, the gaps that the plans give up and the errors
+    // in the old server log would count against the plans.
+    after.assumeChanges(before, plans);
+    Assessment assessment = assess(after, options, context);
+    if (assessment.error) {
+        return *assessment.error;
+    }
+
+    PlanOutcome outcome{.verdict = std::move(assessment.verdict), .accounts = std::move(assessment.accounts)};
+    for (const Finding& finding : assessment.findings) {
         if (isProblem(finding)) {
             ++outcome.problems[finding.partition()];
             outcome.remaining.push_back(finding);
         }
     }
+
     if (!outcome.problems.empty()) {
-        const Finding& worst = result.findings[outcome.verdict.incidents.front().cause];
-        outcome.offset =
-            worst.places.empty() || !worst.file.ends_with(".log") ? std::nullopt : worst.places.front().offset;
+        const std::size_t causeOfWorstIncident = outcome.verdict.incidents.front().cause;
+        outcome.offset = offsetInLogFileOf(assessment.findings[causeOfWorstIncident]);
     }
     return outcome;
 }
@@ -36,45 +48,60 @@ Result<PlanOutcome> outcomeOf(const Case& before, Case after, std::span<const Re
 Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, const std::vector<std::string>& dirs,
                                 const AssessOptions& options, const RunContext& context)
 {
-    const auto after = directoryAfter(plan, subject.logDirs().at(subject.indexOf()).directory);
-    if (!after) {
-        return after.error();
+    const CaseLogDir& logDirInView = subject.logDirs().at(subject.indexOf());
+    const auto logDirAfter = directoryAfter(plan, logDirInView.directory);
+    if (!logDirAfter) {
+        return logDirAfter.error();
     }
-    std::vector<std::string> renamed;
-    std::ranges::transform(dirs, std::back_inserter(renamed),
-                           [&](const std::string& dir) { return dirAfter(plan, dir); });
-    return outcomeOf(subject, subject.afterChange(after.value(), renamed, context), {&plan, 1}, options, context);
+
+    // The plan can rename partition dirs.
+    std::vector<std::string> dirsAfter;
+    std::ranges::transform(dirs, std::back_inserter(dirsAfter),
+                           [&plan](const std::string& dir) { return dirAfter(plan, dir); });
+
+    Case after = subject.afterChange(logDirAfter.value(), dirsAfter, context);
+    return checkFilesAfterPlans(subject, std::move(after), {&plan, 1}, options, context);
 }
 
 Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& subject, const AssessOptions& options,
                                 const RunContext& context)
 {
-    std::map<std::size_t, std::shared_ptr<const Directory>> changed;
+    std::map<std::size_t, std::shared_ptr<const Directory>> logDirsAfter;
     for (const RepairPlan& plan : plans) {
-        const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, false).get());
-        const auto after = directoryAfter(plan, subject.logDirs()[logDir].directory);
-        if (!after) {
-            return after.error();
+        // A plan knows its log dir only by path.
+        const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
+        const auto logDirAfter = directoryAfter(plan, subject.logDirs()[logDir].directory);
+        if (!logDirAfter) {
+            return logDirAfter.error();
         }
-        changed[logDir] = after.value();
+        logDirsAfter[logDir] = logDirAfter.value();
     }
-    return outcomeOf(subject, subject.afterChanges(changed, true, context), plans, options, context);
+
+    // A plan may have repaired the metadata log, so that is read again.
+    Case after = subject.afterChanges(logDirsAfter, /*metadataChanged=*/true, context);
+    return checkFilesAfterPlans(subject, std::move(after), plans, options, context);
 }
 
 std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& translate)
 {
-    std::vector<Text> remaining;
-    if (outcome.verdict.problem.severity) {
+    std::vector<Text> lines;
+
+    const bool hasProblem = outcome.verdict.problem.severity.has_value();
+    if (hasProblem) {
         const TextArg problem = arg::words(translate(headlineOf(outcome.verdict.problem, translate)));
-        remaining.push_back(outcome.offset ? sentence(CORE_TEXT("core", "Remains at offset %2: %1"),
-                                                      {problem, arg::offset(outcome.offset->value)})
-                                           : sentence(CORE_TEXT("core", "Remains: %1"), {problem}));
+        if (outcome.offset) {
+            lines.push_back(
+                sentence(CORE_TEXT("core", "Remains at offset %2: %1"), {problem, arg::offset(outcome.offset->value)}));
+        } else {
+            lines.push_back(sentence(CORE_TEXT("core", "Remains: %1"), {problem}));
+        }
     }
+
     const NextStartup& startup = outcome.verdict.startup;
     if (startup.rating == Rating::Blocked || startup.lostRecords > 0) {
-        remaining.push_back(sentence(CORE_TEXT("core", "Next startup: %1"), {arg::text(startup.headline)}));
+        lines.push_back(sentence(CORE_TEXT("core", "Next startup: %1"), {arg::text(startup.headline)}));
     }
-    return remaining;
+    return lines;
 }
 
 } // namespace core

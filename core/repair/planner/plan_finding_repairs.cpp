@@ -1,0 +1,158 @@
+// `repair` is planned for one log dir in these steps:
+//
+//   1. Narrow the case to the target, and add the copies that --replica names.
+//   2. Check it, unless the caller has supplied the findings.
+//   3. Let CaseRepair repair it on an overlay. CaseRepair also guards the result against unannounced losses.
+//   4. Refuse if the user asked for something that has had no effect, because an empty plan would look like success.
+//   5. Make the plan, and add the losses whose only evidence it replaces.
+
+#include "core/repair/planner/plan_finding_repairs.h"
+
+#include "core/format/file_name.h"
+#include "core/repair/planner/case_repair.h"
+#include "core/repair/planner/log_dir_work.h"
+#include "core/repair/planner/loss_evidence.h"
+#include "core/repair/planner/replica_copies.h"
+
+namespace core {
+
+namespace {
+
+Result<Case> caseNarrowedToTarget(const TargetedRequest& job)
+{
+    if (!job.request.replicas.empty()) {
+        return caseWithCopies(job.subject, job.target, job.request, job.context);
+    }
+    if (job.isForWholeLogDir()) {
+        return job.subject.viewing({{job.logDir, std::nullopt}});
+    }
+    return job.subject.viewing({{job.logDir, job.target.dirs}});
+}
+
+/// A copy can bring a partition into view that the log dir does not have. That partition is restored, but there is
+/// nothing of it to check.
+Case withoutAbsentPartitions(const Case& inView, const TargetedRequest& job)
+{
+    std::optional<std::vector<std::string>> dirs = inView.logDirs()[job.logDir].onlyDirs();
+    if (dirs && job.isForWholeLogDir()) {
+        std::erase_if(*dirs, [&job](const std::string& dir) {
+            const auto lookup = job.target.logDir->find(dir);
+            const bool isSurelyAbsent = lookup && !lookup.value(); // a lookup that fails is left to the check
+            return isSurelyAbsent;
+        });
+    }
+    return inView.viewing({{job.logDir, std::move(dirs)}});
+}
+
+/// Moves the findings out of the target if it has some, and otherwise checks it.
+Result<Assessment> takeOrMakeAssessment(const Case& inView, TargetedRequest& job)
+{
+    if (!job.target.findings) {
+        return assessForRepair(withoutAbsentPartitions(inView, job), job.request, job.context, job.events);
+    }
+
+    // The caller's check may have covered other log dirs too.
+    Assessment supplied;
+    supplied.findings = std::move(*job.target.findings);
+    std::erase_if(supplied.findings, [&job](const Finding& finding) { return finding.logDir != job.logDir; });
+    return supplied;
+}
+
+/// Says why a request has changed nothing. Returns nothing if there simply was nothing to repair.
+std::optional<Error> refusalOfEmptyRepair(const CaseRepair& repair, const TargetedRequest& job)
+{
+    if (!job.request.replicas.empty()) {
+        return std::nullopt; // CaseRepair::unusedCopies() has decided about such a request
+    }
+    if (std::optional<Error> refusal = repair.refusal()) {
+        return refusal;
+    }
+    if (!job.request.acceptLoss) {
+        return std::nullopt;
+    }
+
+    // The user has accepted a loss, and so expects a change.
+    const char* const why = job.subject.brokerOf(job.logDir).running
+                                ? CORE_TEXT("core", "the broker of %1 is running")
+                                : CORE_TEXT("core", "%1 has nothing that this repair can give up");
+    return makeError(Errc::Refused, why, {arg::path(job.path())});
+}
+
+/// Whether the step overwrites an offset index or a time index that already exists under the same name.
+bool overwritesIndexFile(const PlanStep& step)
+{
+    const FileKind kind = parseFileName(step.file).kind;
+    const bool isIndex = kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex;
+    const bool existsUnderSameName = step.before.exists && step.basePath == step.path();
+    return isIndex && step.kind == StepKind::Write && existsUnderSameName;
+}
+
+/// The repair of an index finding is a rebuild too, and so can replace the only evidence of a loss (loss_evidence.h).
+Status announceLossesOfRebuiltIndexes(RepairPlan& plan, const TargetedRequest& job)
+{
+    std::set<std::string> rebuiltDirs;
+    for (const PlanStep& step : plan.steps) {
+        if (overwritesIndexFile(step)) {
+            rebuiltDirs.insert(step.dir);
+        }
+    }
+    if (rebuiltDirs.empty()) {
+        return Done{};
+    }
+
+    const auto root = readRoot(*job.target.logDir);
+    if (!root) {
+        return root.error();
+    }
+    for (const std::string& dir : rebuiltDirs) {
+        const Result<PartitionDir> partition = glancePartition(job.target.logDir, dir, root.value());
+        if (!partition) {
+            return partition.error();
+        }
+        if (Status announced = announceErasedLoss(plan, partition.value(), job.subject, job.context); !announced) {
+            return announced;
+        }
+    }
+    return Done{};
+}
+
+} // namespace
+
+Result<RequestedPlan> planFindingRepairs(TargetedRequest job)
+{
+    const Result<Case> inView = caseNarrowedToTarget(job);
+    if (!inView) {
+        return inView.error();
+    }
+    Result<Assessment> found = takeOrMakeAssessment(inView.value(), job);
+    if (!found) {
+        return found.error();
+    }
+
+    CaseRepair repair(inView.value(), std::move(found).value(), CaseRepair::Scope::OneDirectory, job.context,
+                      job.events);
+    if (const Status applied = repair.apply(job.request); !applied) {
+        return applied.error();
+    }
+
+    if (std::optional<Error> unused = repair.unusedCopies()) {
+        return std::move(*unused);
+    }
+    const LogDirWork& work = repair.work().at(job.logDir);
+    if (work.isEmpty()) {
+        if (std::optional<Error> refusal = refusalOfEmptyRepair(repair, job)) {
+            return std::move(*refusal);
+        }
+    }
+
+    Result<RepairPlan> plan = work.plan("repair", job.commandLine(), job.context);
+    if (!plan) {
+        return plan.error();
+    }
+    if (const Status announced = announceLossesOfRebuiltIndexes(plan.value(), job); !announced) {
+        return announced.error();
+    }
+    return job.resultOf(std::move(plan).value(), work.made().after);
+}
+
+} // namespace core

@@ -1,0 +1,262 @@
+// `recover`, `truncate`, `salvage` and `clean` are planned in the same steps:
+//
+//   1. Make the change on an overlay. `recover` simulates a startup once for the whole target. The other commands go
+//      through its partitions one by one.
+//   2. Decide whether the failures on the way fail the request, or only leave their partitions out of the plan.
+//   3. Refuse a salvage that would leave a gap in the metadata log of a node that has other voters.
+//   4. Make the plan from the overlay.
+//   5. Guard it (plan_guard.h), so that it loses no more than it announces.
+
+#include "core/repair/planner/plan_log_command.h"
+
+#include "core/base/kafka_names.h"
+#include "core/change/plan_after.h"
+#include "core/payload/cluster_state.h"
+#include "core/repair/planner/log_dir_work.h"
+#include "core/repair/planner/plan_guard.h"
+#include "core/repair/repair_verbs.h"
+#include "core/start/start_node.h"
+
+namespace core {
+
+namespace {
+
+class LogCommandPlanner {
+public:
+    explicit LogCommandPlanner(const TargetedRequest& job)
+        : job_(job)
+        , work_(job.subject, job.target.logDir,
+                /*namesPartitions=*/!job.isForOnePartition() || job.target.namesFromRoot)
+    {
+    }
+
+    Result<RequestedPlan> run()
+    {
+        if (verb() == Verb::Recover) {
+            addOutcome(kWholeTarget, recoverLogDir(job_.target.logDir, {.options = startOptions()}, job_.context));
+        } else {
+            changeEachPartition();
+        }
+        if (lastError_ && failsWholeRequest(*lastError_)) {
+            return *lastError_;
+        }
+        if (const Status allowed = checkGapInMetadataLog(); !allowed) {
+            return allowed.error();
+        }
+
+        Result<RepairPlan> plan = work_.plan(commandName(verb()), job_.commandLine(), job_.context);
+        if (!plan) {
+            return plan.error();
+        }
+        if (const Status safe = guard(plan.value()); !safe) {
+            return safe.error();
+        }
+        return job_.resultOf(std::move(plan).value(), work_.made().after);
+    }
+
+private:
+    using Verb = RepairRequest::Verb;
+
+    enum class AfterFailure : std::uint8_t { TryNextPartition, Stop };
+
+    /// Takes the place of a partition dir, for an outcome or a failure that belongs to no single partition.
+    static constexpr const char* kWholeTarget = "";
+
+    Verb verb() const { return job_.request.verb; }
+
+    /// Returns the startup that `recover` simulates.
+    StartOptions startOptions() const
+    {
+        StartOptions options = job_.subject.startOptions(job_.logDir);
+        options.onlyDir = job_.isForOnePartition() ? std::optional(job_.target.dirs.front()) : std::nullopt;
+        options.checksIdentity = !job_.isForOnePartition(); // meta.properties belongs to the log dir as a whole
+        options.predictsNext = false;                       // only the files after this startup are needed
+        return options;
+    }
+
+    Result<std::vector<std::string>> partitionDirsOfTarget() const
+    {
+        if (!job_.isForWholeLogDir()) {
+            return job_.target.dirs;
+        }
+        Result<LogDirListing> listing = listLogDir(*job_.target.logDir);
+        if (!listing) {
+            return listing.error();
+        }
+        if (listing.value().partitionDirs.empty()) {
+            return makeError(Errc::Io, CORE_TEXT("core", "%1 contains no partition"), {arg::path(job_.rootPath)});
+        }
+        return std::move(listing.value().partitionDirs);
+    }
+
+    void changeEachPartition()
+    {
+        const auto root = readRoot(*job_.target.logDir);
+        if (!root) {
+            addFailure(kWholeTarget, root.error(), AfterFailure::Stop);
+            return;
+        }
+        const Result<std::vector<std::string>> dirs = partitionDirsOfTarget();
+        if (!dirs) {
+            addFailure(kWholeTarget, dirs.error(), AfterFailure::Stop);
+            return;
+        }
+
+        for (const std::string& dir : dirs.value()) {
+            const Result<PartitionDir> partition = glancePartition(job_.target.logDir, dir, root.value());
+            if (partition) {
+                addOutcome(partition.value().dir, changePartition(partition.value()));
+                if (job_.events.partitionRead) {
+                    job_.events.partitionRead(partition.value());
+                }
+            } else {
+                // One partition that cannot be listed does not keep the others from being changed.
+                addFailure(dir, partition.error(),
+                           job_.isForOnePartition() ? AfterFailure::Stop : AfterFailure::TryNextPartition);
+            }
+            if (stopped_) {
+                break;
+            }
+        }
+    }
+
+    Result<RepairOutcome> changePartition(const PartitionDir& partition) const
+    {
+        const RepairRequest& request = job_.request;
+        const Settings settings = job_.settingsOf(partition);
+        if (verb() == Verb::Truncate) {
+            return truncateLog(work_.stage(), partition.dir, {.to = request.to, .settings = settings}, job_.context);
+        }
+        if (verb() == Verb::Salvage) {
+            return salvageLog(work_.stage(), partition.dir, {.settings = settings, .records = request.records},
+                              job_.context);
+        }
+        return cleanLeftovers(work_.stage(), partition.dir, {.settings = settings}, job_.context);
+    }
+
+    void addOutcome(const std::string& dir, Result<RepairOutcome> outcome)
+    {
+        if (job_.context.stopRequested()) {
+            addFailure(kWholeTarget, {Errc::Cancelled, "planning was cancelled"}, AfterFailure::Stop);
+            return;
+        }
+        if (outcome) {
+            work_.add(dir, std::move(outcome).value());
+            anySucceeded_ = true;
+            return;
+        }
+
+        // A refusal is about one partition, so planning goes on if there are others, or if a handler is told of it.
+        // Any other error, such as one of I/O, ends the planning.
+        const bool isRefusal = outcome.error().code == Errc::Refused;
+        const bool goesOn = isRefusal && (!job_.isForOnePartition() || hasFailureHandler());
+        addFailure(dir, outcome.error(), goesOn ? AfterFailure::TryNextPartition : AfterFailure::Stop);
+    }
+
+    void addFailure(const std::string& dir, Error error, AfterFailure then)
+    {
+        // Among several partitions, the plan must say which were left out, and the error which one it is about.
+        if (!job_.isForOnePartition()) {
+            work_.leaveOut(dir, error);
+            if (!dir.empty()) {
+                error = makeError(error.code, CORE_TEXT("core", "%1: %2"), {arg::path(dir), arg::error(error)},
+                                  error.filePos);
+            }
+        }
+
+        if (hasFailureHandler()) {
+            job_.events.failed(error);
+        }
+        lastError_ = std::move(error);
+        stopped_ = then == AfterFailure::Stop;
+    }
+
+    bool hasFailureHandler() const { return static_cast<bool>(job_.events.failed); }
+
+    /// Otherwise the partitions that succeeded are still planned.
+    bool failsWholeRequest(const Error& error) const
+    {
+        // Without a handler, the caller would take a plan that ends early for a complete one.
+        const bool stoppedUnnoticed = stopped_ && !hasFailureHandler();
+        return !anySucceeded_ || error.code == Errc::Cancelled || stoppedUnnoticed;
+    }
+
+    /// A gap in the metadata log stops the node. Only a single voter, which has no other copy of the log, may accept
+    /// that, and its plan gets a warning.
+    Status checkGapInMetadataLog()
+    {
+        const bool leavesGaps = verb() == Verb::Salvage && !work_.made().lost.empty();
+        const bool mayIncludeMetadataLog = !job_.isForOnePartition() || job_.target.dirs.front() == kClusterMetadataDir;
+        if (!leavesGaps || !mayIncludeMetadataLog) {
+            return Done{};
+        }
+
+        const Result<std::optional<ClusterState>> read = readClusterState(*work_.made().after, job_.context);
+        if (!read) {
+            return read.error();
+        }
+        const std::optional<ClusterState>& cluster = read.value(); // nothing if there is no metadata log
+        if (!cluster || !cluster->quorum.gap) {
+            return Done{};
+        }
+
+        if (cluster->quorum.voters.size() > 1) {
+            return makeError(Errc::Refused,
+                             CORE_TEXT("core",
+                                       "Salvage would leave a gap in the metadata log, which stops the node. "
+                                       "The other voters have this log too; seglens check says how to restore it"));
+        }
+        work_.omit(kWholeTarget, {.segment = {}, .file = {}, .why = gapReason(*cluster->quorum.gap)});
+        return Done{};
+    }
+
+    /// Refuses a plan that loses more than it announces, and adds the guard's warnings to the plan's omissions.
+    Status guard(RepairPlan& plan) const
+    {
+        GuardedPlan guarded{.logDir = job_.logDir, .announced = plan.lost};
+
+        // A salvage writes a copy and leaves the original as it is, so it can lose nothing.
+        if (!job_.request.isCopy()) {
+            guarded.dirs = dirsWithChangedLogs(plan);
+        }
+        // The user of `truncate` has asked for a loss. So what a forced log recovery discards gets only a warning.
+        if (verb() == Verb::Truncate && work_.mayForceRecovery()) {
+            guarded.recovery = GuardedPlan::Recovery::MayDiscard;
+        }
+        if (guarded.dirs.empty() && guarded.recovery == GuardedPlan::Recovery::NotForced) {
+            return Done{};
+        }
+
+        const auto logDirAfter = directoryAfter(plan, job_.target.logDir);
+        if (!logDirAfter) {
+            return logDirAfter.error();
+        }
+        const Case after =
+            job_.subject.afterChanges({{job_.logDir, logDirAfter.value()}}, /*metadataChanged=*/false, job_.context);
+
+        const Result<std::vector<Text>> warnings =
+            guardPlan({.files = job_.subject}, {.files = after}, guarded, job_.context);
+        if (!warnings) {
+            return warnings.error();
+        }
+        for (const Text& warning : warnings.value()) {
+            plan.omissions.push_back({.segment = {}, .file = {}, .why = warning});
+        }
+        return Done{};
+    }
+
+    const TargetedRequest& job_;
+    LogDirWork work_;
+    bool anySucceeded_ = false;
+    std::optional<Error> lastError_;
+    bool stopped_ = false; // by the last error
+};
+
+} // namespace
+
+Result<RequestedPlan> planLogCommand(const TargetedRequest& job)
+{
+    return LogCommandPlanner(job).run();
+}
+
+} // namespace core
