@@ -1,7 +1,16 @@
+// Both formats have the incidents, their steps, and notes on what a comparison without the files could not see. The
+// text reuses the layout of `check`. The JSON has these members, whose keys scripts rely on:
+//
+//   causes     each incident, with its steps and an example from each host that has it
+//   hosts      each host, with its status and its own verdict
+//   cluster    the verdict, the counts and the notes
+//   steps      the steps for all problems, in order
+
 #include "core/merge/cluster_output.h"
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 #include "core/report/tables/answer_text.h"
 
@@ -9,21 +18,26 @@ namespace core {
 
 namespace {
 
+/// Says how the replicas were compared, and for how many partitions that had a limit.
 std::vector<Text> replicaNotes(const ClusterReport& report)
 {
     const ReplicaCounts& counts = report.counts;
     std::vector<Text> notes;
-    if (counts.partitions > counts.single) {
+    if (counts.hasComparedAny()) {
         notes.push_back(sentence(
             CORE_TEXT("core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
     }
+
+    // A note has a plural and a singular form, and is left out if its count is 0.
     const auto note = [&notes](std::uint64_t count, Sentence forms, TextArgs args = {}) {
         if (count > 0) {
             notes.push_back({forms, std::move(args), static_cast<std::int64_t>(count)});
         }
     };
-    note(counts.clusters > 1 ? counts.clusters : 0,
-         {CORE_TEXT_N("core", "%n cluster IDs found: replicas were compared only within a cluster.")});
+    if (counts.clusters > 1) {
+        note(counts.clusters,
+             {CORE_TEXT_N("core", "%n cluster IDs found: replicas were compared only within a cluster.")});
+    }
     note(counts.single, {CORE_TEXT_N("core", "%n partitions found on one node only: nothing to compare."),
                          "%n partition found on one node only: nothing to compare."});
     note(
@@ -46,6 +60,7 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
                                               "Their log end offsets were read at different times and are not judged."),
                           "%n replica on running brokers: compared up to the high watermark. Their log end offsets "
                           "were read at different times and are not judged."});
+
     if (const RunningLag& lag = report.largestRunningLag; lag.offsets > 0) {
         note(lag.offsets,
              {CORE_TEXT_N("core", "Furthest behind is %1 on %2, by %n offsets. Confirm with kafka-topics.sh --describe "
@@ -67,14 +82,43 @@ void writeStrings(JsonWriter& json, std::string_view key, const Strings& strings
     json.endArray();
 }
 
+/// Writes null for an empty text.
 void writeOptionalText(JsonWriter& json, std::string_view key, std::string_view text)
 {
-    text.empty() ? json.key(key).null() : json.member(key, text);
+    if (text.empty()) {
+        json.key(key).null();
+    } else {
+        json.member(key, text);
+    }
 }
 
 void writeOptionalText(JsonWriter& json, std::string_view key, const Text& text)
 {
     writeOptionalText(json, key, text.empty() ? std::string() : english(text));
+}
+
+/// Writes what one host has of a cause. `ownFindings` are the indexes of its findings, and the first is the example.
+void writeCauseOnHost(JsonWriter& json, const ClusterReport& report, std::size_t host,
+                      std::span<const std::size_t> ownFindings)
+{
+    const std::vector<Finding>& findings = report.assessment.findings;
+    std::set<std::string> dirs;
+    for (const std::size_t i : ownFindings) {
+        if (!findings[i].dir.empty() && dirs.size() < kMostPlaces) {
+            dirs.insert(findings[i].dir);
+        }
+    }
+
+    const Finding& example = findings[ownFindings.front()];
+    json.beginObject();
+    json.member("host", report.hosts[host].name);
+    json.member("count", report.countOf(ownFindings));
+    writeStrings(json, "dirs", dirs);
+    writeOptionalText(json, "place", report.sources[ownFindings.front()].path);
+    json.member("sentence", english(example.sentence));
+    writeOptionalText(json, "cause", example.cause);
+    writeOptionalText(json, "fix", example.repair.how);
+    json.endObject();
 }
 
 void writeCause(JsonWriter& json, const ClusterReport& report, const CaseIncident& incident)
@@ -86,33 +130,31 @@ void writeCause(JsonWriter& json, const ClusterReport& report, const CaseInciden
     json.member("count", report.countOf(incident.findings));
     writeOptionalText(json, "consequence", incident.title);
     writeSteps(json.key("steps"), incident.steps);
+
     json.key("hosts").beginArray();
-    for (const auto& [host, own] : report.byHost(incident)) {
-        std::set<std::string> dirs;
-        for (const std::size_t i : own) {
-            if (!findings[i].dir.empty() && dirs.size() < kMostPlaces) {
-                dirs.insert(findings[i].dir);
-            }
-        }
-        const Finding& example = findings[own.front()];
-        json.beginObject();
-        json.member("host", report.hosts[host].name);
-        json.member("count", report.countOf(own));
-        writeStrings(json, "dirs", dirs);
-        writeOptionalText(json, "place", report.sources[own.front()].place);
-        json.member("sentence", english(example.sentence));
-        writeOptionalText(json, "cause", example.cause);
-        writeOptionalText(json, "fix", example.repair.how);
-        json.endObject();
+    for (const auto& [host, ownFindings] : report.byHost(incident)) {
+        writeCauseOnHost(json, report, host, ownFindings);
     }
     json.endArray();
 }
 
+const char* hostStatusName(HostSummary::Status status)
+{
+    switch (status) {
+    case HostSummary::Status::Checked:
+        return "checked";
+    case HostSummary::Status::Partial:
+        return "partial";
+    case HostSummary::Status::NotChecked:
+        break;
+    }
+    return "not-checked";
+}
+
 void writeHost(JsonWriter& json, const HostSummary& host)
 {
-    constexpr const char* kStatusNames[] = {"not-checked", "partial", "checked"};
     json.member("host", host.name);
-    json.member("status", kStatusNames[static_cast<std::size_t>(host.status)]);
+    json.member("status", hostStatusName(host.status));
     writeOptionalText(json, "reason", host.reason);
     writeOptionalText(json, "severity", host.severity ? severityName(*host.severity) : "");
     writeOptionalText(json, "sentence", host.sentence);
@@ -125,8 +167,10 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
 {
     const Assessment& assessment = report.assessment;
     const Problem& problem = assessment.verdict.problem;
+    // The verdict has a severity if there is a problem, and the first incident is then the leading one.
     const std::string headline =
         problem.severity ? english(assessment.incidents.front().title) : english(problem.title) + '.';
+
     json.beginObject();
     writeOptionalText(json, "severity", problem.severity ? severityName(*problem.severity) : "");
     json.member("sentence", headline + ' ' + english(assessment.summary));
@@ -142,11 +186,11 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
 void writeClusterText(DocumentWriter& document, const ClusterReport& report, std::size_t columns, const RowWording& say)
 {
     const Assessment& assessment = report.assessment;
-    // A fetch must not be left out before its repair, so every problem is listed.
-    const AnswerLayout layout{.originOf =
-                                  [&report](const Finding& each) {
-                                      return FindingOrigin{report.hosts[each.input].name, each.dir};
-                                  },
+    const auto originOf = [&report](const Finding& finding) {
+        return FindingOrigin{report.hosts[finding.input].name, finding.dir};
+    };
+    // There is no limit on the problems that are listed, because a fetch must not be left out before its repair.
+    const AnswerLayout layout{.originOf = originOf,
                               .read = {say(assessment.summary)},
                               .columns = columns,
                               .limit = UINT64_MAX,
@@ -155,12 +199,14 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
     for (const TonedLine& line : answerLines(assessment, layout)) {
         document.line(line.text, line.tone);
     }
+
+    // Incidents that are no problem follow the notes, one line each, with the first host that has them.
     std::vector<Text> notes = replicaNotes(report);
     for (const CaseIncident& incident : assessment.incidents) {
         if (incident.first.kind != Incident::Kind::Problem) {
+            const std::size_t host = assessment.findings[incident.first.cause].input;
             notes.push_back(sentence(CORE_TEXT("core", "NOTE  %1: %2"),
-                                     {arg::name(report.hosts[assessment.findings[incident.first.cause].input].name),
-                                      arg::text(incident.title)}));
+                                     {arg::name(report.hosts[host].name), arg::text(incident.title)}));
         }
     }
     for (const Text& note : notes) {
@@ -179,15 +225,18 @@ void writeClusterReport(DocumentWriter& document, const ClusterReport& report, s
         writeClusterText(document, report, columns, say);
         return;
     }
+
     document.beginRows("causes");
     for (const CaseIncident& incident : report.assessment.incidents) {
         document.object([&](JsonWriter& json) { writeCause(json, report, incident); });
     }
     document.endRows();
+
     document.beginRows("hosts");
     for (const HostSummary& host : report.hosts) {
         document.object([&](JsonWriter& json) { writeHost(json, host); });
     }
+
     document.member("cluster", [&](JsonWriter& json) { writeClusterSummary(json, report); });
     document.member("steps", [&](JsonWriter& json) { writeSteps(json, report.assessment.steps); });
 }

@@ -1,13 +1,14 @@
 #pragma once
-// Merged results for a terminal and as JSON.
+// Prints a merged report as text for a terminal, or as JSON.
 
-#include "core/merge/cluster_merge.h"
+#include "core/merge/cluster_report.h"
 #include "core/report/text/document.h"
 #include "core/report/text/readable.h"
 
 namespace core {
 
-/// Text is the answer of `check`, wrapped at `columns` unless that is 0. JSON has everything.
+/// Writes the report in the format of `document`. Text looks like the answer of `check`, is worded by `say`, and is
+/// wrapped at `columns` unless that is 0. JSON is in English and has the complete lists.
 void writeClusterReport(DocumentWriter& document, const ClusterReport& report, std::size_t columns = 0,
                         const RowWording& say = readable);
 

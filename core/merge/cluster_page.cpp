@@ -1,3 +1,7 @@
+// The page has two parts. The front page gives the answer: the problems, the records at risk, the steps, and what was
+// and was not checked. It is filled in here and laid out by frontBlocks(). The evidence follows, unless the report is
+// to be short: a section for each cause with the hosts that have it, and a table of all hosts.
+
 #include "core/merge/cluster_page.h"
 
 #include <algorithm>
@@ -9,54 +13,92 @@ namespace core {
 
 namespace {
 
+/// Adds the records at risk in the incident's first partition. Only an incident about differing replicas has the
+/// timeline that shows them.
 void addRiskOf(FrontPage& page, const ClusterReport& report, const CaseIncident& incident)
 {
     const Finding& cause = report.assessment.findings[incident.first.cause];
-    const auto rows = report.timelines.find(cause.dir);
-    if (!cause.has(Trait::Replicas) || rows == report.timelines.end()) {
+    const std::string& partition = cause.dir;
+    if (!cause.has(Trait::Replicas) || !report.timelines.contains(partition)) {
         return;
     }
-    if (std::optional<FrontPage::Risk> risk = riskOf(rows->first, rows->second, rows->second, {})) {
+
+    const std::vector<TimelineRow>& rows = report.timelines.at(partition);
+    if (std::optional<FrontPage::Risk> risk = riskOf(partition, /*harmed=*/rows, /*all=*/rows, /*steps=*/{})) {
         page.risks.push_back(std::move(*risk));
     }
+    // The page has one picture, which shows the first such partition.
     if (page.replicas.empty()) {
-        std::tie(page.pictured, page.replicas) = *rows;
+        page.pictured = partition;
+        page.replicas = rows;
     }
 }
 
-void addAnswer(FrontPage& page, const ClusterReport& report)
+void addProblems(FrontPage& page, const ClusterReport& report)
 {
-    const Assessment& assessment = report.assessment;
-    const Verdict& verdict = assessment.verdict;
-    for (const CaseIncident& incident : assessment.incidents) {
-        if (incident.first.kind == Incident::Kind::Problem) {
-            page.incidents.push_back({incident.first.severity, incident.title, incident.why, incident.inferred});
+    for (const CaseIncident& incident : report.assessment.incidents) {
+        if (incident.first.kind != Incident::Kind::Problem) {
+            continue;
         }
-        if (incident.index < std::min(page.incidents.size(), FrontPage::kMaxIncidents)) {
+        page.incidents.push_back({.severity = incident.first.severity,
+                                  .title = incident.title,
+                                  .why = incident.why,
+                                  .inferred = incident.inferred});
+        // Problems come before notes, so the index among all incidents is also the one on the page.
+        const bool isShown = incident.index < FrontPage::kMaxIncidents;
+        if (isShown) {
             addRiskOf(page, report, incident);
         }
     }
+}
+
+void addSteps(FrontPage& page, const Assessment& assessment)
+{
+    // The page leaves out the steps of the incidents that it has no room for, but it lists every start of a broker.
+    // What must come before a start is therefore tied to no incident, which keeps it listed (Step::isListed).
     page.steps = assessment.steps;
     for (Step& step : page.steps) {
         if (step.kind != StepSpec::Own) {
-            step.incidents.clear(); // the page lists every start, and so what must come before it
+            step.incidents.clear();
         }
     }
-    page.headline = page.incidents.empty() ? sentence(CORE_TEXT("core", "%1."), {arg::text(verdict.problem.title)})
-                                           : page.incidents.front().title;
-    page.style = verdict.problem.severity ? severityName(*verdict.problem.severity)
-                 : verdict.complete       ? "none"
-                                          : "info";
-    page.checked = {assessment.summary};
-    if (report.counts.partitions > report.counts.single) {
+}
+
+/// Returns the style of the headline, as in ReportBlock.
+std::string_view headlineStyle(const Verdict& verdict)
+{
+    if (verdict.problem.severity) {
+        return severityName(*verdict.problem.severity);
+    }
+    return verdict.complete ? "none" : "info";
+}
+
+void addCoverage(FrontPage& page, const ClusterReport& report)
+{
+    page.checked = {report.assessment.summary};
+    if (report.counts.hasComparedAny()) {
         page.checked.push_back(
             sentence(CORE_TEXT("core", "The topic IDs, leader epochs and log end offsets of the replicas")));
     }
-    page.notChecked = verdict.notChecked;
+
+    page.notChecked = report.assessment.verdict.notChecked;
     page.notChecked.push_back(sentence(CORE_TEXT("core", "Whether the replicas have the same content")));
     page.notChecked.push_back(sentence(CORE_TEXT("core", "The disks, the network and the clients")));
 }
 
+void addAnswer(FrontPage& page, const ClusterReport& report)
+{
+    addProblems(page, report);
+    addSteps(page, report.assessment);
+    addCoverage(page, report);
+
+    const Verdict& verdict = report.assessment.verdict;
+    page.headline = page.incidents.empty() ? sentence(CORE_TEXT("core", "%1."), {arg::text(verdict.problem.title)})
+                                           : page.incidents.front().title;
+    page.style = headlineStyle(verdict);
+}
+
+/// Appends the second part of the page to `blocks`.
 class ClusterEvidence {
 public:
     ClusterEvidence(const ClusterReport& report, const ReportLanguage& language, std::vector<ReportBlock>& blocks)
@@ -68,57 +110,79 @@ public:
 
     void add()
     {
-        blocks_.push_back({.kind = Kind::Heading, .text = said(CORE_TEXT("core", "Evidence")), .level = 1});
+        blocks_.push_back({.kind = Kind::Heading, .text = translated(CORE_TEXT("core", "Evidence")), .level = 1});
         for (const CaseIncident& incident : report_.assessment.incidents) {
             addCause(incident);
+            addHostsOfCause(incident);
         }
-        blocks_.push_back({.kind = Kind::Heading, .text = said(CORE_TEXT("core", "Hosts")), .level = 2, .id = "hosts"});
-        blocks_.push_back(
-            {Kind::Table,
-             "",
-             {{said(CORE_TEXT("core", "Host")), said(CORE_TEXT("core", "Result")),
-               said(CORE_TEXT("core", "Next startup")), said(CORE_TEXT("core", "What was not checked"))}}});
-        for (const HostSummary& host : report_.hosts) {
-            std::string limits = stored(host.reason);
-            for (const std::string& note : host.notes) {
-                limits.append(limits.empty() ? "" : " ").append(stored(note));
-            }
-            blocks_.back().rows.push_back({stored(host.name), stored(host.sentence), stored(host.startup), limits});
-        }
+        addAllHosts();
     }
 
 private:
     using Kind = ReportBlock::Kind;
 
-    std::string said(const char* english) const { return language_.text(sentence(english)); }
-    std::string said(const Text& text) const { return text.empty() ? std::string() : language_.text(text); }
-    std::string stored(const std::string& english) const { return language_.text(storedSentence(english)); }
+    std::string translated(const char* english) const { return language_.text(sentence(english)); }
+    std::string translated(const Text& text) const { return text.empty() ? std::string() : language_.text(text); }
+    /// Translates a finished English sentence from a result, as far as that is possible.
+    std::string fromResult(const std::string& english) const { return language_.text(storedSentence(english)); }
 
     void addCause(const CaseIncident& incident)
     {
         const Severity severity = incident.first.severity;
-        const Finding& first = report_.assessment.findings[incident.first.cause];
+        const Finding& cause = report_.assessment.findings[incident.first.cause];
+        const bool isOnFrontPage = severity != Severity::Info && incident.index < FrontPage::kMaxIncidents;
         blocks_.push_back({.kind = Kind::Heading,
-                           .text = stored(report_.sources[incident.first.cause].title),
+                           .text = fromResult(report_.sources[incident.first.cause].title),
                            .style = std::string(severityName(severity)),
                            .level = 2,
-                           .badge = said(severityTitle(severity)),
+                           .badge = translated(severityTitle(severity)),
                            .id = incidentAnchor(incident.index),
-                           .folded = severity == Severity::Info || incident.index >= FrontPage::kMaxIncidents});
-        blocks_.push_back({Kind::Aside, first.id});
-        blocks_.push_back({.kind = Kind::Pairs,
-                           .rows = {{said(CORE_TEXT("core", "Likely cause")), said(first.cause)},
-                                    {said(CORE_TEXT("core", "Fix")), said(first.repair.how)}}});
-        std::erase_if(blocks_.back().rows, [](const std::vector<std::string>& row) { return row.back().empty(); });
-        blocks_.push_back({Kind::Table,
-                           "",
-                           {{said(CORE_TEXT("core", "Host")), said(CORE_TEXT("core", "Count")),
-                             said(CORE_TEXT("core", "First place")), said(CORE_TEXT("core", "Finding"))}}});
-        for (const auto& [host, own] : report_.byHost(incident)) {
-            blocks_.back().rows.push_back({stored(report_.hosts[host].name), std::to_string(report_.countOf(own)),
-                                           report_.sources[own.front()].place,
-                                           said(report_.assessment.findings[own.front()].sentence)});
+                           .folded = !isOnFrontPage});
+        blocks_.push_back({.kind = Kind::Aside, .text = cause.id});
+
+        ReportBlock explanation{.kind = Kind::Pairs};
+        if (const std::string likelyCause = translated(cause.cause); !likelyCause.empty()) {
+            explanation.rows.push_back({translated(CORE_TEXT("core", "Likely cause")), likelyCause});
         }
+        if (const std::string fix = translated(cause.repair.how); !fix.empty()) {
+            explanation.rows.push_back({translated(CORE_TEXT("core", "Fix")), fix});
+        }
+        blocks_.push_back(std::move(explanation));
+    }
+
+    /// Adds a table with a row for each host that has the cause, and its first finding as an example.
+    void addHostsOfCause(const CaseIncident& incident)
+    {
+        ReportBlock table{.kind = Kind::Table};
+        table.rows.push_back({translated(CORE_TEXT("core", "Host")), translated(CORE_TEXT("core", "Count")),
+                              translated(CORE_TEXT("core", "First place")), translated(CORE_TEXT("core", "Finding"))});
+        for (const auto& [host, ownFindings] : report_.byHost(incident)) {
+            const std::size_t example = ownFindings.front();
+            table.rows.push_back({fromResult(report_.hosts[host].name), std::to_string(report_.countOf(ownFindings)),
+                                  report_.sources[example].path,
+                                  translated(report_.assessment.findings[example].sentence)});
+        }
+        blocks_.push_back(std::move(table));
+    }
+
+    void addAllHosts()
+    {
+        blocks_.push_back(
+            {.kind = Kind::Heading, .text = translated(CORE_TEXT("core", "Hosts")), .level = 2, .id = "hosts"});
+
+        ReportBlock table{.kind = Kind::Table};
+        table.rows.push_back({translated(CORE_TEXT("core", "Host")), translated(CORE_TEXT("core", "Result")),
+                              translated(CORE_TEXT("core", "Next startup")),
+                              translated(CORE_TEXT("core", "What was not checked"))});
+        for (const HostSummary& host : report_.hosts) {
+            std::string notChecked = fromResult(host.reason);
+            for (const std::string& note : host.notes) {
+                notChecked.append(notChecked.empty() ? "" : " ").append(fromResult(note));
+            }
+            table.rows.push_back(
+                {fromResult(host.name), fromResult(host.sentence), fromResult(host.startup), notChecked});
+        }
+        blocks_.push_back(std::move(table));
     }
 
     const ClusterReport& report_;
@@ -131,11 +195,14 @@ private:
 std::vector<ReportBlock> clusterBlocks(const ClusterReport& report, const ReportOptions& options, TimestampMs made,
                                        const ReportLanguage& language)
 {
-    FrontPage page{language.text(sentence(CORE_TEXT("core", "merged results"))),
-                   sentence(CORE_TEXT("core", "Hosts: %1, partitions: %2."),
-                            {cell::count(report.hosts.size()), cell::count(report.counts.partitions)}),
-                   made.value, options.ticket, options.note};
+    FrontPage page{.subject = language.text(sentence(CORE_TEXT("core", "merged results"))),
+                   .scope = sentence(CORE_TEXT("core", "Hosts: %1, partitions: %2."),
+                                     {cell::count(report.hosts.size()), cell::count(report.counts.partitions)}),
+                   .madeMs = made.value,
+                   .ticket = options.ticket,
+                   .note = options.note};
     addAnswer(page, report);
+
     std::vector<ReportBlock> blocks = frontBlocks(page, language);
     if (options.length != ReportLength::Short) {
         ClusterEvidence(report, language, blocks).add();

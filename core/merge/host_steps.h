@@ -1,42 +1,25 @@
 #pragma once
-// The steps when each replica is on its own host. The merge has no files, so it chooses no repair: its steps bring the
-// replicas of a partition together on each affected host, where a check rehearses the repair.
+// The steps of a merged report, in which each replica is on a host of its own: advice, and the order of all steps.
+// The steps that lead to a repair are in host_check.h.
 
-#include "core/merge/host_result.h"
+#include "core/merge/hosted_log_dirs.h"
 #include "core/steps/step_order.h"
 
 namespace core {
 
-struct HostedLogDir : ResultLogDir {
-    std::size_t host = 0;
-    std::size_t firstHost = 0; // with this node ID
-    std::string name = {};     // of the host, escaped
-    bool hasCheckpoints = false;
-    /// A repair moves such a directory away, so a check that names it could not be run again.
-    std::set<std::string, std::less<>> ofEarlierTopics = {};
-};
-
-/// What the results show to be wrong on one host.
-struct HostTrouble {
-    std::set<std::string, std::less<>> partitions = {}; // "" stands for the root of a log dir
-    std::set<std::string, std::less<>> compared = {};   // those whose other replicas a check must see
-    bool needsStop = false;
-};
-
-/// The steps for one host, as orderSteps() takes them. Step::brokers are hosts.
+/// The steps for one host, as orderSteps() takes them: a step of the kind Stop, Repair or Check has no text, and only
+/// marks the stage of the steps around it. Step::brokers are hosts.
 using HostProcedure = std::vector<Step>;
 
-Text onHost(const std::string& name, const Text& text);
+/// Puts "On HOST: " before the text.
+Text onHost(const std::string& hostName, const Text& text);
 
-/// For a finding of the comparison that needs no repair.
-HostProcedure adviceFor(const Finding& finding, const HostedLogDir& place);
+/// Returns the catalogue's steps for a finding of the comparison that needs no repair. `logDir` is where it was found.
+HostProcedure adviceFor(const Finding& finding, const HostedLogDir& logDir);
 
-/// Fetches the other replicas, and checks the host's own together with them.
-HostProcedure checkOnHost(std::size_t host, const HostTrouble& trouble, std::span<const HostSummary> hosts,
-                          std::span<const HostedLogDir> logDirs);
-
-/// Fills in the steps of the assessment and of its incidents, by whose index `procedures` are given.
-void orderOnHosts(Assessment& assessment, std::span<const std::vector<HostProcedure>> procedures,
+/// Fills in the steps of the assessment and of each of its incidents. `proceduresByIncident` has one entry for each
+/// incident, and `hosts` one for each host.
+void orderOnHosts(Assessment& assessment, std::span<const std::vector<HostProcedure>> proceduresByIncident,
                   std::span<const StepBroker> hosts);
 
 } // namespace core

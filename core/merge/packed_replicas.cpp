@@ -1,3 +1,13 @@
+// A replica is packed as the name of its partition, followed by its members without names or padding:
+//
+//   integer or bool    a varint
+//   string             its size, and its bytes
+//   vector             its size, and its elements
+//   optional           whether it has a value, and that value
+//   struct             the members that eachPackedMember() lists
+//
+// The unpacker reads only what the packer of the same process wrote, so it checks nothing.
+
 #include "core/merge/packed_replicas.h"
 
 #include "core/base/varint.h"
@@ -6,120 +16,141 @@ namespace core {
 
 namespace {
 
-/// Calls `field` with each member that is packed, so that packing and unpacking agree on their order.
-template <class Value, class Field>
-void eachField(Value& value, Field& field)
+/// Calls `visit` with each member of a struct that is packed. Packing and unpacking both use this list, so they agree
+/// on the order. A member that is added to a result must be added here too, or the merge sees only its default.
+template <class Struct, class Visitor>
+void eachPackedMember(Struct& value, Visitor& visit)
 {
-    using Type = std::remove_const_t<Value>;
-    const auto all = [&field](auto&... members) { (field(members), ...); };
-    if constexpr (std::is_same_v<Type, NamedReplica>) {
+    using Type = std::remove_const_t<Struct>;
+    const auto visitAll = [&visit](auto&... members) { (visit(members), ...); };
+
+    if constexpr (std::is_same_v<Type, ResultReplica>) {
         auto& state = value.state;
-        all(value.usable, state.absent, state.indexAhead, state.topicId, state.start, state.end, state.formerEnd,
-            state.tail, state.highWatermark, state.recoveryCut, state.facts.ownCleanerPoint, state.epochs, state.holes,
-            state.segments, state.transactional, value.assignment, value.logStart, value.markers, value.givenUp,
-            state.claimedStart, state.keepsItsStart);
+        visitAll(value.usable, state.absent, state.indexAhead, state.topicId, state.start, state.end, state.formerEnd,
+                 state.tail, state.highWatermark, state.recoveryCut, state.facts.ownCleanerPoint, state.epochs,
+                 state.holes, state.segments, state.transactional, value.assignment, value.logStart,
+                 value.provenMarkers, value.givenUp, state.claimedStart, state.keepsItsStart);
     } else if constexpr (std::is_same_v<Type, Assignment>) {
         auto& state = value.state;
-        all(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,
-            value.uncleanElection, value.minIsr);
+        visitAll(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,
+                 value.uncleanElection, value.minIsr);
     } else if constexpr (std::is_same_v<Type, SurveyedHole>) {
-        all(value.offsets.from, value.offsets.to, value.bytes.size, value.bytes.hasMisplacedBatches,
-            value.bytes.hasForeignBatches);
+        visitAll(value.offsets.from, value.offsets.to, value.bytes.size, value.bytes.hasMisplacedBatches,
+                 value.bytes.hasForeignBatches);
     } else if constexpr (std::is_same_v<Type, EpochEntry>) {
-        all(value.epoch, value.startOffset);
+        visitAll(value.epoch, value.startOffset);
     } else {
-        all(value.value);
+        static_assert(std::is_same_v<Type, Offset>, "list the members of the new struct above");
+        visitAll(value.value);
     }
 }
 
+template <class Value>
+concept PackedAsVector = requires(Value value)
+{
+    value.size();
+};
+template <class Value>
+concept PackedAsOptional = requires(Value value)
+{
+    value.has_value();
+};
+
+/// Appends values to `out`.
 struct ReplicaPacker {
     std::vector<std::byte>& out;
 
     template <class Value>
-    void operator()(const Value& value)
+    void pack(const Value& value)
     {
         if constexpr (std::is_integral_v<Value>) {
             appendVarlong(out, static_cast<std::int64_t>(value));
         } else if constexpr (std::is_same_v<Value, std::string>) {
-            (*this)(value.size());
+            pack(value.size());
             const Bytes bytes = std::as_bytes(std::span(value));
             out.insert(out.end(), bytes.begin(), bytes.end());
-        } else if constexpr (requires { value.size(); }) {
-            (*this)(value.size());
+        } else if constexpr (PackedAsVector<Value>) {
+            pack(value.size());
             for (const auto& element : value) {
-                (*this)(element);
+                pack(element);
             }
-        } else if constexpr (requires { value.has_value(); }) {
-            (*this)(value.has_value());
+        } else if constexpr (PackedAsOptional<Value>) {
+            pack(value.has_value());
             if (value) {
-                (*this)(*value);
+                pack(*value);
             }
         } else {
-            eachField(value, *this);
+            const auto packMember = [this](const auto& member) { this->pack(member); };
+            eachPackedMember(value, packMember);
         }
     }
 };
 
+/// Takes values from the front of `rest`.
 struct ReplicaUnpacker {
     Bytes rest;
 
-    std::int64_t number()
+    std::int64_t takeNumber()
     {
-        const Varint<std::int64_t> read = decodeVarlong(rest).value_or(Varint<std::int64_t>{});
-        rest = rest.subspan(read.length);
-        return read.value;
+        const Varint<std::int64_t> number = decodeVarlong(rest).value_or(Varint<std::int64_t>{});
+        rest = rest.subspan(number.length);
+        return number.value;
     }
 
-    std::string_view text()
+    std::string_view takeText()
     {
-        const auto size = static_cast<std::size_t>(number());
-        return {reinterpret_cast<const char*>(std::exchange(rest, rest.subspan(size)).data()), size};
+        const auto size = static_cast<std::size_t>(takeNumber());
+        const std::string_view text(reinterpret_cast<const char*>(rest.data()), size);
+        rest = rest.subspan(size);
+        return text;
     }
 
     template <class Value>
-    void operator()(Value& value)
+    void unpack(Value& value)
     {
         if constexpr (std::is_integral_v<Value>) {
-            value = static_cast<Value>(number());
+            value = static_cast<Value>(takeNumber());
         } else if constexpr (std::is_same_v<Value, std::string>) {
-            value = text();
-        } else if constexpr (requires { value.size(); }) {
-            value.resize(static_cast<std::size_t>(number()));
+            value = takeText();
+        } else if constexpr (PackedAsVector<Value>) {
+            value.resize(static_cast<std::size_t>(takeNumber()));
             for (auto& element : value) {
-                (*this)(element);
+                unpack(element);
             }
-        } else if constexpr (requires { value.has_value(); }) {
-            if (number() != 0) {
+        } else if constexpr (PackedAsOptional<Value>) {
+            const bool hasValue = takeNumber() != 0;
+            if (hasValue) {
                 value = typename Value::value_type();
-                (*this)(*value);
+                unpack(*value);
             }
         } else {
-            eachField(value, *this);
+            const auto unpackMember = [this](auto& member) { this->unpack(member); };
+            eachPackedMember(value, unpackMember);
         }
     }
 };
 
 } // namespace
 
-void PackedReplicas::add(const NamedReplica& replica)
+void PackedReplicas::add(const ResultReplica& replica)
 {
     starts_.push_back(bytes_.size());
-    ReplicaPacker pack{bytes_};
-    pack(replica.partition);
-    pack(replica);
+    ReplicaPacker packer{bytes_};
+    packer.pack(replica.partition);
+    packer.pack(replica);
 }
 
 std::string_view PackedReplicas::partition(std::size_t index) const
 {
-    return ReplicaUnpacker{Bytes(bytes_).subspan(starts_[index])}.text();
+    return ReplicaUnpacker{Bytes(bytes_).subspan(starts_[index])}.takeText();
 }
 
-NamedReplica PackedReplicas::unpack(std::size_t index, const ReplicaState& broker) const
+ResultReplica PackedReplicas::unpack(std::size_t index, const ReplicaState& broker) const
 {
     ReplicaUnpacker unpacker{Bytes(bytes_).subspan(starts_[index])};
-    unpacker.text();
-    NamedReplica replica{.state = broker};
-    unpacker(replica);
+    unpacker.takeText(); // skips the partition's name
+    ResultReplica replica{.state = broker};
+    unpacker.unpack(replica);
     return replica;
 }
 

@@ -1,25 +1,32 @@
 #pragma once
 // A merge holds every replica of a cluster until the last result is read. As varints, one takes a fifth of the memory.
+// This form exists only in memory, so it may change freely.
 
-#include "core/merge/replica_state.h"
+#include "core/merge/result_log_dir.h"
 
 namespace core {
 
-/// Keeps what a result says about a replica, but not what the replicas of a log dir have in common.
+/// The replicas of one log dir. What they have in common (LogDirInfo::broker) is not kept.
 class PackedReplicas {
 public:
-    void add(const NamedReplica& replica);
+    void add(const ResultReplica& replica);
     void shrinkToFit() { bytes_.shrink_to_fit(); }
 
     std::size_t size() const { return starts_.size(); }
-    /// Valid until the next change.
+    /// Returns the name of a replica's partition, without unpacking the rest. It is valid until the next change.
     std::string_view partition(std::size_t index) const;
-    /// Without its partition's name. `broker` is as in LogDirReplicas.
-    NamedReplica unpack(std::size_t index, const ReplicaState& broker) const;
+    /// Returns a replica without the name of its partition. The members that are not kept are taken from `broker`.
+    ResultReplica unpack(std::size_t index, const ReplicaState& broker = {}) const;
 
 private:
     std::vector<std::byte> bytes_;
-    std::vector<std::size_t> starts_;
+    std::vector<std::size_t> starts_; // the position of each replica in bytes_
+};
+
+/// A ResultLogDir as the merge holds it.
+struct PackedLogDir {
+    LogDirInfo info = {};
+    PackedReplicas replicas = {};
 };
 
 } // namespace core

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fstream>
 
-#include "core/merge/replica_state.h"
+#include "core/merge/log_dirs_writer.h"
 #include "core/report/tables/finding_rows.h"
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
@@ -39,8 +39,9 @@ void writeBrokerResult(const std::string& file, std::int64_t broker, std::int64_
 {
     std::ofstream out(file);
     out << R"({"seglens":{"schema":1,"command":"check"}})" << '\n';
-    core::LogDirReplicas logDir = {
-        "MkU3OEVBNTcwNTJENDM2Qk", "/var/lib/kafka", {.node = static_cast<std::int32_t>(broker)}};
+    core::ResultLogDir logDir{.info = {.clusterId = "MkU3OEVBNTcwNTJENDM2Qk",
+                                       .path = "/var/lib/kafka",
+                                       .broker = {.node = static_cast<std::int32_t>(broker)}}};
     for (std::int64_t i = 0; i < replicas; ++i) {
         const std::string dir = fmt::format("customer-events-{}-{}", i / 3, (broker + i % 3) % kBrokers);
         const core::Offset end{broker == 0 ? 48'000'000 : 50'000'000};
@@ -51,20 +52,19 @@ void writeBrokerResult(const std::string& file, std::int64_t broker, std::int64_
                 static_cast<std::int32_t>((broker + i % 3 + kBrokers - each) % kBrokers));
         }
         assignment.state.isr = assignment.state.replicas;
-        logDir.replicas.push_back({dir,
-                                   true,
-                                   {.topicId = assignment.topicId,
-                                    .end = end,
-                                    .highWatermark = end,
-                                    .epochs = {{11, start}, {12, {20'000'000}}, {14, {30'000'000}}, {17, {40'000'000}}},
-                                    .segments = {start, {25'000'000}, {45'000'000}}},
-                                   start,
-                                   assignment});
+        const core::ReplicaState state{
+            .topicId = assignment.topicId,
+            .end = end,
+            .segments = {start, {25'000'000}, {45'000'000}},
+            .epochs = {{11, start}, {12, {20'000'000}}, {14, {30'000'000}}, {17, {40'000'000}}},
+            .highWatermark = end};
+        logDir.replicas.push_back(
+            {.partition = dir, .usable = true, .state = state, .logStart = start, .assignment = assignment});
         out << findingLine(dir, true) << (i % 100 == 0 ? findingLine(dir, false) : "");
     }
     std::string logDirs;
     core::JsonWriter json(logDirs);
-    core::writeLogDirReplicas(json, {logDir});
+    core::writeResultLogDirs(json, {logDir});
     out << R"({"verdict":{"complete":true}})"
         << "\n{\"logDirs\":" << logDirs << "}\n{\"settings\":[]}\n";
 }

@@ -7,7 +7,8 @@
 #include "app/cli/frame/cli_start_options.h"
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
-#include "core/merge/replica_state.h"
+#include "core/merge/log_dirs_writer.h"
+#include "core/merge/replica_collector.h"
 #include "core/report/tables/account_json.h"
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/check_text.h"
@@ -201,7 +202,7 @@ private:
             core::writeSteps(json.key("steps"), result.steps);
             writeAccounts(json.key("accounts"), result.accounts);
             if (isStreaming()) {
-                core::writeLogDirReplicas(json.key("logDirs"), std::move(replicas_).finish());
+                core::writeResultLogDirs(json.key("logDirs"), std::move(replicas_).finish());
             }
         });
         document_.member("settings", [&](core::JsonWriter& json) { writeSettings(json); });

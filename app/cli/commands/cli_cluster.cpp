@@ -6,6 +6,7 @@
 #include "core/io/saved_text.h"
 #include "core/merge/cluster_output.h"
 #include "core/merge/cluster_page.h"
+#include "core/merge/merge_results.h"
 #include "core/report/ticket/report_file.h"
 
 namespace app {

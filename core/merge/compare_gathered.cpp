@@ -1,0 +1,108 @@
+// The comparison itself is compareReplicas(), the same as in a check of all files. Such a check surveys the replicas of
+// a partition together, whereas each host has surveyed its own alone. This file makes up for that beforehand, and
+// afterwards counts what offsets and leader epochs could not decide, so that the report can name its limits.
+
+#include "core/merge/compare_gathered.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+/// A follower copies the gaps of its leader, so every replica counts as compacted as far as any of them is. Holes
+/// that this explains are removed. Returns the furthest cleaner point.
+Offset shareCleanerPoint(GatheredPartition& partition)
+{
+    const Offset cleanedOnAny = partition.cleanedBelowOnAny();
+    for (ReplicaState& replica : partition.replicas) {
+        replica.facts.furthestCleanerPoint = cleanedOnAny;
+
+        // Three kinds of holes are not the cleaner's work, and stay:
+        // - one with corrupt bytes;
+        // - one before the first segment, because compaction keeps the first base offset;
+        // - one below the replica's own cleaner point, which its host lists only if an index shows it.
+        const Offset firstBase = replica.segments.empty() ? replica.start : replica.segments.front();
+        const Offset doubtfulFrom = std::max(firstBase, replica.facts.ownCleanerPoint);
+        std::erase_if(replica.holes, [&](const SurveyedHole& hole) {
+            return !hole.isCorrupt() && hole.offsets.from >= doubtfulFrom && hole.offsets.from < cleanedOnAny;
+        });
+    }
+    return cleanedOnAny;
+}
+
+/// Whether some replica lacks the offset and no other can supply it.
+bool isLostEverywhere(Offset offset, const ReplicaComparison& comparison)
+{
+    const OffsetSet wanted({{offset, offset + 1}});
+    return std::ranges::any_of(
+        comparison.needs, [&wanted](const ReplicaNeeds& needs) { return (wanted - OffsetSet(needs.lost)).empty(); });
+}
+
+void countLimits(const GatheredPartition& partition, const ReplicaComparison& comparison, Offset cleanedOnAny,
+                 ReplicaCounts& counts)
+{
+    // Such a replica may have missed tombstones and markers that the cleaner has since removed from the others.
+    const auto isBehindCleaner = [cleanedOnAny](const ReplicaState& replica) {
+        const bool hasRecords = replica.start < replica.end;
+        return hasRecords && replica.end < cleanedOnAny;
+    };
+    if (std::ranges::any_of(partition.replicas, isBehindCleaner)) {
+        ++counts.behindCleaner;
+    }
+    if (!std::ranges::all_of(comparison.needs, &ReplicaNeeds::comparable)) {
+        ++counts.withoutEpochs;
+    }
+}
+
+/// The lag of a running replica is no finding, because its host may only have been checked earlier than the others.
+/// The report just names the largest.
+void noteRunningLag(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                    const HostedLogDirs& logDirs, RunningLag& largest)
+{
+    for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
+        const ReplicaState& replica = partition.replicas[i];
+        const bool isFollowing = replica.running && !replica.absent && !comparison.needs[i].divergedAt;
+        if (!isFollowing) {
+            continue;
+        }
+        const auto lag = static_cast<std::uint64_t>(std::max(replica.end, comparison.end) - replica.end);
+        if (lag > largest.offsets) {
+            largest = {.offsets = lag, .host = logDirs.of(replica).host, .partition = partition.name};
+        }
+    }
+}
+
+} // namespace
+
+std::optional<ReplicaComparison> compareGathered(GatheredPartition& partition, const HostedLogDirs& logDirs,
+                                                 ClusterReport& report)
+{
+    ReplicaCounts& counts = report.counts;
+    const bool hasNothingToCompare = partition.replicas.size() < 2;
+    ++counts.partitions;
+    if (partition.hasLeftOutReplica) {
+        ++counts.unusable;
+    } else if (hasNothingToCompare) {
+        ++counts.single;
+    }
+    if (hasNothingToCompare) {
+        return std::nullopt;
+    }
+
+    confirmBeginnings(partition.replicas);
+    const Offset cleanedOnAny = shareCleanerPoint(partition);
+    ReplicaComparison comparison = compareReplicas(partition);
+
+    // A marker that another replica has is copied with the records around it, and need not be written again.
+    std::erase_if(partition.provenMarkers,
+                  [&comparison](Offset marker) { return !isLostEverywhere(marker, comparison); });
+
+    countLimits(partition, comparison, cleanedOnAny, counts);
+    if (!partition.isMetadataLog()) {
+        noteRunningLag(partition, comparison, logDirs, report.largestRunningLag);
+    }
+    return comparison;
+}
+
+} // namespace core

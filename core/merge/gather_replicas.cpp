@@ -1,0 +1,247 @@
+// Results list replicas by log dir, and the comparison needs them by partition. Only one partition is unpacked at a
+// time, so that a large cluster fits into memory. For each partition:
+//
+//   1. Its replicas are unpacked, and the assignment is taken from the host with the newest metadata.
+//   2. Offsets that earlier repairs gave up are made to look the same on all replicas.
+//   3. Each host has judged by its own copy of the metadata, which may be behind, corrupt or gone. What the newest
+//      assignment refutes is withdrawn, and the absent replicas that a host could not know of are added.
+
+#include "core/merge/gather_replicas.h"
+
+#include <algorithm>
+
+#include "core/health/catalogue/finding_sets.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostReplicas = 32; // of one partition, because comparing them takes cubic time
+
+/// Where a packed replica is.
+struct ReplicaRef {
+    std::string_view partition;
+    std::uint32_t logDir = 0;
+    std::uint32_t index = 0; // among the replicas of that log dir
+};
+
+/// Whether the replica's log dir must have a checkpoint file: a high watermark comes from one, and so does a log start
+/// offset above the first base offset. A cleaner point proves nothing: it can also come from the batches.
+bool provesCheckpointFile(const ResultReplica& replica)
+{
+    const ReplicaState& state = replica.state;
+    return state.highWatermark || (!state.segments.empty() && replica.logStart > state.segments.front());
+}
+
+/// In a compacted log, the same given-up gap shows as a hole on one replica and not on another, which would then seem
+/// to have the records. So the gap becomes a hole on all replicas while one of them still lacks offsets in it, and
+/// otherwise on none.
+void alignGivenUpGap(std::vector<ReplicaState>& replicas, const OffsetSpan& gap)
+{
+    const auto isPartOfGap = [&gap](const SurveyedHole& hole) {
+        return !hole.isCorrupt() && hole.offsets.from >= gap.from && hole.offsets.to <= gap.to;
+    };
+    for (ReplicaState& replica : replicas) {
+        std::erase_if(replica.holes, isPartOfGap);
+    }
+
+    // A replica that still does not span the gap has corrupt bytes there, or does not reach that far.
+    const auto spansGap = [&gap](const ReplicaState& replica) { return intactUntil(replica, gap.from) >= gap.to; };
+    if (std::ranges::all_of(replicas, spansGap)) {
+        return;
+    }
+    const auto followsGap = [&gap](const SurveyedHole& hole) { return hole.offsets.from >= gap.to; };
+    for (ReplicaState& replica : replicas) {
+        if (spansGap(replica)) {
+            replica.holes.insert(std::ranges::find_if(replica.holes, followsGap), SurveyedHole{.offsets = gap});
+        }
+    }
+}
+
+/// A replica without a node ID gets the benefit of the doubt.
+bool isAssigned(const ReplicaState& replica, const Assignment& assignment)
+{
+    return !replica.node || assignment.state.hasReplica(*replica.node);
+}
+
+class ReplicaGatherer {
+public:
+    ReplicaGatherer(HostedCluster& cluster, HostedLogDirs& logDirs, LocalIncidents& localIncidents,
+                    ReplicaCounts& counts)
+        : cluster_(cluster)
+        , logDirs_(logDirs)
+        , localIncidents_(localIncidents)
+        , counts_(counts)
+    {
+    }
+
+    /// Returns all replicas of the cluster. Those of one partition are neighbours, in the order of the results.
+    std::vector<ReplicaRef> sortedByPartition() const
+    {
+        std::vector<ReplicaRef> refs;
+        for (const std::uint32_t logDir : cluster_.logDirs) {
+            const PackedReplicas& replicas = logDirs_.all[logDir].replicas;
+            for (std::uint32_t i = 0; i < replicas.size(); ++i) {
+                refs.push_back({.partition = replicas.partition(i), .logDir = logDir, .index = i});
+            }
+        }
+        std::ranges::stable_sort(refs, {}, &ReplicaRef::partition);
+        return refs;
+    }
+
+    /// `refs` are all replicas of one partition.
+    GatheredPartition gather(std::span<const ReplicaRef> refs)
+    {
+        GatheredPartition partition;
+        partition.name = refs.front().partition;
+        partition.rules = cluster_.newestMetadata.rules;
+
+        const OffsetSet givenUp = unpackReplicas(refs, partition);
+        for (const OffsetSpan& gap : givenUp.spans()) {
+            alignGivenUpGap(partition.replicas, gap);
+        }
+        if (partition.assignment) {
+            withdrawWhatAssignmentRefutes(partition, *partition.assignment);
+            addAbsentReplicas(partition, *partition.assignment);
+        }
+        return partition;
+    }
+
+private:
+    /// Fills in the replicas, the assignment and the markers. Returns the offsets that repairs gave up on any replica.
+    OffsetSet unpackReplicas(std::span<const ReplicaRef> refs, GatheredPartition& partition)
+    {
+        partition.replicas.reserve(std::min(refs.size(), kMostReplicas));
+        MetadataProgress progressOfAssignment;
+        std::vector<OffsetSpan> givenUp;
+        for (const ReplicaRef& ref : refs) {
+            HostedLogDir& logDir = logDirs_.all[ref.logDir];
+            ResultReplica replica = logDir.replicas.unpack(ref.index, logDir.info.broker);
+            replica.state.logDir = ref.logDir;
+
+            // A replica that is left out below still counts, and its host may have the newest metadata.
+            count(replica.state);
+            if (provesCheckpointFile(replica)) {
+                logDir.hasCheckpoints = true;
+            }
+            if (replica.assignment && logDir.info.metadata.progress >= progressOfAssignment) {
+                partition.assignment = std::move(replica.assignment);
+                progressOfAssignment = logDir.info.metadata.progress;
+            }
+
+            if (!replica.usable || partition.replicas.size() == kMostReplicas) {
+                partition.hasLeftOutReplica = true;
+                continue;
+            }
+            if (hasReplicaOfBroker(partition, logDir)) {
+                continue;
+            }
+            partition.replicas.push_back(std::move(replica.state));
+            partition.provenMarkers.insert(replica.provenMarkers.begin(), replica.provenMarkers.end());
+            for (const SurveyedHole& gap : replica.givenUp) {
+                givenUp.push_back(gap.offsets);
+            }
+        }
+        return OffsetSet(std::move(givenUp));
+    }
+
+    void count(const ReplicaState& replica)
+    {
+        if (replica.absent) {
+            return;
+        }
+        ++counts_.replicas;
+        if (replica.running) {
+            ++counts_.running;
+        }
+    }
+
+    /// A broker has one replica of a partition. A second one, from another of its log dirs or from another result with
+    /// the same node ID, is not compared with the first.
+    bool hasReplicaOfBroker(const GatheredPartition& partition, const HostedLogDir& logDir) const
+    {
+        return std::ranges::any_of(partition.replicas, [&](const ReplicaState& replica) {
+            return logDirs_.of(replica).host == logDir.firstHost && replica.node == logDir.info.broker.node;
+        });
+    }
+
+    void withdrawWhatAssignmentRefutes(GatheredPartition& partition, const Assignment& assignment)
+    {
+        const auto isWronglyMissed = [&assignment](const ReplicaState& replica) {
+            return replica.absent && !isAssigned(replica, assignment);
+        };
+        for (const ReplicaState& replica : partition.replicas) {
+            const std::span<const ReplicaState> onlyThisReplica(&replica, 1);
+            const bool isOfCurrentTopic = !replica.topicId.empty() && replica.topicId == assignment.topicId;
+            if (isWronglyMissed(replica)) {
+                // The host misses a replica that is no longer assigned to it.
+                localIncidents_.supersede(partition.name, onlyThisReplica, {Trait::Replicas});
+            } else if (isOfCurrentTopic && isAssigned(replica, assignment)) {
+                // The directory belongs here, even if its host took it for a stray or for that of a deleted topic.
+                localIncidents_.supersede(partition.name, onlyThisReplica, kNotAssignedHere);
+                logDirs_.all[replica.logDir].ofEarlierTopics.erase(partition.name);
+            }
+        }
+        std::erase_if(partition.replicas, isWronglyMissed);
+    }
+
+    /// Looks at each assigned node of which no replica was gathered. A host that has lost its metadata with its disk
+    /// cannot list what it lacks, so its absent replicas are added here.
+    void addAbsentReplicas(GatheredPartition& partition, const Assignment& assignment)
+    {
+        const bool isMetadataLog = partition.isMetadataLog();
+        const bool expectsMetadataLog = isMetadataLog && isKeptBesidePartitions(partition);
+
+        for (const std::int32_t node : assignment.state.replicas) {
+            if (std::ranges::count(partition.replicas, std::optional(node), &ReplicaState::node) > 0) {
+                continue;
+            }
+            if (!cluster_.logDirOfNode.contains(node)) {
+                if (!isMetadataLog) { // a controller may have no log dir
+                    ++cluster_.replicasOfUnseenNodes[node];
+                }
+                continue;
+            }
+
+            const std::size_t logDir = cluster_.logDirOfNode.at(node);
+            const LogDirInfo& info = logDirs_.all[logDir].info;
+            const bool isAbsent = isMetadataLog ? expectsMetadataLog : info.unused;
+            if (isAbsent) {
+                ReplicaState& absent = partition.replicas.emplace_back(info.broker);
+                absent.logDir = logDir;
+                absent.absent = true;
+            }
+        }
+    }
+
+    /// A voter may have its metadata log in a metadata.log.dir that was not checked. So it counts as absent only if
+    /// another voter keeps it in a log dir with other partitions, and no copy of it was left out.
+    bool isKeptBesidePartitions(const GatheredPartition& metadataLog) const
+    {
+        const auto hasNeighbours = [this](const ReplicaState& copy) { return logDirs_.of(copy).replicas.size() > 1; };
+        return !metadataLog.hasLeftOutReplica && std::ranges::any_of(metadataLog.replicas, hasNeighbours);
+    }
+
+    HostedCluster& cluster_;
+    HostedLogDirs& logDirs_;
+    LocalIncidents& localIncidents_;
+    ReplicaCounts& counts_;
+};
+
+} // namespace
+
+void gatherPartitions(HostedCluster& cluster, HostedLogDirs& logDirs, LocalIncidents& localIncidents,
+                      ReplicaCounts& counts, const std::function<void(GatheredPartition&)>& visit)
+{
+    ReplicaGatherer gatherer(cluster, logDirs, localIncidents, counts);
+    const std::vector<ReplicaRef> refs = gatherer.sortedByPartition();
+    for (auto first = refs.begin(); first != refs.end();) {
+        const auto isOtherPartition = [&first](const ReplicaRef& ref) { return ref.partition != first->partition; };
+        const auto end = std::find_if(first, refs.end(), isOtherPartition);
+        GatheredPartition partition = gatherer.gather({first, end});
+        visit(partition);
+        first = end;
+    }
+}
+
+} // namespace core

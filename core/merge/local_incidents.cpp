@@ -1,0 +1,165 @@
+// A local incident that the comparison has left standing is reported as its host described it. Its steps are one of:
+//
+//   - a new check on that host, if the host's steps would repair something. The host chose that repair without the
+//     other replicas, so the merge does not repeat it;
+//   - the host's own advice, such as aborting a hanging transaction;
+//   - the finding's sentence on how to fix it, if the result has no steps for the incident.
+
+#include "core/merge/local_incidents.h"
+
+#include <algorithm>
+
+#include "core/health/catalogue/finding_sets.h"
+#include "core/io/path.h"
+#include "core/merge/replica_collector.h"
+
+namespace core {
+
+namespace {
+
+/// The advice for one cause is printed for this many hosts. The next merge has the steps for the others.
+constexpr std::size_t kMostAdvisedHosts = 5;
+
+/// By cause, the hosts for which its advice was already given.
+using AdvisedHosts = std::map<const MergedCause*, std::set<std::size_t>>;
+
+/// A result need not have the texts of an incident (see HostIncident), so they are made from its cause.
+void fillInMissingTexts(HostIncident& incident)
+{
+    const Finding& cause = incident.cause();
+    if (incident.title.empty()) {
+        const CheckInfo* const check = findCheck(cause.id); // null if another version of Seglens wrote the ID
+        incident.title = check == nullptr ? cause.id : check->title;
+    }
+    if (incident.consequence.empty()) {
+        incident.consequence = sentence(CORE_TEXT("core", "%1."), {arg::text(storedSentence(incident.title))});
+    }
+    if (incident.why.empty()) {
+        incident.why = {cause.sentence};
+    }
+}
+
+/// Takes the host's advice out of the incident. Without any, the fix of the finding serves, unless a check will give
+/// the steps.
+HostProcedure takeAdvice(HostIncident& incident, bool getsCheck)
+{
+    const Finding& cause = incident.cause();
+    // The check may not see a finding from a server log again, because that log may not be among its paths.
+    const bool checkGivesSteps = getsCheck && !cause.has(Trait::Logged);
+    if (incident.advice.empty() && !checkGivesSteps && !cause.repair.how.empty()) {
+        return {Step{.text = cause.repair.how}};
+    }
+    return std::move(incident.advice);
+}
+
+/// Whether every host would give the same advice, as for a note, a topic or a client.
+bool isSameOnAllHosts(const Finding& cause)
+{
+    return !isProblem(cause) || cause.has(Trait::Topic | Trait::OpenTransaction);
+}
+
+void reportLocalIncident(LocalIncident incident, const std::string& hostName, MergedCauses& causes,
+                         AdvisedHosts& advised)
+{
+    const std::size_t host = incident.host();
+    const bool getsCheck = isProblem(incident.cause()) && incident.need != HostIncident::Need::Nothing;
+    if (getsCheck) {
+        causes.noteTrouble(host, lastName(incident.cause().partition()),
+                           {.otherReplicas = std::ranges::any_of(incident.findings, concernsOtherReplicas),
+                            .stoppedBroker = incident.need == HostIncident::Need::StopAndCheck});
+    }
+
+    incident.findings.resize(1); // only the cause is reported
+    fillInMissingTexts(incident);
+    HostProcedure advice = takeAdvice(incident, getsCheck);
+    // Advice that is the same everywhere is booked on host 0, so it is given once.
+    const std::size_t advisedAs = isSameOnAllHosts(incident.cause()) ? 0 : host;
+    std::set<std::size_t> otherHostsToCheck = std::move(incident.otherHostsToCheck);
+
+    MergedCause& cause = causes.addLocal(std::move(incident));
+    if (getsCheck) {
+        cause.hostsToCheck.insert(host);
+        cause.hostsToCheck.merge(otherHostsToCheck);
+    }
+
+    if (advice.empty() || advised[&cause].contains(advisedAs)) {
+        return;
+    }
+    advised[&cause].insert(advisedAs);
+    if (causes.reserveAdvice(cause, kMostAdvisedHosts)) {
+        for (Step& step : advice) {
+            step.text = onHost(hostName, step.text);
+        }
+        causes.addProcedure(cause, std::move(advice));
+    }
+}
+
+} // namespace
+
+void LocalIncidents::add(HostIncident incident, std::size_t host)
+{
+    for (Finding& finding : incident.findings) {
+        finding.input = static_cast<std::uint32_t>(host);
+    }
+    byPartition_.emplace(lastName(incident.cause().partition()), incidents_.size());
+    incidents_.push_back({std::move(incident)});
+}
+
+std::vector<IncidentOnReplica> LocalIncidents::on(const std::string& partition, std::span<const ReplicaState> replicas)
+{
+    const auto hostOf = [this](const ReplicaState& replica) { return logDirs_.of(replica).host; };
+
+    std::vector<IncidentOnReplica> found;
+    for (auto [entry, end] = byPartition_.equal_range(partition); entry != end; ++entry) {
+        const auto& [name, index] = *entry;
+        LocalIncident& incident = incidents_[index];
+        const auto replica = std::ranges::find(replicas, incident.host(), hostOf);
+        if (replica != replicas.end() && !incident.superseded) {
+            found.push_back({.incident = &incident, .replica = &*replica});
+        }
+    }
+    return found;
+}
+
+void LocalIncidents::supersede(const std::string& partition, std::span<const ReplicaState> replicas,
+                               const FindingSet& causes)
+{
+    for (const auto& [incident, replica] : on(partition, replicas)) {
+        if (causes.contains(incident->cause().id)) {
+            incident->superseded = true;
+        }
+    }
+}
+
+void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary> hosts) &&
+{
+    // A host reports what its metadata says about brokers that are down. It cannot see that they are stopped like all
+    // the others, in which case there is nothing to do about them.
+    const bool clusterIsStopped = areAllBrokersSeenStopped();
+
+    AdvisedHosts advised;
+    for (LocalIncident& incident : incidents_) {
+        if (clusterIsStopped && kWaitsForBrokers.contains(incident.cause().id)) {
+            continue;
+        }
+        HostSummary& host = hosts[incident.host()];
+        if (incident.superseded) {
+            host.action.clear(); // the host chose it for its own replica alone
+        } else {
+            reportLocalIncident(std::move(incident), host.name, causes, advised);
+        }
+    }
+}
+
+/// Whether no broker runs, and the metadata shows that every broker with replicas has a result.
+bool LocalIncidents::areAllBrokersSeenStopped() const
+{
+    for (const auto& [id, cluster] : logDirs_.clusters) {
+        if (!cluster.newestMetadata.exists() || !cluster.replicasOfUnseenNodes.empty()) {
+            return false;
+        }
+    }
+    return std::ranges::none_of(logDirs_.all, [](const HostedLogDir& logDir) { return logDir.info.broker.running; });
+}
+
+} // namespace core

@@ -1,0 +1,231 @@
+// There is one function for each kind of JSON object, the innermost first. The comparison of replicas relies on what a
+// survey of real files guarantees, such as segments, epochs and holes in order. A result may be corrupt or forged, so
+// those guarantees are established again here, and lists are cut off at their limits. An incomplete last record of a
+// flat array is ignored.
+
+#include "core/merge/log_dirs_reader.h"
+
+#include <algorithm>
+
+#include "core/merge/log_dirs_format.h"
+
+namespace core {
+
+namespace {
+
+using untrusted::elementsOf;
+using untrusted::int32Of;
+using untrusted::isPresent;
+using untrusted::isTrue;
+using untrusted::naturalOf;
+using untrusted::offsetOf;
+using untrusted::textOf;
+
+/// Returns the holes in order and without overlaps: one that begins too early is moved to the end of the one before.
+std::vector<SurveyedHole> readHoles(const JsonNode& array)
+{
+    const std::vector<JsonNode> numbers = elementsOf(array);
+    const std::size_t count = std::min(numbers.size() / HoleColumns::kCount, kMaxListedHoles);
+
+    std::vector<SurveyedHole> holes;
+    Offset previousEnd{};
+    for (std::size_t i = 0; i < count; ++i) {
+        const std::span<const JsonNode> record = std::span(numbers).subspan(i * HoleColumns::kCount);
+        const Offset from = std::max(offsetOf(record[HoleColumns::kFrom]).value_or(Offset{}), previousEnd);
+        const Offset to = std::max(from, offsetOf(record[HoleColumns::kTo]).value_or(from));
+        const std::optional<std::int64_t> content = naturalOf(record[HoleColumns::kContent]);
+        const BytesInHole bytes{.size = static_cast<std::uint64_t>(naturalOf(record[HoleColumns::kBytes]).value_or(0)),
+                                .hasMisplacedBatches = content == HoleContent::kMisplacedBatches,
+                                .hasForeignBatches = content == HoleContent::kForeignBatches};
+        holes.push_back({.offsets = {from, to}, .bytes = bytes});
+        previousEnd = to;
+    }
+    return holes;
+}
+
+/// A hole lies below the log end by definition, so others are dropped.
+std::vector<SurveyedHole> readHolesBelow(const JsonNode& array, Offset logEnd)
+{
+    std::vector<SurveyedHole> holes = readHoles(array);
+    std::erase_if(holes, [logEnd](const SurveyedHole& hole) { return hole.offsets.to > logEnd; });
+    return holes;
+}
+
+std::vector<Offset> readMarkers(const JsonNode& array)
+{
+    std::vector<Offset> markers;
+    for (const JsonNode& number : elementsOf(array)) {
+        const std::optional<Offset> offset = offsetOf(number);
+        const bool isValid = offset && offset->value < INT64_MAX; // the merge computes the offset after a marker
+        if (isValid && markers.size() < kMaxListedHoles) {
+            markers.push_back(*offset);
+        }
+    }
+    return markers;
+}
+
+std::vector<Offset> readSegmentBases(const JsonNode& array)
+{
+    const std::vector<JsonNode> numbers = elementsOf(array);
+    std::vector<Offset> bases;
+    bases.reserve(numbers.size());
+    for (const JsonNode& number : numbers) {
+        bases.push_back(offsetOf(number).value_or(Offset{}));
+    }
+    std::ranges::sort(bases);
+    return bases;
+}
+
+std::vector<EpochEntry> readNewestEpochs(const JsonNode& array)
+{
+    const std::vector<JsonNode> all = elementsOf(array);
+    const std::span<const JsonNode> numbers =
+        std::span(all).last(std::min(all.size(), EpochColumns::kCount * kMaxListedEpochs));
+    const std::size_t count = numbers.size() / EpochColumns::kCount;
+
+    std::vector<EpochEntry> epochs;
+    epochs.reserve(count);
+    for (std::size_t i = 0; i < count; ++i) {
+        const std::span<const JsonNode> record = numbers.subspan(i * EpochColumns::kCount);
+        epochs.push_back({.epoch = int32Of(record[EpochColumns::kEpoch]),
+                          .startOffset = offsetOf(record[EpochColumns::kStartOffset]).value_or(Offset{})});
+    }
+    std::ranges::stable_sort(epochs, {}, &EpochEntry::startOffset);
+    return epochs;
+}
+
+Assignment readAssignment(const JsonNode& json, const std::string& ownTopicId)
+{
+    constexpr std::size_t kMaxNodes = 100;
+
+    // The writer leaves the topic ID out if it is the replica's own.
+    Assignment assignment{.topicId = isPresent(json["topicId"]) ? textOf(json["topicId"]) : ownTopicId,
+                          .uncleanElection = isTrue(json["uncleanElection"]),
+                          .minIsr = naturalOf(json["minIsr"]).value_or(1)};
+    for (const AssignmentNodeList& list : kAssignmentNodeLists) {
+        const std::vector<JsonNode> listed = elementsOf(json[list.key]);
+        std::vector<std::int32_t>& nodes = assignment.state.*list.nodes;
+        nodes.resize(std::min(listed.size(), kMaxNodes));
+        for (std::size_t i = 0; i < nodes.size(); ++i) {
+            nodes[i] = int32Of(listed[i]);
+        }
+    }
+    assignment.state.leader = int32Of(json["leader"]);
+    return assignment;
+}
+
+/// Adds the object `damage` to a replica whose start and end are already read.
+void readDamage(const JsonNode& damage, ResultReplica& replica)
+{
+    ReplicaState& state = replica.state;
+    state.transactional = untrusted::valueOr(damage["transactional"], true); // Seglens 0.2 does not say
+    replica.provenMarkers = readMarkers(damage["markers"]);
+    state.formerEnd = std::max(state.end, offsetOf(damage["formerEnd"]).value_or(Offset{}));
+    state.indexAhead = isTrue(damage["indexAhead"]);
+    state.recoveryCut = offsetOf(damage["recoveryCut"]);
+
+    state.holes = readHolesBelow(damage["holes"], state.end);
+    replica.givenUp = readHolesBelow(damage["givenUp"], state.end);
+    // A replica that has lost its first segments begins with a hole, before the first segment that it still has.
+    if (!state.holes.empty()) {
+        state.start = std::min(state.start, state.holes.front().offsets.from);
+    }
+    if (const std::vector<SurveyedHole> tail = readHoles(damage["tail"]); !tail.empty()) {
+        state.tail = tail.back();
+    }
+}
+
+ResultReplica readReplica(const JsonNode& json)
+{
+    const std::optional<Offset> logEnd = offsetOf(json["logEnd"]);
+    const bool absent = !logEnd && isTrue(json["absent"]);
+    ResultReplica replica{
+        .partition = textOf(json["dir"]), .usable = logEnd || absent, .logStart = offsetOf(json["logStart"])};
+
+    ReplicaState& state = replica.state;
+    state.absent = absent;
+    state.topicId = textOf(json["topicId"]);
+    state.segments = readSegmentBases(json["segments"]);
+    state.start = state.segments.empty() ? replica.logStart.value_or(Offset{}) : state.segments.front();
+    state.end = logEnd.value_or(Offset{});
+    state.formerEnd = state.end;
+    state.highWatermark = offsetOf(json["highWatermark"]);
+    state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});
+    state.claimedStart = offsetOf(json["claimedStart"]);
+    state.keepsItsStart = isTrue(json["keepsItsStart"]);
+    state.epochs = readNewestEpochs(json["epochs"]);
+
+    if (const JsonNode damage = json["damage"]; damage.is_object()) {
+        readDamage(damage, replica);
+    }
+    if (const JsonNode assignment = json["assignment"]; assignment.is_object()) {
+        replica.assignment = readAssignment(assignment, state.topicId);
+    }
+    return replica;
+}
+
+HostMetadata readMetadata(const JsonNode& json)
+{
+    ElectionRules rules{.eligibleLeaders = isTrue(json["eligibleLeaders"])};
+    const std::vector<JsonNode> numbers = elementsOf(json["brokerEpochs"]);
+    for (std::size_t i = 0; i < numbers.size() / BrokerEpochColumns::kCount; ++i) {
+        const std::span<const JsonNode> record = std::span(numbers).subspan(i * BrokerEpochColumns::kCount);
+        const std::int32_t node = int32Of(record[BrokerEpochColumns::kNode]);
+        rules.brokerEpochs[node] = naturalOf(record[BrokerEpochColumns::kEpoch]).value_or(-1);
+    }
+    if (const std::optional<std::int64_t> time = naturalOf(json["time"])) {
+        rules.asOf = TimestampMs{*time};
+    }
+
+    return {.progress = {.epoch = naturalOf(json["epoch"]).value_or(MetadataProgress::kUnknown),
+                         .offset = naturalOf(json["offset"]).value_or(MetadataProgress::kUnknown)},
+            .rules = std::make_shared<const ElectionRules>(std::move(rules)),
+            .dynamicQuorum = isTrue(json["dynamicQuorum"])};
+}
+
+LogDirInfo readLogDirInfo(const JsonNode& json)
+{
+    LogDirInfo info{.clusterId = textOf(json["clusterId"]),
+                    .path = textOf(json["path"]),
+                    .unused = isTrue(json["unused"]),
+                    .empty = isTrue(json["empty"])};
+    if (const std::int32_t node = int32Of(json["nodeId"]); node >= 0) {
+        info.broker.node = node;
+    }
+    info.broker.running = isTrue(json["running"]);
+    // Null means that there is no clean shutdown file, and -1 that the file names no broker epoch.
+    if (const JsonNode brokerEpoch = json["cleanShutdown"]; brokerEpoch.is_int64()) {
+        info.broker.cleanShutdown = naturalOf(brokerEpoch).value_or(-1);
+    }
+
+    if (const JsonNode metadata = json["metadata"]; metadata.is_object()) {
+        info.metadata = readMetadata(metadata);
+    }
+    if (!untrusted::isOverlongCommand(json["checkedWith"])) {
+        info.checkedWith = textOf(json["checkedWith"], untrusted::kMaxCommandBytes);
+    }
+    return info;
+}
+
+/// The name of a partition goes into the paths of printed commands, so it must not lead into another directory.
+bool hasPlainDirName(const JsonNode& replica)
+{
+    std::string_view dir;
+    return replica["dir"].get(dir) == simdjson::SUCCESS && dir.find('/') == std::string_view::npos;
+}
+
+} // namespace
+
+PackedLogDir readResultLogDir(const JsonNode& json)
+{
+    PackedLogDir logDir{.info = readLogDirInfo(json)};
+    for (const JsonNode& replica : elementsOf(json["replicas"])) {
+        if (hasPlainDirName(replica)) {
+            logDir.replicas.add(readReplica(replica));
+        }
+    }
+    logDir.replicas.shrinkToFit();
+    return logDir;
+}
+
+} // namespace core

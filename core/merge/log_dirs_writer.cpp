@@ -1,0 +1,216 @@
+// There is one function for each kind of JSON object, the innermost first. A result has an object for every replica of
+// a broker, so most members that a healthy replica does not need are left out, and the reader supplies their defaults.
+
+#include "core/merge/log_dirs_writer.h"
+
+#include <algorithm>
+
+#include "core/merge/log_dirs_format.h"
+
+namespace core {
+
+namespace {
+
+/// An empty text is written as null.
+std::optional<std::string_view> unlessEmpty(std::string_view text)
+{
+    return text.empty() ? std::nullopt : std::optional(text);
+}
+
+void writeNumbers(JsonWriter& json, std::span<const std::int64_t> numbers)
+{
+    for (const std::int64_t number : numbers) {
+        json.value(number);
+    }
+}
+
+void writeOffsets(JsonWriter& json, std::string_view key, std::span<const Offset> offsets)
+{
+    json.key(key).beginArray();
+    for (const Offset offset : offsets) {
+        json.value(offset.value);
+    }
+    json.endArray();
+}
+
+void writeNewestEpochs(JsonWriter& json, std::span<const EpochEntry> epochs)
+{
+    json.key("epochs").beginArray();
+    for (const EpochEntry& entry : epochs.last(std::min(epochs.size(), kMaxListedEpochs))) {
+        std::array<std::int64_t, EpochColumns::kCount> record{};
+        record[EpochColumns::kEpoch] = entry.epoch;
+        record[EpochColumns::kStartOffset] = entry.startOffset.value;
+        writeNumbers(json, record);
+    }
+    json.endArray();
+}
+
+std::int64_t contentOf(const SurveyedHole& hole)
+{
+    if (hole.bytes.hasMisplacedBatches) {
+        return HoleContent::kMisplacedBatches;
+    }
+    return hole.bytes.hasForeignBatches ? HoleContent::kForeignBatches : HoleContent::kNoBatches;
+}
+
+void writeHoles(JsonWriter& json, std::string_view key, std::span<const SurveyedHole> holes)
+{
+    json.key(key).beginArray();
+    for (const SurveyedHole& hole : holes) {
+        std::array<std::int64_t, HoleColumns::kCount> record{};
+        record[HoleColumns::kFrom] = hole.offsets.from.value;
+        record[HoleColumns::kTo] = hole.offsets.to.value;
+        record[HoleColumns::kBytes] = static_cast<std::int64_t>(hole.bytes.size);
+        record[HoleColumns::kContent] = contentOf(hole);
+        writeNumbers(json, record);
+    }
+    json.endArray();
+}
+
+void writeAssignment(JsonWriter& json, const Assignment& assignment, const std::string& ownTopicId)
+{
+    json.key("assignment").beginObject();
+    for (const AssignmentNodeList& list : kAssignmentNodeLists) {
+        const std::vector<std::int32_t>& nodes = assignment.state.*list.nodes;
+        if (nodes.empty()) {
+            continue;
+        }
+        json.key(list.key).beginArray();
+        for (const std::int64_t node : nodes) {
+            json.value(node);
+        }
+        json.endArray();
+    }
+
+    json.member("leader", std::int64_t{assignment.state.leader});
+    json.member("minIsr", assignment.minIsr);
+    if (assignment.uncleanElection) {
+        json.member("uncleanElection", true);
+    }
+    // Without this member, the reader takes the replica's own topic ID.
+    if (assignment.topicId != ownTopicId) {
+        json.member("topicId", assignment.topicId);
+    }
+    json.endObject();
+}
+
+void writeDamage(JsonWriter& json, const ResultReplica& replica)
+{
+    const ReplicaState& state = replica.state;
+    json.key("damage").beginObject();
+    json.member("formerEnd", state.formerEnd.value);
+    json.member("indexAhead", state.indexAhead);
+    json.member("recoveryCut", valueOf(state.recoveryCut));
+    writeHoles(json, "holes", state.holes);
+    writeHoles(json, "tail", std::array{state.tail});
+    if (!replica.givenUp.empty()) {
+        writeHoles(json, "givenUp", replica.givenUp);
+    }
+    json.member("transactional", state.transactional);
+    writeOffsets(json, "markers", replica.provenMarkers);
+    json.endObject();
+}
+
+void writeReplica(JsonWriter& json, const ResultReplica& replica)
+{
+    const ReplicaState& state = replica.state;
+    json.beginObject();
+    json.member("dir", replica.partition);
+    json.member("topicId", unlessEmpty(state.topicId));
+
+    // A log end of null tells the reader that the replica is absent or unusable.
+    const bool present = replica.usable && !state.absent;
+    json.member("logStart", present ? std::optional(replica.logStart.value_or(Offset{}).value) : std::nullopt);
+    json.member("logEnd", present ? std::optional(state.end.value) : std::nullopt);
+    json.member("highWatermark", valueOf(state.highWatermark));
+    if (state.facts.wasCleaned()) {
+        json.member("cleanedTo", state.facts.cleanedBelow().value);
+    }
+    if (state.claimedStart) {
+        json.member("claimedStart", state.claimedStart->value);
+    }
+    if (state.keepsItsStart) {
+        json.member("keepsItsStart", true);
+    }
+
+    writeNewestEpochs(json, state.epochs);
+    if (state.absent) {
+        json.member("absent", true);
+    } else if (present) {
+        writeOffsets(json, "segments", state.segments);
+    }
+
+    const bool hasGaps = !state.holes.empty() || !replica.givenUp.empty();
+    const bool endsEarly = state.lostItsEnd() || state.indexAhead;
+    if (present && (hasGaps || endsEarly)) {
+        writeDamage(json, replica);
+    }
+    if (replica.assignment) {
+        writeAssignment(json, *replica.assignment, state.topicId);
+    }
+    json.endObject();
+}
+
+void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
+{
+    json.key("metadata").beginObject();
+    json.member("epoch", metadata.progress.epoch);
+    json.member("offset", metadata.progress.offset);
+    json.member("time", valueOf(metadata.rules->asOf));
+    json.member("eligibleLeaders", metadata.rules->eligibleLeaders);
+    if (metadata.dynamicQuorum) {
+        json.member("dynamicQuorum", true);
+    }
+
+    json.key("brokerEpochs").beginArray();
+    for (const auto& [node, epoch] : metadata.rules->brokerEpochs) {
+        std::array<std::int64_t, BrokerEpochColumns::kCount> record{};
+        record[BrokerEpochColumns::kNode] = node;
+        record[BrokerEpochColumns::kEpoch] = epoch;
+        writeNumbers(json, record);
+    }
+    json.endArray();
+    json.endObject();
+}
+
+void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
+{
+    const LogDirInfo& info = logDir.info;
+    json.beginObject();
+    json.member("clusterId", unlessEmpty(info.clusterId));
+    json.member("nodeId", std::optional<std::int64_t>(info.broker.node));
+    json.member("running", info.broker.running);
+    json.member("path", unlessEmpty(info.path));
+    json.member("cleanShutdown", info.broker.cleanShutdown);
+    if (info.empty) {
+        json.member("empty", true);
+    } else if (info.unused) {
+        json.member("unused", true);
+    }
+    if (!info.checkedWith.empty()) {
+        json.member("checkedWith", info.checkedWith);
+    }
+    if (info.metadata.exists()) {
+        writeMetadata(json, info.metadata);
+    }
+
+    json.key("replicas").beginArray();
+    for (const ResultReplica& replica : logDir.replicas) {
+        writeReplica(json, replica);
+    }
+    json.endArray();
+    json.endObject();
+}
+
+} // namespace
+
+void writeResultLogDirs(JsonWriter& json, const std::vector<ResultLogDir>& logDirs)
+{
+    json.beginArray();
+    for (const ResultLogDir& logDir : logDirs) {
+        writeLogDir(json, logDir);
+    }
+    json.endArray();
+}
+
+} // namespace core

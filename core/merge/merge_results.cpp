@@ -1,0 +1,220 @@
+// A check sees one machine, so it cannot tell whether another replica has what it lacks. Each result therefore lists
+// the offsets and leader epochs of its replicas (replica_collector.h), and the merge compares those:
+//
+//   1. The results are read in parallel (result_reader.h). Their log dirs (hosted_log_dirs.h) and their incidents
+//      (local_incidents.h) are kept in the order of the files.
+//   2. For each partition, the replicas are gathered (gather_replicas.h) and compared (compare_gathered.h), and the
+//      differences become incidents (partition_incidents.h). These can supersede what a host concluded alone.
+//   3. Hosts with only empty folders are matched with the brokers that are missing (wiped_hosts.h).
+//   4. The hosts' own incidents that remain are added.
+//   5. Each cause is listed once (merged_causes.h). Its steps are advice (host_steps.h), or lead to a check on each
+//      affected host (host_check.h): the merge has no partition files, so it never chooses a repair.
+//   6. The verdict says how bad the worst incident is, and which hosts were not fully checked.
+
+#include "core/merge/merge_results.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/base/parallel.h"
+#include "core/io/path.h"
+#include "core/merge/compare_gathered.h"
+#include "core/merge/partition_incidents.h"
+#include "core/merge/result_reader.h"
+#include "core/merge/wiped_hosts.h"
+
+namespace core {
+
+namespace {
+
+constexpr unsigned kMaxReaders = 8; // each holds a parsed result, and merging them is serial
+
+/// Returns "kafka-1" for "results/kafka-1.jsonl" and for "kafka-1.json.gz". Other extensions stay, because a host's
+/// name can have dots.
+std::string hostNameOf(const std::string& file)
+{
+    std::string name = file.substr(file.rfind('/') + 1); // without a slash, npos + 1 is 0
+    const std::size_t extensionsAt = name.rfind(".json");
+    if (extensionsAt == std::string::npos) {
+        return name;
+    }
+    const std::string_view extensions = std::string_view(name).substr(extensionsAt);
+    const std::string_view withoutCompressor = extensions.substr(0, extensions.find('.', 1));
+    if (withoutCompressor == ".jsonl" || withoutCompressor == ".json") {
+        name.erase(extensionsAt);
+    }
+    return name;
+}
+
+/// Returns the escaped name of each file's host, or its whole path where the name would be empty or ambiguous.
+std::vector<std::string> hostNamesOf(const std::vector<std::string>& files)
+{
+    std::map<std::string, int> uses;
+    for (const std::string& file : files) {
+        ++uses[hostNameOf(file)];
+    }
+
+    std::vector<std::string> names;
+    names.reserve(files.size());
+    for (const std::string& file : files) {
+        const std::string name = hostNameOf(file);
+        const bool identifiesHost = !name.empty() && uses.at(name) == 1;
+        names.push_back(escapeName(identifiesHost ? name : file));
+    }
+    return names;
+}
+
+/// Returns the partitions whose directory, by the host's own metadata, belongs to a deleted topic of the same name.
+PartitionNames partitionsOfEarlierTopics(std::span<const HostIncident> incidents)
+{
+    PartitionNames partitions;
+    for (const HostIncident& incident : incidents) {
+        for (const Finding& finding : incident.findings) {
+            if (finding.has(Trait::ForeignTopicId)) {
+                partitions.insert(lastName(finding.partition()));
+            }
+        }
+    }
+    return partitions;
+}
+
+/// Returns the headline for a report without a problem.
+const char* allClearTitle(std::span<const HostSummary> hosts, bool allChecked)
+{
+    if (allChecked && std::ranges::none_of(hosts, &HostSummary::unsettled)) {
+        return CORE_TEXT("core", "No problems found");
+    }
+    if (std::ranges::count(hosts, HostSummary::Status::NotChecked, &HostSummary::status) == std::ssize(hosts)) {
+        return CORE_TEXT("core", "No host was checked");
+    }
+    return CORE_TEXT("core", "Not fully checked");
+}
+
+/// Says what was not checked: first why hosts were not fully checked, then their notes. Each sentence appears once,
+/// after the hosts that have it.
+std::vector<Text> limitsOf(std::span<const HostSummary> hosts)
+{
+    using HostsBySentence = std::map<std::string, std::vector<std::string>>;
+    HostsBySentence reasons;
+    HostsBySentence notes;
+    for (const HostSummary& host : hosts) {
+        if (!host.reason.empty()) {
+            reasons[host.reason].push_back(host.name);
+        }
+        for (const std::string& note : host.notes) {
+            notes[note].push_back(host.name);
+        }
+    }
+
+    std::vector<Text> limits;
+    for (const HostsBySentence* const group : {&reasons, &notes}) {
+        for (const auto& [limit, hostNames] : *group) {
+            limits.push_back(sentence(CORE_TEXT("core", "%1: %2"),
+                                      {arg::text(hostsPhrase(hostNames)), arg::text(storedSentence(limit))}));
+        }
+    }
+    return limits;
+}
+
+/// Derives the verdict and the summary from the incidents and the hosts.
+void addVerdict(ClusterReport& report)
+{
+    Assessment& assessment = report.assessment;
+    Verdict& verdict = assessment.verdict;
+    const auto checkedHosts = std::ranges::count(report.hosts, HostSummary::Status::Checked, &HostSummary::status);
+    verdict.complete = checkedHosts == std::ssize(report.hosts);
+    verdict.problem.title = sentence(allClearTitle(report.hosts, verdict.complete));
+    verdict.notChecked = limitsOf(report.hosts);
+
+    // The verdict has a severity only if some incident is worse than information.
+    for (const CaseIncident& incident : assessment.incidents) {
+        if (incident.first.severity < verdict.problem.severity.value_or(Severity::Info)) {
+            verdict.problem.severity = incident.first.severity;
+        }
+    }
+
+    assessment.summary = sentence(CORE_TEXT("core", "Hosts fully checked: %1 of %2. Partitions: %3, replicas: %4."),
+                                  {arg::count(checkedHosts), arg::count(std::ssize(report.hosts)),
+                                   arg::count(static_cast<std::int64_t>(report.counts.partitions)),
+                                   arg::count(static_cast<std::int64_t>(report.counts.replicas))});
+}
+
+class ClusterMerge {
+public:
+    /// Adds the next host.
+    void add(HostResult result)
+    {
+        const std::size_t host = report_.hosts.size();
+        HostSummary& summary = report_.hosts.emplace_back(std::move(result.summary));
+
+        const PartitionNames ofEarlierTopics = partitionsOfEarlierTopics(result.incidents);
+        for (HostIncident& incident : result.incidents) {
+            localIncidents_.add(std::move(incident), host);
+        }
+
+        for (PackedLogDir& packed : result.logDirs) {
+            HostedLogDir& logDir = logDirs_.add(std::move(packed), host, summary.name);
+            logDir.ofEarlierTopics = ofEarlierTopics;
+            if (logDir.firstHost != host) {
+                summary.notes.push_back("It has the same node ID as " + report_.hosts[logDir.firstHost].name +
+                                        ", so their replicas were not compared with each other.");
+            }
+        }
+    }
+
+    ClusterReport finish() &&
+    {
+        MergedCauses causes(report_, logDirs_);
+        const auto compareAndReport = [&](GatheredPartition& partition) {
+            if (const std::optional<ReplicaComparison> comparison = compareGathered(partition, logDirs_, report_)) {
+                reportPartition(partition, *comparison, logDirs_, localIncidents_, causes, report_);
+            }
+        };
+        report_.counts.clusters = logDirs_.clusters.size();
+        for (auto& [id, cluster] : logDirs_.clusters) {
+            gatherPartitions(cluster, logDirs_, localIncidents_, report_.counts, compareAndReport);
+        }
+
+        reportWipedHosts(logDirs_, causes);
+        std::move(localIncidents_).reportRemaining(causes, report_.hosts);
+        std::move(causes).finish();
+        addVerdict(report_);
+        return std::move(report_);
+    }
+
+private:
+    ClusterReport report_;
+    HostedLogDirs logDirs_;
+    LocalIncidents localIncidents_{logDirs_};
+};
+
+} // namespace
+
+Result<ClusterReport> mergeResults(const std::vector<std::string>& files, const ResultOpener& open,
+                                   const RunContext& context)
+{
+    const std::vector<std::string> names = hostNamesOf(files);
+    ClusterMerge merge;
+
+    const auto readFile = [&](std::size_t i) {
+        const Result<FileContent> content = open(files[i]);
+        if (!content) {
+            return HostResult{.summary = {.status = HostSummary::Status::NotChecked, .reason = content.error().detail}};
+        }
+        return readHostResult(content.value(), context);
+    };
+    const auto addInOrder = [&](std::size_t i, HostResult result) {
+        result.summary.name = names[i];
+        merge.add(std::move(result));
+        return true; // go on with the next file
+    };
+
+    RunContext readers = context;
+    readers.threads = std::min(threadCount(context), kMaxReaders);
+    if (const Status status = parallelOrdered<HostResult>(files.size(), readers, readFile, addInOrder); !status) {
+        return status.error();
+    }
+    return std::move(merge).finish();
+}
+
+} // namespace core

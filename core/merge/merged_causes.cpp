@@ -1,0 +1,243 @@
+// One fault often shows on many hosts and in thousands of partitions, and the report must stay readable.
+//
+//   1. Incidents with the same severity, finding ID, title and kind of fix become one MergedCause. The first one gives
+//      the texts, and the others count as its repeats.
+//   2. Callers attach advice to a cause, or name the hosts on which a new check must decide.
+//   3. finish() sorts the causes, makes one check for each of those hosts, and orders all steps.
+//
+// Findings and steps are limited. Findings beyond the limit are still counted. Steps beyond it are replaced by one that
+// says to merge again: once the first steps are done, the next merge has the others.
+
+#include "core/merge/merged_causes.h"
+
+#include <algorithm>
+
+#include "core/health/incident_text.h"
+#include "core/merge/step_brokers.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::size_t kMostKeptRepeats = 10'000; // findings of one cause
+constexpr std::size_t kMostCheckedHosts = 20;
+constexpr std::size_t kMostProcedures = 500; // of all causes
+/// The step that says to merge again is a procedure too, so it needs room above that limit.
+constexpr std::size_t kMostProceduresWithReminders = 2 * kMostProcedures;
+
+/// Stands for the steps that a limit has left out. If those are for a loss or worse, no broker may start before them.
+HostProcedure mergeAgainProcedure(Severity severity)
+{
+    const Step reminder{
+        .text = sentence(CORE_TEXT("core", "Merge the results again afterwards to get the remaining steps.")),
+        .kind = severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
+    return {reminder, Step{.kind = StepSpec::Check}};
+}
+
+/// The order of causes in the report. The members are compared one after the other, and the lesser rank comes first.
+struct CauseRank {
+    bool isNote = false;
+    bool canWait = false;  // its finding lacks Trait::ComesFirst
+    bool inferred = false; // what the files prove comes before what they suggest
+    Severity severity = Severity::Info;
+    std::ptrdiff_t minusHosts = 0; // negated, so that the cause on more hosts comes first
+
+    friend auto operator<=>(const CauseRank&, const CauseRank&) = default;
+};
+
+CauseRank rankOf(const MergedCause& cause, std::span<const Finding> findings)
+{
+    const Incident& first = cause.incident.first;
+    return {.isNote = first.kind != Incident::Kind::Problem,
+            .canWait = !findings[first.cause].has(Trait::ComesFirst),
+            .inferred = cause.incident.inferred,
+            .severity = first.severity,
+            .minusHosts = -std::ssize(cause.lastFindingOnHost)};
+}
+
+/// Begins a cause with the texts of its first incident, whose first finding will have the index `causeIndex`.
+MergedCause newCause(const HostIncident& incident, std::size_t causeIndex, bool fromComparison)
+{
+    const auto kind = incident.severity == Severity::Info ? Incident::Kind::Notice : Incident::Kind::Problem;
+    return {.incident = {.title = incident.consequence,
+                         .inferred = incident.cause().inferred,
+                         .first = {.kind = kind, .severity = incident.severity, .cause = causeIndex, .fix = causeIndex},
+                         .why = incident.why},
+            .fromComparison = fromComparison};
+}
+
+} // namespace
+
+MergedCause& MergedCauses::addLocal(HostIncident incident)
+{
+    return add(std::move(incident), /*fromComparison=*/false);
+}
+
+MergedCause& MergedCauses::addCompared(const std::vector<Finding>& findings, const Incident& incident,
+                                       std::size_t comparedCount)
+{
+    const Finding& cause = findings[incident.cause];
+    const FindingAt findingAt = [&findings](std::size_t i) -> const Finding& { return findings[i]; };
+
+    // It gets no consequence yet: describeRepeats() words that for all its partitions together.
+    HostIncident compared{.findings = {cause},
+                          .severity = incident.severity,
+                          .title = checkRow(cause.id).info.title,
+                          .path = cause.dir,
+                          .why = incidentReasons(findingAt, incident, incidentTitle(findingAt, {&incident}))};
+    for (const std::size_t related : incident.related) {
+        if (related < comparedCount && isProblem(findings[related])) {
+            compared.findings.push_back(findings[related]);
+        }
+    }
+    return add(std::move(compared), /*fromComparison=*/true);
+}
+
+MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)
+{
+    std::vector<Finding>& kept = report_.assessment.findings;
+    const auto [entry, isNewCause] = causes_.try_emplace({.severity = incident.severity,
+                                                          .id = incident.cause().id,
+                                                          .title = incident.title,
+                                                          .fixVariant = incident.cause().fixVariant});
+    auto& [key, cause] = *entry;
+    if (isNewCause) {
+        cause = newCause(incident, kept.size(), fromComparison);
+    }
+
+    // An incident of the comparison has findings on several hosts, and each counts for its own.
+    for (std::size_t i = 0; i < incident.findings.size(); ++i) {
+        const std::size_t host = incident.findings[i].input;
+
+        // Beyond the limit a finding is only counted. The first of each host is always kept, so the host is listed.
+        if (cause.incident.findings.size() >= kMostKeptRepeats && cause.lastFindingOnHost.contains(host)) {
+            ++report_.sources[cause.lastFindingOnHost.at(host)].count;
+            continue;
+        }
+
+        const std::size_t index = kept.size();
+        const bool beginsRepeat = !isNewCause && i == 0;
+        if (beginsRepeat) {
+            cause.incident.repeats.push_back(index);
+        }
+        cause.incident.findings.push_back(index);
+        cause.lastFindingOnHost[host] = index;
+        report_.sources.push_back({.title = incident.title, .path = incident.path});
+        kept.push_back(std::move(incident.findings[i]));
+    }
+    return cause;
+}
+
+bool MergedCauses::reserveAdvice(MergedCause& cause, std::size_t limit)
+{
+    if (cause.adviceIsCutOff) {
+        return false;
+    }
+    if (cause.adviceCount < limit && procedureCount_ < kMostProcedures) {
+        ++cause.adviceCount;
+        return true;
+    }
+
+    cause.adviceIsCutOff = true;
+    const Incident& first = cause.incident.first;
+    if (first.kind == Incident::Kind::Problem && procedureCount_ < kMostProceduresWithReminders) {
+        addProcedure(cause, mergeAgainProcedure(first.severity));
+    }
+    return false;
+}
+
+void MergedCauses::addProcedure(MergedCause& cause, HostProcedure steps)
+{
+    ++procedureCount_;
+    for (const Step& step : steps) {
+        if (step.kind == StepSpec::Stop) {
+            stoppedHosts_.insert(step.brokers.front());
+        }
+    }
+    cause.procedures.push_back(std::move(steps));
+}
+
+void MergedCauses::noteTrouble(std::size_t host, const std::string& partition, CheckNeeds needs)
+{
+    HostTrouble& trouble = troubles_[host];
+    trouble.partitions.insert(partition);
+    if (needs.otherReplicas) {
+        trouble.needingOtherReplicas.insert(partition);
+    }
+    if (needs.stoppedBroker) {
+        trouble.needsStop = true;
+    }
+}
+
+void MergedCauses::finish() &&
+{
+    Assessment& assessment = report_.assessment;
+    std::vector<std::vector<HostProcedure>> proceduresByIncident;
+    proceduresByIncident.reserve(causes_.size());
+
+    // The checks are made in the order of the report, so the worst causes get theirs before the limit is reached.
+    for (MergedCause* const cause : inReportOrder()) {
+        addChecks(*cause);
+        describeRepeats(*cause);
+        cause->incident.index = assessment.incidents.size();
+        assessment.incidents.push_back(std::move(cause->incident));
+        proceduresByIncident.push_back(std::move(cause->procedures));
+    }
+    orderOnHosts(assessment, proceduresByIncident, stepBrokersOf(report_.hosts, logDirs_.all, stoppedHosts_));
+}
+
+std::vector<MergedCause*> MergedCauses::inReportOrder()
+{
+    std::vector<MergedCause*> ordered;
+    ordered.reserve(causes_.size());
+    for (auto& [key, cause] : causes_) {
+        ordered.push_back(&cause);
+    }
+    std::ranges::stable_sort(ordered, {},
+                             [this](const MergedCause* cause) { return rankOf(*cause, report_.assessment.findings); });
+    return ordered;
+}
+
+/// Each host is checked once, for all its problems. Its causes get the same procedure, which the ordering folds.
+void MergedCauses::addChecks(MergedCause& cause)
+{
+    for (const std::size_t host : cause.hostsToCheck) {
+        if (!checks_.contains(host)) {
+            if (checks_.size() == kMostCheckedHosts) {
+                addProcedure(cause, mergeAgainProcedure(cause.incident.first.severity));
+                return;
+            }
+            checks_[host] = checkOnHost(host, troubles_[host], report_.hosts, logDirs_.all);
+        }
+        addProcedure(cause, checks_.at(host));
+    }
+}
+
+void MergedCauses::describeRepeats(MergedCause& cause) const
+{
+    CaseIncident& incident = cause.incident;
+
+    // Of a host's own incident there are only the finished sentences, so the hosts are named in one more.
+    if (!cause.fromComparison) {
+        std::vector<std::string> hostNames;
+        for (const auto& [host, lastFinding] : cause.lastFindingOnHost) {
+            hostNames.push_back(report_.hosts[host].name);
+        }
+        incident.why.push_back(sentence(CORE_TEXT("core", "Found on %1."), {arg::text(hostsPhrase(hostNames))}));
+        return;
+    }
+
+    // The findings of the comparison have all their facts, so the title can cover all repeats, as in a check of files.
+    std::vector occurrences{incident.first};
+    for (const std::size_t repeat : incident.repeats) {
+        occurrences.push_back({.cause = repeat, .fix = repeat});
+    }
+    Repeats repeats;
+    for (const Incident& occurrence : occurrences) {
+        repeats.push_back(&occurrence);
+    }
+    const FindingAt findingAt = [this](std::size_t i) -> const Finding& { return report_.assessment.findings[i]; };
+    incident.title = incidentTitle(findingAt, repeats);
+}
+
+} // namespace core

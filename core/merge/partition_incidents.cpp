@@ -1,0 +1,245 @@
+// A partition is to get the same incidents as in a check of all its files. That check sees two kinds of findings
+// together: how the replicas differ, and what is wrong inside each. Here the second kind comes from the hosts' results.
+//
+//   1. The comparison gives its findings.
+//   2. Local incidents that the comparison makes obsolete are superseded.
+//   3. The findings of the others are appended and rated again. Corrupt bytes are no loss if another replica has the
+//      records.
+//   4. The hosts are chosen on which a new check must decide about a repair. The merge has no files, and chooses none.
+//   5. incidentsOf() groups all findings. An incident whose cause comes from the comparison is reported, and supersedes
+//      the local incidents that it explains. The other local incidents are reported later (local_incidents.h).
+
+#include "core/merge/partition_incidents.h"
+
+#include <algorithm>
+
+#include "core/health/replicas/replica_findings.h"
+#include "core/merge/replica_collector.h"
+#include "core/report/ticket/report_damage.h"
+
+namespace core {
+
+namespace {
+
+/// The advice for one cause is printed for this many partitions. The next merge has the steps for the others.
+constexpr std::size_t kMostAdvisedPartitions = 20;
+constexpr std::size_t kMaxTimelines = 1000;
+
+/// Whether a replica may need a repair although its offsets look right. Offsets do not show what a compacted replica
+/// lacks, nor where a lost transaction marker must be written again. This is only followed up if no broker runs.
+bool mayDifferInContent(const GatheredPartition& partition)
+{
+    const auto isCompactedOrTransactional = [](const ReplicaState& replica) {
+        return replica.facts.wasCleaned() || replica.transactional;
+    };
+    return std::ranges::none_of(partition.replicas, &ReplicaState::running) &&
+           std::ranges::any_of(partition.replicas, isCompactedOrTransactional);
+}
+
+class PartitionReporter {
+public:
+    PartitionReporter(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                      const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes)
+        : partition_(partition)
+        , comparison_(comparison)
+        , logDirs_(logDirs)
+        , localIncidents_(localIncidents)
+        , causes_(causes)
+    {
+    }
+
+    void run(ClusterReport& report)
+    {
+        addComparedFindings();
+        if (report.timelines.size() < kMaxTimelines && std::ranges::any_of(findings_, isProblem)) {
+            report.timelines[partition_.name] = timelineRows();
+        }
+
+        supersedeObsoleteIncidents();
+        addLocalFindings();
+
+        chooseHostsToCheck();
+        for (const auto& [cause, incident] : localByCause_) {
+            incident->otherHostsToCheck = hostsToCheck_;
+        }
+
+        for (const Incident& incident : incidentsOf(findings_)) {
+            const bool isOfComparison = incident.cause < comparedCount_;
+            if (isOfComparison) {
+                reportCompared(incident);
+            }
+        }
+    }
+
+private:
+    const HostedLogDir& logDirOfReplica(std::size_t replica) const { return logDirs_.of(partition_.replicas[replica]); }
+
+    void addComparedFindings()
+    {
+        // A replica is named as scp would name it: "host:orders-0".
+        ReplicaWords words{
+            .path = [this](std::size_t replica) { return logDirOfReplica(replica).hostName + ":" + partition_.name; }};
+        for (const Offset marker : partition_.provenMarkers) {
+            words.markers.push_back({.marker = TxnMarker{marker}});
+        }
+
+        reportReplicas(partition_, comparison_, words, [this](std::size_t replica, Finding finding) {
+            finding.logDir = static_cast<std::uint32_t>(partition_.replicas[replica].logDir);
+            finding.input = static_cast<std::uint32_t>(logDirOfReplica(replica).host);
+            findings_.push_back(std::move(finding));
+        });
+        comparedCount_ = findings_.size();
+    }
+
+    /// Returns a row for each replica, named after its host.
+    std::vector<TimelineRow> timelineRows() const
+    {
+        std::vector<TimelineRow> rows = comparedRows(partition_, comparison_);
+        for (std::size_t replica = 0; replica < rows.size(); ++replica) {
+            rows[replica].name = sentence("%1", {arg::name(logDirOfReplica(replica).hostName)});
+        }
+        return rows;
+    }
+
+    void supersedeObsoleteIncidents()
+    {
+        // A transaction that is open on a lagging replica may only lack its marker there. The host that is ahead tells
+        // whether it is really open.
+        for (const auto& [incident, replica] : localIncidents_.on(partition_.name, partition_.replicas)) {
+            if (incident->cause().has(Trait::OpenTransaction) && lagsBehind(partition_, comparison_, *replica)) {
+                incident->superseded = true;
+            }
+        }
+
+        // What a host has said about the replicas of the partition, it said without knowing which can be elected.
+        if (comparedCount_ > 0) {
+            localIncidents_.supersede(partition_.name, partition_.replicas, {Trait::Replicas});
+        }
+    }
+
+    /// Appends the hosts' own findings with the severity that a check of all files would give them, and rates their
+    /// incidents accordingly.
+    void addLocalFindings()
+    {
+        // The comparison says what becomes of the records that each replica lacks.
+        std::map<std::size_t, ReplicaOutcome> outcomeByLogDir;
+        for (const Finding& finding : findings_) {
+            if (ReplicaOutcome::isStatedBy(finding)) {
+                outcomeByLogDir[finding.logDir].add(finding);
+            }
+        }
+
+        for (const auto& [incident, replica] : localIncidents_.on(partition_.name, partition_.replicas)) {
+            const std::size_t logDir = replica->logDir;
+            const ReplicaOutcome* const outcome =
+                outcomeByLogDir.contains(logDir) ? &outcomeByLogDir.at(logDir) : nullptr;
+            localByCause_[findings_.size()] = incident;
+
+            Severity worst = Severity::Info;
+            for (Finding finding : incident->findings) {
+                finding.logDir = static_cast<std::uint32_t>(logDir);
+                // cap() asks whether the finding makes startup discard records. A result only says whether log
+                // recovery truncates the replica, so that is put down to each finding of corrupt bytes.
+                const bool discardsRecords = replica->recoveryCut && finding.has(Trait::CorruptLog);
+                finding.cost.records = discardsRecords ? 1 : 0;
+                if (outcome != nullptr && outcome->explains(finding)) {
+                    outcome->cap(finding);
+                }
+                worst = std::min(worst, finding.severity);
+                findings_.push_back(std::move(finding));
+            }
+            incident->severity = worst;
+        }
+    }
+
+    /// Chooses the hosts whose replica must be checked beside copies of the others. There are none if advice is enough.
+    void chooseHostsToCheck()
+    {
+        // A check is due where a replica is to be restored, or where the other replicas can decide about a repair.
+        for (const Finding& finding : findings_) {
+            if (isProblem(finding) && finding.repair.verb == RepairVerb::Restore) {
+                hostsToCheck_.insert(finding.input);
+            }
+        }
+        for (const auto& [cause, incident] : localByCause_) {
+            if (incident->need != HostIncident::Need::Nothing &&
+                std::ranges::any_of(incident->findings, concernsOtherReplicas)) {
+                hostsToCheck_.insert(incident->host());
+            }
+        }
+
+        // A repair reaches only the broker on its own host. So once one is due, each stopped replica that the repair
+        // may change gets one too.
+        const bool isCheckDue = !hostsToCheck_.empty();
+        const bool anyMayChange = mayDifferInContent(partition_);
+        for (const ReplicaState& replica : partition_.replicas) {
+            const std::size_t host = logDirs_.of(replica).host;
+            const bool differs = replica.absent || hasProblemOn(host);
+            const bool mayChange = differs || anyMayChange;
+            if (isCheckDue && mayChange && !replica.running) {
+                hostsToCheck_.insert(host);
+            }
+
+            // A host that is not checked for this partition may be checked for another, and then covers both.
+            const bool isChecked = hostsToCheck_.contains(host);
+            if (differs || isChecked) {
+                causes_.noteTrouble(host, partition_.name, {.otherReplicas = isChecked, .stoppedBroker = isChecked});
+            }
+        }
+    }
+
+    bool hasProblemOn(std::size_t host) const
+    {
+        return std::ranges::any_of(
+            findings_, [host](const Finding& finding) { return finding.input == host && isProblem(finding); });
+    }
+
+    void reportCompared(const Incident& incident)
+    {
+        // A note leads to no check, so it must not hide the local incidents that need one.
+        const bool isNote = incident.kind != Incident::Kind::Problem;
+        const bool isCheckDue = !hostsToCheck_.empty();
+        if (!isNote || !isCheckDue) {
+            for (const std::size_t related : incident.related) {
+                if (localByCause_.contains(related)) {
+                    localByCause_.at(related)->superseded = true;
+                }
+            }
+        }
+        if (incident.kind == Incident::Kind::Routine) {
+            return;
+        }
+
+        MergedCause& cause = causes_.addCompared(findings_, incident, comparedCount_);
+        if (!isNote && isCheckDue) {
+            cause.hostsToCheck.insert(hostsToCheck_.begin(), hostsToCheck_.end());
+        } else if (causes_.reserveAdvice(cause, kMostAdvisedPartitions)) {
+            const Finding& finding = findings_[incident.cause];
+            causes_.addProcedure(cause, adviceFor(finding, logDirs_.all[finding.logDir]));
+        }
+    }
+
+    const GatheredPartition& partition_;
+    const ReplicaComparison& comparison_;
+    const HostedLogDirs& logDirs_;
+    LocalIncidents& localIncidents_;
+    MergedCauses& causes_;
+
+    /// Those of the comparison, followed by the hosts' own. Finding::input is the host, and Finding::logDir an index
+    /// into HostedLogDirs::all.
+    std::vector<Finding> findings_;
+    std::size_t comparedCount_ = 0;
+    std::map<std::size_t, LocalIncident*> localByCause_; // by the index of its cause in findings_
+    std::set<std::size_t> hostsToCheck_;
+};
+
+} // namespace
+
+void reportPartition(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                     const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes,
+                     ClusterReport& report)
+{
+    PartitionReporter(partition, comparison, logDirs, localIncidents, causes).run(report);
+}
+
+} // namespace core

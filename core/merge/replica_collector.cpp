@@ -1,0 +1,280 @@
+// The merge compares replicas by their offsets and leader epochs, so each host must say which offsets it really has.
+//
+//   1. Every replica gets a quick state (glanceReplica), which takes all its batches for intact.
+//   2. A replica that may lack batches is surveyed: its batches are read again to find the exact holes. That costs a
+//      second pass, so it takes a reason: a finding, an earlier repair that gave up offsets, or a gap that one host
+//      cannot tell from retention or compaction.
+//   3. The check has no events for what is not there, so finish() adds absent replicas, new disks and empty folders.
+
+#include "core/merge/replica_collector.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/base/shell_word.h"
+#include "core/case/broker_disks.h"
+#include "core/case/case_evidence.h"
+#include "core/case/option_words.h"
+#include "core/health/replicas/empty_log_dir.h"
+#include "core/health/replicas/replica_check.h"
+#include "core/input/log_dir_set.h"
+#include "core/segment/cleanup_policy.h"
+
+namespace core {
+
+namespace {
+
+bool mayShowLostBatches(const Finding& finding)
+{
+    constexpr Traits kOfBatches = Trait::CorruptLog | Trait::CorruptHeader | Trait::LeaderEpochs | Trait::OffsetGap |
+                                  Trait::MissingRecords | Trait::BeyondLogEnd | Trait::DanglingEntry;
+    // In a compacted log, only the time index shows that a segment has lost its end.
+    const bool cutOff = finding.has(Trait::TimeIndex) && !finding.has(Trait::Preallocated | Trait::MissingIndex);
+    return finding.has(kOfBatches) || cutOff || finding.severity == Severity::Loss;
+}
+
+/// Whether offsets are missing between two segments above the cleaner checkpoint. The host's own check takes any gap in
+/// a compacted log for the cleaner's work, since a follower copies the gaps of its leader. The merge knows how far any
+/// replica was cleaned, and can judge better.
+bool hasGapAboveCleaned(PartitionDir partition)
+{
+    // Without its last segment, the copy of the partition should end at that segment's base offset.
+    const Offset cleanerPoint = partition.cleanerPoint.value_or(Offset{});
+    while (partition.segments.size() > 1 && partition.segments.back().base > cleanerPoint) {
+        const Offset nextBase = partition.segments.back().base;
+        partition.segments.pop_back();
+        if (glanceLogEnd(partition).value_or(nextBase) < nextBase) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Looks for what passes for retention or compaction on one host, but can be a lost segment beside another replica.
+bool mayLackSegments(const PartitionDir& partition, const ReplicaState& state, const Settings& settings)
+{
+    // Retention moves the start of the first leader epoch along with the log start. An epoch that begins before the
+    // first segment hints at a lost one, unless the checkpointed log start offset explains the missing records.
+    const bool epochsBeginEarlier =
+        !state.epochs.empty() && !state.segments.empty() && state.epochs.front().startOffset < state.segments.front();
+    if (epochsBeginEarlier && partition.logStartCheckpoint < state.start) { // also true without a checkpoint
+        return true;
+    }
+    return !state.running && cleanupPolicyOf(partition, settings).everCompacted && hasGapAboveCleaned(partition);
+}
+
+/// Returns the offsets of the transaction markers in what the replica lacks, as far as its other files prove them. A
+/// repair can write those again, so the merge does not count them as lost records.
+std::vector<Offset> findProvenMarkers(const PartitionDir& partition, const ReplicaState& state,
+                                      const RunContext& context)
+{
+    MarkerSearch search;
+    for (const SurveyedHole& hole : state.holes) {
+        search.givenUp.push_back({hole.offsets.from, hole.offsets.to});
+    }
+    if (state.lostItsEnd()) {
+        search.givenUp.push_back({state.end, state.formerEnd});
+    }
+    if (search.givenUp.empty()) {
+        return {};
+    }
+
+    const auto lostMarkers = findLostMarkers(partition, search, context);
+    if (!lostMarkers) {
+        return {};
+    }
+    std::vector<Offset> offsets;
+    for (const LostMarker& lost : lostMarkers.value()) {
+        if (lost.marker && offsets.size() < kMaxListedHoles) {
+            offsets.push_back(lost.marker->offset);
+        }
+    }
+    return offsets;
+}
+
+/// Replaces the quick state of the replica by what its batches show. `givenUp` is what earlier repairs gave up.
+void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const OffsetSet& givenUp,
+                 const RunContext& context)
+{
+    std::array onlyReplica{ReplicaFiles{checked.files}};
+    const Tristate tiered = tieringOf(checked.settings, /*topicKnown=*/replica.assignment.has_value());
+    const SurveyOptions options = surveyOptionsFor(onlyReplica, checked.settings, tiered);
+    ReplicaFiles& files = onlyReplica.front();
+
+    const std::optional<ReplicaState> surveyed = surveyReplica(files, options, context);
+    replica.usable = surveyed && surveyed->holes.size() <= kMaxListedHoles;
+    replica.state = surveyed.value_or(replica.state);
+
+    // In a compacted log the survey may take a given-up gap for the cleaner's work, so it is listed by itself.
+    for (const OffsetSpan& gap : givenUp.spans()) {
+        if (options.facts.compacted && replica.givenUp.size() < kMaxListedHoles && !hasBatchIn(files, gap)) {
+            replica.givenUp.push_back({.offsets = gap});
+        }
+    }
+    if (replica.usable && replica.state.transactional) {
+        replica.provenMarkers = findProvenMarkers(checked.files, replica.state, context);
+    }
+}
+
+/// Returns LogDirInfo::checkedWith. The paths are absolute, because the merge's step may run in another directory.
+std::string evidenceArguments(const Case& checkedCase)
+{
+    std::string arguments;
+    for (const std::string& path : checkedCase.evidence().paths) {
+        if (const std::optional<std::string> real = realPath(path)) {
+            arguments += ' ' + shellPath(*real);
+        }
+    }
+    return arguments + settingWords(checkedCase.given().settings);
+}
+
+HostMetadata hostMetadataOf(const ClusterState& cluster)
+{
+    const std::int64_t epoch = cluster.isWhole() ? cluster.lastEpoch : MetadataProgress::kUnknown;
+    return {.progress = {.epoch = epoch, .offset = cluster.asOf.value},
+            .rules = std::make_shared<const ElectionRules>(electionRulesOf(cluster)),
+            .dynamicQuorum = hasDynamicQuorum(cluster)};
+}
+
+} // namespace
+
+bool concernsOtherReplicas(const Finding& finding)
+{
+    constexpr Traits kShared = Trait::PartitionMetadata | Trait::ForeignTopicId | Trait::LostMarker | Trait::Replicas;
+    return isProblem(finding) && (mayShowLostBatches(finding) || finding.has(kShared));
+}
+
+void ReplicaCollector::add(const Finding& finding)
+{
+    if (isProblem(finding) && mayShowLostBatches(finding)) {
+        suspectPartitions_[finding.logDir].emplace(finding.partition());
+    }
+}
+
+void ReplicaCollector::add(const PartitionChecked& checked)
+{
+    const PartitionDir& partition = checked.files;
+    if (!partition.name || partition.name->state != PartitionDirState::Live) {
+        return;
+    }
+
+    ResultReplica replica{.partition =
+                              escapeName(partition.name->topic) + "-" + std::to_string(partition.name->partition),
+                          .usable = checked.coverage.unreadable.empty(),
+                          .state = glanceReplica(partition),
+                          .logStart = partition.logStart()};
+    replica.state.indexAhead = replica.state.hasCrashed() && isIndexAhead(partition, replica.state.end);
+    const ClusterState* const cluster = case_.brokerOf(checked.logDir).cluster.get();
+    replica.assignment = assignmentIn(case_, cluster, partition.dir, checked.settings);
+
+    // Offsets that a repair gave up are no problem on this host, but the merge must not expect this replica to
+    // supply them to another.
+    const OffsetSet givenUp = givenUpIn(case_, checked.logDir, partition.dir).offsets;
+    const bool isDamaged = !givenUp.empty() || hasSuspectFinding(checked);
+    if (replica.usable && (isDamaged || mayLackSegments(partition, replica.state, checked.settings))) {
+        surveyAgain(replica, checked, givenUp, context_.withoutProgress());
+    }
+
+    // On a running broker the leader epochs can lag behind retention. Whether the log has lost its beginning is left
+    // to the merge (confirmBeginnings).
+    if (replica.state.running) {
+        const bool topicKnown = replica.assignment.has_value();
+        const TimestampMs now = case_.given().now.value_or(context_.clock());
+        addBeginning(replica.state, partition, checked.settings, topicKnown, now);
+    }
+    entryOf(checked.logDir, *partition.root).replicas.push_back(std::move(replica));
+}
+
+std::vector<ResultLogDir> ReplicaCollector::finish() &&
+{
+    for (const Broker& broker : case_.brokers()) {
+        // Only a check of whole log dirs can tell what a broker lacks.
+        if (!broker.inView || case_.logDirs()[broker.logDirs.front()].onlyDirs()) {
+            continue;
+        }
+        const AbsentReplicas absent = absentReplicas(case_, broker, broker.cluster.get());
+        markNewDisks(broker, absent.unused);
+        for (const auto& [dir, logDir] : absent.logDirs) {
+            addAbsentReplica(broker, dir, logDir);
+        }
+    }
+
+    std::vector<ResultLogDir> all;
+    all.reserve(logDirs_.size());
+    for (auto& [index, logDir] : logDirs_) {
+        all.push_back(std::move(logDir));
+    }
+    // An empty folder may be the wiped log dir of a broker that the other hosts miss.
+    for (const Unread& unread : case_.unread()) {
+        if (unread.kind == Unread::Kind::EmptyFolder) {
+            all.push_back({.info = {.path = escapeName(unread.path), .empty = true}});
+        }
+    }
+    return all;
+}
+
+bool ReplicaCollector::hasSuspectFinding(const PartitionChecked& checked) const
+{
+    return suspectPartitions_.contains(checked.logDir) && suspectPartitions_.at(checked.logDir).contains(checked.name);
+}
+
+ResultLogDir& ReplicaCollector::entryOf(std::size_t logDir, const RootState& root)
+{
+    const bool isNew = !logDirs_.contains(logDir);
+    ResultLogDir& entry = logDirs_[logDir];
+    if (!isNew) {
+        return entry;
+    }
+
+    LogDirInfo& info = entry.info;
+    if (const std::string* const clusterId = root.meta ? root.meta->find("cluster.id") : nullptr) {
+        info.clusterId = escapeName(*clusterId);
+    }
+    info.path = escapeName(case_.logDirs()[logDir].directory->diskPath().value_or(""));
+    info.broker = brokerStateOf(case_, logDir, root);
+    info.checkedWith = evidenceArguments(case_);
+    if (const Broker& broker = case_.brokerOf(logDir); broker.cluster != nullptr) {
+        info.metadata = hostMetadataOf(*broker.cluster);
+    }
+    return entry;
+}
+
+ResultLogDir* ReplicaCollector::readEntryOf(std::size_t logDir)
+{
+    const auto root = readRoot(*case_.logDirs()[logDir].directory);
+    return root ? &entryOf(logDir, *root.value()) : nullptr;
+}
+
+/// Marks the log dirs into which the merge is to put the replicas that the broker lacks.
+void ReplicaCollector::markNewDisks(const Broker& broker, bool allDisksAreNew)
+{
+    // A broker that has kept its metadata log lists its absent replicas itself. If that log went with the old disk,
+    // only the other hosts can tell what else did.
+    const bool knowsItsReplicas = broker.cluster != nullptr && !broker.cluster->topics.empty();
+    if (knowsItsReplicas && !allDisksAreNew) {
+        return;
+    }
+
+    const std::vector<std::size_t> newDisks =
+        allDisksAreNew ? broker.logDirs : disksOf(case_, broker, broker.cluster.get()).formatted;
+    for (const std::size_t logDir : newDisks) {
+        if (ResultLogDir* const entry = readEntryOf(logDir)) {
+            entry->info.unused = true;
+        }
+    }
+}
+
+void ReplicaCollector::addAbsentReplica(const Broker& broker, const std::string& dir, std::size_t logDir)
+{
+    ResultLogDir* const entry = readEntryOf(logDir);
+    if (entry == nullptr) {
+        return;
+    }
+    const Settings settings = broker.settingsOf(parsePartitionDirName(dir).value_or(PartitionDirName()).topic);
+    entry->replicas.push_back({.partition = escapeName(dir),
+                               .usable = true,
+                               .state = {.absent = true},
+                               .assignment = assignmentIn(case_, broker.cluster.get(), dir, settings)});
+}
+
+} // namespace core

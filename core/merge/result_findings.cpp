@@ -1,0 +1,185 @@
+// A result lists every finding, but its member `incidents` has one entry for a cause with all its repeats. The merge
+// needs an incident for each partition, so that it can set it beside the other replicas. So
+//
+//   1. each finding is read back as far as incidentsOf() and the report need it,
+//   2. the texts and steps in `incidents` are attached to the finding that leads each entry,
+//   3. incidentsOf() groups the findings again. This also works for a result that ends before `incidents`.
+
+#include "core/merge/result_findings.h"
+
+#include <algorithm>
+
+#include "core/health/incident.h"
+#include "core/io/path.h"
+
+namespace core {
+
+namespace {
+
+using untrusted::elementsOf;
+using untrusted::isPresent;
+using untrusted::isTrue;
+using untrusted::naturalOf;
+using untrusted::storedTextOf;
+using untrusted::textOf;
+
+constexpr std::size_t kMaxReasonsOfIncident = 20;
+constexpr std::size_t kMaxAdviceOfIncident = 20;
+
+/// A result does not name the variant of the catalogue's row that made a finding, but its title tells. The variant can
+/// add traits, by which findings are grouped.
+Traits traitsOfVariant(const std::string& id, const std::string& title)
+{
+    const CheckRow* const row = findRow(id);
+    if (row == nullptr) {
+        return {};
+    }
+    for (const FindingText& variant : row->variants) {
+        if (variant.title != nullptr && variant.title == title) {
+            return variant.traits;
+        }
+    }
+    return {};
+}
+
+/// Decides from the host's steps what the incident needs, and keeps them if all of them are advice.
+void takeSteps(HostIncident& incident, std::span<const JsonNode> steps)
+{
+    using Need = HostIncident::Need;
+
+    // Seglens 0.2 wrote no kinds. Its steps are left out, and the need stays as the finding's fix suggests.
+    if (steps.empty() || !isPresent(steps.front()["kind"])) {
+        return;
+    }
+
+    incident.need = Need::Nothing;
+    for (const JsonNode& step : steps) {
+        const std::string kind = textOf(step["kind"]);
+        const bool needsCluster = isTrue(step["needsCluster"]); // such a step comes after the brokers have started
+        const bool isAdvice = kind == "advice" || needsCluster;
+        const bool canTakeOver = isAdvice && !untrusted::isOverlongCommand(step["command"]);
+
+        if (canTakeOver) {
+            if (incident.advice.size() < kMaxAdviceOfIncident) {
+                incident.advice.push_back({.text = storedSentence(textOf(step["text"])),
+                                           .command = textOf(step["command"], untrusted::kMaxCommandBytes),
+                                           .loses = storedTextOf(step["loses"]),
+                                           .kind = StepSpec::Own,
+                                           .needsCluster = needsCluster});
+            }
+        } else if (kind == "stop") {
+            incident.need = Need::StopAndCheck;
+        } else if (incident.need == Need::Nothing) {
+            incident.need = Need::Check;
+        }
+    }
+
+    // The new check on the host gives all steps, the advice among them.
+    if (incident.need != Need::Nothing) {
+        incident.advice.clear();
+    }
+}
+
+/// Stands in for the finding that a verdict names, but that `check --limit` kept out of the result.
+HostIncident unlistedIncident(const HostSummary& summary, const std::string& id, Severity severity)
+{
+    Finding finding;
+    finding.id = id;
+    finding.severity = severity;
+    finding.sentence = storedSentence(summary.sentence);
+    finding.repair.how = storedSentence(summary.action);
+    return {.findings = {finding}, .severity = severity, .need = HostIncident::Need::StopAndCheck};
+}
+
+} // namespace
+
+void ResultFindings::add(const JsonNode& json, Severity severity)
+{
+    const std::string logDirPath = textOf(json["path"]);
+    const std::string title = textOf(json["title"]);
+
+    Finding finding;
+    finding.id = textOf(json["id"]);
+    finding.severity = severity;
+    finding.logDir = numberOfLogDir(logDirPath);
+    finding.dir = textOf(json["dir"]);
+    finding.file = textOf(json["file"]);
+    finding.lineOf = textOf(json["lineOf"]);
+    if (const std::optional<Offset> segment = untrusted::offsetOf(json["segment"])) {
+        finding.segment = *segment;
+    }
+    finding.sentence = storedTextOf(json["sentence"]);
+    finding.cause = storedTextOf(json["cause"]);
+    finding.repair.how = storedTextOf(json["repair"]["how"]);
+    finding.variantTraits = traitsOfVariant(finding.id, title);
+
+    if (finding.has(Trait::Replicas) && finding.has(Trait::LimitsCoverage)) {
+        sentenceOnUnseenReplicas_ = textOf(json["sentence"]);
+    }
+
+    // Unless the host's steps say otherwise (takeSteps), a repair is assumed to need a stopped broker.
+    const bool hasRepair = isProblem(finding) && textOf(json["repair"]["verb"]) != repairVerbName(RepairVerb::None);
+    incidentOfCause_.push_back({.title = title,
+                                .path = joinPath(joinPath(logDirPath, finding.dir), finding.file),
+                                .need = hasRepair ? HostIncident::Need::StopAndCheck : HostIncident::Need::Nothing});
+    indexAtPosition_[listed_] = findings_.size();
+    ++listed_;
+    findings_.push_back(std::move(finding));
+}
+
+void ResultFindings::addIncidentTexts(const JsonNode& incident)
+{
+    // An incident names its findings by their position in the result, and the first one is its cause.
+    const std::optional<std::int64_t> position = naturalOf(incident["findings"].at(0));
+    if (!position || !indexAtPosition_.contains(*position)) {
+        return;
+    }
+    const std::size_t cause = indexAtPosition_.at(*position);
+    findings_[cause].inferred = textOf(incident["certainty"]) == "inferred";
+
+    HostIncident& described = incidentOfCause_[cause];
+    described.consequence = storedTextOf(incident["title"]);
+    for (const JsonNode& reason : elementsOf(incident["why"])) {
+        if (described.why.size() < kMaxReasonsOfIncident) {
+            described.why.push_back(storedSentence(textOf(reason)));
+        }
+    }
+    takeSteps(described, elementsOf(incident["steps"]));
+}
+
+std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summary,
+                                                        const std::string& worstFindingId) &&
+{
+    std::vector<HostIncident> incidents;
+    for (const Incident& group : incidentsOf(findings_)) {
+        if (group.kind == Incident::Kind::Routine) {
+            continue;
+        }
+        HostIncident& incident = incidents.emplace_back(std::move(incidentOfCause_[group.cause]));
+        incident.severity = group.severity;
+        incident.findings.push_back(findings_[group.cause]);
+        incident.findings.front().repair = findings_[group.fix].repair;
+        for (const std::size_t related : group.related) {
+            if (isProblem(findings_[related]) && incident.findings.size() < kMostPlaces) {
+                incident.findings.push_back(findings_[related]);
+            }
+        }
+    }
+
+    // The merged report must not look better than the host's own verdict.
+    const Severity worst = summary.severity.value_or(Severity::Info);
+    const auto isAsSevere = [worst](const Finding& finding) { return finding.severity <= worst; };
+    if (worst != Severity::Info && std::ranges::none_of(findings_, isAsSevere)) {
+        incidents.push_back(unlistedIncident(summary, worstFindingId, worst));
+    }
+    return incidents;
+}
+
+/// incidentsOf() tells log dirs apart by Finding::logDir, so each path gets a number of its own.
+std::uint32_t ResultFindings::numberOfLogDir(const std::string& path)
+{
+    logDirNumbers_.try_emplace(path, logDirNumbers_.size());
+    return static_cast<std::uint32_t>(logDirNumbers_.at(path));
+}
+
+} // namespace core

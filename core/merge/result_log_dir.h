@@ -1,0 +1,70 @@
+#pragma once
+// What a result (the output of `check --jsonl` on one host) says about each log dir and its replicas. That is enough to
+// compare the replicas of a partition without their files. ReplicaCollector fills these types on the host, and
+// log_dirs_format.h describes their JSON.
+
+#include <compare>
+
+#include "core/replicas/replica_model.h"
+
+namespace core {
+
+/// A result lists only this many leader epochs of a replica: the newest ones.
+inline constexpr std::size_t kMaxListedEpochs = 16;
+/// A replica with more holes is listed as unusable. Its markers and given-up gaps are cut off at the same number.
+inline constexpr std::size_t kMaxListedHoles = 1000;
+
+/// One replica in a result.
+struct ResultReplica {
+    std::string partition = {}; // "orders-0", escaped
+    /// False if the host could not read the replica, or found too many holes. The comparison then leaves it out.
+    bool usable = false;
+    ReplicaState state = {};
+    std::optional<Offset> logStart = {};
+    /// The partition as the host's own metadata has it.
+    std::optional<Assignment> assignment = {};
+    /// The offsets of the transaction markers that the replica lacks and that the host's other files prove.
+    std::vector<Offset> provenMarkers = {};
+    /// The gaps that earlier repairs left in a compacted log. Such a gap need not show as a hole in `state`.
+    std::vector<SurveyedHole> givenUp = {};
+};
+
+/// How far a copy of the cluster metadata log has got. The greater of two is the newer copy.
+struct MetadataProgress {
+    static constexpr std::int64_t kUnknown = -1;
+
+    std::int64_t epoch = kUnknown; // also unknown if the copy is corrupt, so that any intact copy counts as newer
+    std::int64_t offset = kUnknown;
+
+    friend auto operator<=>(const MetadataProgress&, const MetadataProgress&) = default;
+};
+
+/// A host's copy of the KRaft cluster metadata.
+struct HostMetadata {
+    MetadataProgress progress = {};
+    std::shared_ptr<const ElectionRules> rules = {};
+    bool dynamicQuorum = false; // the voters are listed in the metadata log, not in the settings
+
+    bool exists() const { return rules != nullptr; }
+};
+
+/// What a result says about a log dir, apart from its replicas.
+struct LogDirInfo {
+    std::string clusterId = {}; // escaped; empty if unknown
+    std::string path = {};      // on its host, escaped; empty if unknown
+    /// What all its replicas have in common: the node ID, whether the broker runs, and the clean shutdown file.
+    ReplicaState broker = {};
+    HostMetadata metadata = {};
+    bool unused = false; // a newly formatted disk, to which the replicas that its broker lacks belong
+    bool empty = false;  // a folder that is not even formatted, so only `path` is known
+    /// The server logs, tool output and settings that the check was given, as the end of a command line.
+    std::string checkedWith = {};
+};
+
+/// One log dir in a result.
+struct ResultLogDir {
+    LogDirInfo info = {};
+    std::vector<ResultReplica> replicas = {};
+};
+
+} // namespace core

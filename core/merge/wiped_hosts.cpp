@@ -1,0 +1,91 @@
+// An empty folder does not say whose log dir it was, and the other hosts only know that some node has no result. As in
+// a check of the files, the two are matched by counting: if exactly as many nodes are missing as hosts have nothing but
+// empty folders, those folders are theirs. In any other situation nothing is reported.
+
+#include "core/merge/wiped_hosts.h"
+
+#include <algorithm>
+
+#include "core/health/replicas/empty_log_dir.h"
+#include "core/health/replicas/replica_findings.h"
+
+namespace core {
+
+namespace {
+
+/// Returns the first empty folder of each host that has no formatted log dir, in the order of the hosts.
+std::vector<const HostedLogDir*> foldersOfWipedHosts(const HostedLogDirs& logDirs)
+{
+    std::set<std::size_t> passedHosts = logDirs.hostsWithNode();
+    std::vector<const HostedLogDir*> folders;
+    for (const HostedLogDir& logDir : logDirs.all) {
+        if (logDir.info.empty && !passedHosts.contains(logDir.host)) {
+            folders.push_back(&logDir);
+            passedHosts.insert(logDir.host);
+        }
+    }
+    return folders;
+}
+
+/// Returns the missing node that the host was. Of several, only a host name such as kafka-2 tells which.
+std::optional<std::int32_t> nodeOfWipedHost(const std::string& hostName, const HostedCluster& cluster)
+{
+    const bool isOnlyOne = cluster.replicasOfUnseenNodes.size() == 1;
+    // For a name of digits only, npos + 1 is 0.
+    const std::string trailingDigits = hostName.substr(hostName.find_last_not_of("0123456789") + 1);
+    for (const auto& [node, replicas] : cluster.replicasOfUnseenNodes) {
+        if (isOnlyOne || std::to_string(node) == trailingDigits) {
+            return node;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Rebuilds the assignments of the whole cluster. The newest metadata is added last, so it decides on each partition.
+ClusterState assignmentsOf(const HostedCluster& cluster, const HostedLogDirs& logDirs)
+{
+    std::vector<std::uint32_t> oldestFirst = cluster.logDirs;
+    std::ranges::stable_sort(oldestFirst, {},
+                             [&logDirs](std::uint32_t logDir) { return logDirs.all[logDir].info.metadata.progress; });
+
+    ClusterState state;
+    for (const std::uint32_t logDir : oldestFirst) {
+        addAssignments(state, logDirs.all[logDir]);
+    }
+    return state;
+}
+
+} // namespace
+
+void reportWipedHosts(const HostedLogDirs& logDirs, MergedCauses& causes)
+{
+    // With several clusters, an empty folder could belong to any of them.
+    if (logDirs.clusters.size() != 1) {
+        return;
+    }
+    const auto& [clusterId, cluster] = *logDirs.clusters.begin();
+    const std::vector<const HostedLogDir*> folders = foldersOfWipedHosts(logDirs);
+    if (folders.empty() || folders.size() != cluster.replicasOfUnseenNodes.size()) {
+        return;
+    }
+
+    // A KRaft log dir must be formatted with the cluster ID. A ZooKeeper broker starts without that.
+    const std::string idToFormatWith = cluster.newestMetadata.exists() ? clusterId : "";
+    const ClusterState assignments = assignmentsOf(cluster, logDirs);
+    for (const HostedLogDir* const folder : folders) {
+        const std::optional<std::int32_t> node = nodeOfWipedHost(folder->hostName, cluster);
+        if (!node) {
+            continue;
+        }
+        const std::int64_t replicas = cluster.replicasOfUnseenNodes.at(*node);
+        Finding finding = emptyLogDirFinding(*node, folder->info.path, idToFormatWith, replicas);
+        finding = withEmptyStart(std::move(finding), *node, &assignments);
+        finding.input = static_cast<std::uint32_t>(folder->host);
+
+        const std::vector findings{finding};
+        MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
+        causes.addProcedure(cause, adviceFor(finding, *folder));
+    }
+}
+
+} // namespace core
