@@ -1,6 +1,6 @@
 #pragma once
-// One thing to do about a case. Commands, buttons and report text are made from it, and nothing parses them back.
-// core/steps makes the steps.
+// One thing to do about a case. core/steps makes the steps. Commands, buttons and report text are made from them, and
+// nothing parses those back.
 
 #include <memory>
 
@@ -12,32 +12,34 @@ struct RepairRequest;
 
 struct Step {
     Text text = {};
-    std::string command = {}; // runs as printed; empty: there is none
-    Text loses = {};
+    std::string command = {}; // runs as printed; empty if there is none
+    Text loses = {};          // what the command loses; empty if nothing
     StepSpec::Kind kind = StepSpec::Own;
-    bool needsCluster = false; // it comes after the brokers have started
-    bool rehearsed = false;    // a repair whose text and loss are the result of planning it on an overlay
+    bool needsCluster = false; // the step comes after the brokers have started
+    bool rehearsed = false;    // its text and loss are the result of planning the repairs on an overlay
     bool takesCopy = false;    // it restores from a COPY that the user names
-    std::shared_ptr<const RepairRequest> repair = {};
-    std::string partition = {};              // the one that it is about, as Finding::partition(); may be empty
-    std::vector<std::size_t> brokers = {};   // that must be stopped for it
-    std::vector<std::size_t> incidents = {}; // that it serves, in ascending order
+    std::shared_ptr<const RepairRequest> repair = {}; // what its `seglens repair` asks for; null for other steps
+    std::string partition = {};                       // the one that it is about, as Finding::partition(); may be empty
+    std::vector<std::size_t> brokers = {};            // the indexes of the brokers that must be stopped for it
+    std::vector<std::size_t> incidents = {};          // the indexes of the incidents that it serves, in ascending order
 
-    /// It belongs to the procedure as a whole, rather than to the advice of one incident.
+    /// Whether the step belongs to the procedure as a whole, rather than to the advice of one incident.
     bool isShared() const
     {
         return kind == StepSpec::Stop || kind == StepSpec::Repair || kind == StepSpec::Start || kind == StepSpec::Check;
     }
-    /// Whether a list that has room for only so many incidents shows it.
+
+    /// Whether the step is shown by an answer that has room for only the first `listed` incidents.
     bool isListed(std::size_t listed) const { return isShared() || incidents.empty() || incidents.front() < listed; }
 };
 
-/// Its text, followed by what its command loses.
+/// Returns the step's text, followed by what its command loses.
 inline Text sentenceOf(const Step& step)
 {
-    return step.command.empty() || step.loses.empty()
-               ? step.text
-               : sentence(CORE_TEXT("core", "%1 What is lost: %2"), {arg::text(step.text), arg::text(step.loses)});
+    if (step.command.empty() || step.loses.empty()) {
+        return step.text;
+    }
+    return sentence(CORE_TEXT("core", "%1 What is lost: %2"), {arg::text(step.text), arg::text(step.loses)});
 }
 
 } // namespace core

@@ -13,6 +13,9 @@ namespace core {
 
 namespace {
 
+/// The path that stands for standard input. A later command cannot read the same input again.
+constexpr std::string_view kStandardInputPath = "-";
+
 std::string wordsOfPaths(const std::vector<std::string>& paths)
 {
     std::string words;
@@ -23,40 +26,82 @@ std::string wordsOfPaths(const std::vector<std::string>& paths)
     return words;
 }
 
+/// Returns the quoted value of a placeholder that stands for a path, or nothing for any other placeholder.
+std::optional<std::string> pathPlaceholder(std::string_view key, const Finding& finding, const RowPaths& paths)
+{
+    if (key == "inputs") {
+        return paths.inputs;
+    }
+    if (key == "logDir") {
+        return shellPath(paths.logDir);
+    }
+    if (key == "dirPath") {
+        return shellPath(joinPath(paths.logDir, lastName(finding.partition())));
+    }
+    if (key == "filePath") {
+        const bool isRootFile = finding.dir.empty();
+        const std::string dir = isRootFile ? paths.logDir : joinPath(paths.logDir, lastName(finding.dir));
+        return shellPath(joinPath(dir, lastName(finding.file)));
+    }
+    return std::nullopt;
+}
+
+/// Returns what replaces {key} in the command `pattern`, or nothing if the finding lacks that fact.
+std::optional<std::string> placeholderValue(std::string_view key, std::string_view pattern, const Finding& finding,
+                                            const RowPaths& paths)
+{
+    if (std::optional<std::string> path = pathPlaceholder(key, finding, paths)) {
+        return path;
+    }
+    const std::optional<TextArg> fact = factOf(finding, key);
+    if (!fact) {
+        return std::nullopt;
+    }
+
+    // A fact that is the whole command, as in "{move}", was quoted by the check that wrote it.
+    const bool isWholeCommand = pattern.size() == key.size() + std::string_view("{}").size();
+    if (isWholeCommand) {
+        return fact->text;
+    }
+    const bool isText = fact->kind == FactKind::Name || fact->kind == FactKind::Words;
+    return isText ? shellWord(rawName(fact->text)) : std::to_string(fact->number);
+}
+
+/// Replaces each {placeholder} of a command from the catalogue. Returns nothing if one has no value.
 std::optional<std::string> commandOfRow(std::string_view pattern, const Finding& finding, const RowPaths& paths)
 {
-    const auto wordOf = [&](std::string_view key) -> std::optional<std::string> {
-        if (key == "inputs") {
-            return paths.inputs;
-        }
-        if (key == "logDir" || key == "dirPath" || key == "filePath") {
-            const std::string& logDir = paths.logDir;
-            const std::string dir = finding.dir.empty() ? logDir : joinPath(logDir, lastName(finding.dir));
-            return shellPath(key == "logDir"    ? logDir
-                             : key == "dirPath" ? joinPath(logDir, lastName(finding.partition()))
-                                                : joinPath(dir, lastName(finding.file)));
-        }
-        const std::optional<TextArg> fact = factOf(finding, key);
-        if (!fact) {
-            return std::nullopt;
-        }
-        if (pattern.size() == key.size() + 2) {
-            return fact->text;
-        }
-        return fact->kind >= FactKind::Name ? shellWord(rawName(fact->text)) : std::to_string(fact->number);
-    };
     std::string command;
     std::string_view rest = pattern;
     for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
         const std::size_t close = rest.find('}', open);
-        const std::optional<std::string> word = wordOf(rest.substr(open + 1, close - open - 1));
-        if (!word) {
+        const std::string_view key = rest.substr(open + 1, close - open - 1);
+        const std::optional<std::string> value = placeholderValue(key, pattern, finding, paths);
+        if (!value) {
             return std::nullopt;
         }
-        command.append(rest.substr(0, open)).append(*word);
+        command.append(rest.substr(0, open)).append(*value);
         rest.remove_prefix(close + 1);
     }
     return command.append(rest);
+}
+
+/// The length of an escape such as \x1b.
+constexpr std::size_t kHexEscapeLength = 4;
+
+/// Returns the byte of the \xNN with which the text starts, or nothing if it starts with anything else.
+std::optional<char> leadingHexEscape(std::string_view text)
+{
+    if (!text.starts_with("\\x") || text.size() < kHexEscapeLength) {
+        return std::nullopt;
+    }
+
+    const std::string_view digits = text.substr(2, 2);
+    const char* const end = digits.data() + digits.size();
+    unsigned char byte = 0;
+    if (std::from_chars(digits.data(), end, byte, 16).ptr != end) {
+        return std::nullopt;
+    }
+    return static_cast<char>(byte);
 }
 
 } // namespace
@@ -64,10 +109,17 @@ std::optional<std::string> commandOfRow(std::string_view pattern, const Finding&
 std::string withLanguageOption(std::string command, std::string_view language)
 {
     constexpr std::string_view kProgram = "seglens ";
-    const std::size_t afterVerb =
-        command.starts_with(kProgram) ? command.find(' ', kProgram.size()) : std::string::npos;
+    if (!command.starts_with(kProgram)) {
+        return command;
+    }
+
+    const std::size_t afterVerb = command.find(' ', kProgram.size());
+    if (afterVerb == std::string::npos) {
+        return command;
+    }
     const std::string option = " --lang " + std::string(language);
-    if (afterVerb != std::string::npos && command.compare(afterVerb, option.size(), option) != 0) {
+    const bool hasOption = std::string_view(command).substr(afterVerb).starts_with(option);
+    if (!hasOption) {
         command.insert(afterVerb, option);
     }
     return command;
@@ -76,16 +128,16 @@ std::string withLanguageOption(std::string command, std::string_view language)
 std::string rawName(std::string_view escaped)
 {
     std::string raw;
-    for (std::size_t i = 0; i < escaped.size(); ++i) {
-        const std::string_view next = escaped.substr(i, 4);
-        unsigned char byte = 0;
-        if (next.starts_with("\\x") &&
-            std::from_chars(next.data() + 2, next.data() + next.size(), byte, 16).ptr == next.data() + 4) {
-            raw += static_cast<char>(byte);
-            i += 3;
+    while (!escaped.empty()) {
+        if (const std::optional<char> byte = leadingHexEscape(escaped)) {
+            raw += *byte;
+            escaped.remove_prefix(kHexEscapeLength);
+        } else if (escaped.starts_with("\\\\")) {
+            raw += '\\';
+            escaped.remove_prefix(2);
         } else {
-            raw += escaped[i];
-            i += next.starts_with("\\\\") ? 1U : 0U;
+            raw += escaped.front();
+            escaped.remove_prefix(1);
         }
     }
     return raw;
@@ -94,16 +146,23 @@ std::string rawName(std::string_view escaped)
 std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths)
 {
     const std::optional<Text> text = spec.text != nullptr ? boundText({spec.text}, finding) : std::nullopt;
+    // A Recheck must repeat the options of this check too, which the catalogue's command does not know.
     const std::optional<std::string> command =
         spec.kind == StepSpec::Recheck ? paths.check : commandOfRow(spec.command, finding, paths);
     const std::optional<Text> loses = boundText({spec.loses}, finding);
     if (!text || !command || !loses) {
         return std::nullopt;
     }
-    return Step{*text, *command, *loses, spec.kind, spec.kind == StepSpec::OnCluster};
+
+    return Step{.text = *text,
+                .command = *command,
+                .loses = *loses,
+                .kind = spec.kind,
+                .needsCluster = spec.kind == StepSpec::OnCluster};
 }
 
-std::string CaseCommands::shown(const std::string& path) const
+/// A path outside the working directory is returned as it is.
+std::string CaseCommands::relativeToWorkingDir(const std::string& path) const
 {
     const std::string& workingDir = options_.workingDir;
     const std::string prefix = workingDir.ends_with('/') ? workingDir : workingDir + '/';
@@ -113,21 +172,21 @@ std::string CaseCommands::shown(const std::string& path) const
     return path == workingDir ? "." : path.substr(prefix.size());
 }
 
+/// Returns the paths of the case as the user gave them. If the case does not know that, they are where the data is on
+/// disk, and are shortened.
 std::vector<std::string> CaseCommands::paths() const
 {
     std::vector<std::string> all = case_.paths();
-    if (!case_.inputs().empty() && case_.inputs().front().paths.empty()) {
-        std::ranges::transform(all, all.begin(), [this](const std::string& path) { return shown(path); });
+    const bool areLocationsOnDisk = !case_.inputs().empty() && case_.inputs().front().paths.empty();
+    if (areLocationsOnDisk) {
+        for (std::string& path : all) {
+            path = relativeToWorkingDir(path);
+        }
     }
     return all;
 }
 
-std::string CaseCommands::pathOf(const Finding& finding, bool wholeLogDir) const
-{
-    const std::string logDir = case_.logDirs()[finding.logDir].directory->diskPath().value_or("");
-    return shown(wholeLogDir || finding.partition().empty() ? logDir : joinPath(logDir, lastName(finding.partition())));
-}
-
+/// Returns the option --backup, unless the case uses the default directory.
 std::string CaseCommands::backupWords() const
 {
     return optionWords("backup", case_.backupRoot() == defaultBackupRoot() ? "" : case_.backupRoot());
@@ -136,47 +195,61 @@ std::string CaseCommands::backupWords() const
 std::string CaseCommands::check() const
 {
     const StartOptions& given = case_.given();
+    const std::string now = given.now ? std::to_string(given.now->value) : "";
     return "seglens check " + wordsOfPaths(paths()) + checkingWords(request().depth, given.kind) +
-           optionWords("now", given.now ? std::to_string(given.now->value) : "") + settingWords(given.settings) +
-           backupWords();
+           optionWords("now", now) + settingWords(given.settings) + backupWords();
 }
 
 RepairRequest CaseCommands::request() const
 {
+    // Only the default depth has a limit, and a command needs no --depth for that. See AssessOptions::atDepth().
+    const bool isDefaultDepth = options_.decodeLimitBytes.has_value();
     return {.verb = RepairRequest::Verb::Findings,
-            .depth = options_.decodeLimitBytes ? std::nullopt : std::optional(options_.depth),
+            .depth = isDefaultDepth ? std::nullopt : std::optional(options_.depth),
             .start = {.kind = case_.given().kind, .settings = case_.given().settings}};
 }
 
 std::string CaseCommands::repair(const RepairRequest& request) const
 {
     std::vector<std::string> all = paths();
-    std::erase(all, "-");
-    for (const CaseInput& input : case_.inputs()) { // a repair takes the directory of a file
-        if (const Opened& opened = input.opened; opened.what == Opened::What::File) {
-            const std::string file = opened.directory->displayPath(joinPath(opened.partitionDir, opened.file));
-            std::ranges::replace(all, input.paths.empty() ? shown(file) : input.paths.front(),
-                                 shown(opened.directory->displayPath(opened.partitionDir)));
+    std::erase(all, kStandardInputPath);
+
+    // `check` takes a single file, but `repair` takes its directory.
+    for (const CaseInput& input : case_.inputs()) {
+        const Opened& opened = input.opened;
+        if (opened.what != Opened::What::File) {
+            continue;
         }
+        const std::string file = opened.directory->displayPath(joinPath(opened.partitionDir, opened.file));
+        const std::string asListed = input.paths.empty() ? relativeToWorkingDir(file) : input.paths.front();
+        std::ranges::replace(all, asListed, relativeToWorkingDir(opened.directory->displayPath(opened.partitionDir)));
     }
     return commandLineOf(request, all) + backupWords();
 }
 
 std::string CaseCommands::restoreFromCopy(const Finding& finding) const
 {
+    const std::string logDir = case_.logDirs()[finding.logDir].directory->diskPath().value_or("");
+    const std::string target = finding.partition().empty() ? logDir : joinPath(logDir, lastName(finding.partition()));
+
+    // The copy is for this one partition, so the command has no other data, but keeps the server logs and settings.
     std::vector<std::string> all = case_.evidence().paths;
-    std::erase(all, "-");
-    all.insert(all.begin(), pathOf(finding, false));
+    std::erase(all, kStandardInputPath);
+    all.insert(all.begin(), relativeToWorkingDir(target));
     return "seglens repair " + wordsOfPaths(all) + settingWords(case_.given().settings) + backupWords() +
            " --replica COPY";
 }
 
 std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const
 {
+    std::optional<std::string> onDisk;
+    if (finding.logDir < case_.logDirs().size()) {
+        onDisk = case_.logDirs()[finding.logDir].directory->diskPath();
+    }
+
     // Only the user knows where the files of an archive belong.
-    const bool onDisk =
-        finding.logDir < case_.logDirs().size() && case_.logDirs()[finding.logDir].directory->diskPath();
-    return stepOfRow(spec, finding, {onDisk ? pathOf(finding, true) : "LOG_DIR", wordsOfPaths(paths()), check()});
+    const std::string logDir = onDisk ? relativeToWorkingDir(*onDisk) : "LOG_DIR";
+    return stepOfRow(spec, finding, {.logDir = logDir, .inputs = wordsOfPaths(paths()), .check = check()});
 }
 
 } // namespace core

@@ -1,5 +1,6 @@
 #pragma once
-// The command lines of a case's steps. Each has all the paths and options that the case was opened with.
+// The command lines in the steps of a case. Each repeats the paths and options that the case was opened with, so that
+// it runs as printed and sees what the check saw.
 
 #include "core/health/assessment.h"
 #include "core/health/repair_command.h"
@@ -8,21 +9,23 @@ namespace core {
 
 /// What the command of a catalogue row can name besides the facts of its finding.
 struct RowPaths {
-    std::string logDir = {};
-    std::string inputs = {}; // quoted
-    std::string check = {};  // the command
+    std::string logDir = {}; // the finding's log directory, for {logDir}, {dirPath} and {filePath}
+    std::string inputs = {}; // the paths of the case, quoted for a shell, for {inputs}
+    std::string check = {};  // the command that checks the case again, for a Recheck
 };
 
-/// Nothing if the step has no text of its own, or if the finding lacks a fact that it names.
+/// Fills in the placeholders of a step from the catalogue. Returns nothing if the step has no text of its own, or if
+/// the finding lacks a fact that it names.
 std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths);
 
 /// Adds `--lang language` if the whole of `command` is one of Seglens, so that it answers in the same language when it
 /// is pasted.
 std::string withLanguageOption(std::string command, std::string_view language);
 
-/// Reverses escapeName().
+/// Reverses escapeName(). A finding has names as they are shown, and a command needs them as they are on disk.
 std::string rawName(std::string_view escaped);
 
+/// Writes the commands for one case.
 class CaseCommands {
 public:
     /// Both must outlive this object.
@@ -32,18 +35,20 @@ public:
     {
     }
 
+    /// Returns the `seglens check` that repeats this one.
     std::string check() const;
-    /// A request for the findings of the case, with its options.
+    /// Returns a request to repair all findings, with the options of the case. The caller narrows it down.
     RepairRequest request() const;
+    /// Returns the `seglens repair` that makes this request.
     std::string repair(const RepairRequest& request) const;
-    /// Restores the finding's partition from a COPY that the user names.
+    /// Returns the `seglens repair` that restores the finding's partition from a COPY that the user names.
     std::string restoreFromCopy(const Finding& finding) const;
+    /// Calls stepOfRow() with the paths of the case.
     std::optional<Step> fromRow(const StepSpec& spec, const Finding& finding) const;
 
 private:
-    std::string shown(const std::string& path) const;
+    std::string relativeToWorkingDir(const std::string& path) const;
     std::vector<std::string> paths() const;
-    std::string pathOf(const Finding& finding, bool wholeLogDir) const;
     std::string backupWords() const;
 
     const Case& case_;

@@ -9,65 +9,102 @@ namespace core {
 
 namespace {
 
-/// The plan lists the others.
+/// So many losses are named, and so many transactions. The plan lists the others.
 constexpr std::size_t kMostNamedLosses = 20;
 
+/// What all replicas of one partition lose, by the four kinds of LostRange.
 struct PartitionLoss {
+    /// Offsets that no longer have a record.
     std::vector<OffsetSpan> offsets;
-    std::map<Offset, std::uint64_t> records; // valid ones whose offsets others have, by the first offset
-    std::uint64_t misplaced = 0;             // in valid batches that repeat earlier offsets
-    std::uint64_t bytes = 0;                 // that hold no offset
+    /// The number of intact records at the end of a replica that a restore replaces, by the first offset.
+    std::map<Offset, std::uint64_t> replacedRecords;
+    /// The number of records in valid batches that repeat earlier offsets.
+    std::uint64_t misplacedRecords = 0;
+    /// Bytes that hold no whole batch, and so no offset.
+    std::uint64_t bytesWithoutBatch = 0;
+
+    void add(const LostRange& range)
+    {
+        // A range counts its records only where its offsets do not tell their number.
+        const bool countsRecords = range.records > 0;
+        if (countsRecords && range.bytes > 0) {
+            misplacedRecords += range.records;
+        } else if (countsRecords) {
+            // Several replicas can drop the same records, so the numbers are not added up.
+            replacedRecords[range.from] = std::max(replacedRecords[range.from], range.records);
+        } else if (range.from < range.to) {
+            offsets.push_back({range.from, range.to});
+        } else {
+            bytesWithoutBatch += range.bytes;
+        }
+    }
 };
+
+/// Appends one phrase for each thing that the partition loses.
+void appendLossPhrases(std::vector<Text>& phrases, const std::string& partition, const PartitionLoss& loss)
+{
+    if (!loss.offsets.empty()) {
+        phrases.push_back(sentence(CORE_TEXT("core", "the records at %2 of %1"),
+                                   {arg::path(partition), arg::text(offsetsPhrase(OffsetSet(loss.offsets)))}));
+    }
+    for (const auto& [firstOffset, records] : loss.replacedRecords) {
+        phrases.push_back(
+            {{CORE_TEXT_N("core", "%n intact records of %1 from offset %2 on"), "%n intact record of %1 at offset %2"},
+             {arg::path(partition), arg::offset(firstOffset.value)},
+             static_cast<std::int64_t>(records)});
+    }
+    if (loss.misplacedRecords > 0) {
+        phrases.push_back({{CORE_TEXT_N("core", "%n records of %1 in batches that repeat earlier offsets"),
+                            "%n record of %1 in a batch that repeats an earlier offset"},
+                           {arg::path(partition)},
+                           static_cast<std::int64_t>(loss.misplacedRecords)});
+    }
+
+    // Bytes are only worth naming if no offset can be named.
+    const bool namesOffsets = !loss.offsets.empty() || !loss.replacedRecords.empty();
+    if (!namesOffsets && loss.bytesWithoutBatch > 0) {
+        phrases.push_back(sentence(CORE_TEXT("core", "%2 of %1 without a complete batch"),
+                                   {arg::path(partition), arg::fileSize(loss.bytesWithoutBatch)}));
+    }
+}
+
+Text lostRecordsText(std::span<const LostRange> lost)
+{
+    std::map<std::string, PartitionLoss> byPartition;
+    for (const LostRange& range : lost) {
+        byPartition[range.dir].add(range);
+    }
+
+    std::vector<Text> phrases;
+    for (const auto& [partition, loss] : byPartition) {
+        appendLossPhrases(phrases, partition, loss);
+    }
+    if (phrases.empty()) {
+        return {};
+    }
+    return sentence(CORE_TEXT("core", "%1."), {arg::text(listPhrase(phrases, kMostNamedLosses))});
+}
+
+/// Each replica reports the same transaction, so equal sentences are returned once.
+std::vector<Text> distinctConsequences(std::span<const ChangedTransaction> transactions)
+{
+    std::vector<Text> consequences;
+    for (const ChangedTransaction& transaction : transactions) {
+        if (consequences.size() < kMostNamedLosses && std::ranges::count(consequences, transaction.consequence) == 0) {
+            consequences.push_back(transaction.consequence);
+        }
+    }
+    return consequences;
+}
 
 } // namespace
 
 Text lossText(std::span<const LostRange> lost, std::span<const ChangedTransaction> transactions)
 {
-    std::map<std::string, PartitionLoss> partitions;
-    for (const LostRange& range : lost) {
-        PartitionLoss& loss = partitions[range.dir];
-        if (range.records > 0 && range.bytes > 0) {
-            loss.misplaced += range.records;
-        } else if (range.records > 0) {
-            loss.records[range.from] = std::max(loss.records[range.from], range.records);
-        } else if (range.from < range.to) {
-            loss.offsets.push_back({range.from, range.to});
-        } else {
-            loss.bytes += range.bytes;
-        }
-    }
-    std::vector<Text> items;
-    for (const auto& [dir, loss] : partitions) {
-        if (!loss.offsets.empty()) {
-            items.push_back(sentence(CORE_TEXT("core", "the records at %2 of %1"),
-                                     {arg::path(dir), arg::text(offsetsPhrase(OffsetSet(loss.offsets)))}));
-        }
-        for (const auto& [first, records] : loss.records) {
-            items.push_back({{CORE_TEXT_N("core", "%n intact records of %1 from offset %2 on"),
-                              "%n intact record of %1 at offset %2"},
-                             {arg::path(dir), arg::offset(first.value)},
-                             static_cast<std::int64_t>(records)});
-        }
-        if (loss.misplaced > 0) {
-            items.push_back({{CORE_TEXT_N("core", "%n records of %1 in batches that repeat earlier offsets"),
-                              "%n record of %1 in a batch that repeats an earlier offset"},
-                             {arg::path(dir)},
-                             static_cast<std::int64_t>(loss.misplaced)});
-        }
-        if (loss.offsets.empty() && loss.records.empty() && loss.bytes > 0) {
-            items.push_back(sentence(CORE_TEXT("core", "%2 of %1 without a complete batch"),
-                                     {arg::path(dir), arg::fileSize(loss.bytes)}));
-        }
-    }
-    Text text =
-        items.empty() ? Text() : sentence(CORE_TEXT("core", "%1."), {arg::text(listPhrase(items, kMostNamedLosses))});
-    std::vector<Text> told;
-    for (const ChangedTransaction& each : transactions) {
-        if (told.size() < kMostNamedLosses && std::ranges::count(told, each.consequence) == 0) {
-            told.push_back(each.consequence);
-            text = text.empty() ? each.consequence
-                                : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(text), arg::text(each.consequence)});
-        }
+    Text text = lostRecordsText(lost);
+    for (const Text& consequence : distinctConsequences(transactions)) {
+        text = text.empty() ? consequence
+                            : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(text), arg::text(consequence)});
     }
     return text;
 }

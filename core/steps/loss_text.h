@@ -1,5 +1,5 @@
 #pragma once
-// What a repair loses, in words, with the partition of each loss.
+// Puts what a repair loses into words, with the partition of each loss.
 
 #include <span>
 
@@ -7,7 +7,9 @@
 
 namespace core {
 
-/// Whole sentences; empty if nothing is lost. The replicas of a partition lose the same offsets, which are named once.
+/// Returns the text that follows "What is lost:", which is a list of the lost records and then a sentence about each
+/// transaction whose outcome can change. It is empty if nothing is lost. The replicas of a partition lose the same
+/// offsets, which are named once.
 Text lossText(std::span<const LostRange> lost, std::span<const ChangedTransaction> transactions);
 
 } // namespace core

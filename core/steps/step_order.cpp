@@ -1,7 +1,15 @@
+// Each incident's list would stop, repair and start its brokers. Done one after the other, the lists would start a
+// broker before its other problems are repaired. So they are taken apart and merged:
+//   1. Each step is put into a stage, by its position in its own list. Equal steps of several incidents become one.
+//   2. The brokers that must be stopped are divided into turns: first all that are down anyway, and then each running
+//      one alone, so that the cluster stays available.
+//   3. The procedure is written: what must be confirmed; for each turn the stop, preparations, repairs, manual fixes
+//      and start; and what needs the running cluster. The start of the last turn follows the closing check.
+// While any step forbids a start, no other step asks for one without a condition.
+
 #include "core/steps/step_order.h"
 
 #include <algorithm>
-#include <array>
 #include <functional>
 #include <map>
 #include <set>
@@ -15,6 +23,65 @@ namespace {
 constexpr const char* kAwaitIsr =
     "kafka-topics.sh --bootstrap-server HOST:PORT --describe --under-replicated-partitions";
 
+/// The parts of the procedure, in their order.
+enum class Stage : std::uint8_t {
+    Confirm, // before any broker is stopped
+    Prepare, // before the repairs
+    Repair,  // the `seglens repair` commands
+    Manual,  // after the repairs, and before the closing check
+    Start,   // a start in an incident's own words
+    Running  // after the start
+};
+
+/// The brokers that are stopped at the same time, as indexes of the StepBrokers.
+using Turn = std::vector<std::size_t>;
+
+/// Returns the index of the first step of this kind, or nothing if the list has none.
+std::optional<std::size_t> indexOfKind(const std::vector<Step>& steps, StepSpec::Kind kind)
+{
+    const auto found = std::ranges::find(steps, kind, &Step::kind);
+    if (found == steps.end()) {
+        return std::nullopt;
+    }
+    return static_cast<std::size_t>(found - steps.begin());
+}
+
+/// Returns the stage of the step with this index in an incident's list.
+Stage stageOf(const std::vector<Step>& steps, std::size_t index)
+{
+    const auto isBefore = [&](StepSpec::Kind kind) {
+        const std::optional<std::size_t> other = indexOfKind(steps, kind);
+        return other && index < *other;
+    };
+    const auto isAfter = [&](StepSpec::Kind kind) {
+        const std::optional<std::size_t> other = indexOfKind(steps, kind);
+        return other && index > *other;
+    };
+
+    const Step& step = steps[index];
+    if (step.needsCluster || isAfter(StepSpec::Check) || isAfter(StepSpec::Start)) {
+        return Stage::Running;
+    }
+    if (step.kind == StepSpec::Start) {
+        return Stage::Start;
+    }
+    if (isBefore(StepSpec::Stop)) {
+        return Stage::Confirm;
+    }
+    // An export saves records that a repair may give up, even the repair of another incident.
+    if (step.kind == StepSpec::Export || isBefore(StepSpec::Repair)) {
+        return Stage::Prepare;
+    }
+
+    // Plain advice, such as making room on the disk, comes before the repairs. A command comes after them, with all
+    // that follows it, because it could change the files on which they were rehearsed.
+    const auto hasCommand = [](const Step& each) { return !each.command.empty(); };
+    const bool isPlainAdvice =
+        !indexOfKind(steps, StepSpec::Stop) && std::ranges::none_of(std::span(steps).first(index + 1), hasCommand);
+    return isPlainAdvice ? Stage::Prepare : Stage::Manual;
+}
+
+/// The incidents must be added in ascending order.
 void addIncident(Step& step, std::size_t incident)
 {
     if (step.incidents.empty() || step.incidents.back() != incident) {
@@ -27,19 +94,25 @@ bool isSameWork(const Step& a, const Step& b)
     if (a.command.empty()) {
         return b.command.empty() && a.text == b.text;
     }
+    if (a.command != b.command || a.brokers != b.brokers) {
+        return false;
+    }
+
     // The words may name what a command is for, but running it once on a broker serves all.
     const bool runsOnBroker = a.kind == StepSpec::Own && !a.brokers.empty();
-    return std::tie(a.command, a.brokers) == std::tie(b.command, b.brokers) && (runsOnBroker || a.text == b.text);
+    return runsOnBroker || a.text == b.text;
 }
 
+/// Appends the step to a stage. If the stage already has the same work, that step serves this incident too.
 void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)
 {
     auto same = std::ranges::find_if(steps, [&step](const Step& each) { return isSameWork(step, each); });
     if (same == steps.end()) {
         same = steps.insert(same, step);
     } else if (same->partition != step.partition) {
-        same->partition.clear();
+        same->partition.clear(); // the step is now about several partitions
     }
+
     for (const std::size_t broker : step.brokers) {
         if (std::ranges::count(same->brokers, broker) == 0) {
             same->brokers.push_back(broker);
@@ -48,202 +121,256 @@ void addOnce(std::vector<Step>& steps, const Step& step, std::size_t incident)
     addIncident(*same, incident);
 }
 
-enum class Stage : std::uint8_t { Confirm, Prepare, Repair, Manual, Start, Running };
-
-/// `at` is one of an incident's steps.
-Stage stageOf(const std::vector<Step>& steps, std::vector<Step>::const_iterator at)
-{
-    const auto find = [&steps](StepSpec::Kind kind) { return std::ranges::find(steps, kind, &Step::kind); };
-    const auto precedes = [&](StepSpec::Kind kind) { return find(kind) != steps.end() && at < find(kind); };
-    if (at->needsCluster || at > std::min(find(StepSpec::Check), find(StepSpec::Start))) {
-        return Stage::Running;
-    }
-    if (at->kind == StepSpec::Start) {
-        return Stage::Start;
-    }
-    if (precedes(StepSpec::Stop)) {
-        return Stage::Confirm;
-    }
-    // Such as making room on the disk. A command could change what the repairs were rehearsed on.
-    const bool plainAdvice = find(StepSpec::Stop) == steps.end() &&
-                             std::all_of(steps.begin(), at + 1, [](const Step& each) { return each.command.empty(); });
-    return at->kind == StepSpec::Export || precedes(StepSpec::Repair) || plainAdvice ? Stage::Prepare : Stage::Manual;
-}
-
 class StepOrder {
 public:
     StepOrder(std::span<const StepBroker> brokers, const std::string& checkCommand)
         : brokers_(brokers)
-        , check_{sentence(CORE_TEXT("core", "Check again.")), checkCommand, {}, StepSpec::Check}
+        , check_{.text = sentence(CORE_TEXT("core", "Check again.")), .command = checkCommand, .kind = StepSpec::Check}
     {
     }
 
+    /// Sorts the steps of one incident into the stages.
     void add(std::size_t incident, const std::vector<Step>& steps)
     {
-        const auto stop = std::ranges::find(steps, StepSpec::Stop, &Step::kind);
-        for (auto at = steps.begin(); at != steps.end(); ++at) {
-            Step step = *at;
-            const Stage stage = stageOf(steps, at);
-            held_ = held_ || step.kind == StepSpec::Hold;
+        const std::optional<std::size_t> stop = indexOfKind(steps, StepSpec::Stop);
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            Step step = steps[i];
+            const Stage stage = stageOf(steps, i);
+            if (step.kind == StepSpec::Hold) {
+                isStartForbidden_ = true;
+            }
+
             if (stage == Stage::Running) {
-                step = step.kind == StepSpec::Check ? Step{check_.text, check_.command, {}, StepSpec::Check} : step;
-                step.needsCluster = true;
-                addOnce(of(stage), step, incident);
+                addAfterStart(std::move(step), incident);
             } else if (step.kind == StepSpec::Check) {
                 addIncident(check_, incident);
-            } else if (at == stop) {
+            } else if (i == stop) {
                 for (const std::size_t broker : step.brokers) {
-                    stops_[broker].insert(incident);
+                    incidentsOfStopped_[broker].insert(incident);
                 }
-            } else if (step.kind != StepSpec::Repair) {
-                step.brokers = stage != Stage::Confirm && stop != steps.end() ? stop->brokers : step.brokers;
-                addOnce(of(stage), step, incident);
+            } else if (step.kind != StepSpec::Repair) { // finish() gets the commands that this mark stands for
+                // A step after the stop is done in the turn of the brokers that its incident stops.
+                if (stop && stage != Stage::Confirm) {
+                    step.brokers = steps[*stop].brokers;
+                }
+                addOnce(stages_[stage], step, incident);
             }
         }
     }
 
+    /// Writes the procedure.
     std::vector<Step> finish(std::vector<Step> repairs) &&
     {
-        of(Stage::Repair) = std::move(repairs);
-        std::vector<Step> all = std::move(of(Stage::Confirm));
-        const std::vector<std::vector<std::size_t>> turns = takeTurns();
-        for (const std::vector<std::size_t>& turn : turns) {
-            const bool last = &turn == &turns.back();
-            const Step stop = turn.empty() ? Step() : all.emplace_back(stopStep(turn));
-            addWork(all, Stage::Prepare, turn, &turn == &turns.front());
-            addWork(all, Stage::Repair, turn, last);
-            addWork(all, Stage::Manual, turn, last);
-            if (!last) {
-                const Text text =
-                    sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partition."),
-                             {arg::text(namesOf(turn))});
-                all.push_back({unlessHeld(text), kAwaitIsr, {}, StepSpec::Start});
-                all.back().incidents = stop.incidents;
+        stages_[Stage::Repair] = std::move(repairs);
+        procedure_ = std::move(stages_[Stage::Confirm]);
+
+        const std::vector<Turn> turns = divideIntoTurns();
+        for (const Turn& turn : turns) {
+            const bool isFirst = &turn == &turns.front();
+            const bool isLast = &turn == &turns.back();
+            if (!turn.empty()) {
+                procedure_.push_back(stopStep(turn));
+            }
+            // Of the steps that belong to no turn, the preparations come before all repairs, and the others last.
+            appendWork(Stage::Prepare, turn, /*takesUnassigned=*/isFirst);
+            appendWork(Stage::Repair, turn, /*takesUnassigned=*/isLast);
+            appendWork(Stage::Manual, turn, /*takesUnassigned=*/isLast);
+            if (!isLast) {
+                procedure_.push_back(startStep(turn));
             }
         }
-        addCheck(all, turns.back());
-        for (Step& step : of(Stage::Start)) {
-            step.text = unlessHeld(step.text);
-            step.kind = StepSpec::Own; // it belongs to its incident
-            all.push_back(std::move(step));
-        }
-        // A check that ends one incident's steps on the running cluster waits for those of the others.
-        std::ranges::stable_sort(of(Stage::Running), {}, [](const Step& step) { return step.kind == StepSpec::Check; });
-        std::ranges::move(of(Stage::Running), std::back_inserter(all));
-        return all;
+
+        appendClosingCheck(turns.back());
+        appendOwnStarts();
+        appendWorkOnRunningCluster();
+        return std::move(procedure_);
     }
 
 private:
-    std::vector<Step>& of(Stage stage) { return stages_.at(static_cast<std::size_t>(stage)); }
-
-    Text unlessHeld(const Text& start) const
+    void addAfterStart(Step step, std::size_t incident)
     {
-        return held_ ? sentence(CORE_TEXT("core", "Only when no earlier step or check forbids it any more: %1"),
-                                {arg::text(start)})
-                     : start;
+        // A Check is only a mark, and this one is not merged into the closing check, so it needs words and a command.
+        if (step.kind == StepSpec::Check) {
+            step = Step{.text = check_.text, .command = check_.command, .kind = StepSpec::Check};
+        }
+        step.needsCluster = true;
+        addOnce(stages_[Stage::Running], step, incident);
     }
 
-    /// The steps for these brokers, and with `takesRest` those that belong to none that is stopped.
-    void addWork(std::vector<Step>& all, Stage stage, const std::vector<std::size_t>& turn, bool takesRest)
+    /// Returns one turn for the brokers that are down, and then one for each running broker. If no broker must be
+    /// stopped, there is one empty turn, which takes all the work.
+    std::vector<Turn> divideIntoTurns() const
     {
-        for (Step step : of(stage)) {
-            const auto isStopped = [this](std::size_t i) { return stops_.contains(i); };
-            const auto isInTurn = [&turn](std::size_t i) { return std::ranges::count(turn, i) > 0; };
-            const auto stopped = std::ranges::count_if(step.brokers, isStopped);
-            const auto inTurn = std::ranges::count_if(step.brokers, isInTurn);
-            if (stopped > 0 ? inTurn == 0 : !takesRest) {
-                continue;
+        Turn down;
+        std::vector<Turn> turns;
+        for (const auto& [broker, incidents] : incidentsOfStopped_) {
+            if (brokers_[broker].running) {
+                turns.push_back({broker});
+            } else {
+                down.push_back(broker);
             }
-            if (stage == Stage::Repair && inTurn < stopped) {
-                step.text = sentence(CORE_TEXT("core", "For %1 only, since a repair skips running brokers: %2"),
-                                     {arg::text(namesOf(turn)), arg::text(step.text)});
-                std::erase_if(step.brokers, std::not_fn(isInTurn));
-            }
-            all.push_back(std::move(step));
         }
-    }
 
-    /// The stopped brokers together, then each running one. One empty turn if none must be stopped.
-    std::vector<std::vector<std::size_t>> takeTurns() const
-    {
-        std::vector<std::vector<std::size_t>> turns(1);
-        for (const auto& each : stops_) {
-            (brokers_[each.first].running ? turns.emplace_back() : turns.front()).push_back(each.first);
-        }
-        if (turns.size() > 1 && turns.front().empty()) {
-            turns.erase(turns.begin());
+        if (!down.empty() || turns.empty()) {
+            turns.insert(turns.begin(), std::move(down));
         }
         return turns;
     }
 
-    Text namesOf(const std::vector<std::size_t>& turn) const
+    /// Appends the steps of a stage that concern a broker of this turn. With `takesUnassigned`, also appends those that
+    /// concern no broker of any turn.
+    void appendWork(Stage stage, const Turn& turn, bool takesUnassigned)
     {
-        if (!brokers_[turn.front()].host.empty()) {
-            std::vector<Text> hosts;
-            std::ranges::transform(turn, std::back_inserter(hosts),
-                                   [this](std::size_t i) { return sentence("%1", {arg::name(brokers_[i].host)}); });
-            return sentence(turn.size() == 1 ? CORE_TEXT("core", "the broker on %1")
-                                             : CORE_TEXT("core", "the brokers on %1"),
-                            {arg::text(listPhrase(hosts, hosts.size()))});
-        }
-        std::vector<std::int32_t> nodes;
-        for (const std::size_t i : turn) {
-            if (!brokers_[i].node || !brokers_[i].hasPeers) {
-                return sentence(turn.size() == 1 ? CORE_TEXT("core", "the broker") : CORE_TEXT("core", "the brokers"));
+        const auto isInAnyTurn = [this](std::size_t broker) { return incidentsOfStopped_.contains(broker); };
+        const auto isInThisTurn = [&turn](std::size_t broker) { return std::ranges::count(turn, broker) > 0; };
+        for (Step step : stages_[stage]) {
+            const auto inAnyTurn = std::ranges::count_if(step.brokers, isInAnyTurn);
+            const auto inThisTurn = std::ranges::count_if(step.brokers, isInThisTurn);
+            const bool isDue = inAnyTurn == 0 ? takesUnassigned : inThisTurn > 0;
+            if (!isDue) {
+                continue;
             }
-            nodes.push_back(*brokers_[i].node);
+
+            // A command for brokers of several turns is run in each of them.
+            if (stage == Stage::Repair && inThisTurn < inAnyTurn) {
+                step.text = sentence(CORE_TEXT("core", "For %1 only, since a repair skips running brokers: %2"),
+                                     {arg::text(namesOf(turn)), arg::text(step.text)});
+                std::erase_if(step.brokers, std::not_fn(isInThisTurn));
+            }
+            procedure_.push_back(std::move(step));
         }
-        return nodesPhrase(nodes);
     }
 
-    bool isClusterDown(const std::vector<std::size_t>& turn) const
-    {
-        return brokers_[turn.front()].hasPeers && std::ranges::none_of(brokers_, &StepBroker::running);
-    }
-
-    Step stopStep(const std::vector<std::size_t>& turn) const
-    {
-        const StepBroker& broker = brokers_[turn.front()];
-        const TextArg names = arg::text(namesOf(turn));
-        Step step{.text = isClusterDown(turn) ? sentence(CORE_TEXT("core", "Keep the brokers stopped."))
-                          : !broker.running   ? sentence(CORE_TEXT("core", "Keep %1 stopped."), {names})
-                                              : sentence(CORE_TEXT("core", "Stop %1."), {names}),
-                  .kind = StepSpec::Stop,
-                  .brokers = turn};
-        if (broker.running && !broker.warning.empty()) {
-            step.text = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(step.text), arg::text(broker.warning)});
-        }
-        std::set<std::size_t> incidents;
-        for (const std::size_t i : turn) {
-            incidents.insert(stops_.at(i).begin(), stops_.at(i).end());
-        }
-        step.incidents.assign(incidents.begin(), incidents.end());
-        return step;
-    }
-
-    void addCheck(std::vector<Step>& all, const std::vector<std::size_t>& lastTurn)
+    /// Appends the check that ends the work on the files, if any incident asks for one.
+    void appendClosingCheck(const Turn& lastTurn)
     {
         if (check_.incidents.empty()) {
             return;
         }
-        if (!lastTurn.empty() && !held_ && of(Stage::Start).empty()) {
-            check_.text = isClusterDown(lastTurn) ? sentence(CORE_TEXT("core", "Check again, then start the brokers."))
-                                                  : sentence(CORE_TEXT("core", "Check again, then start %1."),
-                                                             {arg::text(namesOf(lastTurn))});
+
+        // The same step starts the last turn's brokers, unless an incident forbids that or has its own words for it.
+        const bool startsBrokers = !lastTurn.empty() && !isStartForbidden_ && stages_[Stage::Start].empty();
+        if (startsBrokers && isClusterDown(lastTurn)) {
+            check_.text = sentence(CORE_TEXT("core", "Check again, then start the brokers."));
+        } else if (startsBrokers) {
+            check_.text = sentence(CORE_TEXT("core", "Check again, then start %1."), {arg::text(namesOf(lastTurn))});
         }
-        for (Step& later : of(Stage::Running)) {
+
+        // A later check has the same command, and would look like this step printed twice.
+        for (Step& later : stages_[Stage::Running]) {
             if (later.kind == StepSpec::Check) {
                 later.text = sentence(CORE_TEXT("core", "Check again after the start."));
             }
         }
-        all.push_back(std::move(check_));
+        procedure_.push_back(std::move(check_));
+    }
+
+    void appendOwnStarts()
+    {
+        for (Step& step : stages_[Stage::Start]) {
+            step.text = unlessForbidden(step.text);
+            step.kind = StepSpec::Own; // the step belongs to its incident, and a Start would count as shared
+            procedure_.push_back(std::move(step));
+        }
+    }
+
+    void appendWorkOnRunningCluster()
+    {
+        // A check that ends one incident's steps on the running cluster waits for those of the others.
+        std::vector<Step>& steps = stages_[Stage::Running];
+        std::ranges::stable_partition(steps, [](const Step& step) { return step.kind != StepSpec::Check; });
+        std::ranges::move(steps, std::back_inserter(procedure_));
+    }
+
+    Step stopStep(const Turn& turn) const
+    {
+        return {.text = stopText(turn), .kind = StepSpec::Stop, .brokers = turn, .incidents = incidentsOfTurn(turn)};
+    }
+
+    Text stopText(const Turn& turn) const
+    {
+        if (isClusterDown(turn)) {
+            return sentence(CORE_TEXT("core", "Keep the brokers stopped."));
+        }
+        const StepBroker& broker = brokers_[turn.front()]; // a running broker is alone in its turn
+        if (!broker.running) {
+            return sentence(CORE_TEXT("core", "Keep %1 stopped."), {arg::text(namesOf(turn))});
+        }
+
+        Text stop = sentence(CORE_TEXT("core", "Stop %1."), {arg::text(namesOf(turn))});
+        if (broker.warning.empty()) {
+            return stop;
+        }
+        return sentence(CORE_TEXT("core", "%1 %2"), {arg::text(stop), arg::text(broker.warning)});
+    }
+
+    /// Returns the start between two turns. The brokers must be back in the ISR before the next one is stopped.
+    Step startStep(const Turn& turn) const
+    {
+        const Text text = sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partition."),
+                                   {arg::text(namesOf(turn))});
+        return {.text = unlessForbidden(text),
+                .command = kAwaitIsr,
+                .kind = StepSpec::Start,
+                .incidents = incidentsOfTurn(turn)};
+    }
+
+    Text unlessForbidden(const Text& start) const
+    {
+        if (!isStartForbidden_) {
+            return start;
+        }
+        return sentence(CORE_TEXT("core", "Only when no earlier step or check forbids it any more: %1"),
+                        {arg::text(start)});
+    }
+
+    std::vector<std::size_t> incidentsOfTurn(const Turn& turn) const
+    {
+        std::set<std::size_t> all;
+        for (const std::size_t broker : turn) {
+            const std::set<std::size_t>& incidents = incidentsOfStopped_.at(broker);
+            all.insert(incidents.begin(), incidents.end());
+        }
+        return {all.begin(), all.end()};
+    }
+
+    /// Whether the case has several brokers of the cluster, and none runs. The steps then speak of them all.
+    bool isClusterDown(const Turn& turn) const
+    {
+        return brokers_[turn.front()].hasPeers && std::ranges::none_of(brokers_, &StepBroker::running);
+    }
+
+    /// Names the brokers by their hosts if those are known, or else by their node IDs.
+    Text namesOf(const Turn& turn) const
+    {
+        const bool isOne = turn.size() == 1;
+        if (!brokers_[turn.front()].host.empty()) {
+            std::vector<Text> hosts;
+            for (const std::size_t broker : turn) {
+                hosts.push_back(sentence("%1", {arg::name(brokers_[broker].host)}));
+            }
+            return sentence(isOne ? CORE_TEXT("core", "the broker on %1") : CORE_TEXT("core", "the brokers on %1"),
+                            {arg::text(listPhrase(hosts, hosts.size()))});
+        }
+
+        std::vector<std::int32_t> nodes;
+        for (const std::size_t i : turn) {
+            const StepBroker& broker = brokers_[i];
+            // An ID only helps if there are other brokers to tell this one from.
+            if (!broker.node || !broker.hasPeers) {
+                return sentence(isOne ? CORE_TEXT("core", "the broker") : CORE_TEXT("core", "the brokers"));
+            }
+            nodes.push_back(*broker.node);
+        }
+        return nodesPhrase(nodes);
     }
 
     std::span<const StepBroker> brokers_;
-    Step check_;
-    std::map<std::size_t, std::set<std::size_t>> stops_; // the incidents of each broker
-    std::array<std::vector<Step>, static_cast<std::size_t>(Stage::Running) + 1> stages_;
-    bool held_ = false;
+    Step check_;                                                      // the closing check
+    std::map<std::size_t, std::set<std::size_t>> incidentsOfStopped_; // for each broker that an incident stops
+    std::map<Stage, std::vector<Step>> stages_;
+    bool isStartForbidden_ = false; // some incident has a Hold
+    std::vector<Step> procedure_;
 };
 
 } // namespace

@@ -1,8 +1,5 @@
 #pragma once
-// Makes one procedure of the steps of all incidents. Each step belongs to a stage, and each broker passes once through
-// the stages: stop, prepare, repair, manual fixes, check and start. What must be confirmed comes before, and what needs
-// a running cluster after. Running brokers are taken one at a time. While a step holds the brokers back, no other one
-// starts them without a condition.
+// Makes one procedure of the steps of all incidents, in which each broker is stopped and started only once.
 
 #include <span>
 
@@ -10,17 +7,20 @@
 
 namespace core {
 
+/// What the procedure needs to know about a broker.
 struct StepBroker {
     std::optional<std::int32_t> node = {};
     bool running = false;
-    bool hasPeers = false;
+    bool hasPeers = false; // the case has other brokers of its cluster
     Text warning = {};     // what stopping it takes offline
-    std::string host = {}; // escaped; it is named by this if the files are on their hosts
+    std::string host = {}; // escaped; set in merged results, whose steps name a broker by its host
 };
 
-/// In `byIncident`, a step of the kind Stop, Repair or Check only marks a place; a Stop has its brokers. A Start
-/// says in its own words how to start, and replaces the usual ones. `repairs` keep their order.
-/// Step::brokers are indexes into `brokers`.
+/// Returns the procedure. `byIncident` has the list of each incident, and Step::incidents of the result are indexes
+/// into it. In these lists, a step of the kind Stop, Repair or Check only marks a position, and a Stop has its brokers.
+/// A Start says in its own words how to start, and replaces the usual words.
+///
+/// `repairs` are the `seglens repair` commands, which keep their order. Step::brokers are indexes into `brokers`.
 std::vector<Step> orderSteps(std::span<const std::vector<Step>> byIncident, std::vector<Step> repairs,
                              std::span<const StepBroker> brokers, const std::string& checkCommand);
 

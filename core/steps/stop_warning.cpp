@@ -8,56 +8,91 @@ namespace core {
 
 namespace {
 
-Text outageWithout(const ClusterState& cluster, std::int32_t node, const std::set<std::int32_t>& stopped,
-                   const std::function<std::int64_t(const std::string&)>& minIsrOf)
+/// The nodes that are down during the repair.
+struct PlannedStop {
+    std::int32_t node;
+    const std::set<std::int32_t>& alreadyStopped;
+
+    bool leavesRunning(std::int32_t other) const { return other != node && !alreadyStopped.contains(other); }
+};
+
+/// A KRaft quorum works only while more than half of its voters run.
+bool endsQuorumMajority(const ClusterState& cluster, const PlannedStop& stop)
 {
-    const auto staysUp = [&](std::int32_t other) { return other != node && !stopped.contains(other); };
-    if (cluster.quorum.brokers.size() < 2) {
-        return {};
-    }
     const auto& voters = cluster.quorum.voters;
-    if (voters.contains(node) &&
-        2 * std::ranges::count_if(voters, [&](const auto& each) { return staysUp(each.first); }) <=
-            std::ssize(voters)) {
-        return sentence(CORE_TEXT("core", "Until it is back, the controller quorum has no majority, so no leader can "
-                                          "be elected and the cluster can go offline."));
+    if (!voters.contains(stop.node)) {
+        return false;
     }
+
+    std::size_t running = 0;
+    for (const auto& [voter, details] : voters) {
+        if (stop.leavesRunning(voter)) {
+            ++running;
+        }
+    }
+    return 2 * running <= voters.size();
+}
+
+/// Names the partitions that go offline or, if there are none, those that refuse writes.
+Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, const MinIsrOfTopic& minIsrOf)
+{
+    const auto keepsRunning = [&stop](std::int32_t replica) { return stop.leavesRunning(replica); };
     std::vector<Text> offline;
     std::vector<Text> readOnly;
     for (const auto& [id, topic] : cluster.topics) {
         const std::int64_t minIsr = minIsrOf(topic.name);
         for (const auto& [number, partition] : topic.partitions) {
-            const std::int64_t left = std::ranges::count_if(partition.isr, staysUp);
-            if (std::ranges::count(partition.isr, node) > 0 &&
-                left < std::min<std::int64_t>(minIsr, std::ssize(partition.replicas))) {
-                (left == 0 ? offline : readOnly)
-                    .push_back(sentence("%1-%2", {arg::path(topic.name), arg::number(number)}));
+            // A partition cannot have more replicas in sync than it has replicas.
+            const std::int64_t neededInSync = std::min<std::int64_t>(minIsr, std::ssize(partition.replicas));
+            const std::int64_t leftInSync = std::ranges::count_if(partition.isr, keepsRunning);
+            const bool isNodeInSync = std::ranges::count(partition.isr, stop.node) > 0;
+            if (isNodeInSync && leftInSync < neededInSync) {
+                std::vector<Text>& affected = leftInSync == 0 ? offline : readOnly;
+                affected.push_back(sentence("%1-%2", {arg::path(topic.name), arg::number(number)}));
             }
         }
     }
+
     if (!offline.empty()) {
         return sentence(CORE_TEXT("core", "Until it is back, this takes %1 offline."),
                         {arg::text(listPhrase(offline))});
     }
-    return readOnly.empty() ? Text()
-                            : sentence(CORE_TEXT("core", "Until it is back, writes with acks=all fail for %1."),
-                                       {arg::text(listPhrase(readOnly))});
+    if (!readOnly.empty()) {
+        return sentence(CORE_TEXT("core", "Until it is back, writes with acks=all fail for %1."),
+                        {arg::text(listPhrase(readOnly))});
+    }
+    return {};
+}
+
+Text worstOutage(const ClusterState& cluster, const PlannedStop& stop, const MinIsrOfTopic& minIsrOf)
+{
+    // Whoever stops the only broker knows that everything goes offline.
+    if (cluster.quorum.brokers.size() < 2) {
+        return {};
+    }
+    if (endsQuorumMajority(cluster, stop)) {
+        return sentence(CORE_TEXT("core", "Until it is back, the controller quorum has no majority, so no leader can "
+                                          "be elected and the cluster can go offline."));
+    }
+    return outageOfPartitions(cluster, stop, minIsrOf);
 }
 
 } // namespace
 
 Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<std::int32_t>& stopped,
-                 const std::function<std::int64_t(const std::string&)>& minIsrOf)
+                 const MinIsrOfTopic& minIsrOf)
 {
-    const Text outage = outageWithout(cluster, node, stopped, minIsrOf);
-    std::vector<std::int32_t> down(stopped.begin(), stopped.end());
-    std::erase(down, node);
-    return outage.empty() || down.empty()
-               ? outage
-               : sentence(
-                     CORE_TEXT("core",
-                               "%1 The cluster is already running without %2, so bring that back first if you can."),
-                     {arg::text(outage), arg::text(nodesPhrase(down))});
+    Text outage = worstOutage(cluster, {.node = node, .alreadyStopped = stopped}, minIsrOf);
+    std::vector<std::int32_t> othersDown(stopped.begin(), stopped.end());
+    std::erase(othersDown, node);
+    if (outage.empty() || othersDown.empty()) {
+        return outage;
+    }
+
+    // With those nodes back, the stop may cause no outage at all.
+    return sentence(
+        CORE_TEXT("core", "%1 The cluster is already running without %2, so bring that back first if you can."),
+        {arg::text(outage), arg::text(nodesPhrase(othersDown))});
 }
 
 } // namespace core

@@ -1,13 +1,17 @@
 #pragma once
-// What a running cluster is without one of its brokers.
+// What becomes unavailable when one broker of a running cluster is stopped for a repair.
 
 #include "core/payload/cluster_state.h"
 
 namespace core {
 
-/// By the metadata: that the quorum or partitions go offline, or refuse writes. Empty if neither does, and for the only
-/// broker. `stopped`: the other nodes that are known to be down. `minIsrOf` takes a topic's name.
+/// Returns the min.insync.replicas of the topic with this name.
+using MinIsrOfTopic = std::function<std::int64_t(const std::string&)>;
+
+/// Returns the worst effect of stopping `node`, going by the cluster metadata: the controller quorum loses its
+/// majority, partitions go offline, or they refuse writes. The text is empty if none of that happens, and for the only
+/// broker. `stopped` are the nodes that are known to be down already.
 Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<std::int32_t>& stopped,
-                 const std::function<std::int64_t(const std::string&)>& minIsrOf);
+                 const MinIsrOfTopic& minIsrOf);
 
 } // namespace core

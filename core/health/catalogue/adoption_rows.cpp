@@ -216,9 +216,10 @@ const FindingText kMoveAdoptedOut{
     .confirm = {CORE_TEXT("core",
                           "Confirm that these files were copied in from another cluster. If not, skip these steps.")},
     .steps = {kStopNewCluster,
-              {CORE_TEXT("core", "Move the old partitions out of the log dirs of all brokers. The cluster must run "
-                                 "without them to be prepared."),
-               "{move}"},
+              replacingLogDir(
+                  {CORE_TEXT("core", "Move the old partitions out of the log dirs of all brokers. The cluster must run "
+                                     "without them to be prepared."),
+                   "{move}"}),
               kCheckAdoption}};
 
 const FindingText kPrepareForAdoption{

@@ -65,7 +65,16 @@ struct StepSpec {
     const char* command = "";
     const char* loses = ""; // CORE_TEXT
     Kind kind = Own;
+    /// The command moves, sets aside or formats the contents of a log directory. No rehearsal covers that, so all
+    /// repairs wait for the check after it.
+    bool replacesLogDir = false;
 };
+/// Returns the step with StepSpec::replacesLogDir set.
+constexpr StepSpec replacingLogDir(StepSpec step)
+{
+    step.replacesLogDir = true;
+    return step;
+}
 /// "Stop the broker." or "Keep the broker stopped."
 inline constexpr StepSpec kStopStep{.kind = StepSpec::Stop};
 /// The commands of Seglens that carry out the row's fix.

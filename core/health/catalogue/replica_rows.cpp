@@ -390,14 +390,17 @@ const CheckRow kReplicaRows[] = {
                           "The only replica of {broker} is missing, and the broker cannot start."},
           .confirm = {CORE_TEXT("core", "Confirm that the log dir is empty on {broker} too, and that its volume is "
                                         "mounted.")},
-          .steps = {kHoldEmptyBroker,
-                    {kFormatEmptyDir,
-                     "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES --ignore-formatted"},
-                    kCheckFormatted}},
+          .steps =
+              {kHoldEmptyBroker,
+               replacingLogDir(
+                   {kFormatEmptyDir,
+                    "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES --ignore-formatted"}),
+               kCheckFormatted}},
      .variants = {{.variant = "dynamic-quorum",
                    .steps = {kHoldEmptyBroker,
-                             {kFormatEmptyDir, "kafka-storage.sh format --cluster-id {clusterId} --config "
-                                               "SERVER_PROPERTIES --ignore-formatted --no-initial-controllers"},
+                             replacingLogDir({kFormatEmptyDir,
+                                              "kafka-storage.sh format --cluster-id {clusterId} --config "
+                                              "SERVER_PROPERTIES --ignore-formatted --no-initial-controllers"}),
                              kCheckFormatted}},
                   {.variant = "last-in-sync",
                    .inService = CORE_TEXT("core", "It was the last in-sync replica, so it is elected as soon as it "

@@ -34,9 +34,10 @@ constexpr FixSpec kCompressedLogsFix = {
 
 constexpr StepList kOwnDirectorySteps{
     kStopStep,
-    {CORE_TEXT("core",
-               "Move Kafka's data into a directory of its own. {file} is not Kafka's, so leave it where it is."),
-     "{move}"},
+    replacingLogDir(
+        {CORE_TEXT("core",
+                   "Move Kafka's data into a directory of its own. {file} is not Kafka's, so leave it where it is."),
+         "{move}"}),
     {CORE_TEXT("core", "Point log.dirs to the new directory.")},
     kCheckStep};
 

@@ -302,14 +302,18 @@ const CheckRow kStartupRows[] = {
            .consequence = {CORE_TEXT("core",
                                      "All topics will be lost. A broker that joins these controllers stops serving its "
                                      "partitions, and can overwrite the last copy of the metadata.")},
-           .steps = {{CORE_TEXT("core", "Stop all brokers and controllers, or keep them stopped.")},
-                     {CORE_TEXT("core", "On every controller, move the new metadata log aside and put this copy in its "
-                                        "place."),
-                      "{move}",
-                      CORE_TEXT("core", "Everything that was created since {created}, and any recent changes that this "
-                                        "broker had not fetched.")},
-                     {CORE_TEXT("core", "Check again. Then start the controllers, and after them the brokers."),
-                      "seglens check {inputs}", "", StepSpec::Recheck}}},
+           .steps =
+               {{CORE_TEXT("core", "Stop all brokers and controllers, or keep them stopped.")},
+                replacingLogDir(
+                    {CORE_TEXT(
+                         "core",
+                         "On every controller, move the new metadata log aside and put this copy in its "
+                         "place."),
+                     "{move}",
+                     CORE_TEXT("core", "Everything that was created since {created}, and any recent changes that this "
+                                       "broker had not fetched.")}),
+                {CORE_TEXT("core", "Check again. Then start the controllers, and after them the brokers."),
+                 "seglens check {inputs}", "", StepSpec::Recheck}}},
           {.variant = "copy-unfit",
            .message = {CORE_TEXT("core", "The controllers began a new metadata log at {created}. {source} cannot "
                                          "replace it, because it is corrupt or already has records of the new log.")},
@@ -351,14 +355,18 @@ const CheckRow kStartupRows[] = {
                                                "partitions are still in -stray directories."),
                            "All topics are gone since the start in KRaft mode. The records of %n partition are still "
                            "in a -stray directory."},
-           .steps = {kStopStep,
-                     {CORE_TEXT("core", "Move aside what KRaft has created, and rename the -stray directories back. Do "
-                                        "the same on every broker. Records that kafka-delete-records had hidden can "
-                                        "return."),
-                      "{move}"},
-                     {kStayWithZooKeeper},
-                     kMigrateOrAdopt,
-                     kCheckStep}}}},
+           .steps =
+               {
+                   kStopStep,
+                   replacingLogDir(
+                       {CORE_TEXT("core",
+                                  "Move aside what KRaft has created, and rename the -stray directories back. Do "
+                                  "the same on every broker. Records that kafka-delete-records had hidden can "
+                                  "return."),
+                        "{move}"}),
+                   {kStayWithZooKeeper},
+                   kMigrateOrAdopt,
+                   kCheckStep}}}},
     {.info = {"kraft-log-dir-replaced", Depth::Glance, CORE_TEXT("core", "Replicas are on a new disk"),
               CORE_TEXT("core", "The metadata places the replicas in a log dir that the broker no longer has. If it is "
                                 "their last known leader, the controller does not elect it at its first start."),

@@ -1,0 +1,39 @@
+#include "core/health/catalogue/named_facts.h"
+
+namespace core {
+
+bool areRecordsInCompressedFiles(const Finding& finding)
+{
+    return finding.evidence.find("files").has_value();
+}
+
+bool isTransactionOutcomeProven(const Finding& finding)
+{
+    return finding.evidence.find("outcome").has_value();
+}
+
+bool isFirstCrcMismatchOneBit(const Finding& finding)
+{
+    return finding.evidence.find("flippedBit").has_value();
+}
+
+bool hasProposedTopicId(const Finding& finding)
+{
+    return finding.evidence.find("proposedTopicId").has_value();
+}
+
+std::string kafkaCommandOf(const Finding& finding)
+{
+    return finding.evidence.find("command").value_or(TextArg()).text;
+}
+
+std::optional<std::string> checkOfNewLogDir(const Finding& finding)
+{
+    const std::optional<TextArg> command = finding.evidence.find("check");
+    if (!finding.has(Trait::ForeignDirectory) || !command) {
+        return std::nullopt;
+    }
+    return command->text;
+}
+
+} // namespace core

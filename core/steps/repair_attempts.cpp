@@ -1,0 +1,287 @@
+// The table kRepairAttempts, at the end of this file, lists the kinds of command in the order in which they are tried.
+// All that lose nothing come first, so that records are only given up for what those leave.
+//
+// Each attempt picks the candidates that its command can help, writes the request, and offers it. An attempt without
+// candidates does nothing, and a command that achieves nothing gives no step. The rules in step_rules.cpp have already
+// decided which problems are candidates, and which of them may lose records.
+
+#include "core/steps/repair_attempts.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "core/health/catalogue/named_facts.h"
+
+namespace core {
+
+namespace {
+
+/// So many commands that name their findings are tried in one attempt. The next check lists the others.
+constexpr std::size_t kMostNamedRepairs = 5;
+
+using FindingTest = std::function<bool(const Finding&)>;
+
+bool anyProblemIs(const std::vector<const Finding*>& problems, const FindingTest& test)
+{
+    return std::ranges::any_of(problems, [&test](const Finding* problem) { return test(*problem); });
+}
+
+bool isRefusedCandidate(const RepairCandidate* candidate)
+{
+    return candidate->refusal.has_value();
+}
+
+/// Adds --partition for the partitions of the group if the request would otherwise also change others, for which it was
+/// not chosen. `isReached` says which findings the request acts on.
+void limitToGroup(RepairRequest& request, const RepairTrials& trials, const CandidateGroup& group,
+                  const FindingTest& isReached)
+{
+    std::set<std::string> ownPartitions;
+    for (const RepairCandidate* const candidate : group) {
+        for (const Finding* const problem : trials.problems().of(*candidate)) {
+            ownPartitions.insert(lastName(problem->partition()));
+        }
+    }
+
+    const bool reachesOthers = std::ranges::any_of(trials.assessment().findings, [&](const Finding& finding) {
+        if (!isReached(finding) || ownPartitions.contains(lastName(finding.partition()))) {
+            return false;
+        }
+        // Only problems are followed through the earlier steps, so a note is taken to be still there.
+        return !isProblem(finding) || trials.problems().remains(finding);
+    });
+    const bool hasRootFile = ownPartitions.contains(""); // --partition cannot name it
+    if (reachesOthers && !hasRootFile) {
+        request.partitions = std::move(ownPartitions);
+    }
+}
+
+// The one lossless command, which covers all that it can.
+
+/// Whether --restore-bits is worth trying for the finding. Of several batches with a wrong CRC, the finding shows only
+/// whether one bit explains the first, so it takes a rehearsal to learn that about the others.
+bool needsBitsRestored(const RepairTrials& trials, const Finding& finding)
+{
+    if (trials.isRehearsed()) {
+        return mayHaveFlippedBits(finding) && isFirstCrcMismatchOneBit(finding);
+    }
+    return hasOneFlippedBit(finding);
+}
+
+/// Whether a repair that is not automatic may still lose nothing. A rehearsal finds that out, so it tries every restore
+/// and every lost marker. Without one, only the catalogue says what a restore loses.
+bool mayBeLossless(const RepairTrials& trials, const Finding& finding)
+{
+    if (finding.repair.verb == RepairVerb::Restore) {
+        return trials.isRehearsed() || finding.repair.loses.empty();
+    }
+    return needsBitsRestored(trials, finding) || (trials.isRehearsed() && finding.has(Trait::LostMarker));
+}
+
+bool fitsLosslessRepair(const RepairTrials& trials, const RepairCandidate& candidate)
+{
+    if (candidate.mustLose) {
+        return false;
+    }
+    const Finding& fix = trials.problems().fixOf(candidate);
+    if (hasAutomaticRepair(fix) || mayBeLossless(trials, fix)) {
+        return true;
+    }
+
+    // The repair of another finding of the incident may save the batches, but only a rehearsal can show that.
+    const auto maySaveBatches = [&trials](const Finding& problem) {
+        return mayBeLossless(trials, problem) || problem.repair.verb == RepairVerb::PatchHeader;
+    };
+    return trials.isRehearsed() && anyProblemIs(trials.problems().of(candidate), maySaveBatches);
+}
+
+/// Whether the shorter command, without --finding, does no more than the request that names its findings.
+bool mayOmitFindingIds(const RepairTrials& trials, const RepairRequest& request)
+{
+    // After a check of only some findings or files, it would also repair what was not looked at.
+    const Assessment& assessment = trials.assessment();
+    if (!trials.options().only.empty() || assessment.coverage.singleFiles) {
+        return false;
+    }
+
+    // A repair that restores no replica also acts on notes, unless it is given the ids.
+    const auto isRepairableNote = [](const Finding& finding) {
+        return !isProblem(finding) && !finding.harmless && finding.repair.automatic;
+    };
+    return restoresFromReplicas(request) || std::ranges::none_of(assessment.findings, isRepairableNote);
+}
+
+/// Completes a request for the candidates that a lossless repair may help, and offers it.
+void offerAsLossless(RepairTrials& trials, RepairRequest request)
+{
+    request.lossless = true;
+    CandidateGroup group;
+    for (RepairCandidate* const candidate : trials.repairable()) {
+        if (!fitsLosslessRepair(trials, *candidate)) {
+            continue;
+        }
+        group.push_back(candidate);
+
+        // A batch from another replica is certain, and a restored bit only very likely.
+        const Repair& repair = trials.problems().fixOf(*candidate).repair;
+        const bool replicaHasAll = repair.verb == RepairVerb::Restore && repair.loses.empty();
+        for (const Finding* const problem : trials.problems().of(*candidate)) {
+            if (needsBitsRestored(trials, *problem) && !replicaHasAll) {
+                request.restoreBits = true;
+            }
+            if (hasAutomaticRepair(*problem) || mayBeLossless(trials, *problem)) {
+                request.ids.insert(problem->id);
+            }
+        }
+    }
+
+    if (mayOmitFindingIds(trials, request)) {
+        request.ids.clear();
+    }
+    trials.offer(request, group);
+}
+
+void attemptLossless(RepairTrials& trials)
+{
+    offerAsLossless(trials, trials.commands().request());
+}
+
+/// The first attempt prefers a copy from another replica. If the planner has refused that copy, the bit is next best.
+void attemptBitsInsteadOfCopies(RepairTrials& trials)
+{
+    const auto hasFlippedBit = [&trials](const Finding& problem) { return needsBitsRestored(trials, problem); };
+    const auto isRefusedWithFlippedBit = [&](const RepairCandidate* candidate) {
+        return isRefusedCandidate(candidate) && anyProblemIs(trials.problems().of(*candidate), hasFlippedBit);
+    };
+    if (std::ranges::any_of(trials.repairable(), isRefusedWithFlippedBit)) {
+        RepairRequest request = trials.commands().request();
+        request.restoreBits = true;
+        offerAsLossless(trials, std::move(request));
+    }
+}
+
+/// The steps so far can make a lossless repair possible, as new leader epochs do for segments in tiered storage.
+void attemptEasedRepairs(RepairTrials& trials)
+{
+    if (trials.findEasedRepairs()) {
+        attemptLossless(trials);
+    }
+}
+
+// The command that gives up records.
+
+/// Whether --accept-loss acts on the finding.
+bool isReachedByAcceptedLoss(const Finding& finding)
+{
+    constexpr Traits kLostRecords = Trait::CorruptLog | Trait::MissingRecords | Trait::BeyondLogEnd | Trait::Replicas;
+    return isProblem(finding) && (repairConcernsBatches(finding) || finding.has(kLostRecords));
+}
+
+void attemptAcceptedLoss(RepairTrials& trials)
+{
+    CandidateGroup group;
+    for (RepairCandidate* const candidate : trials.repairable()) {
+        if (candidate->mustLose ||
+            (candidate->mayLose && anyProblemIs(trials.problems().of(*candidate), repairConcernsBatches))) {
+            group.push_back(candidate);
+        }
+    }
+
+    RepairRequest request = trials.commands().request();
+    request.acceptLoss = true;
+    limitToGroup(request, trials, group, isReachedByAcceptedLoss);
+    trials.offer(request, group);
+}
+
+// The repairs that are not automatic and leave the batches alone. `repair` makes them when --finding names them.
+
+enum class NamedRepairs : std::uint8_t { WithoutLoss, WithLoss };
+
+/// Returns the candidates for such repairs, by the id of their first open problem.
+std::map<std::string, CandidateGroup> candidatesByFindingId(const RepairTrials& trials, NamedRepairs kind)
+{
+    std::map<std::string, CandidateGroup> groups;
+    for (RepairCandidate* const candidate : trials.repairable()) {
+        const std::vector<const Finding*> open = trials.problems().of(*candidate);
+        const bool needsNaming = anyProblemIs(open, std::not_fn(hasAutomaticRepair));
+        if (!needsNaming || anyProblemIs(open, repairConcernsBatches)) {
+            continue;
+        }
+
+        const bool loses = anyProblemIs(open, [](const Finding& problem) { return !problem.repair.loses.empty(); });
+        const bool fitsWithoutLoss = !loses && !candidate->mustLose;
+        const bool fitsWithLoss = loses && candidate->mayLose;
+        if (kind == NamedRepairs::WithoutLoss ? fitsWithoutLoss : fitsWithLoss) {
+            groups[open.front()->id].push_back(candidate);
+        }
+    }
+    return groups;
+}
+
+/// Offers one command for each kind of problem.
+void offerNamedRepairs(RepairTrials& trials, NamedRepairs kind)
+{
+    std::size_t tried = 0;
+    for (const auto& [firstId, group] : candidatesByFindingId(trials, kind)) {
+        if (tried == kMostNamedRepairs) {
+            break;
+        }
+        ++tried;
+
+        RepairRequest request = trials.commands().request();
+        request.lossless = kind == NamedRepairs::WithoutLoss;
+        for (const RepairCandidate* const candidate : group) {
+            for (const Finding* const problem : trials.problems().of(*candidate)) {
+                request.ids.insert(problem->id);
+            }
+        }
+        // The command for an earlier group may have ended these problems too, and no id would mean all findings.
+        if (request.ids.empty()) {
+            continue;
+        }
+
+        const auto isNamed = [&request](const Finding& finding) { return request.ids.contains(finding.id); };
+        limitToGroup(request, trials, group, isNamed);
+        trials.offer(request, group);
+    }
+}
+
+void attemptNamedWithoutLoss(RepairTrials& trials)
+{
+    offerNamedRepairs(trials, NamedRepairs::WithoutLoss);
+}
+
+void attemptNamedWithLoss(RepairTrials& trials)
+{
+    const std::size_t stepsBefore = trials.stepCount();
+    offerNamedRepairs(trials, NamedRepairs::WithLoss);
+
+    // A root file that was replaced just now may have been the reason for an earlier refusal.
+    if (trials.stepCount() > stepsBefore && std::ranges::any_of(trials.repairable(), isRefusedCandidate)) {
+        attemptLossless(trials);
+        attemptAcceptedLoss(trials);
+    }
+}
+
+using RepairAttempt = void (*)(RepairTrials&);
+
+/// Each is made once, in this order, on what the earlier ones have left.
+constexpr RepairAttempt kRepairAttempts[] = {
+    attemptLossless,            // --lossless: corrections, rebuilds and copies from other replicas
+    attemptBitsInsteadOfCopies, // --lossless --restore-bits, where a copy was refused
+    attemptNamedWithoutLoss,    // --lossless --finding ID: repairs that are not automatic
+    attemptEasedRepairs,        // --lossless again, for what the steps so far have made possible
+    attemptAcceptedLoss,        // --accept-loss: gives up corrupt bytes and missing records
+    attemptNamedWithLoss,       // --finding ID: repairs that lose something other than batches
+};
+
+} // namespace
+
+void attemptRepairs(RepairTrials& trials)
+{
+    for (const RepairAttempt attempt : kRepairAttempts) {
+        attempt(trials);
+    }
+}
+
+} // namespace core

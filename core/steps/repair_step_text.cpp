@@ -1,0 +1,119 @@
+#include "core/steps/repair_step_text.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/health/repair_command.h"
+#include "core/health/replicas/replica_findings.h"
+#include "core/repair/repair_findings.h"
+
+namespace core {
+
+namespace {
+
+/// Returns what the command does about one problem. The catalogue's fix was written before any trial, so it is only
+/// used where the command does just that.
+Text actionForProblem(const HelpedProblem& problem, const RepairRequest& request, const RepairEffect& effect)
+{
+    const Finding& fix = *problem.fix;
+    const std::vector<const Finding*>& open = problem.openBefore;
+
+    const auto isOneBit = [](const Finding* finding) { return hasOneFlippedBit(*finding); };
+    if (request.restoreBits && std::ranges::any_of(open, isOneBit)) {
+        return sentence(CORE_TEXT("core", "Restore the flipped bit that explains the CRC mismatch."));
+    }
+    // The fix is a restore, but nothing had to be copied.
+    if (effect.onlyCorrectedLogs && fix.repair.verb == RepairVerb::Restore) {
+        return sentence(CORE_TEXT("core", "Correct the log from the partition's own files."));
+    }
+    if (fix.repair.verb == RepairVerb::Salvage) {
+        return sentence(request.lossless
+                            ? CORE_TEXT("core", "Write the lost transaction marker again.")
+                            : CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."));
+    }
+    if (open.empty() || std::ranges::count(open, &fix) > 0) {
+        return fix.repair.how;
+    }
+
+    // The fix itself is no longer open, so this command is for what an earlier one has left of the incident.
+    if (request.acceptLoss) {
+        return sentence(CORE_TEXT("core", "Give up the records that no replica has."));
+    }
+    return open.front()->repair.how;
+}
+
+/// Returns "Repair orders-0, orders-1 and the log dir.", which names each partition once.
+Text actionForSeveralProblems(const RepairEffect& effect)
+{
+    std::vector<Text> targets;
+    std::set<std::string> named;
+    for (const HelpedProblem& problem : effect.helped) {
+        const std::string& partition = problem.fix->partition();
+        const bool isNew = named.insert(lastName(partition)).second;
+        if (isNew) {
+            targets.push_back(partition.empty() ? sentence(CORE_TEXT("core", "the log dir"))
+                                                : sentence("%1", {arg::path(lastName(partition))}));
+        }
+    }
+    return sentence(CORE_TEXT("core", "Repair %1."), {arg::text(listPhrase(targets))});
+}
+
+/// Returns what the command does, if that is the same for all its problems, and otherwise where it does something.
+Text actionOfCommand(const RepairRequest& request, const RepairEffect& effect)
+{
+    Text first = actionForProblem(effect.helped.front(), request, effect);
+    const auto isSame = [&](const HelpedProblem& problem) {
+        return actionForProblem(problem, request, effect) == first;
+    };
+    if (std::ranges::all_of(effect.helped, isSame)) {
+        return first;
+    }
+    return actionForSeveralProblems(effect);
+}
+
+/// Adds to the action what is known about its risk. Only a rehearsal can promise that nothing is lost.
+Text withAssurance(const Text& action, const Step& step, const RepairEffect& effect)
+{
+    if (!step.rehearsed) {
+        const bool onlyRebuildsIndexes = effect.whyNotRehearsed.empty();
+        if (onlyRebuildsIndexes) {
+            return sentence(CORE_TEXT("core", "%1 No log is changed, and it can be undone."), {arg::text(action)});
+        }
+        return sentence(
+            step.repair->lossless
+                ? CORE_TEXT("core", "%1 This was not rehearsed, because %2, but --lossless refuses any loss.")
+                : CORE_TEXT("core", "%1 This was not rehearsed, because %2, so read the plan first."),
+            {arg::text(action), arg::text(effect.whyNotRehearsed)});
+    }
+
+    if (!step.loses.empty()) {
+        return sentence(CORE_TEXT("core", "%1 This can be undone."), {arg::text(action)});
+    }
+    const auto reliesOnTieredStorage = [](const HelpedProblem& problem) {
+        return lastUploadedOffset(*problem.fix).has_value();
+    };
+    if (std::ranges::any_of(effect.helped, reliesOnTieredStorage)) {
+        return sentence(CORE_TEXT("core", "%1 Nothing is lost if the remote segments are intact, which Seglens "
+                                          "cannot check. This can be undone."),
+                        {arg::text(action)});
+    }
+    return sentence(CORE_TEXT("core", "%1 Nothing is lost, and it can be undone."), {arg::text(action)});
+}
+
+} // namespace
+
+void describeRepairStep(Step& step, const RepairEffect& effect)
+{
+    const Finding& firstFix = *effect.helped.front().fix;
+
+    // A command that is not lossless but loses no records costs something else, which the catalogue names.
+    if (!step.repair->lossless && step.loses.empty()) {
+        step.loses = firstFix.repair.loses;
+    }
+    if (effect.helped.size() == 1 && step.brokers.size() == 1) {
+        step.partition = firstFix.partition();
+    }
+    step.text = withAssurance(actionOfCommand(*step.repair, effect), step, effect);
+}
+
+} // namespace core

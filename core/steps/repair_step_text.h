@@ -1,0 +1,25 @@
+#pragma once
+// What the step of a `seglens repair` command says: what the command does, and how sure it is that nothing else is
+// lost.
+
+#include "core/health/step.h"
+
+namespace core {
+
+/// One occurrence of a problem that the command ends, or brings nearer to its end.
+struct HelpedProblem {
+    const Finding* fix = nullptr;
+    std::vector<const Finding*> openBefore = {}; // the occurrence's repairable problems before the command
+};
+
+/// What the trial of a command has shown.
+struct RepairEffect {
+    std::vector<HelpedProblem> helped = {}; // at least one
+    bool onlyCorrectedLogs = false;         // the command corrected logs from their own files, and copied no batch
+    Text whyNotRehearsed = {};              // empty if it was rehearsed, or only rebuilds indexes
+};
+
+/// Sets the text and the partition of a step whose other members are set, and completes what it loses.
+void describeRepairStep(Step& step, const RepairEffect& effect);
+
+} // namespace core

@@ -1,0 +1,263 @@
+// A trial of one command, in offer(), has four parts.
+//   1. Note which problems each candidate of the group has.
+//   2. Plan the command on a copy of the state after the steps so far. Without a rehearsal, assume that it works.
+//   3. See which candidates it has helped. If there are none, forget the copy and offer nothing.
+//   4. Otherwise keep the copy as the new state, and make a step with what the plan loses.
+// After the last command, the findings of that state say what the start of the brokers will do.
+
+#include "core/steps/repair_trials.h"
+
+#include <algorithm>
+
+#include "core/steps/loss_text.h"
+#include "core/steps/repair_step_text.h"
+
+namespace core {
+
+namespace {
+
+/// Returns what one request loses. A CaseRepair adds up the losses of all its requests, so this is the difference
+/// between the states before and after it.
+Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const CaseRepair& after)
+{
+    const RepairOutcome unchanged;
+    std::vector<LostRange> lost;
+    std::vector<ChangedTransaction> transactions;
+    for (const auto& [logDir, work] : after.work()) {
+        const auto earlierWork = before.work().find(logDir);
+        const RepairOutcome& earlier = earlierWork == before.work().end() ? unchanged : earlierWork->second.made();
+        const RepairOutcome& now = work.made();
+
+        for (const LostRange& range : now.lost) {
+            const bool isNew = std::ranges::count(earlier.lost, range) == 0;
+            // A lossless repair may still remove bytes that hold no whole batch.
+            const bool isNoLoss = request.lossless && range.from == range.to;
+            if (isNew && !isNoLoss) {
+                lost.push_back(range);
+            }
+        }
+        for (std::size_t i = earlier.transactions.size(); i < now.transactions.size(); ++i) {
+            transactions.push_back(now.transactions[i]);
+        }
+    }
+    return lossText(lost, transactions);
+}
+
+} // namespace
+
+/// A candidate of the group, as it was before the command.
+struct RepairTrials::Member {
+    const RepairCandidate* candidate = nullptr;
+    std::vector<const Finding*> openBefore;
+    std::size_t decisiveBefore = 0;
+};
+
+RepairTrials::RepairTrials(const Case& subject, const Assessment& assessment, const AssessOptions& options,
+                           std::vector<RepairCandidate> candidates)
+    : case_(subject)
+    , assessment_(assessment)
+    , options_(options)
+    , commands_(subject, options)
+    , candidates_(std::move(candidates))
+    , problems_(assessment.findings)
+{
+    for (RepairCandidate& candidate : candidates_) {
+        if (!candidate.hasNoOwnRepair) {
+            repairable_.push_back(&candidate);
+        }
+    }
+}
+
+void RepairTrials::beginRehearsal(const RunContext& context, const RepairEvents& events)
+{
+    repaired_.emplace(case_, assessment_, CaseRepair::Scope::Rehearsal, context, events);
+}
+
+void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& group)
+{
+    if (group.empty()) {
+        return;
+    }
+
+    std::vector<Member> members;
+    for (const RepairCandidate* const candidate : group) {
+        members.push_back({.candidate = candidate,
+                           .openBefore = problems_.of(*candidate),
+                           .decisiveBefore = problems_.countDecisive(*candidate)});
+    }
+    const std::set<ProblemKey> before = problems_.remaining();
+
+    std::optional<CaseRepair> after = isRehearsed() ? rehearse(request, group) : std::nullopt;
+    Text loss;
+    if (after) {
+        problems_.takeFindings(after->findings());
+        loss = lossOfRequest(request, *repaired_, *after);
+    } else if (isRehearsed()) { // the planner has refused the whole request
+        return;
+    } else {
+        assumeRepaired(group);
+        loss = assumedLoss(request, group);
+    }
+
+    std::set<std::size_t> incidents;
+    RepairEffect effect{.onlyCorrectedLogs = after && after->onlyCorrectedLogs(), .whyNotRehearsed = whyNotRehearsed_};
+    for (const Member& member : members) {
+        if (wasHelped(member)) {
+            incidents.insert(member.candidate->incident);
+            effect.helped.push_back({.fix = &problems_.fixOf(*member.candidate), .openBefore = member.openBefore});
+        }
+    }
+    if (effect.helped.empty()) {
+        problems_.revertTo(before);
+        return;
+    }
+
+    if (after) {
+        repaired_.emplace(std::move(*after));
+        creditEndedCandidates(before, incidents);
+    }
+    Step step{.command = commands_.repair(request),
+              .loses = std::move(loss),
+              .kind = StepSpec::Repair,
+              .rehearsed = isRehearsed(),
+              .repair = std::make_shared<const RepairRequest>(request),
+              .brokers = brokersOf(members),
+              .incidents = {incidents.begin(), incidents.end()}};
+    describeRepairStep(step, effect);
+    steps_.push_back(std::move(step));
+}
+
+/// Returns the state after the request, or nothing if the planner refuses all of it. Tells each candidate whether and
+/// why the planner has refused its part.
+std::optional<CaseRepair> RepairTrials::rehearse(const RepairRequest& request, const CandidateGroup& group) const
+{
+    CaseRepair after = *repaired_;
+    const Status applied = after.apply(request);
+    if (!applied) {
+        if (applied.error().code != Errc::Refused) {
+            throw Error(applied.error());
+        }
+        for (RepairCandidate* const candidate : group) {
+            candidate->refusal = applied.error();
+        }
+        return std::nullopt;
+    }
+
+    for (RepairCandidate* const candidate : group) {
+        // A root file has no partition, and for an empty name the planner would give the refusal of any partition.
+        const std::string partition = lastName(problems_.fixOf(*candidate).partition());
+        candidate->refusal = partition.empty() ? std::nullopt : after.refusal(partition);
+    }
+    return after;
+}
+
+void RepairTrials::assumeRepaired(const CandidateGroup& group)
+{
+    for (const RepairCandidate* const candidate : group) {
+        for (const Finding* const problem : problems_.of(*candidate)) {
+            problems_.assumeRepaired(*problem);
+        }
+    }
+}
+
+/// Without a rehearsal, only the catalogue says what is lost, and its sentence is about a single finding.
+Text RepairTrials::assumedLoss(const RepairRequest& request, const CandidateGroup& group) const
+{
+    if (!request.acceptLoss) {
+        return {};
+    }
+    const Text& ofFirst = problems_.fixOf(*group.front()).repair.loses;
+    if (group.size() == 1 && !ofFirst.empty()) {
+        return ofFirst;
+    }
+    return sentence(CORE_TEXT("core", "the records that its plan lists."));
+}
+
+/// Repairing a mere consequence, such as the index of a corrupt log, counts only once no decisive problem remains.
+bool RepairTrials::wasHelped(const Member& member) const
+{
+    const std::size_t decisive = problems_.countDecisive(*member.candidate);
+    if (decisive < member.decisiveBefore) {
+        return true;
+    }
+    return decisive == 0 && problems_.of(*member.candidate).size() < member.openBefore.size();
+}
+
+/// Returns the brokers that must be stopped for the command.
+std::vector<std::size_t> RepairTrials::brokersOf(std::span<const Member> members) const
+{
+    std::set<std::size_t> brokers;
+    for (const Member& member : members) {
+        for (const Finding* const problem : member.openBefore) {
+            brokers.insert(case_.logDirs()[problem->logDir].broker);
+        }
+    }
+    return {brokers.begin(), brokers.end()};
+}
+
+/// Adds the incidents that the last command has ended, even if it was not chosen for them. `before` are the problems
+/// that remained before that command.
+void RepairTrials::creditEndedCandidates(const std::set<ProblemKey>& before, std::set<std::size_t>& incidents)
+{
+    // A problem that is new in a replica may be the old one under another id, so nothing counts as ended there.
+    std::set<ProblemLocation> withNewProblem;
+    for (const ProblemKey& key : problems_.remaining()) {
+        if (!before.contains(key)) {
+            withNewProblem.insert(key.location);
+        }
+    }
+
+    for (RepairCandidate& candidate : candidates_) {
+        const ProblemKey key = ProblemKey::of(problems_.fixOf(candidate));
+        const bool isGone = before.contains(key) && !problems_.remaining().contains(key);
+        if (isGone && !withNewProblem.contains(key.location)) {
+            candidate.resolved = true;
+            incidents.insert(candidate.incident);
+        }
+    }
+}
+
+bool RepairTrials::findEasedRepairs()
+{
+    return isRehearsed() && !steps_.empty() && problems_.takeEasedRepairs(repaired_->findings());
+}
+
+/// Tells the resolved candidates what a start would still lose in their replicas.
+void RepairTrials::rehearseStart()
+{
+    // A loss that the assessment already had, and that no command has ended, gets its advice from its own incident.
+    std::set<ProblemLocation> alreadyAdvised;
+    for (const Finding& finding : assessment_.findings) {
+        if (costsRecordsAtStartup(finding) && problems_.remains(finding)) {
+            alreadyAdvised.insert(ProblemLocation::of(finding));
+        }
+    }
+
+    std::map<ProblemLocation, const Finding*> newLosses;
+    for (const Finding& finding : repaired_->findings()) {
+        if (costsRecordsAtStartup(finding) && !alreadyAdvised.contains(ProblemLocation::of(finding))) {
+            newLosses.try_emplace(ProblemLocation::of(finding), &finding);
+        }
+    }
+
+    for (RepairCandidate* const candidate : repairable_) {
+        const auto loss = newLosses.find(ProblemLocation::of(problems_.fixOf(*candidate)));
+        if (candidate->resolved && loss != newLosses.end()) {
+            candidate->startLoses = loss->second->sentence;
+            newLosses.erase(loss); // each loss is told once
+        }
+    }
+}
+
+ChosenRepairs RepairTrials::finish() &&
+{
+    for (RepairCandidate* const candidate : repairable_) {
+        candidate->resolved = problems_.countDecisive(*candidate) == 0;
+    }
+    if (isRehearsed() && !steps_.empty()) {
+        rehearseStart();
+    }
+    return {.steps = std::move(steps_), .candidates = std::move(candidates_)};
+}
+
+} // namespace core

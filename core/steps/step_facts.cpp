@@ -1,0 +1,360 @@
+#include "core/steps/step_facts.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/health/incident_text.h"
+#include "core/health/replicas/replica_check.h"
+#include "core/repair/planner/case_repair.h"
+
+namespace core {
+
+namespace {
+
+/// Whether the catalogue lists a step of this kind for the finding.
+bool listsStep(const Finding& finding, StepSpec::Kind kind)
+{
+    return finding.stepsFrom != nullptr && std::ranges::count(finding.stepsFrom->steps, kind, &StepSpec::kind) > 0;
+}
+
+/// Whether the finding's steps have the user move, set aside or format the contents of a log directory.
+bool replacesLogDir(const Finding& finding)
+{
+    return finding.stepsFrom != nullptr && std::ranges::any_of(finding.stepsFrom->steps, &StepSpec::replacesLogDir);
+}
+
+bool isCorruptLogProblem(const Finding& finding)
+{
+    return finding.has(Trait::CorruptLog) && isProblem(finding);
+}
+
+bool hasLogDirThatIsNotOnDisk(const Case& subject)
+{
+    return std::ranges::any_of(subject.logDirs(), [](const CaseLogDir& logDir) {
+        const bool isAskedAbout = !logDir.views.empty();
+        return isAskedAbout && !logDir.directory->diskPath();
+    });
+}
+
+} // namespace
+
+// One finding.
+
+FindingFacts::FindingFacts(const Case& subject, const Assessment& assessment, const Finding& finding)
+    : case_(subject)
+    , assessment_(assessment)
+    , finding_(finding)
+{
+}
+
+bool FindingFacts::givesUpRecords() const
+{
+    return finding_.repair.verb == RepairVerb::Salvage || finding_.cost.acknowledged;
+}
+
+bool FindingFacts::isAssignmentKnown() const
+{
+    return unseenReplicasOf(case_, finding_).has_value();
+}
+
+std::vector<std::int32_t> FindingFacts::unseenReplicas() const
+{
+    return unseenReplicasOf(case_, finding_).value_or(std::vector<std::int32_t>());
+}
+
+bool FindingFacts::isLostForGood() const
+{
+    const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, finding_);
+    const bool hasAllReplicas = unseen && unseen->empty();
+    if (!hasAllReplicas || !assessment_.verdict.complete) {
+        return false;
+    }
+
+    const ReplicaNeeds* const needs = needsAmongPeers(finding_, assessment_.replicas);
+    return needs == nullptr || needs->fills.empty();
+}
+
+bool FindingFacts::isLossProven() const
+{
+    if (!finding_.inferred) {
+        return true;
+    }
+
+    // The comparison of the replicas passes over a gap that compaction can explain, so what it calls lost is proven.
+    const ReplicaNeeds* const needs = needsAmongPeers(finding_, assessment_.replicas);
+    return needs != nullptr && !needs->lost.empty();
+}
+
+/// Leader epochs that are rebuilt from batches which may be foreign would no longer expose those batches to a restore.
+bool FindingFacts::repairHidesDamage() const
+{
+    const auto isCorruptionOfSameReplica = [this](const Finding& other) {
+        return isCorruptLogProblem(other) && other.logDir == finding_.logDir && other.dir == finding_.dir;
+    };
+    return finding_.has(Trait::LeaderEpochs) && std::ranges::any_of(assessment_.findings, isCorruptionOfSameReplica);
+}
+
+bool FindingFacts::waitsForReplicas() const
+{
+    // A restore is proposed because the case has other replicas. What it would lose depends on all their batches.
+    const bool isEverythingRead = assessment_.verdict.complete;
+    if (finding_.repair.verb == RepairVerb::Restore) {
+        return !isEverythingRead;
+    }
+    if (!givesUpRecords() && !repairHidesDamage()) {
+        return false;
+    }
+
+    const bool hasOtherBrokers = !case_.brokerOf(finding_.logDir).peerLogDirs.empty();
+    return (hasOtherBrokers && !isEverythingRead) || !unseenReplicas().empty();
+}
+
+/// If nothing proves the outcome, a repair cannot write the marker again. It would only rebuild the snapshots and the
+/// transaction index without it, so the transaction would hang, whereas the broker still serves its outcome now. That
+/// price is only worth paying if corrupt bytes must go.
+bool FindingFacts::isBetterLeft() const
+{
+    const auto isCorruptionOfSamePartition = [this](const Finding& other) {
+        return isCorruptLogProblem(other) && lastName(other.dir) == lastName(finding_.dir);
+    };
+    return finding_.has(Trait::LostMarker) && !isTransactionOutcomeProven(finding_) &&
+           std::ranges::none_of(assessment_.findings, isCorruptionOfSamePartition);
+}
+
+bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, const Incident& incident)
+{
+    const Finding& cause = assessment.findings[incident.cause];
+    const bool isRemovableCorruption = cause.has(Trait::CorruptLog) && hasRepair(cause);
+    if (incident.kind != Incident::Kind::Problem || !isRemovableCorruption) {
+        return false;
+    }
+
+    const Finding& fix = assessment.findings[incident.fix];
+    const bool hasOtherCure = hasRepair(fix) || fix.has(Trait::HealedByQuorum);
+    return !hasOtherCure && FindingFacts(subject, assessment, fix).isLostForGood();
+}
+
+// The case.
+
+CaseFacts::CaseFacts(const Case& subject, const AssessOptions& options, const Assessment& assessment,
+                     std::vector<Repeats> incidents)
+    : case_(subject)
+    , assessment_(assessment)
+    , commands_(subject, options)
+    , incidents_(std::move(incidents))
+    , isReadOnly_(hasLogDirThatIsNotOnDisk(subject))
+    , hasUnreadFiles_(unreadReplicas(subject, assessment).has_value())
+{
+    // Behind a problem that comes first, the others already wait for the next check.
+    if (hasProblemThatComesFirst()) {
+        return;
+    }
+    for (const Repeats& occurrences : incidents_) {
+        const Incident& first = *occurrences.front();
+        if (first.kind == Incident::Kind::Problem && replacesLogDir(finding(first.fix))) {
+            logDirReplacements_.push_back(&finding(first.fix));
+        }
+    }
+}
+
+bool CaseFacts::hasProblemThatComesFirst() const
+{
+    // Such a problem leads the list of incidents.
+    return !incidents_.empty() && finding(incidents_.front().front()->cause).has(Trait::ComesFirst);
+}
+
+bool CaseFacts::hasStepsThatControlStart() const
+{
+    return std::ranges::any_of(incidents_, [this](const Repeats& occurrences) {
+        const Finding& fix = finding(occurrences.front()->fix);
+        return listsStep(fix, StepSpec::Hold) || listsStep(fix, StepSpec::Start);
+    });
+}
+
+// One incident.
+
+IncidentFacts::IncidentFacts(const CaseFacts& ofCase, std::size_t index, const ChosenRepairs& repairs)
+    : ofCase_(ofCase)
+    , index_(index)
+    , caseHasRepairs_(!repairs.steps.empty())
+{
+    for (const Step& repair : repairs.steps) {
+        if (std::ranges::binary_search(repair.incidents, index)) {
+            repairs_.push_back(&repair);
+        }
+    }
+    for (const RepairCandidate& candidate : repairs.candidates) {
+        if (candidate.incident == index) {
+            candidates_.push_back(&candidate);
+        }
+    }
+}
+
+const Finding* IncidentFacts::affectedClient() const
+{
+    for (const std::size_t i : occurrences().front()->related) {
+        const Finding& related = ofCase_.finding(i);
+        if (namesWhoIsAffected(related) && related.stepsFrom != nullptr) {
+            return &related;
+        }
+    }
+    return nullptr;
+}
+
+bool IncidentFacts::isNote() const
+{
+    return occurrences().front()->kind != Incident::Kind::Problem;
+}
+
+bool IncidentFacts::hasCatalogueSteps() const
+{
+    const auto givesStep = [this](const StepSpec& spec) {
+        const bool needsNoFacts =
+            spec.kind == StepSpec::Stop || spec.kind == StepSpec::Repair || spec.kind == StepSpec::Check;
+        return needsNoFacts || ofCase_.commands().fromRow(spec, fix()).has_value();
+    };
+    return fix().stepsFrom != nullptr && std::ranges::any_of(fix().stepsFrom->steps, givesStep);
+}
+
+bool IncidentFacts::asksForRepair() const
+{
+    return hasRepair(fix()) && (fix().stepsFrom == nullptr || listsStep(fix(), StepSpec::Repair));
+}
+
+bool IncidentFacts::isFixedOnCluster() const
+{
+    // Trait::Topic is also set for logged errors and wrong settings, whose steps do not wait for the start.
+    return fix().has(Trait::Topic | Trait::OpenTransaction) && !fix().has(Trait::Logged | Trait::DependsOnSettings);
+}
+
+/// Whether records are missing that only another replica or a backup has, and that no repair of this case restores.
+bool IncidentFacts::lacksRecordsWithoutRepair() const
+{
+    const Finding& missing = fix();
+
+    // These have better advice of their own. A finding of the comparison has already considered the other replicas,
+    // the metadata log comes from the other voters, and compressed segments only need to be decompressed.
+    if (missing.has(Trait::Replicas | Trait::HealedByQuorum) || areRecordsInCompressedFiles(missing)) {
+        return false;
+    }
+    return missing.severity <= Severity::Loss && missing.has(Trait::MissingRecords) && !hasRepair(missing);
+}
+
+bool IncidentFacts::lacksRecordsForGood() const
+{
+    const FindingFacts ofFix = ofCase_.factsOf(fix());
+    return lacksRecordsWithoutRepair() && ofFix.isLossProven() && ofFix.isLostForGood();
+}
+
+bool IncidentFacts::lacksRecordsOfUnseenReplica() const
+{
+    // A copy of that replica only helps if there are files to restore it into.
+    return lacksRecordsWithoutRepair() && !ofCase_.factsOf(fix()).unseenReplicas().empty() && !isCaseReadOnly();
+}
+
+bool IncidentFacts::isRepairedByStartup() const
+{
+    return ofCase_.assessment().verdict.action.advice == Advice::LetTheBroker && fix().effect == BrokerEffect::Repairs;
+}
+
+bool IncidentFacts::waitsForHeldBroker() const
+{
+    return kWaitsForBrokers.contains(fix().id) && ofCase_.hasStepsThatControlStart();
+}
+
+bool IncidentFacts::isLogDirReplacedByOther() const
+{
+    return isAnyLogDirReplaced() && !replacesLogDir(fix());
+}
+
+bool IncidentFacts::isOnBrokerWithReplacedLogDir() const
+{
+    const auto& logDirs = ofCase_.subject().logDirs();
+    for (const Incident* const occurrence : occurrences()) {
+        const std::size_t logDir = ofCase_.finding(occurrence->fix).logDir;
+        if (logDir >= logDirs.size()) { // the finding belongs to no log directory
+            continue;
+        }
+        for (const Finding* const replacement : ofCase_.logDirReplacements()) {
+            if (logDirs[replacement->logDir].broker == logDirs[logDir].broker) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+std::vector<const RepairCandidate*> IncidentFacts::unresolved() const
+{
+    std::vector<const RepairCandidate*> left;
+    for (const RepairCandidate* const candidate : candidates_) {
+        if (!candidate->hasNoOwnRepair && !candidate->resolved) {
+            left.push_back(candidate);
+        }
+    }
+    return left;
+}
+
+bool IncidentFacts::isEndedByOtherRepairs() const
+{
+    const auto isEndedByOthers = [](const RepairCandidate* each) { return each->hasNoOwnRepair && each->resolved; };
+    const bool areAllEnded = std::ranges::count_if(candidates_, isEndedByOthers) == std::ssize(occurrences());
+
+    // A problem from a server log keeps the steps for its message. See isLoggedBesideRepairs().
+    return areAllEnded && !fix().has(Trait::Logged);
+}
+
+bool IncidentFacts::isLoggedBesideRepairs() const
+{
+    return fix().has(Trait::Logged) && caseHasRepairs_;
+}
+
+bool IncidentFacts::losesWithoutKnowingReplicas() const
+{
+    const FindingFacts ofFix = ofCase_.factsOf(fix());
+    const auto mayLose = [](const Step* step) { return !step->repair->lossless; };
+    return ofFix.givesUpRecords() && std::ranges::any_of(repairs_, mayLose) && !ofFix.isAssignmentKnown();
+}
+
+Text IncidentFacts::lossAfterRepairs() const
+{
+    for (const RepairCandidate* const candidate : candidates_) {
+        if (!candidate->startLoses.empty()) {
+            return candidate->startLoses;
+        }
+    }
+    return {};
+}
+
+bool IncidentFacts::startLosesWithoutRepair() const
+{
+    std::set<const Incident*> repaired;
+    for (const RepairCandidate* const candidate : candidates_) {
+        if (candidate->resolved) {
+            repaired.insert(candidate->occurrence);
+        }
+    }
+
+    const auto costsRecords = [this](std::size_t i) { return costsRecordsAtStartup(ofCase_.finding(i)); };
+    return std::ranges::any_of(occurrences(), [&](const Incident* occurrence) {
+        const bool loses = costsRecords(occurrence->cause) || std::ranges::any_of(occurrence->related, costsRecords);
+        return loses && !repaired.contains(occurrence);
+    });
+}
+
+// One occurrence.
+
+OccurrenceFacts::OccurrenceFacts(const CaseFacts& ofCase, const RepairCandidate& candidate)
+    : ofCase_(ofCase)
+    , candidate_(candidate)
+{
+}
+
+bool OccurrenceFacts::needsCopyOfUnseenReplica() const
+{
+    return !candidate_.mayLose && !ofCase_.factsOf(fix()).unseenReplicas().empty();
+}
+
+} // namespace core

@@ -1,0 +1,194 @@
+#pragma once
+// The facts that the rules in step_rules.cpp read. There is one class for each thing that a rule can be about: a
+// finding, the case, an incident, and one occurrence of an incident. None of them makes a step.
+//
+// An incident has a `cause`, which is the finding that explains the others, and a `fix`, which is the finding whose fix
+// comes first. Where it repeats in other partitions or brokers, the first occurrence speaks for all.
+//
+// Most facts are worked out only when a rule asks, because those about other replicas look at their directories.
+
+#include "core/steps/case_commands.h"
+#include "core/steps/repair_candidate.h"
+
+namespace core {
+
+/// What the rest of the case means for one finding, above all whether another replica may have its records.
+class FindingFacts {
+public:
+    /// All three must outlive this object.
+    FindingFacts(const Case& subject, const Assessment& assessment, const Finding& finding);
+
+    /// Whether the finding's repair would make final a loss that another replica may undo.
+    bool givesUpRecords() const;
+    /// Whether the case shows which brokers have the partition.
+    bool isAssignmentKnown() const;
+    /// Returns the brokers that have the partition but are not in the case. Empty if the assignment is unknown.
+    std::vector<std::int32_t> unseenReplicas() const;
+    /// Whether all replicas were read completely, and none has what this one lacks.
+    bool isLostForGood() const;
+    /// Whether records are missing, rather than only offsets that compaction can have removed.
+    bool isLossProven() const;
+    /// Whether the finding's repair may give up or hide what a replica has that was not read.
+    bool waitsForReplicas() const;
+    /// Whether the finding is a lost transaction marker that a repair would only make worse.
+    bool isBetterLeft() const;
+
+private:
+    bool repairHidesDamage() const;
+
+    const Case& case_;
+    const Assessment& assessment_;
+    const Finding& finding_;
+};
+
+/// Whether no replica has the incident's missing records, while the corrupt bytes in their place still stop the broker
+/// or its consumers. Removing those bytes is then all that is left to do.
+bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, const Incident& incident);
+
+/// What holds for all incidents of a case. The comments of IncidentFacts explain the facts that it passes on.
+class CaseFacts {
+public:
+    /// `incidents` has the occurrences of each of Assessment::incidents. The other three must outlive this object.
+    CaseFacts(const Case& subject, const AssessOptions& options, const Assessment& assessment,
+              std::vector<Repeats> incidents);
+
+    const Case& subject() const { return case_; }
+    const Assessment& assessment() const { return assessment_; }
+    const CaseCommands& commands() const { return commands_; }
+    const std::vector<Repeats>& incidents() const { return incidents_; }
+    const Finding& finding(std::size_t index) const { return assessment_.findings[index]; }
+    FindingFacts factsOf(const Finding& finding) const { return {case_, assessment_, finding}; }
+
+    bool isReadOnly() const { return isReadOnly_; }
+    bool hasUnreadFiles() const { return hasUnreadFiles_; }
+    bool hasProblemThatComesFirst() const;
+    /// Whether the catalogue's steps for some incident forbid a start, or say how to start.
+    bool hasStepsThatControlStart() const;
+    /// Returns the fixes of the problems whose steps move or format a log directory.
+    const std::vector<const Finding*>& logDirReplacements() const { return logDirReplacements_; }
+
+private:
+    const Case& case_;
+    const Assessment& assessment_;
+    CaseCommands commands_;
+    std::vector<Repeats> incidents_;
+    bool isReadOnly_;
+    bool hasUnreadFiles_;
+    std::vector<const Finding*> logDirReplacements_;
+};
+
+/// One incident of the case, with all its occurrences.
+class IncidentFacts {
+public:
+    /// `index` is that in Assessment::incidents. Before the rehearsal, `repairs` is empty. `ofCase` and `repairs` must
+    /// outlive this object.
+    IncidentFacts(const CaseFacts& ofCase, std::size_t index, const ChosenRepairs& repairs);
+
+    const CaseFacts& ofCase() const { return ofCase_; }
+    const Repeats& occurrences() const { return ofCase_.incidents()[index_]; }
+    const Finding& cause() const { return ofCase_.finding(occurrences().front()->cause); }
+    const Finding& fix() const { return ofCase_.finding(occurrences().front()->fix); }
+    /// Returns the first finding about a group or topic that follows from the cause and has steps, or null.
+    const Finding* affectedClient() const;
+
+    // What the incident is, and what the catalogue says about it.
+
+    /// The incident is only informational.
+    bool isNote() const;
+    /// The finding whose fix comes first is itself worse than informational.
+    bool fixesProblem() const { return isProblem(fix()); }
+    /// The files do not prove the cause, and the catalogue says how to confirm it.
+    bool needsConfirmation() const { return cause().confirmFrom != nullptr; }
+    /// The catalogue lists steps for the fix, and the finding has the facts for at least one of them.
+    bool hasCatalogueSteps() const;
+    /// The fix changes no file.
+    bool hasNoFixInFiles() const { return fix().repair.verb == RepairVerb::None; }
+    /// `seglens repair` cannot carry out the fix.
+    bool hasOnlyManualFix() const { return !hasRepair(fix()); }
+    /// `seglens repair` can carry out the fix, and the catalogue's steps, if there are any, include that.
+    bool asksForRepair() const;
+    /// The fix is about topics, groups or open transactions, and so is made with Kafka's tools on a running cluster.
+    bool isFixedOnCluster() const;
+    /// There is an affectedClient().
+    bool affectsClient() const { return affectedClient() != nullptr; }
+
+    // Where missing records can come from, if no repair brings them back.
+
+    /// Records are missing for certain, and no replica has them.
+    bool lacksRecordsForGood() const;
+    /// Records are missing, and a replica outside the case may have them.
+    bool lacksRecordsOfUnseenReplica() const;
+
+    // What the rest of the case means for the incident.
+
+    /// A log directory that was asked about is not on disk, as in an archive, so no command can change it.
+    bool isCaseReadOnly() const { return ofCase_.isReadOnly(); }
+    /// Files that a repair depends on could not be read.
+    bool hasUnreadFiles() const { return ofCase_.hasUnreadFiles(); }
+    /// The steps of the first problem, such as finishing an interrupted change, decide what is still to be repaired.
+    bool waitsForFirstProblem() const { return ofCase_.hasProblemThatComesFirst(); }
+    /// The verdict leaves the repairs to the next startup, and this is one that it makes.
+    bool isRepairedByStartup() const;
+    /// The incident may only result from brokers being down, and another incident decides when they may start.
+    bool waitsForHeldBroker() const;
+    /// The steps of some problem, perhaps of this one, move or format a log directory.
+    bool isAnyLogDirReplaced() const { return !ofCase_.logDirReplacements().empty(); }
+    /// The steps of another problem do so, and those of this one do not.
+    bool isLogDirReplacedByOther() const;
+    /// The incident occurs on a broker that has such a log directory.
+    bool isOnBrokerWithReplacedLogDir() const;
+
+    // What the rehearsal found. A rule that bars repairs cannot use these, because it is asked before the rehearsal.
+
+    /// Returns the repair commands that end at least a part of the incident.
+    const std::vector<const Step*>& repairs() const { return repairs_; }
+    /// Returns the occurrences that have a repair of their own, and remain after all repairs.
+    std::vector<const RepairCandidate*> unresolved() const;
+    /// The incident has no repair of its own, and is gone after those of the others.
+    bool isEndedByOtherRepairs() const;
+    /// The fix comes from a server log, and the case has repair commands.
+    bool isLoggedBesideRepairs() const;
+    /// A repair gives up records, and it is unknown whether the partition has another replica.
+    bool losesWithoutKnowingReplicas() const;
+    /// Returns what a start after the repairs would still lose in the incident's partitions, or an empty text.
+    Text lossAfterRepairs() const;
+    /// There is such a loss.
+    bool startLosesAfterRepairs() const { return !lossAfterRepairs().empty(); }
+    /// An occurrence that no repair ends loses records when the broker starts.
+    bool startLosesWithoutRepair() const;
+
+private:
+    bool lacksRecordsWithoutRepair() const;
+
+    const CaseFacts& ofCase_;
+    std::size_t index_;
+    bool caseHasRepairs_;
+    std::vector<const Step*> repairs_;
+    std::vector<const RepairCandidate*> candidates_;
+};
+
+/// One occurrence of a problem that has a repair of its own.
+class OccurrenceFacts {
+public:
+    /// Both must outlive this object.
+    OccurrenceFacts(const CaseFacts& ofCase, const RepairCandidate& candidate);
+
+    const CaseFacts& ofCase() const { return ofCase_; }
+    const RepairCandidate& candidate() const { return candidate_; }
+    const Finding& fix() const { return ofCase_.finding(candidate_.occurrence->fix); }
+
+    // FindingFacts explains these two.
+    bool isBetterLeft() const { return ofCase_.factsOf(fix()).isBetterLeft(); }
+    bool waitsForReplicas() const { return ofCase_.factsOf(fix()).waitsForReplicas(); }
+
+    /// No repair that loses records was allowed, and a broker outside the case has a replica.
+    bool needsCopyOfUnseenReplica() const;
+    /// The planner refused the last repair that was tried.
+    bool wasRefused() const { return candidate_.refusal.has_value(); }
+
+private:
+    const CaseFacts& ofCase_;
+    const RepairCandidate& candidate_;
+};
+
+} // namespace core

@@ -1,0 +1,223 @@
+#include "core/steps/step_parts.h"
+
+#include <set>
+
+#include "core/base/escape.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/health/replicas/replica_findings.h"
+#include "core/steps/step_rules.h"
+
+namespace core {
+
+namespace {
+
+/// So many occurrences of one incident get a step instead of a repair. The next check lists the others.
+constexpr std::size_t kMostUnrepairedSteps = 5;
+
+/// Returns the brokers on which the incident occurs, as indexes of Case::brokers().
+std::set<std::size_t> brokersOfIncident(const IncidentFacts& incident)
+{
+    const CaseFacts& ofCase = incident.ofCase();
+    std::set<std::size_t> brokers;
+    for (const Incident* const occurrence : incident.occurrences()) {
+        const Finding& fix = ofCase.finding(occurrence->fix);
+        brokers.insert(ofCase.subject().logDirs()[fix.logDir].broker);
+    }
+    return brokers;
+}
+
+Step stopMark(const std::set<std::size_t>& brokers)
+{
+    return {.kind = StepSpec::Stop, .brokers = {brokers.begin(), brokers.end()}};
+}
+
+Step fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
+{
+    const Text sources = nodesPhrase(ofCase.factsOf(fix).unseenReplicas());
+    return {.text = sentence(CORE_TEXT("core",
+                                       "Copy %1 from another replica (%2) to a folder outside the log dir, and pass "
+                                       "that folder as COPY. If it cannot help, the plan says what to do next."),
+                             {arg::path(lastName(fix.partition())), arg::text(sources)}),
+            .command = ofCase.commands().restoreFromCopy(fix),
+            .kind = StepSpec::Fetch,
+            .takesCopy = true};
+}
+
+} // namespace
+
+std::vector<Step> give::stop(const IncidentFacts& incident)
+{
+    std::set<std::size_t> brokers = brokersOfIncident(incident);
+    for (const Step* const command : incident.repairs()) {
+        brokers.insert(command->brokers.begin(), command->brokers.end());
+    }
+    return {stopMark(brokers)};
+}
+
+std::vector<Step> give::stopOwnBrokers(const IncidentFacts& incident)
+{
+    return {stopMark(brokersOfIncident(incident))};
+}
+
+std::vector<Step> give::repair(const IncidentFacts& /*incident*/)
+{
+    return {Step{.kind = StepSpec::Repair}};
+}
+
+std::vector<Step> give::check(const IncidentFacts& /*incident*/)
+{
+    return {Step{.kind = StepSpec::Check}};
+}
+
+std::vector<Step> give::advice(const IncidentFacts& incident)
+{
+    const Finding& fix = incident.fix();
+    return {Step{.text = fix.repair.how, .command = kafkaCommandOf(fix), .loses = fix.repair.loses}};
+}
+
+std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
+{
+    const Finding& fix = incident.fix();
+    std::vector<Step> steps;
+    for (const StepSpec& spec : fix.stepsFrom->steps) {
+        appendCatalogueStep(steps, spec, fix, incident);
+    }
+    return steps;
+}
+
+std::vector<Step> give::acceptLoss(const IncidentFacts& /*incident*/)
+{
+    const Text text =
+        sentence(CORE_TEXT("core", "%1 If there is no backup, repair with --accept-loss records the loss, "
+                                   "and later checks no longer count it as a problem."),
+                 {arg::text(sentence(kNoOtherReplica))});
+    return {Step{.text = text}};
+}
+
+std::vector<Step> give::fetchCopy(const IncidentFacts& incident)
+{
+    return {fetchCopyStep(incident.ofCase(), incident.fix())};
+}
+
+std::vector<Step> give::hintAtOtherReplica(const IncidentFacts& incident)
+{
+    if (!incident.losesWithoutKnowingReplicas()) {
+        return {};
+    }
+
+    const std::string restore = incident.ofCase().commands().restoreFromCopy(incident.fix());
+    const Text text = sentence(CORE_TEXT("core", "If the partition has a replica on another broker, copy that "
+                                                 "here and run %1 instead."),
+                               {arg::name(escapeName(restore))});
+    return {Step{.text = text, .takesCopy = true}};
+}
+
+std::vector<Step> give::adviceForUnrepaired(const IncidentFacts& incident)
+{
+    std::vector<Step> steps;
+    for (const RepairCandidate* const candidate : incident.unresolved()) {
+        if (steps.size() == kMostUnrepairedSteps) {
+            break;
+        }
+        const OccurrenceFacts occurrence(incident.ofCase(), *candidate);
+        Step step = stepInsteadOfRepair(occurrence);
+        step.partition = occurrence.fix().partition();
+        steps.push_back(std::move(step));
+    }
+    return steps;
+}
+
+std::vector<Step> give::extractFirst(const IncidentFacts& /*incident*/)
+{
+    const Text text = sentence(CORE_TEXT("core", "To get the repair commands, extract or copy the whole partition into "
+                                                 "a directory and check that."));
+    return {Step{.text = text}};
+}
+
+std::vector<Step> give::grantAccess(const IncidentFacts& /*incident*/)
+{
+    const Text text = sentence(CORE_TEXT("core", "Seglens repairs nothing until it can read all replicas. Give "
+                                                 "this user access to the files that were not read."));
+    return {Step{.text = text, .kind = StepSpec::Hold}};
+}
+
+std::vector<Step> give::fixFirstProblem(const IncidentFacts& /*incident*/)
+{
+    const Text text =
+        sentence(CORE_TEXT("core", "Fix the first problem and check again to get the repair for this one."));
+    return {Step{.text = text}};
+}
+
+std::vector<Step> give::startToRepair(const IncidentFacts& incident)
+{
+    const Text text = sentence(CORE_TEXT("core", "Start the broker, which repairs this."));
+    return {Step{.text = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start}};
+}
+
+std::vector<Step> give::checkOnceBrokersRun(const IncidentFacts& /*incident*/)
+{
+    const Text text = sentence(CORE_TEXT("core", "Once all brokers run again, check whether this remains."));
+    return {Step{.text = text, .needsCluster = true}};
+}
+
+Step instead::fetchCopy(const OccurrenceFacts& occurrence)
+{
+    return fetchCopyStep(occurrence.ofCase(), occurrence.fix());
+}
+
+Step instead::advice(const OccurrenceFacts& occurrence)
+{
+    return {.text = occurrence.fix().repair.how};
+}
+
+Step instead::runFullCheck(const OccurrenceFacts& /*occurrence*/)
+{
+    const Text text = sentence(CORE_TEXT(
+        "core", "Run a full check before a repair that loses records, because another replica may be intact."));
+    return {.text = text, .kind = StepSpec::Hold};
+}
+
+Step instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
+{
+    const Text text = sentence(CORE_TEXT("core", "Seglens has no safe repair for this: %1. Back up the files, and "
+                                                 "start no broker until you have decided what to keep."),
+                               {arg::error(*occurrence.candidate().refusal)});
+    return {.text = text, .kind = StepSpec::Hold};
+}
+
+Step instead::fixByHand(const OccurrenceFacts& occurrence)
+{
+    const Finding& fix = occurrence.fix();
+    const Text text =
+        sentence(CORE_TEXT("core", "In a rehearsal, this problem remained after all repairs: %1 To fix it by hand: %2"),
+                 {arg::text(fix.sentence), arg::text(fix.repair.how)});
+    return {.text = text, .kind = fix.severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
+}
+
+void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,
+                         const IncidentFacts& incident)
+{
+    switch (spec.kind) {
+    case StepSpec::Stop:
+        steps.push_back(give::stop(incident).front());
+        break;
+    case StepSpec::Check:
+        steps.push_back(give::check(incident).front());
+        break;
+    case StepSpec::Repair:
+        // The catalogue's list says itself where to stop and where to check.
+        for (Step& step : stepsOfFix(incident)) {
+            if (step.kind != StepSpec::Stop && step.kind != StepSpec::Check) {
+                steps.push_back(std::move(step));
+            }
+        }
+        break;
+    default:
+        if (std::optional<Step> step = incident.ofCase().commands().fromRow(spec, finding)) {
+            steps.push_back(std::move(*step));
+        }
+        break;
+    }
+}
+
+} // namespace core

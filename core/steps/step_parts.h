@@ -1,0 +1,71 @@
+#pragma once
+// The steps that the rules in step_rules.cpp put together. These functions choose the words and the command; the rules
+// decide when they are used.
+
+#include "core/steps/step_facts.h"
+
+namespace core {
+
+/// The parts of an incident's list. Each returns no, one or several steps.
+namespace give {
+
+// These four only mark a position in the list. orderSteps() merges the marks of all incidents, and words them.
+
+/// Stop the brokers on which the incident occurs, and all others that its repairs change.
+std::vector<Step> stop(const IncidentFacts& incident);
+/// Stop only the brokers on which the incident occurs.
+std::vector<Step> stopOwnBrokers(const IncidentFacts& incident);
+/// The repair commands of the case run here, if it has any.
+std::vector<Step> repair(const IncidentFacts& incident);
+/// Check the case again.
+std::vector<Step> check(const IncidentFacts& incident);
+
+/// The fix in the catalogue's words, with the command of Kafka's tools if there is one.
+std::vector<Step> advice(const IncidentFacts& incident);
+/// The steps that the catalogue lists for the fix.
+std::vector<Step> catalogueSteps(const IncidentFacts& incident);
+
+/// Says that only a backup has the records, and how to record their loss.
+std::vector<Step> acceptLoss(const IncidentFacts& incident);
+/// Copy the partition from a broker that is not in the case, and restore from that copy.
+std::vector<Step> fetchCopy(const IncidentFacts& incident);
+/// Before a repair gives up records of a partition whose replicas are unknown, says how to use one. Otherwise empty.
+std::vector<Step> hintAtOtherReplica(const IncidentFacts& incident);
+/// One step for each of the first few occurrences that the repairs leave.
+std::vector<Step> adviceForUnrepaired(const IncidentFacts& incident);
+
+/// Extract the archive to get repair commands.
+std::vector<Step> extractFirst(const IncidentFacts& incident);
+/// Start no broker, and make all files readable.
+std::vector<Step> grantAccess(const IncidentFacts& incident);
+/// Fix the first problem, and check again.
+std::vector<Step> fixFirstProblem(const IncidentFacts& incident);
+/// Start the broker, whose log recovery repairs the problem.
+std::vector<Step> startToRepair(const IncidentFacts& incident);
+/// Look again when all brokers run. Advice to start them would contradict the step that forbids it.
+std::vector<Step> checkOnceBrokersRun(const IncidentFacts& incident);
+
+} // namespace give
+
+/// What is said instead of a repair, about one occurrence.
+namespace instead {
+
+/// Copy the partition from a broker that is not in the case, and restore from that copy.
+Step fetchCopy(const OccurrenceFacts& occurrence);
+/// The fix in the catalogue's words.
+Step advice(const OccurrenceFacts& occurrence);
+/// Start no broker before a check has read all replicas.
+Step runFullCheck(const OccurrenceFacts& occurrence);
+/// Gives the planner's reason, and forbids a start.
+Step holdAfterRefusal(const OccurrenceFacts& occurrence);
+/// Names the remaining problem with its fix, and forbids a start if it is a loss or worse.
+Step fixByHand(const OccurrenceFacts& occurrence);
+
+} // namespace instead
+
+/// Appends what one step of the catalogue comes to: nothing if `finding` lacks a fact that it names, and several steps
+/// for a kRepairStep. `finding` is the one whose row has `spec`, and belongs to `incident`.
+void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,
+                         const IncidentFacts& incident);
+
+} // namespace core

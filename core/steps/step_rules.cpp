@@ -1,0 +1,193 @@
+// Decides the steps of one incident.
+//   1. The first rule of kCaseRules that applies gives the list. If none does, the first of kFixRules does.
+//   2. Each of kAdditions that applies completes that list, unless the rule is final.
+//   3. For a problem, each of kSafeguards that applies keeps the user from a start or a repair that loses records.
+// The same rows say which repairs the rehearsal may try, so that a repair is never withheld without a step saying why.
+//
+// A new rule is one row. Its condition is a fact from step_facts.h, and its steps come from step_parts.h. The
+// adjustments are in step_adjustments.h.
+
+#include "core/steps/step_rules.h"
+
+#include <algorithm>
+
+#include "core/steps/step_adjustments.h"
+#include "core/steps/step_parts.h"
+
+namespace core {
+
+namespace {
+
+// Short names for the conditions in the tables.
+using If = IncidentFacts;
+using IfLeft = OccurrenceFacts;
+
+/// In the place of a condition: the row always applies.
+constexpr std::nullptr_t kAlways = nullptr;
+
+/// A row that gives the list of an incident. In all tables, the name only labels the row for the reader.
+struct StepRule {
+    struct Effects {
+        bool isFinal = false;    // kAdditions do not apply to its steps
+        bool barsRepair = false; // while its condition holds no repair is tried, even if an earlier rule wins
+    };
+    using Part = std::vector<Step> (*)(const IncidentFacts&);
+
+    const char* name;
+    bool (IncidentFacts::*condition)() const;
+    std::initializer_list<Part> steps;
+    Effects effects = {};
+};
+constexpr StepRule::Effects kFinal{.isFinal = true};
+constexpr StepRule::Effects kBarsRepair{.barsRepair = true};
+
+/// A row that changes the list of an incident.
+struct StepAdjustment {
+    const char* name;
+    bool (IncidentFacts::*condition)() const;
+    void (*apply)(const IncidentFacts&, std::vector<Step>&);
+};
+
+/// A row that gives the step for one occurrence that has a repair of its own, but remains.
+struct UnrepairedRule {
+    struct Effects {
+        bool barsLoss = false; // while its condition holds, only lossless repairs are tried
+    };
+
+    const char* name;
+    bool (OccurrenceFacts::*condition)() const;
+    Step (*step)(const OccurrenceFacts&);
+    Effects effects = {};
+};
+constexpr UnrepairedRule::Effects kBarsLoss{.barsLoss = true};
+
+/// The catalogue's advice suits any deployment. The rules before it replace it where the case shows something better.
+const StepRule kCaseRules[] = {
+    {"ended by other repairs", &If::isEndedByOtherRepairs, {give::stop, give::repair, give::check}, kFinal},
+    {"behind a held broker", &If::waitsForHeldBroker, {give::checkOnceBrokersRun}, kFinal},
+    {"lost for good", &If::lacksRecordsForGood, {give::acceptLoss}},
+    {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
+    {"listed in the catalogue", &If::hasCatalogueSteps, {give::catalogueSteps}},
+};
+
+/// These follow from the fix. They also fill in the kRepairStep in a list of the catalogue.
+const StepRule kFixRules[] = {
+    // The first two end without a check, which would only find the same again.
+    {"note", &If::isNote, {give::advice}, kBarsRepair},
+    {"no fix in the files", &If::hasNoFixInFiles, {give::advice}},
+    {"manual fix", &If::hasOnlyManualFix, {give::advice, give::check}},
+    {"read-only copy", &If::isCaseReadOnly, {give::advice, give::extractFirst}, kBarsRepair},
+    {"unread files", &If::hasUnreadFiles, {give::grantAccess, give::check}, kBarsRepair},
+    {"another problem first", &If::waitsForFirstProblem, {give::fixFirstProblem}, kBarsRepair},
+    {"left to startup", &If::isRepairedByStartup, {give::startToRepair, give::check}, kBarsRepair},
+    // No rehearsal covers a move or a format, so only the check after it can tell what the files need. The marks
+    // here stand for no command, and kSafeguards postpones the list unless it is the one that replaces the directory.
+    {"log directory replaced", &If::isAnyLogDirReplaced, {give::stop, give::repair, give::check}, kBarsRepair},
+    {"repair", kAlways, {give::stop, give::hintAtOtherReplica, give::repair, give::adviceForUnrepaired, give::check}},
+};
+
+/// What give::adviceForUnrepaired says about an occurrence that the repairs leave. The first that applies wins.
+const UnrepairedRule kUnrepairedRules[] = {
+    {"on an unseen replica", &IfLeft::needsCopyOfUnseenReplica, instead::fetchCopy},
+    {"better left as it is", &IfLeft::isBetterLeft, instead::advice, kBarsLoss},
+    {"replicas not read", &IfLeft::waitsForReplicas, instead::runFullCheck, kBarsLoss},
+    {"refused by the planner", &IfLeft::wasRefused, instead::holdAfterRefusal},
+    {"remained in the rehearsal", kAlways, instead::fixByHand},
+};
+
+/// All that apply are made, in this order.
+const StepAdjustment kAdditions[] = {
+    {"verification last", &If::fixesProblem, adjust::appendVerification},
+    {"new server log after the start", &If::isLoggedBesideRepairs, adjust::recheckAfterStart},
+    {"confirmation first", &If::needsConfirmation, adjust::prependConfirmation},
+    {"needs the running cluster", &If::isFixedOnCluster, adjust::moveToRunningCluster},
+    {"affected clients afterwards", &If::affectsClient, adjust::appendStepsForClient},
+    {"name the partition", kAlways, adjust::namePartition},
+};
+
+/// All that apply are made, in this order.
+const StepAdjustment kSafeguards[] = {
+    {"hold before a start that loses despite the repairs", &If::startLosesAfterRepairs, adjust::holdBeforeCheck},
+    {"hold before a start that loses without a repair", &If::startLosesWithoutRepair, adjust::turnAdviceIntoHold},
+    {"postpone behind a replaced log directory", &If::isLogDirReplacedByOther, adjust::postponeToNextCheck},
+};
+
+template <class Row, class Facts>
+bool rowApplies(const Row& row, const Facts& facts)
+{
+    return row.condition == kAlways || (facts.*row.condition)();
+}
+
+/// Returns null if no rule applies, which cannot happen in a table that ends with kAlways.
+template <class Rule, std::size_t size, class Facts>
+const Rule* firstThatApplies(const Rule (&rules)[size], const Facts& facts)
+{
+    for (const Rule& rule : rules) {
+        if (rowApplies(rule, facts)) {
+            return &rule;
+        }
+    }
+    return nullptr;
+}
+
+std::vector<Step> stepsOfRule(const StepRule& rule, const IncidentFacts& incident)
+{
+    std::vector<Step> steps;
+    for (const StepRule::Part part : rule.steps) {
+        std::ranges::move(part(incident), std::back_inserter(steps));
+    }
+    return steps;
+}
+
+void applyAdjustments(std::span<const StepAdjustment> adjustments, const IncidentFacts& incident,
+                      std::vector<Step>& steps)
+{
+    for (const StepAdjustment& adjustment : adjustments) {
+        if (rowApplies(adjustment, incident)) {
+            adjustment.apply(incident, steps);
+        }
+    }
+}
+
+} // namespace
+
+bool isRepairBarred(const IncidentFacts& incident)
+{
+    const auto bars = [&](const StepRule& rule) { return rule.effects.barsRepair && rowApplies(rule, incident); };
+    return std::ranges::any_of(kCaseRules, bars) || std::ranges::any_of(kFixRules, bars);
+}
+
+bool isLossBarred(const OccurrenceFacts& occurrence)
+{
+    const auto bars = [&](const UnrepairedRule& rule) { return rule.effects.barsLoss && rowApplies(rule, occurrence); };
+    return std::ranges::any_of(kUnrepairedRules, bars);
+}
+
+std::vector<Step> stepsOfIncident(const IncidentFacts& incident)
+{
+    const StepRule* rule = firstThatApplies(kCaseRules, incident);
+    if (rule == nullptr) {
+        rule = firstThatApplies(kFixRules, incident);
+    }
+
+    std::vector<Step> steps = stepsOfRule(*rule, incident);
+    if (!rule->effects.isFinal) {
+        applyAdjustments(kAdditions, incident, steps);
+    }
+    if (!incident.isNote()) {
+        applyAdjustments(kSafeguards, incident, steps);
+    }
+    return steps;
+}
+
+std::vector<Step> stepsOfFix(const IncidentFacts& incident)
+{
+    return stepsOfRule(*firstThatApplies(kFixRules, incident), incident);
+}
+
+Step stepInsteadOfRepair(const OccurrenceFacts& occurrence)
+{
+    return firstThatApplies(kUnrepairedRules, occurrence)->step(occurrence);
+}
+
+} // namespace core
