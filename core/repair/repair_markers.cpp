@@ -1,3 +1,10 @@
+// findLostMarkers() says which transactions have lost their marker, and gives the marker where other files prove it.
+// restoreMarkersStep() then
+//   1. records each transaction without a proven marker as changed,
+//   2. corrects the lost ranges: a marker that is written again is no loss, but it can reveal other lost offsets,
+//   3. inserts the markers into their segments.
+// The other functions write nothing, and only state consequences.
+
 #include "core/repair/repair_markers.h"
 
 #include <algorithm>
@@ -11,7 +18,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kMostNamedMarkers = 3; // for each file
+constexpr std::size_t kMostNamedMarkers = 3; // in the plan, for each file
 
 /// The same partition dir as it is on disk; nothing if the repair creates it.
 std::optional<PartitionDir> partitionBefore(const Overlay& overlay, const PartitionDir& now)
@@ -20,6 +27,7 @@ std::optional<PartitionDir> partitionBefore(const Overlay& overlay, const Partit
     return partition && !partition.value().segments.empty() ? std::optional(partition.value()) : std::nullopt;
 }
 
+/// What the plan says of a transaction whose marker is not written again.
 ChangedTransaction changeOf(const LostMarker& lost, const std::string& dir)
 {
     Text text = lostMarkerText(lost, dir);
@@ -27,9 +35,15 @@ ChangedTransaction changeOf(const LostMarker& lost, const std::string& dir)
         text = sentence(CORE_TEXT("core", "%1 A follower fetches the marker again if its leader has it."),
                         {arg::text(text)});
     }
-    return {dir, lost.producerId, lost.firstOffset, lost.lastOffset, lost.records, std::move(text)};
+    return {.dir = dir,
+            .producerId = lost.producerId,
+            .firstOffset = lost.firstOffset,
+            .lastOffset = lost.lastOffset,
+            .records = lost.records,
+            .consequence = std::move(text)};
 }
 
+/// Whether an earlier step of the repair has recorded this transaction as changed.
 bool isStated(const RepairWork& work, const LostMarker& lost)
 {
     return std::ranges::any_of(work.outcome().transactions, [&](const ChangedTransaction& each) {
@@ -37,63 +51,68 @@ bool isStated(const RepairWork& work, const LostMarker& lost)
     });
 }
 
-/// A marker after the offsets that are known to be lost shows that those before it were there too.
-void loseUpTo(RepairWork& work, const LostMarker& lost, Offset end)
+/// A marker beyond the log end and the lost ranges shows that the offsets before it existed too, so they are lost.
+void loseOffsetsBefore(RepairWork& work, Offset marker, Offset logEnd)
 {
+    Offset knownEnd = logEnd;
     for (const LostRange& range : work.outcome().lost) {
-        end = std::max(end, range.to);
+        knownEnd = std::max(knownEnd, range.to);
     }
-    if (lost.marker->offset > end) {
-        work.lose({end, lost.marker->offset, 0});
+    if (marker > knownEnd) {
+        work.lose({.from = knownEnd, .to = marker});
     }
 }
 
-OffsetSet offsetsLostIn(const RepairWork& work)
-{
-    std::vector<OffsetSpan> lost;
-    for (const LostRange& range : work.outcome().lost) {
-        lost.push_back({range.from, range.to});
-    }
-    return OffsetSet(std::move(lost));
-}
-
-/// A marker that merely takes a free offset of a gap would hide that a record may have had that offset.
+/// A marker whose exact offset is unknown takes a free offset of its gap. That would hide that a record may have had
+/// this offset, so it is recorded as lost.
 void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const std::vector<LostMarker>& markers)
 {
     std::vector<OffsetSpan> taken;
     std::vector<OffsetSpan> gaps;
-    for (const LostMarker& each : markers) {
-        if (each.marker && !each.atEnd && partition.cleanerPoint <= each.marker->offset) {
-            taken.push_back({each.marker->offset, each.marker->offset + 1});
-            gaps.push_back({each.holeFrom, each.holeTo});
+    for (const LostMarker& lost : markers) {
+        if (!lost.marker || lost.atEnd) { // the offsets at the log end are left to loseOffsetsBefore()
+            continue;
+        }
+        const bool gapMayBeFromCompaction = partition.cleanerPoint > lost.marker->offset;
+        if (!gapMayBeFromCompaction) {
+            taken.push_back({lost.marker->offset, lost.marker->offset + 1});
+            gaps.push_back({lost.holeFrom, lost.holeTo});
         }
     }
+
     const OffsetSet guessed = OffsetSet(std::move(taken)) - regainedOffsets(markers, OffsetSet(std::move(gaps)));
-    for (const OffsetSet unnamed = guessed - offsetsLostIn(work); const OffsetSpan span : unnamed.spans()) {
-        work.lose({span.from, span.to, 0});
+    const OffsetSet notYetRecorded = guessed - offsetsGivenUpBy(work);
+    for (const OffsetSpan& span : notYetRecorded.spans()) {
+        work.lose({.from = span.from, .to = span.to});
     }
 }
 
-/// No file here shows which transactions were open where the records in tiered storage end.
+/// Warns if the lost offsets follow records in tiered storage. No local file shows which transactions were open where
+/// those records end, so the warning names no producer.
 void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
 {
     const OffsetSpan remote = offsetsBeforeLocalSegments(partition, Tristate::Unknown);
-    const OffsetSet lost = offsetsLostIn(work);
+    const OffsetSet lost = offsetsGivenUpBy(work);
     const bool keepsRemoteRecordsBeforeLoss =
         !lost.empty() && remote.contains(lost.first()) && lost.first() > remote.from;
     if (!keepsRemoteRecordsBeforeLoss) {
         return;
     }
-    work.change({work.dir(), -1, remote.from, lost.first() + -1, 0,
-                 sentence(CORE_TEXT("core", "%1 may lack transaction markers from offset %2 on. If a transaction was "
-                                            "open there, read_committed consumers can get the wrong outcome for its "
-                                            "records in tiered storage."),
-                          {arg::path(work.dir()), arg::offset(lost.first().value)})});
+    work.change({.dir = work.dir(),
+                 .firstOffset = remote.from,
+                 .lastOffset = lost.first() + -1,
+                 .consequence = sentence(
+                     CORE_TEXT("core", "%1 may lack transaction markers from offset %2 on. If a transaction was "
+                                       "open there, read_committed consumers can get the wrong outcome for its "
+                                       "records in tiered storage."),
+                     {arg::path(work.dir()), arg::offset(lost.first().value)})});
 }
 
+/// Takes the offsets of the markers that are written again out of the lost ranges.
 void regainMarkers(RepairWork& work, const std::vector<LostMarker>& markers)
 {
-    for (const OffsetSet all = regainedOffsets(markers, offsetsLostIn(work)); const OffsetSpan span : all.spans()) {
+    const OffsetSet regained = regainedOffsets(markers, offsetsGivenUpBy(work));
+    for (const OffsetSpan& span : regained.spans()) {
         for (Offset offset = span.from; offset < span.to; offset = offset + 1) {
             work.regain(offset, kMarkerBytes);
         }
@@ -108,56 +127,82 @@ Text describeMarker(const LostMarker& lost)
         {arg::number(lost.producerId), arg::offset(lost.marker->offset.value), arg::text(markerProofText(lost.proof))});
 }
 
-/// `markers` are in offset order.
+/// The content of a .log file with the `markers`, which are in offset order, between its batches.
+FileContent logWithMarkers(const FileContent& log, const std::vector<const LostMarker*>& markers,
+                           const RunContext& context)
+{
+    GrowingContent content;
+    std::uint64_t copiedUpTo = 0;
+    std::size_t nextMarker = 0;
+    const auto insertMarkersBelow = [&](Offset offset, std::uint64_t pos) {
+        while (nextMarker < markers.size() && markers[nextMarker]->marker->offset < offset) {
+            orThrow(content.append(log, copiedUpTo, pos - copiedUpTo));
+            orThrow(content.append(writeTxnMarker(*markers[nextMarker]->marker)));
+            copiedUpTo = pos;
+            ++nextMarker;
+        }
+    };
+
+    std::uint64_t endOfBatches = 0;
+    orThrow(walkLog(log, /*options=*/{}, context, [&](const WalkBlock& block) {
+        for (const WalkedBatch& batch : block.batches) {
+            insertMarkersBelow(batch.header.baseOffset, static_cast<std::uint64_t>(batch.header.pos.value));
+            endOfBatches = batch.header.end();
+        }
+        return true;
+    }));
+
+    // The remaining markers follow the last batch directly, before any bytes that are no batch.
+    insertMarkersBelow(Offset{INT64_MAX}, endOfBatches);
+    orThrow(content.append(log, copiedUpTo, log.size() - copiedUpTo));
+    return orThrow(content.finish());
+}
+
+/// Rewrites a segment with the `markers`, which are in offset order, and names the first of them in the plan.
 void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<const LostMarker*>& markers)
 {
     const std::string path = work.in(segment.log.name);
     const FileContent log = work.open(path);
-    GrowingContent content;
-    std::uint64_t copied = 0;
-    auto next = markers.begin();
-    const auto insertBefore = [&](Offset offset, std::uint64_t pos) {
-        for (; next != markers.end() && (*next)->marker->offset < offset; ++next) {
-            orThrow(content.append(log, copied, pos - copied));
-            orThrow(content.append(writeTxnMarker(*(*next)->marker)));
-            copied = pos;
-        }
-    };
-    std::uint64_t end = 0;
-    orThrow(walkLog(log, {}, work.run().withoutProgress(), [&](const WalkBlock& block) {
-        for (const WalkedBatch& batch : block.batches) {
-            insertBefore(batch.header.baseOffset, static_cast<std::uint64_t>(batch.header.pos.value));
-            end = batch.header.end();
-        }
-        return true;
-    }));
-    insertBefore(Offset{INT64_MAX}, end);
-    orThrow(content.append(log, copied, log.size() - copied));
     work.write(
-        path, orThrow(content.finish()), sentence(CORE_TEXT("core", "Write the lost transaction markers again")),
+        path, logWithMarkers(log, markers, work.run().withoutProgress()),
+        sentence(CORE_TEXT("core", "Write the lost transaction markers again")),
         sentence(CORE_TEXT("core", "A transaction without its marker takes the outcome of the producer's next one.")));
+
     for (std::size_t i = 0; i < std::min(markers.size(), kMostNamedMarkers); ++i) {
         work.addReason(path, describeMarker(*markers[i]));
     }
     if (markers.size() > kMostNamedMarkers) {
+        const auto unnamed = static_cast<std::int64_t>(markers.size() - kMostNamedMarkers);
         work.addReason(path, {{CORE_TEXT_N("core", "%n more markers are written."), "%n more marker is written."},
-                              {},
-                              static_cast<std::int64_t>(markers.size() - kMostNamedMarkers)});
+                              /*args=*/{},
+                              unnamed});
     }
 }
 
 } // namespace
 
+OffsetSet offsetsGivenUpBy(const RepairWork& work)
+{
+    std::vector<OffsetSpan> lost;
+    for (const LostRange& range : work.outcome().lost) {
+        lost.push_back({range.from, range.to});
+    }
+    return OffsetSet(std::move(lost));
+}
+
 std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& witnesses, bool beyondEnd)
 {
-    if (!rulesOf(work.settings().release).producerStates) {
+    if (!rulesOf(work.settings().release).producerStates) { // this Kafka version has no transactions
         return {};
     }
     const PartitionDir partition = work.partition();
-    const std::vector<LostMarker> found = orThrow(findLostMarkers(
-        partition, {work.outcome().lost, beyondEnd, partitionBefore(*work.overlay(), partition), witnesses},
-        work.run()));
-    Offset end = glanceLogEnd(partition).value_or(Offset{0});
+    const MarkerSearch search{.givenUp = work.outcome().lost,
+                              .beyondEnd = beyondEnd,
+                              .before = partitionBefore(*work.overlay(), partition),
+                              .witnesses = witnesses};
+    const std::vector<LostMarker> found = orThrow(findLostMarkers(partition, search, work.run()));
+
+    Offset logEnd = glanceLogEnd(partition).value_or(Offset{0});
     std::map<Offset, std::vector<const LostMarker*>> bySegment;
     for (const LostMarker& lost : found) {
         if (!lost.marker) {
@@ -165,14 +210,16 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
             continue;
         }
         if (lost.atEnd) {
-            loseUpTo(work, lost, end);
-            end = std::max(end, lost.marker->offset + 1);
+            loseOffsetsBefore(work, lost.marker->offset, logEnd);
+            logEnd = std::max(logEnd, lost.marker->offset + 1);
         }
         bySegment[partition.segmentOf(lost.marker->offset)->base].push_back(&lost);
     }
+
     regainMarkers(work, found);
     loseGuessedOffsets(work, partition, found);
     stateTieredTransactions(work, partition);
+
     std::set<Offset> written;
     for (const auto& [base, markers] : bySegment) {
         insertMarkers(work, *partition.segment(base), markers);
@@ -186,7 +233,8 @@ Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after,
                                                            const std::vector<LostRange>& lost,
                                                            const RunContext& context)
 {
-    const auto found = findLostMarkers(partition, {lost, true, partitionBefore(after, partition)}, context);
+    const MarkerSearch search{.givenUp = lost, .beyondEnd = true, .before = partitionBefore(after, partition)};
+    const auto found = findLostMarkers(partition, search, context);
     if (!found) {
         return found.error();
     }
@@ -202,7 +250,8 @@ void stateCutOffTransactionsStep(RepairWork& work)
         return;
     }
     const PartitionDir partition = work.partition();
-    const MarkerSearch search{work.outcome().lost, true, partitionBefore(*work.overlay(), partition)};
+    const MarkerSearch search{
+        .givenUp = work.outcome().lost, .beyondEnd = true, .before = partitionBefore(*work.overlay(), partition)};
     for (const LostMarker& lost : orThrow(findLostMarkers(partition, search, work.run()))) {
         if (lost.atEnd && !isStated(work, lost)) {
             work.change(changeOf(lost, work.dir()));
@@ -216,6 +265,8 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work)
         return std::nullopt;
     }
     const std::vector<LostMarker> found = orThrow(findLostMarkers(work.partition(), {.beyondEnd = true}, work.run()));
+
+    // Only a transaction that has provably ended counts here. Any other may as well have gone on after the gap.
     const auto inside = std::ranges::find_if(found, [](const LostMarker& lost) { return lost.ended && !lost.atEnd; });
     if (inside != found.end()) {
         return sentence(CORE_TEXT("core",
@@ -223,6 +274,8 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work)
                                   "rebuilt. Restore or salvage the log first."),
                         {arg::text(lostMarkerText(*inside, work.dir()))});
     }
+
+    // All the ended transactions that are left had their markers after the log end.
     for (const LostMarker& lost : found) {
         if (lost.ended && !isStated(work, lost)) {
             work.change(changeOf(lost, work.dir()));

@@ -1,6 +1,7 @@
 #pragma once
-// What a repair does about transaction markers in the offsets that it gives up: it writes them again where their
-// outcome is proven, and states the consequence where it is not. What takes a RepairWork throws Error.
+// What a repair does about transaction markers in the offsets that it gives up. Without its COMMIT or ABORT marker, a
+// transaction takes the outcome of its producer's next one, or stays open. So a marker is written again where its
+// outcome is proven, and the plan states the consequence where it is not. Functions that take a RepairWork throw Error.
 
 #include <set>
 
@@ -9,22 +10,29 @@
 
 namespace core {
 
+/// The offsets that the repair has recorded as lost so far.
+OffsetSet offsetsGivenUpBy(const RepairWork& work);
+
+/// Writes the lost markers that are proven, and records the transactions of the others as changed. Returns the base
+/// offsets of the segments that it wrote to, whose indexes must be rebuilt.
+///
 /// Call it after the .log files are written and the lost ranges recorded, and before transaction indexes and snapshots
-/// are rebuilt. The files from before the repair are consulted too. Returns the segments that it wrote to, whose
-/// indexes must be rebuilt. `beyondEnd`: no replica will supply markers after the log end and the lost ranges.
+/// are rebuilt. The files from before the repair are consulted too. Set `beyondEnd` if no replica will supply markers
+/// after the log end and the lost ranges.
 std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& witnesses, bool beyondEnd = false);
 
-/// For a log that was shortened and must not grow again: the transactions that have lost their marker. `partition` is
-/// in `after`, and `lost` are the offsets that were removed.
+/// Returns the transactions that have lost their marker, for a log that was shortened and must not grow again.
+/// `partition` is in `after`, and `lost` are the offsets that were removed.
 Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after, const PartitionDir& partition,
                                                            const std::vector<LostRange>& lost,
                                                            const RunContext& context);
-/// Records those of the partition at work.
+
+/// Records in `work` the transactions whose markers were in the end that it has cut off its partition.
 void stateCutOffTransactionsStep(RepairWork& work);
 
-/// Call it before transaction indexes or snapshots are replaced. Returns why they must stay: they are the only trace of
-/// a marker inside the log. Markers after the log end are recorded as changed transactions instead, because a follower
-/// can fetch them only once their entries are gone.
+/// Returns why the transaction indexes and snapshots must stay, if they are the only trace of a marker inside the log.
+/// Call it before they are replaced. Markers after the log end are recorded as changed transactions instead, because a
+/// follower can fetch them only once their entries are gone.
 std::optional<Text> whyProducerFilesStay(RepairWork& work);
 
 } // namespace core

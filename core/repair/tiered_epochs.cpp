@@ -1,3 +1,9 @@
+// Before leader-epoch-checkpoint is written for a tiered partition, the entries below its local log are looked for:
+//   1. in the file that is about to be replaced,
+//   2. in each log dir at hand: in its replica of the partition, and in the uploads that __remote_log_metadata records.
+// A candidate counts only if it joins the local entries to one history. The one that begins earliest wins, and the
+// search ends when that reaches the log start offset.
+
 #include "core/repair/tiered_epochs.h"
 
 #include <algorithm>
@@ -11,22 +17,38 @@ namespace {
 
 using EpochEntries = std::vector<EpochEntry>;
 
-/// A clean shutdown checkpoints a log start below the first segment only for a tiered partition.
+/// Whether the partition is tiered, by its settings or else by its log start offset.
+///
+/// This cannot be offsetsBeforeLocalSegments(). Without the settings, that rule trusts leader-epoch-checkpoint first,
+/// which is the file under repair here. If it had lost its first entries, a tiered log would pass for a local one.
 bool usesTieredStorage(const RepairWork& work)
 {
-    if (isTiered(work.settings()) || work.stage().surroundings().knowsTopicSettings) {
-        return isTiered(work.settings());
+    if (isTiered(work.settings())) {
+        return true;
     }
-    const std::shared_ptr<const Directory>& logDir = work.overlay()->baseDirectory();
-    const auto root = readRoot(*logDir);
-    const auto before = root ? glancePartition(logDir, work.dir(), root.value()) : root.error();
-    if (!before || before.value().segments.empty() || !before.value().logStartCheckpoint) {
+    if (work.stage().surroundings().knowsTopicSettings) {
         return false;
     }
-    const Offset start = *before.value().logStartCheckpoint;
-    return start < before.value().segments.front().base && (root.value()->cleanMarker || start == Offset{0});
+
+    // The files on disk are asked, because the repair may have changed the segments and checkpoints in its overlay.
+    const std::shared_ptr<const Directory>& logDir = work.overlay()->baseDirectory();
+    const auto root = readRoot(*logDir);
+    if (!root) {
+        return false;
+    }
+    const auto onDisk = glancePartition(logDir, work.dir(), root.value());
+    if (!onDisk || onDisk.value().segments.empty() || !onDisk.value().logStartCheckpoint) {
+        return false;
+    }
+
+    // A log that is not tiered has a checkpoint below its first segment only if that is outdated. It cannot be outdated
+    // after a clean shutdown, and only a tiered log has one of 0.
+    const Offset logStart = *onDisk.value().logStartCheckpoint;
+    const bool startsBeforeLocalSegments = logStart < onDisk.value().segments.front().base;
+    return startsBeforeLocalSegments && (root.value()->cleanMarker || logStart == Offset{0});
 }
 
+/// The log dirs of the other brokers and disks at hand, and last the one under repair.
 std::vector<std::shared_ptr<const Directory>> allLogDirsOf(const RepairWork& work)
 {
     std::vector<std::shared_ptr<const Directory>> logDirs = work.stage().surroundings().logDirs;
@@ -34,38 +56,51 @@ std::vector<std::shared_ptr<const Directory>> allLogDirsOf(const RepairWork& wor
     return logDirs;
 }
 
-class EarlierEpochs {
+/// Makes candidates for the whole file: earlier entries from somewhere, followed by the local ones. An empty result
+/// means that this place has no usable entries.
+class EpochCandidates {
 public:
-    EarlierEpochs(const PartitionDir& partition, EpochEntries local)
+    EpochCandidates(const PartitionDir& partition, EpochEntries local)
         : partition_(partition)
         , local_(std::move(local))
-        , start_(partition.logStartCheckpoint.value_or(Offset{}))
+        , logStart_(partition.logStartCheckpoint.value_or(Offset{}))
         , localStart_(local_.empty() ? partition.segments.front().base : local_.front().startOffset)
     {
     }
 
-    Offset start() const { return start_; }
+    Offset logStart() const { return logStart_; }
+    /// The first offset that the local entries cover.
     Offset localStart() const { return localStart_; }
-    bool reachesLogStart(const EpochEntries& all) const { return !all.empty() && all.front().startOffset <= start_; }
+    bool reachesLogStart(const EpochEntries& candidate) const
+    {
+        return !candidate.empty() && candidate.front().startOffset <= logStart_;
+    }
 
-    /// Empty unless that file agrees with the first local batch.
-    EpochEntries afterFileOf(const PartitionDir& replica) const
+    /// From the leader-epoch-checkpoint of `replica`, which must have the epoch of the first local batch at its offset.
+    EpochEntries fromFileOf(const PartitionDir& replica) const
     {
         const EpochEntries file = checkpointedEpochs(replica);
-        const auto next = std::ranges::upper_bound(file, localStart_, {}, &EpochEntry::startOffset);
-        const bool agrees = next != file.begin() && (local_.empty() || std::prev(next)->epoch == local_.front().epoch);
-        return agrees ? joined({file.begin(), next}) : EpochEntries();
+        const auto firstLater = std::ranges::upper_bound(file, localStart_, {}, &EpochEntry::startOffset);
+        const EpochEntries earlier(file.begin(), firstLater);
+        if (earlier.empty()) {
+            return {};
+        }
+        const bool agreesWithLocalLog = local_.empty() || earlier.back().epoch == local_.front().epoch;
+        return agreesWithLocalLog ? joinedWithLocal(earlier) : EpochEntries();
     }
 
-    EpochEntries afterReplicaIn(const std::shared_ptr<const Directory>& logDir) const
+    /// From the partition dir of the same name in `logDir`, unless that has another topic ID.
+    EpochEntries fromReplicaIn(const std::shared_ptr<const Directory>& logDir) const
     {
-        const auto replica = glancePartition(logDir, partition_.dir, std::make_shared<const RootState>());
-        const auto idOf = [](const PartitionDir& each) { return each.metadata ? each.metadata->topicId : ""; };
-        return replica && idOf(replica.value()) == idOf(partition_) ? afterFileOf(replica.value()) : EpochEntries();
+        const auto withoutRootFiles = std::make_shared<const RootState>();
+        const auto replica = glancePartition(logDir, partition_.dir, withoutRootFiles);
+        const auto topicIdOf = [](const PartitionDir& dir) { return dir.metadata ? dir.metadata->topicId : ""; };
+        const bool isSameTopic = replica && topicIdOf(replica.value()) == topicIdOf(partition_);
+        return isSameTopic ? fromFileOf(replica.value()) : EpochEntries();
     }
 
-    /// Empty unless the uploads reach the local segments.
-    EpochEntries afterUploads(const UploadedEpochs& uploads) const
+    /// From the uploaded segments. They must reach the local ones, or an epoch could have begun in between.
+    EpochEntries fromUploads(const UploadedEpochs& uploads) const
     {
         EpochEntries earlier;
         for (const auto& [epoch, start] : uploads.starts) {
@@ -73,26 +108,51 @@ public:
                 earlier.push_back({epoch, start});
             }
         }
-        return earlier.empty() || uploads.end < partition_.segments.front().base ? EpochEntries() : joined(earlier);
+        const bool leavesGap = uploads.end < partition_.segments.front().base;
+        return earlier.empty() || leavesGap ? EpochEntries() : joinedWithLocal(earlier);
     }
 
 private:
-    /// Empty if the result is no history, as with uploads from both sides of an unclean election.
-    EpochEntries joined(EpochEntries all) const
+    /// Appends the local entries to `entries`, which must not be empty. Returns none unless epochs and offsets both
+    /// rise throughout, which they do not with uploads from both sides of an unclean election.
+    EpochEntries joinedWithLocal(EpochEntries entries) const
     {
-        const bool continues = !local_.empty() && all.back().epoch == local_.front().epoch;
-        all.insert(all.end(), local_.begin() + (continues ? 1 : 0), local_.end());
-        const auto disorder = std::ranges::adjacent_find(all, [](const EpochEntry& a, const EpochEntry& b) {
-            return a.epoch >= b.epoch || a.startOffset >= b.startOffset;
-        });
-        return disorder == all.end() && all.front().epoch >= 0 ? all : EpochEntries();
+        // An epoch that began in tiered storage and goes on locally keeps its earlier start.
+        const bool lastEpochGoesOn = !local_.empty() && entries.back().epoch == local_.front().epoch;
+        entries.insert(entries.end(), local_.begin() + (lastEpochGoesOn ? 1 : 0), local_.end());
+
+        const auto isOutOfOrder = [](const EpochEntry& entry, const EpochEntry& next) {
+            return entry.epoch >= next.epoch || entry.startOffset >= next.startOffset;
+        };
+        const bool isHistory =
+            std::ranges::adjacent_find(entries, isOutOfOrder) == entries.end() && entries.front().epoch >= 0;
+        return isHistory ? entries : EpochEntries();
     }
 
     const PartitionDir& partition_;
     EpochEntries local_;
-    Offset start_;
+    Offset logStart_;
     Offset localStart_;
 };
+
+/// The candidate that begins earliest. Empty if there is none.
+EpochEntries earliestCandidate(const RepairWork& work, const PartitionDir& partition, const EpochCandidates& candidates)
+{
+    EpochEntries best = candidates.fromFileOf(partition);
+    const auto consider = [&best](EpochEntries other) {
+        if (!other.empty() && (best.empty() || other.front().startOffset < best.front().startOffset)) {
+            best = std::move(other);
+        }
+    };
+    for (const std::shared_ptr<const Directory>& logDir : allLogDirsOf(work)) {
+        if (candidates.reachesLogStart(best)) {
+            break;
+        }
+        consider(candidates.fromReplicaIn(logDir));
+        consider(candidates.fromUploads(uploadedEpochs(logDir, partition, work.run())));
+    }
+    return best;
+}
 
 } // namespace
 
@@ -102,50 +162,49 @@ std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const Partition
     if (partition.segments.empty()) {
         return local;
     }
-    const EarlierEpochs earlier(partition, local);
-    if (earlier.localStart() <= earlier.start() || !usesTieredStorage(work)) {
+    const EpochCandidates candidates(partition, local);
+    const bool localEntriesCoverLog = candidates.localStart() <= candidates.logStart();
+    if (localEntriesCoverLog || !usesTieredStorage(work)) {
         return local;
     }
-    EpochEntries best = earlier.afterFileOf(partition);
-    const auto consider = [&best](EpochEntries other) {
-        if (!other.empty() && (best.empty() || other.front().startOffset < best.front().startOffset)) {
-            best = std::move(other);
-        }
-    };
-    const std::vector<std::shared_ptr<const Directory>> logDirs = allLogDirsOf(work);
-    for (auto each = logDirs.begin(); each != logDirs.end() && !earlier.reachesLogStart(best); ++each) {
-        consider(earlier.afterReplicaIn(*each));
-        consider(earlier.afterUploads(uploadedEpochs(*each, partition, work.run())));
-    }
-    const bool keepsFile = !best.empty() && best == earlier.afterFileOf(partition);
-    if (earlier.reachesLogStart(best) || keepsFile) {
+
+    // The existing file will do even if it does not reach the log start offset, because the broker then deletes nothing
+    // that it would have kept without the repair.
+    EpochEntries best = earliestCandidate(work, partition, candidates);
+    const bool isFromExistingFile = !best.empty() && best == candidates.fromFileOf(partition);
+    if (candidates.reachesLogStart(best) || isFromExistingFile) {
         return best;
     }
-    if (earlier.start() >= partition.segments.front().base) { // only local batches are gone
+
+    // If the log starts in a local segment, only local batches are gone, and no remote segment is at risk.
+    if (candidates.logStart() >= partition.segments.front().base) {
         return local;
     }
     refuse(sentence(CORE_TEXT("core", "Offsets %1 to %2 of %3 are in tiered storage, and no file here has their leader "
                                       "epochs. Without those, the broker deletes the remote segments. Add a log dir "
                                       "that has another replica or __remote_log_metadata to the paths."),
-                    {arg::offset(earlier.start().value), arg::offset(partition.segments.front().base.value - 1),
+                    {arg::offset(candidates.logStart().value), arg::offset(partition.segments.front().base.value - 1),
                      arg::path(partition.dir)}));
 }
 
 void dropUploadedStep(RepairWork& work, Offset last)
 {
     const PartitionDir partition = work.partition();
-    const auto kept = std::ranges::upper_bound(partition.segments, last, {}, &Segment::base);
+    const auto firstKept = std::ranges::upper_bound(partition.segments, last, {}, &Segment::base);
     RemoteUploads uploads(allLogDirsOf(work));
-    if (kept == partition.segments.end() || kept->base > replaceableBelow(partition, uploads, work.run())) {
+
+    // The active segment must stay. Whole segments are removed, so the uploads must reach the first one that is kept.
+    if (firstKept == partition.segments.end() || firstKept->base > replaceableBelow(partition, uploads, work.run())) {
         refuse(sentence(CORE_TEXT("core", "The files do not show that the broker can read the offsets up to %1 from "
                                           "tiered storage."),
                         {arg::offset(last.value)}));
     }
+
     const Text why = sentence(CORE_TEXT("core", "Tiered storage has the offsets below %1, and the broker reads from "
                                                 "there only below its first local segment."),
-                              {arg::offset(kept->base.value)});
+                              {arg::offset(firstKept->base.value)});
     for (const NamedFile& file : partition.files) {
-        if (file.name.base && *file.name.base < kept->base && file.name.state == FileState::Live) {
+        if (file.name.base && *file.name.base < firstKept->base && file.name.state == FileState::Live) {
             work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Move it into the backup")), why);
         }
     }

@@ -6,13 +6,14 @@
 
 namespace core {
 
-/// `local` are the entries for the partition's local log. Returns them after those for the offsets below it, which come
-/// from the existing file, from __remote_log_metadata or from a replica. Refuses if none of these has them.
+/// Returns the entries for leader-epoch-checkpoint: those for the offsets in tiered storage, if there are any, and then
+/// `local`, the entries for the partition's local log. The earlier ones come from the existing file, from a replica or
+/// from __remote_log_metadata. Throws a refusal if none of these has them.
 std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const PartitionDir& partition,
                                          std::vector<EpochEntry> local);
 
-/// Removes the local segments up to the offset `last`, which the broker then reads from tiered storage. Refuses unless
-/// replaceableBelow() allows that.
+/// Removes the local segments up to the offset `last`, which the broker then reads from tiered storage. Throws a
+/// refusal unless finished uploads of this log cover them (replaceableBelow()).
 void dropUploadedStep(RepairWork& work, Offset last);
 
 } // namespace core

@@ -1,9 +1,12 @@
 #pragma once
-// Restores a replica from the others. The comparison (core/health/replicas) says which offsets to take from whom.
-//   1. Each donor must be proven to be the same log: by topic ID and leader epochs, and by a batch that both have.
-//   2. The replica's own intact batches and the donors' are laid out in its segments, by offset.
-//   3. Bytes that fit exactly are written in place. Other segments are written anew, with the files derived from them.
-//   4. Transaction markers that no replica has are written again where other files prove them.
+// Restores one replica (the target) with batches of the others (the sources), in the overlay of a repair. The
+// comparison of the replicas (core/replicas/replica_model.h) has said which offsets it lacks, and who has them.
+//   1. The batches are chosen, and each source is proven to be the same log (restore_pieces.h).
+//   2. The target's own intact batches and the copied ones are laid out in segments (restored_layout.h).
+//   3. The .log files are patched in place or written anew (write_restored_segments.h).
+//   4. What no replica has is recorded as lost. Transaction markers among it are written again where other files prove
+//      them (core/repair/repair_markers.h).
+//   5. Snapshots, indexes, leader epochs and checkpoints are made to match (restored_beginning.h, derived_files.h).
 // The clean shutdown file stays, because deleting it changes the elections of all the broker's partitions.
 
 #include "core/health/replicas/replica_survey.h"
@@ -11,6 +14,7 @@
 
 namespace core {
 
+/// What a restore may give up.
 enum class AllowedLoss : std::uint8_t {
     None,
     CorruptBytes, // at offsets that no replica has intact
@@ -19,15 +23,18 @@ enum class AllowedLoss : std::uint8_t {
 
 struct RestoreRequest {
     const SurveyedPartition& surveyed;
-    std::size_t replica = 0;
+    std::size_t replica = 0; // the target, as an index in the survey
     Settings settings = {};
     AllowedLoss allowed = AllowedLoss::CorruptBytes;
-    std::set<Offset> suspect = {}; // segments whose derived files need rebuilding even if their logs stay
-    bool lowersLogStart = false;   // the caller does so on all other replicas (spread_log_start.h)
+    /// The base offsets of segments whose indexes and snapshots need rebuilding even if their .log files stay.
+    std::set<Offset> suspect = {};
+    /// Whether the caller lowers the log start offset on all other replicas if they have adopted it from this one
+    /// (spread_log_start.h). Otherwise the plan tells the user to.
+    bool lowersLogStart = false;
 };
 
-/// Refused if a donor is not proven, if a compacted range has no donor in the same state, or if more would be
-/// lost than is allowed.
+/// Refuses if a source is not proven, if a compacted range has no source in the same state of compaction, or if more
+/// would be lost than is allowed. A failure leaves `logDir` as it was.
 Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreRequest& request,
                                      const RunContext& context);
 

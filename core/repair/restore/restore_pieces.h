@@ -1,26 +1,30 @@
 #pragma once
-// Finds the bytes for a restore in the replicas' files, and proves that they belong to the same log. Throws Error.
+// Decides which batches a restored replica (the target) consists of, and from which replica (a source) each comes.
+// Nothing is written here.
 
-#include "core/health/replicas/replica_survey.h"
+#include <map>
+
+#include "core/repair/restore/piece_locator.h"
 
 namespace core {
 
-struct RestorePiece {
-    std::size_t replica = 0;
-    BatchRun run = {};
-};
-
+/// The batches of a replica after its restore.
 struct RestoredLog {
-    std::vector<RestorePiece> pieces = {};   // by offset; none crosses the base of one of the replica's segments
-    std::map<std::size_t, Text> proofs = {}; // by donor
-    bool replaced = false;                   // none of its own segments stays
-    /// The replica is replaced by a copy that nothing proves complete, and these are the keys that only it has.
+    std::size_t target = 0; // the replica, as an index in the survey
+    /// In offset order. Unless the log is `replaced`, none crosses the base offset of one of the target's segments.
+    std::vector<RestorePiece> pieces = {};
+    /// For each source, the sentence that says why it is the same log.
+    std::map<std::size_t, Text> proofs = {};
+    /// None of the target's segments stays. Batches of its own can be among the pieces, and are copied like any others.
+    bool replaced = false;
+    /// The target is replaced by a copy that nothing proves complete, and these are the keys that only the target has.
     std::optional<ExtraKeys> unproven = {};
+
+    /// Whether the piece is the target's own, and stays in the segment that has it.
+    bool staysInItsSegment(const RestorePiece& piece) const { return piece.replica == target && !replaced; }
 };
 
+/// Throws Error. Refuses if a source is disputed or not proven to be the same log, or if compaction leaves no safe one.
 RestoredLog restoredLogOf(const SurveyedPartition& surveyed, std::size_t replica, const RunContext& context);
-
-/// The segment file that holds a piece.
-FileContent logOf(const SurveyedPartition& surveyed, const RestorePiece& piece);
 
 } // namespace core

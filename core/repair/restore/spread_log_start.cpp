@@ -7,32 +7,70 @@
 
 namespace core {
 
+namespace {
+
+/// The entries of an adopter's leader-epoch-checkpoint once its log starts at `spread.former` again. Empty if it has no
+/// entries of its own that those of `spread` could precede.
+std::vector<EpochEntry> epochsFromFormerStart(const PartitionDir& adopter, const SpreadLogStart& spread)
+{
+    std::vector<EpochEntry> epochs = spread.epochs;
+    std::ranges::copy_if(checkpointedEpochs(adopter), std::back_inserter(epochs),
+                         [&](const EpochEntry& entry) { return entry.startOffset >= spread.adopted; });
+    if (epochs.size() == spread.epochs.size()) {
+        return {};
+    }
+
+    // As a broker does, drop the epochs that ended before the log start offset, and let the first one begin there.
+    const auto endedBeforeLogStart = [&](const EpochEntry& entry) {
+        return std::ranges::any_of(spread.epochs, [&](const EpochEntry& later) {
+            return later.epoch > entry.epoch && later.startOffset <= spread.former;
+        });
+    };
+    std::erase_if(epochs, endedBeforeLogStart);
+    epochs.front().startOffset = std::max(epochs.front().startOffset, spread.former);
+    return epochs;
+}
+
+} // namespace
+
 std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, std::size_t replica)
 {
     const ReplicaState& own = surveyed.partition.replicas[replica];
     if (own.segments.empty() || surveyed.comparison.needs[replica].otherTopic) {
         return std::nullopt;
     }
-    SpreadLogStart spread{own.segments.front(), own.segments.front()};
-    bool checkpointed = false;
+
+    SpreadLogStart spread{.adopted = own.segments.front(), .former = own.segments.front()};
+    bool adopterHasOlderSegments = false;
     for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
         const PartitionDir& other = surveyed.files[i].files;
         if (i == replica || other.segments.empty() || surveyed.comparison.needs[i].otherTopic) {
             continue;
         }
-        const ReplicaState& state = surveyed.partition.replicas[i];
-        if (other.logStart() > spread.adopted || (other.logStartCheckpoint && state.end > own.end)) {
+
+        // A later log start offset has not come from this replica. And if this replica is behind, it may have missed a
+        // real deletion that the other has checkpointed.
+        const bool startsLater = other.logStart() > spread.adopted;
+        const bool mayHaveMissedDeletion = other.logStartCheckpoint && surveyed.partition.replicas[i].end > own.end;
+        if (startsLater || mayHaveMissedDeletion) {
             return std::nullopt;
         }
+
+        const Offset firstSegment = other.segments.front().base;
         if (other.logStart() == spread.adopted) {
             spread.adopters.push_back(i);
-            checkpointed = checkpointed || other.segments.front().base < spread.adopted;
+            adopterHasOlderSegments = adopterHasOlderSegments || firstSegment < spread.adopted;
         }
-        spread.former = std::min(spread.former, std::max(other.segments.front().base, own.start));
+        // Records below `own.start` were deleted before the segments were lost, and must not return.
+        spread.former = std::min(spread.former, std::max(firstSegment, own.start));
     }
+    if (!adopterHasOlderSegments || spread.former >= spread.adopted) {
+        return std::nullopt;
+    }
+
     std::ranges::copy_if(own.epochs, std::back_inserter(spread.epochs),
                          [&](const EpochEntry& entry) { return entry.startOffset < spread.adopted; });
-    return checkpointed && spread.former < spread.adopted ? std::optional(spread) : std::nullopt;
+    return spread;
 }
 
 Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string& dir, const SpreadLogStart& spread,
@@ -44,18 +82,13 @@ Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string
             CORE_TEXT("core", "This replica took the log start offset %1 from a leader whose older segments were "
                               "missing. With it, retention would delete the restored records again."),
             {arg::offset(spread.adopted.value)});
-        const bool inside = spread.former > partition.segments.front().base;
-        setCheckpointLine(work, kLogStartFile, inside ? std::optional(spread.former) : std::nullopt, why);
-        std::vector<EpochEntry> epochs = spread.epochs;
-        std::ranges::copy_if(checkpointedEpochs(partition), std::back_inserter(epochs),
-                             [&](const EpochEntry& entry) { return entry.startOffset >= spread.adopted; });
-        if (epochs.size() > spread.epochs.size()) {
-            std::erase_if(epochs, [&](const EpochEntry& entry) {
-                return std::ranges::any_of(spread.epochs, [&](const EpochEntry& later) {
-                    return later.epoch > entry.epoch && later.startOffset <= spread.former;
-                });
-            });
-            epochs.front().startOffset = std::max(epochs.front().startOffset, spread.former);
+
+        // Without an entry in the checkpoint, a log starts at its first segment.
+        const bool needsEntry = spread.former > partition.segments.front().base;
+        setCheckpointLine(work, kLogStartFile, needsEntry ? std::optional(spread.former) : std::nullopt, why);
+
+        std::vector<EpochEntry> epochs = epochsFromFormerStart(partition, spread);
+        if (!epochs.empty()) {
             writeEpochsStep(work, std::move(epochs), why);
         }
     });

@@ -8,22 +8,24 @@
 
 namespace core {
 
+/// A log start offset that has spread from a replica without its oldest segments to the others.
 struct SpreadLogStart {
-    Offset adopted;                         // the first offset of the replica that lost its segments
+    Offset adopted;                         // the base offset of that replica's first remaining segment
     Offset former;                          // as far down as any replica still has the records
-    std::vector<EpochEntry> epochs = {};    // below `adopted`
-    std::vector<std::size_t> adopters = {}; // replicas
+    std::vector<EpochEntry> epochs = {};    // that replica's entries below `adopted`, which the others have dropped
+    std::vector<std::size_t> adopters = {}; // the replicas that now start at `adopted`, as indexes in the survey
 };
 
-/// Nothing unless the other replicas start exactly where this one's remaining segments do. Retention and DeleteRecords
-/// would also have cut its leader epochs, unless it has missed them, and then it would be behind.
+/// Finds out whether the log start offset has spread from `replica`. Nothing unless other replicas start exactly where
+/// its remaining segments do, and still have records below that. Retention and DeleteRecords would also have cut its
+/// leader epochs, unless it has missed them, and then it would be behind.
 std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, std::size_t replica);
 
 /// Lowers the log start offset of an adopter, and gives it back the leader epochs that it dropped.
 Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string& dir, const SpreadLogStart& spread,
                                     const Settings& settings, const RunContext& context);
 
-/// For the replicas that a plan cannot change.
+/// Tells the user how to lower the log start offset of the partition `dir` on replicas that a plan cannot change.
 Text howToLower(const SpreadLogStart& spread, const std::string& dir);
 
 } // namespace core

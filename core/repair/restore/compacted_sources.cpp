@@ -1,0 +1,340 @@
+// There are three safe ways to restore a compacted log, of which the first that works is taken:
+//   1. Fill each hole from a replica in the same state of compaction. Its batches have exactly the size of the corrupt
+//      bytes, or its offset indexes are those that remain of the lost segments.
+//   2. Replace the log by a copy of one replica that has no hole.
+//   3. Splice a log: the beginning of one replica, and after it only ranges from which the cleaner has removed nothing.
+//      Every value and every transaction then still meets its tombstone or marker.
+// A log that the cleaner has never touched passes the first with its fills as they are.
+
+#include "core/repair/restore/compacted_sources.h"
+
+#include <algorithm>
+
+#include "core/format/file_name.h"
+#include "core/health/replicas/replica_contents.h"
+#include "core/repair/repair_work.h"
+#include "core/replicas/epoch_history.h"
+#include "core/replicas/partition_outcome.h"
+
+namespace core {
+
+namespace {
+
+[[noreturn]] void refuseDifferentCompaction()
+{
+    refuse(sentence(
+        CORE_TEXT("core", "The other replicas were compacted differently, and none of them is complete. Copying their "
+                          "batches could bring back deleted keys.")));
+}
+
+} // namespace
+
+void addOwnBatches(std::vector<ReplicaFill>& fills, const RestoreTarget& target, Offset from)
+{
+    const OffsetSet intact = intactOffsetsOf(target.state(), target.needs()).from(from);
+    for (const OffsetSpan& span : intact.spans()) {
+        fills.push_back({.offsets = span, .source = target.index});
+    }
+}
+
+CompactedSources::CompactedSources(const RestoreTarget& target, const PieceLocator& locator, const RunContext& context)
+    : target_(target)
+    , locator_(locator)
+    , context_(context)
+    , cleanedBelow_(target.surveyed.partition.cleanedBelowOnAny())
+{
+}
+
+/// Whether `source` is another replica of the current topic that has these offsets intact, in the history that the
+/// target is to have.
+bool CompactedSources::hasIntact(std::size_t source, OffsetSpan offsets) const
+{
+    const ReplicaComparison& comparison = target_.surveyed.comparison;
+    if (source == target_.index || comparison.needs[source].otherTopic) {
+        return false;
+    }
+    const ReplicaState& other = target_.stateOf(source);
+    const ReplicaState& history = target_.needs().dropsTail ? target_.stateOf(comparison.reference) : target_.state();
+    return intactUntil(other, offsets.from) >= offsets.to &&
+           firstEpochConflict(other, history).value_or(offsets.to) >= offsets.to;
+}
+
+/// Whether the cleaner has removed no record of this replica from `offset` on.
+bool CompactedSources::hasEveryOffsetFrom(std::size_t replica, Offset offset) const
+{
+    return target_.surveyed.files[replica].gaplessFrom <= offset;
+}
+
+// Filling the holes
+
+/// Whether the offset indexes that remain of the target's lost segments are those of the source's segments.
+bool CompactedSources::hasSameIndexes(std::size_t source, OffsetSpan offsets) const
+{
+    const auto hasSameIndex = [&](const RestorePiece& piece) {
+        const std::string name = segmentFileName(piece.run.segment, ".index");
+        const Result<FileContent> own = openFile(target_.dirOf(target_.index), name);
+        const Result<FileContent> theirs = openFile(target_.dirOf(source), name);
+        const bool segmentBeginsInHole = piece.run.segment >= offsets.from;
+        if (!segmentBeginsInHole || !own || !theirs) {
+            return false;
+        }
+        const bool hasEntries = own.value().usedBytes() > 0; // two empty indexes prove nothing
+        return hasEntries && std::ranges::equal(own.value().bytes(), theirs.value().bytes());
+    };
+    const std::vector<RestorePiece> pieces = locator_.piecesOf({offsets, source});
+    return !pieces.empty() && std::ranges::all_of(pieces, hasSameIndex);
+}
+
+/// Whether the source's batches are what was in the hole, which shows that both were in the same state of compaction.
+bool CompactedSources::fitsExactly(std::size_t source, const SurveyedHole& hole) const
+{
+    if (!hasIntact(source, hole.offsets) || target_.stateOf(source).hasDeletedKeys()) {
+        return false;
+    }
+    const auto isBatchBoundary = [&](Offset offset) { return locator_.batchStartOf(source, offset) == offset; };
+    if (!isBatchBoundary(hole.offsets.from) || !isBatchBoundary(hole.offsets.to)) {
+        return false;
+    }
+
+    if (!hole.isCorrupt()) { // the bytes are gone, so their size is unknown
+        return hasSameIndexes(source, hole.offsets);
+    }
+    return sizeOfPieces(locator_.piecesOf({hole.offsets, source})) == hole.bytes.size;
+}
+
+std::optional<std::size_t> CompactedSources::firstSourceThatFits(const SurveyedHole& hole) const
+{
+    for (std::size_t source = 0; source < target_.replicaCount(); ++source) {
+        if (fitsExactly(source, hole)) {
+            return source;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Whether the target's own values would be followed by batches from which the cleaner may have removed their
+/// tombstones.
+bool CompactedSources::appendsCleanedBatches() const
+{
+    const Offset ownEnd = target_.keptUntil();
+    const auto isCleanedAndAppended = [&](const ReplicaFill& fill) {
+        const Offset from = fill.offsets.from;
+        return from >= ownEnd && from < cleanedBelow_ && !hasEveryOffsetFrom(fill.source, from);
+    };
+    const bool keepsRecords = ownEnd > target_.state().start;
+    return keepsRecords && std::ranges::any_of(target_.needs().fills, isCleanedAndAppended);
+}
+
+bool CompactedSources::adaptFillsToOwnBatches(std::vector<ReplicaFill>& fills) const
+{
+    if (target_.state().hasDeletedKeys() || appendsCleanedBatches()) {
+        return false;
+    }
+
+    for (const SurveyedHole& hole : target_.state().holes) {
+        const auto isInHole = [&](const ReplicaFill& fill) {
+            return fill.offsets.from >= hole.offsets.from && fill.offsets.to <= hole.offsets.to;
+        };
+        // A source that is intact at these offsets and has no batch there was compacted, whatever the checkpoints say.
+        const auto isCompactedAway = [&](const ReplicaFill& fill) {
+            return isInHole(fill) && locator_.piecesOf(fill).empty();
+        };
+        const bool mayBeCompacted = hole.offsets.from < cleanedBelow_ || std::ranges::any_of(fills, isCompactedAway);
+        if (!mayBeCompacted) {
+            continue;
+        }
+        if (std::ranges::none_of(fills, isInHole)) { // nothing is copied into this hole, so nothing is mixed
+            continue;
+        }
+
+        // The comparison chose its sources by offsets alone. One that fits the whole hole takes their place.
+        const std::optional<std::size_t> source = firstSourceThatFits(hole);
+        if (!source) {
+            return false;
+        }
+        std::erase_if(fills, isInHole);
+        fills.push_back({.offsets = hole.offsets, .source = *source});
+    }
+    return true;
+}
+
+// Copying one replica
+
+/// Whether the source is undamaged, and reaches as far as the cleaner may have come on any replica. What follows it is
+/// then safe to take from anywhere.
+bool CompactedSources::canReplaceTarget(std::size_t source) const
+{
+    const ReplicaState& other = target_.stateOf(source);
+
+    // A whole replica that starts later has deleted its first records. A partial copy may just leave them out.
+    const bool startsInTime = other.start <= target_.state().start || !target_.surveyed.partition.partialCopies;
+    const bool isUndamaged = other.holes.empty() && !other.hasDeletedKeys();
+    const Offset cleanedEnd = std::min(cleanedBelow_, target_.surveyed.comparison.end);
+    return startsInTime && isUndamaged && hasIntact(source, {other.start, std::max(other.end, cleanedEnd)});
+}
+
+/// All of the source's log, and after its end what the target has or was to get.
+std::vector<ReplicaFill> CompactedSources::fillsForCopyOf(std::size_t source) const
+{
+    const ReplicaState& other = target_.stateOf(source);
+    std::vector<ReplicaFill> fills;
+    fills.push_back({.offsets = {other.start, other.end}, .source = source});
+    addOwnBatches(fills, target_, other.end);
+    for (ReplicaFill fill : target_.needs().fills) {
+        fill.offsets.from = std::max(fill.offsets.from, other.end);
+        if (!fill.offsets.empty()) {
+            fills.push_back(fill);
+        }
+    }
+    return fills;
+}
+
+ReplacementLog CompactedSources::chooseReplacement() const
+{
+    RecordComparisons records(target_.surveyed, context_);
+
+    // A segment that is missing from a compacted log leaves no hole. So a source is proven complete only if it has
+    // every key of the target, or agrees with a third replica that the others are deleted.
+    std::optional<std::size_t> firstUnproven;
+    std::optional<ExtraKeys> keysAtRisk;
+    for (std::size_t source = 0; source < target_.replicaCount(); ++source) {
+        if (!canReplaceTarget(source)) {
+            continue;
+        }
+        const RecordComparisons::Lack lack = records.lackOf(source, target_.index);
+        const Offset inDoubtFrom = lack.keys ? lack.keys->first : target_.stateOf(source).start;
+        const bool hasEveryKey = lack.known && !lack.keys;
+        if (hasEveryKey || records.isSeconded(source, target_.index, inDoubtFrom)) {
+            return {.fills = fillsForCopyOf(source)};
+        }
+        if (!firstUnproven) {
+            firstUnproven = source;
+            keysAtRisk = lack.keys.value_or(ExtraKeys{.first = inDoubtFrom, .other = source});
+        }
+    }
+    if (firstUnproven) {
+        return {.fills = fillsForCopyOf(*firstUnproven), .unproven = keysAtRisk};
+    }
+
+    // No replica can be copied as a whole. A splice that begins with the target's own batches loses none of its keys.
+    if (std::optional<std::vector<ReplicaFill>> fills = spliceBeginningWith(target_.index)) {
+        return {.fills = std::move(*fills)};
+    }
+
+    // The beginning of another replica will do only if it has the target's keys up to the first change of source.
+    for (std::size_t beginner = 0; beginner < target_.replicaCount(); ++beginner) {
+        if (beginner == target_.index) {
+            continue;
+        }
+        std::optional<std::vector<ReplicaFill>> fills = spliceBeginningWith(beginner);
+        if (!fills) {
+            continue;
+        }
+        const RecordComparisons::Lack lack = records.lackOf(beginner, target_.index);
+        const Offset endOfBeginning = fills->empty() ? Offset{} : fills->front().offsets.to;
+        const bool lacksKeysInBeginning = lack.keys && lack.keys->first < endOfBeginning;
+        if (lack.known && !lacksKeysInBeginning) {
+            return {.fills = std::move(*fills)};
+        }
+    }
+    refuseDifferentCompaction();
+}
+
+// Splicing several replicas
+
+/// The fill that reaches furthest into `wanted` from its start, or an empty one. Only `beginner` may give compacted
+/// batches.
+ReplicaFill CompactedSources::longestSafeFill(OffsetSpan wanted, std::optional<std::size_t> beginner) const
+{
+    ReplicaFill longest{.offsets = {wanted.from, wanted.from}};
+    for (std::size_t replica = 0; replica < target_.replicaCount(); ++replica) {
+        const ReplicaState& state = target_.stateOf(replica);
+        const bool isTarget = replica == target_.index;
+        OffsetSpan offered{wanted.from, std::min(intactUntil(state, wanted.from), wanted.to)};
+        if (isTarget && target_.needs().dropsTail) {
+            offered.to = std::min(offered.to, *target_.needs().divergedAt);
+        }
+
+        const bool mayBeCompacted = replica == beginner && !state.hasDeletedKeys();
+        const bool isSafe = mayBeCompacted || hasEveryOffsetFrom(replica, wanted.from);
+        const bool isUsable = isSafe && (isTarget || hasIntact(replica, offered));
+        if (isUsable && offered.to > longest.offsets.to) {
+            longest = {.offsets = offered, .source = replica};
+        }
+    }
+    return longest;
+}
+
+/// The fills of a whole log in which only the first may be compacted, and only if it is from `beginner`. Nothing if
+/// some offset is intact only on replicas that were compacted there.
+std::optional<std::vector<ReplicaFill>> CompactedSources::spliceBeginningWith(std::size_t beginner) const
+{
+    // A target that keeps its diverged tail cannot be continued with the records of the other history.
+    const ReplicaNeeds& needs = target_.needs();
+    const bool keepsDivergedTail = needs.divergedAt && !needs.dropsTail;
+    const Offset end = keepsDivergedTail ? target_.state().end : target_.surveyed.comparison.end;
+    const OffsetSet lost(needs.lost);
+
+    std::vector<ReplicaFill> fills;
+    Offset next = target_.state().start;
+    while (next < end) {
+        const ReplicaFill fill = longestSafeFill({next, end}, fills.empty() ? std::optional(beginner) : std::nullopt);
+        if (!fill.offsets.empty()) {
+            fills.push_back(fill);
+            next = fill.offsets.to;
+            continue;
+        }
+
+        // Only offsets that are lost on all replicas may be left out.
+        const OffsetSet lostAhead = lost.from(next);
+        if (lostAhead.empty() || lostAhead.first() != next) {
+            return std::nullopt;
+        }
+        next = lostAhead.spans().front().to;
+    }
+    return fills;
+}
+
+// Checking the fills of a new log
+
+void CompactedSources::requireOneCompactionState(const std::vector<ReplicaFill>& fills) const
+{
+    for (std::size_t i = 1; i < fills.size() && fills[i].offsets.from < cleanedBelow_; ++i) {
+        const ReplicaFill& previous = fills[i - 1];
+        const ReplicaFill& fill = fills[i];
+        if (fill.source == previous.source || hasEveryOffsetFrom(fill.source, fill.offsets.from)) {
+            continue;
+        }
+
+        // The two sources are in the same state if this one fits the hole at which the previous one stopped.
+        const auto isFilledExactly = [&](const SurveyedHole& hole) {
+            return hole.offsets.from == fill.offsets.from && fitsExactly(fill.source, hole);
+        };
+        if (std::ranges::none_of(target_.stateOf(previous.source).holes, isFilledExactly)) {
+            refuseDifferentCompaction();
+        }
+    }
+}
+
+void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fills) const
+{
+    for (std::size_t replica = 0; replica < target_.replicaCount(); ++replica) {
+        // Keys that only the target has are judged by chooseReplacement().
+        const std::optional<ExtraKeys>& keys = target_.stateOf(replica).extraKeys;
+        const bool isDisputed = replica != target_.index && keys && !keys->deleted;
+        if (!isDisputed) {
+            continue;
+        }
+
+        const auto takesSides = [&](const ReplicaFill& fill) {
+            return fill.source != target_.index && (fill.source == replica || fill.source == keys->other);
+        };
+        if (std::ranges::any_of(fills, takesSides)) {
+            refuse(sentence(CORE_TEXT("core", "%1 has keys from offset %3 on that %2 lacks, and nothing shows "
+                                              "whether they were deleted or lost."),
+                            {target_.nameOf(replica), target_.nameOf(keys->other), arg::offset(keys->first.value)}));
+        }
+    }
+}
+
+} // namespace core

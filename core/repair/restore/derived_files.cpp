@@ -1,0 +1,156 @@
+// A restore keeps the clean shutdown file, so the broker may skip log recovery and trust every file. These are
+// therefore made to match the restored log, in this order:
+//   1. the offset and time indexes of the changed segments,
+//   2. the transaction indexes and producer snapshots, from the first changed segment on,
+//   3. leader-epoch-checkpoint,
+//   4. the partition's entries in the checkpoints of the log dir.
+
+#include "core/repair/restore/derived_files.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/base/release_rules.h"
+#include "core/repair/repair_steps.h"
+#include "core/repair/restore/write_restored_segments.h"
+#include "core/segment/file_roles.h"
+
+namespace core {
+
+namespace {
+
+void deleteIndexesWithoutSegment(RepairWork& work, const PartitionDir& restored)
+{
+    for (const NamedFile& file : restored.files) {
+        const std::optional<Offset> base = liveBase(file.name, file.name.kind);
+        if (isIndexKind(file.name.kind) && base && restored.segment(*base) == nullptr) {
+            deleteFileOfDroppedSegment(work, file.entry.name);
+        }
+    }
+}
+
+void rebuildIndexesAndSnapshots(RepairWork& work, const PartitionDir& restored, const std::set<Offset>& stale)
+{
+    const std::size_t earlierOmissions = work.outcome().omissions.size();
+
+    RebuildRequest indexes{.settings = work.settings()};
+    for (const Segment& segment : restored.segments) {
+        // The segment before a new one may have been active, with preallocated indexes.
+        const bool precedesStaleSegment = segment.nextBase && stale.contains(*segment.nextBase);
+        if (stale.contains(segment.base) || precedesStaleSegment) {
+            indexes.segments.insert(segment.base);
+        }
+    }
+    rebuildStep(work, indexes);
+
+    // The state of the producers carries over from one segment to the next, so all later ones are replayed too.
+    if (rulesOf(work.settings().release).producerStates) {
+        const Segment* const firstStale = restored.segmentOf(*stale.begin());
+        const Offset replayFrom = firstStale != nullptr ? firstStale->base : restored.segments.front().base;
+        rebuildStep(work, {.kinds = {IndexKind::TxnIndex, IndexKind::Snapshot}, .settings = work.settings()},
+                    replayFrom);
+    }
+
+    // A rebuild only notes the files that it has to leave out. A clean startup would trust them, so the restore fails.
+    if (work.outcome().omissions.size() > earlierOmissions) {
+        refuse(work.outcome().omissions[earlierOmissions].why);
+    }
+}
+
+/// The entries of leader-epoch-checkpoint that the restored batches call for. The log must have a piece.
+std::vector<EpochEntry> epochsOfRestoredLog(const RestoreTarget& target, const RestoredLog& log)
+{
+    // The entries up to the first batch stand for the records in tiered storage, and come from that batch's replica.
+    const RestorePiece& first = log.pieces.front();
+    std::vector<EpochEntry> epochs = target.stateOf(first.replica).epochs;
+    std::erase_if(epochs, [&](const EpochEntry& entry) {
+        const bool contradictsFirstBatch = entry.epoch < first.run.epoch && entry.startOffset >= first.run.offsets.from;
+        return entry.epoch > first.run.epoch || contradictsFirstBatch;
+    });
+
+    for (const RestorePiece& piece : log.pieces) {
+        const std::int32_t latestEpoch = epochs.empty() ? -1 : epochs.back().epoch;
+        if (piece.run.epoch > latestEpoch) {
+            epochs.push_back({piece.run.epoch, piece.run.offsets.from});
+        }
+    }
+    return epochs;
+}
+
+/// Whether the target's own leader-epoch-checkpoint is right for the restored log. It is then the better one, because
+/// it also knows epochs whose first batches are compacted, deleted or lost.
+bool ownEpochFileFits(const RestoreTarget& target, const RestoredLog& log, const PartitionDir& before, Offset logEnd)
+{
+    const ReplicaState& own = target.state();
+    const bool surveyAgreesWithFile = before.leaderEpochs && before.leaderEpochs->entries == own.epochs;
+    if (target.needs().otherTopic || !surveyAgreesWithFile || own.epochs.empty()) {
+        return false;
+    }
+    if (own.epochs.back().startOffset > logEnd) {
+        return false;
+    }
+
+    return std::ranges::all_of(log.pieces, [&](const RestorePiece& piece) {
+        const BatchRun& run = piece.run;
+        const bool hasItsEpoch =
+            own.epochAt(run.offsets.from) == run.epoch && own.epochAt(run.offsets.to + -1) == run.epoch;
+        const bool beginsBelowLogStart = run.offsets.from < before.logStartCheckpoint; // where the file has no entries
+        return hasItsEpoch || beginsBelowLogStart;
+    });
+}
+
+void updateLeaderEpochs(RepairWork& work, const RestoreTarget& target, const RestoredLog& log,
+                        const PartitionDir& before, Offset logEnd)
+{
+    if (log.pieces.empty() || ownEpochFileFits(target, log, before, logEnd)) {
+        return;
+    }
+    std::vector<EpochEntry> epochs = epochsOfRestoredLog(target, log);
+    if (!epochs.empty()) { // old message formats have no leader epochs
+        writeEpochsStep(work, std::move(epochs),
+                        sentence(CORE_TEXT("core", "Its entries do not match the leader epochs in the batches.")));
+    }
+}
+
+void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const PartitionDir& restored, Offset logEnd)
+{
+    // Unless every replica was read, a checkpoint beyond the log end is the proof that another may have more, and
+    // stays. A checkpoint of an earlier topic or a dropped tail proves nothing about this log, and shows no loss in it.
+    const bool areOfOtherHistory = target.needs().otherTopic || target.needs().dropsTail;
+    const bool mayLower = target.surveyed.partition.isComplete() || areOfOtherHistory;
+    if (mayLower) {
+        if (!areOfOtherHistory) {
+            nameLostEndStep(work);
+        }
+        clampCheckpointsStep(work, logEnd);
+    }
+
+    // A clean shutdown leaves the recovery point at the log end, so it is also raised if the log has grown.
+    const bool isBeyondEnd = restored.recoveryPoint > logEnd;
+    const bool lagsAfterCleanShutdown = restored.root->cleanMarker && restored.recoveryPoint < logEnd; // or is missing
+    if ((isBeyondEnd && mayLower) || lagsAfterCleanShutdown) {
+        setCheckpointLine(work, kRecoveryPointFile, logEnd,
+                          sentence(CORE_TEXT("core", "The log end offset is now %1."), {arg::offset(logEnd.value)}));
+    }
+}
+
+} // namespace
+
+void rebuildFilesOfRestoredLog(RepairWork& work, const RestoreTarget& target, const RestoredLog& log,
+                               const PartitionDir& before, const std::set<Offset>& stale)
+{
+    const PartitionDir restored = work.partition();
+    if (restored.segments.empty()) {
+        return;
+    }
+    deleteIndexesWithoutSegment(work, restored);
+    rebuildIndexesAndSnapshots(work, restored, stale);
+
+    // An empty active segment can begin after the last batch.
+    const Offset endOfBatches = log.pieces.empty() ? Offset{} : log.pieces.back().run.offsets.to;
+    const Offset logEnd = std::max(endOfBatches, restored.segments.back().base);
+    updateLeaderEpochs(work, target, log, before, logEnd);
+    updateCheckpoints(work, target, restored, logEnd);
+}
+
+} // namespace core

@@ -1,0 +1,94 @@
+#include "core/repair/restore/restored_beginning.h"
+
+#include <algorithm>
+
+#include "core/base/kafka_names.h"
+#include "core/repair/repair_steps.h"
+#include "core/repair/restore/spread_log_start.h"
+#include "core/segment/file_roles.h"
+
+namespace core {
+
+namespace {
+
+/// Copies the topic ID, the snapshots of a metadata log, and the producers' state at the start of the first segment.
+void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target, const RestorePiece& first)
+{
+    const PartitionDir& source = target.dirOf(first.replica);
+    for (const NamedFile& file : source.files) {
+        const std::string path = work.in(file.entry.name);
+        const bool isForWholeLog =
+            file.name.kind == FileKind::PartitionMetadata || file.name.kind == FileKind::KraftSnapshot;
+        const bool isLacking = isForWholeLog && (target.needs().otherTopic || !work.exists(path));
+        const bool isFirstProducerSnapshot = liveBase(file.name, FileKind::ProducerSnapshot) == first.run.segment;
+        if ((isLacking && file.name.state == FileState::Live) || isFirstProducerSnapshot) {
+            work.write(path, orThrow(openFile(source, file.entry.name)),
+                       sentence(CORE_TEXT("core", "Copy the file from %1"), {target.nameOf(first.replica)}),
+                       sentence(CORE_TEXT("core", "The restored log needs it, and it cannot be rebuilt.")));
+        }
+    }
+}
+
+/// The copied segments can hold records below the source's log start offset, which must stay deleted. The checkpoint of
+/// an earlier topic of this name says nothing about this log, and is replaced even if it is higher.
+void takeLogStartOffset(RepairWork& work, const RestoreTarget& target, const PartitionDir& source,
+                        const PartitionDir& before)
+{
+    const bool sourceStartsLater = source.logStartCheckpoint > before.logStartCheckpoint; // no entry is the lowest
+    const bool isOfEarlierTopic = target.needs().otherTopic && before.logStartCheckpoint;
+    if (sourceStartsLater || isOfEarlierTopic) {
+        setCheckpointLine(work, kLogStartFile, source.logStartCheckpoint,
+                          sentence(CORE_TEXT("core", "The records before this offset were deleted.")));
+    }
+}
+
+/// A copy of a partition dir comes without log-start-offset-checkpoint. But a broker cuts the leader epochs at its log
+/// start offset, so epochs that begin after the first batch are a sign of deleted records.
+void warnOfUnknownLogStart(RepairWork& work, const RestoreTarget& target, const RestorePiece& first,
+                           const PartitionDir& before)
+{
+    const std::vector<EpochEntry>& epochs = target.stateOf(first.replica).epochs;
+    const bool hasCheckpoints = target.dirOf(first.replica).root->known;
+    const bool batchHasEpoch = first.run.epoch >= 0; // old message formats have none
+    if (hasCheckpoints || epochs.empty() || !batchHasEpoch) {
+        return;
+    }
+
+    const Offset restoredStart = std::max(first.run.offsets.from, before.logStartCheckpoint.value_or(Offset{}));
+    if (epochs.front().startOffset > restoredStart) {
+        work.omit(/*segment=*/std::nullopt, kLogStartFile,
+                  sentence(CORE_TEXT("core", "The copy has no root files, so its log start offset is unknown. The "
+                                             "records before offset %1 may have been deleted, and can return."),
+                           {arg::offset(epochs.front().startOffset.value)}));
+    }
+}
+
+} // namespace
+
+void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, const RestoredLog& log,
+                             const PartitionDir& before, bool lowersLogStart)
+{
+    if (log.pieces.empty() || log.staysInItsSegment(log.pieces.front())) {
+        return;
+    }
+    const RestorePiece& first = log.pieces.front();
+    copyFilesThatCannotBeRebuilt(work, target, first);
+
+    // With the checkpoint of the replaced log, the cleaner could drop tombstones and keep the values before them.
+    if (log.replaced && before.root->known) {
+        setCheckpointLine(work, kCleanerPointFile, /*offset=*/std::nullopt,
+                          sentence(CORE_TEXT("core", "The restored log may be less compacted.")));
+    }
+
+    // If the sources have their log start offset only from the target's loss, it must be lowered on them, not copied.
+    const std::optional<SpreadLogStart> spread = spreadLogStart(target.surveyed, target.index);
+    if (!spread) {
+        takeLogStartOffset(work, target, target.dirOf(first.replica), before);
+    } else if (!lowersLogStart) {
+        work.omit(/*segment=*/std::nullopt, kLogStartFile, howToLower(*spread, work.dir()));
+    }
+
+    warnOfUnknownLogStart(work, target, first, before);
+}
+
+} // namespace core

@@ -1,0 +1,241 @@
+// What a repair overwrites must be backed up, so each segment gets the smallest change that gives it its pieces:
+//   1. None, if it has all its own batches and nothing else.
+//   2. A patch in place, if the copied batches take exactly the place of the corrupt bytes. Its indexes stay right.
+//   3. A truncation, if it only loses its end.
+//   4. A new file.
+
+#include "core/repair/restore/write_restored_segments.h"
+
+#include <algorithm>
+
+#include "core/io/content_parts.h"
+#include "core/io/disk_file.h"
+#include "core/io/growing_content.h"
+#include "core/segment/walk.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::uint64_t kMostPatchedBytes = std::uint64_t{16} << 20; // patches are held in memory
+constexpr std::size_t kMostDescribedPieces = 16;
+
+/// The words of the plan for one segment.
+struct SegmentChangeText {
+    Text what;
+    Text why;
+};
+
+class RestoredSegmentWriter {
+public:
+    using Pieces = std::vector<RestorePiece>;
+
+    RestoredSegmentWriter(RepairWork& work, const RestoreTarget& target, const RestoredLog& log)
+        : work_(work)
+        , target_(target)
+        , log_(log)
+    {
+    }
+
+    bool isUnchanged(const Segment& old, const Pieces& pieces) const
+    {
+        return hasOnlyOwnBatches(pieces) && sizeOfPieces(pieces) == old.log.size;
+    }
+
+    /// Changes nothing and returns false unless the copied batches take exactly the place of the corrupt bytes.
+    bool patchInPlace(const Segment& old, const Pieces& pieces)
+    {
+        const std::string path = work_.in(old.log.name);
+        const std::string fileOnDisk = work_.fileBehind(path, old.log.size);
+
+        std::vector<FilePatch> patches;
+        std::uint64_t pos = 0;
+        std::uint64_t patchedBytes = 0;
+        for (const RestorePiece& piece : pieces) {
+            if (log_.staysInItsSegment(piece)) {
+                if (piece.run.pos != pos) { // own batches would have to move
+                    return false;
+                }
+            } else {
+                patchedBytes += piece.run.bytes;
+                if (patchedBytes > kMostPatchedBytes) {
+                    return false;
+                }
+                const FileContent batches = readVerified(piece);
+                patches.push_back({.pos = pos, .bytes = {batches.bytes().begin(), batches.bytes().end()}});
+            }
+            pos += piece.run.bytes;
+        }
+
+        // A patch is laid over a file on disk. There is none if an earlier step of the repair has made the content.
+        const bool keepsItsSize = pos == old.log.size;
+        if (fileOnDisk.empty() || !keepsItsSize || patches.empty()) {
+            return false;
+        }
+
+        auto [what, why] = describe(pieces);
+        const std::uint64_t changedFrom = patches.front().pos;
+        const std::uint64_t changedTo = patches.back().pos + patches.back().bytes.size();
+        work_.patch(path, orThrow(openPatchedFile(fileOnDisk, old.log.size, patches)),
+                    {.pos = changedFrom, .length = changedTo - changedFrom}, std::move(what), std::move(why));
+        return true;
+    }
+
+    /// Gives the segment at `base` exactly these pieces. `old` is null unless the target keeps a segment there.
+    void rewrite(Offset base, const Segment* old, const Pieces& pieces)
+    {
+        const std::string path = work_.in(old != nullptr ? old->log.name : segmentFileName(base, ".log"));
+        if (old == nullptr && pieces.empty()) {
+            work_.write(path, std::vector<std::byte>(), sentence(CORE_TEXT("core", "Create an empty segment")),
+                        sentence(CORE_TEXT("core", "The other replica's log ends at this offset.")));
+            return;
+        }
+
+        auto [what, why] = describe(pieces);
+        if (isPrefixOfOwnFile(pieces)) {
+            work_.resize(path, sizeOfPieces(pieces), std::move(what), std::move(why));
+        } else {
+            work_.write(path, contentOf(pieces), std::move(what), std::move(why));
+        }
+    }
+
+private:
+    bool hasOnlyOwnBatches(const Pieces& pieces) const
+    {
+        return std::ranges::all_of(pieces, [this](const RestorePiece& piece) { return log_.staysInItsSegment(piece); });
+    }
+
+    /// Whether the pieces are in one file, without other bytes between them. There must be at least one.
+    static bool areContiguous(const Pieces& pieces)
+    {
+        const RestorePiece& first = pieces.front();
+        const std::uint64_t end = first.run.pos + sizeOfPieces(pieces);
+        return std::ranges::all_of(pieces, [&](const RestorePiece& piece) {
+            const bool isInSameFile = piece.replica == first.replica && piece.run.segment == first.run.segment;
+            return isInSameFile && piece.run.pos + piece.run.bytes <= end;
+        });
+    }
+
+    bool isPrefixOfOwnFile(const Pieces& pieces) const
+    {
+        return pieces.empty() || (hasOnlyOwnBatches(pieces) && pieces.front().run.pos == 0 && areContiguous(pieces));
+    }
+
+    /// The bytes of the pieces, of which there must be at least one. Contiguous ones need not be joined by copying.
+    FileContent contentOf(const Pieces& pieces) const
+    {
+        if (areContiguous(pieces)) {
+            return partOf(openLogOf(target_.surveyed, pieces.front()), pieces.front().run.pos, sizeOfPieces(pieces));
+        }
+        GrowingContent content;
+        for (const RestorePiece& piece : pieces) {
+            work_.stopIfAsked();
+            orThrow(content.append(openLogOf(target_.surveyed, piece), piece.run.pos, piece.run.bytes));
+        }
+        return orThrow(content.finish());
+    }
+
+    /// The bytes of a piece, checked once more. No index is rebuilt after a patch, so this is what notices a source
+    /// that has changed since the survey.
+    FileContent readVerified(const RestorePiece& piece) const
+    {
+        FileContent batches = partOf(openLogOf(target_.surveyed, piece), piece.run.pos, piece.run.bytes);
+        const auto readOn = [](const WalkBlock&) { return true; };
+        if (orThrow(walkLog(batches, /*options=*/{}, {work_.run().stop}, readOn)).goodPrefix != batches.size()) {
+            refuseChangedReplica(target_.surveyed, piece.replica);
+        }
+        return batches;
+    }
+
+    SegmentChangeText describe(const Pieces& pieces) const
+    {
+        const auto firstCopied =
+            std::ranges::find_if(pieces, [this](const RestorePiece& piece) { return !log_.staysInItsSegment(piece); });
+        if (firstCopied != pieces.end()) {
+            return describeCopies({firstCopied, pieces.end()});
+        }
+        const bool hasOtherReplicas = target_.surveyed.files.size() > 1;
+        return {.what = sentence(CORE_TEXT("core", "Write the log without the corrupt data")),
+                .why = sentence(hasOtherReplicas
+                                    ? CORE_TEXT("core", "No replica has an intact copy of these bytes.")
+                                    : CORE_TEXT("core", "These bytes are corrupt, and no other replica was given."))};
+    }
+
+    /// Lists the copied ranges, and gives the proof of each source once. The first of the pieces is a copied one.
+    SegmentChangeText describeCopies(std::span<const RestorePiece> pieces) const
+    {
+        std::optional<Text> ranges;
+        std::optional<Text> proofs;
+        std::set<std::size_t> provenSources;
+        std::size_t next = 0;
+        while (next < pieces.size()) {
+            // Consecutive pieces from one replica are one range.
+            const std::size_t first = next;
+            const std::size_t source = pieces[first].replica;
+            while (next < pieces.size() && pieces[next].replica == source) {
+                ++next;
+            }
+            const std::size_t last = next - 1;
+            if (log_.staysInItsSegment(pieces[first])) {
+                continue;
+            }
+
+            const Text range = sentence(CORE_TEXT("core", "%1 to %2 from %3"),
+                                        {arg::offset(pieces[first].run.offsets.from.value),
+                                         arg::offset(pieces[last].run.offsets.to.value - 1), target_.nameOf(source)});
+            ranges = ranges ? sentence(CORE_TEXT("core", "%1, %2"), {arg::text(*ranges), arg::text(range)}) : range;
+            if (!provenSources.contains(source)) {
+                provenSources.insert(source);
+                const Text& proof = log_.proofs.at(source);
+                proofs = proofs ? sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*proofs), arg::text(proof)}) : proof;
+            }
+
+            if (last > kMostDescribedPieces) {
+                ranges = sentence(CORE_TEXT("core", "%1, and more"), {arg::text(*ranges)});
+                break;
+            }
+        }
+        return {.what = sentence(CORE_TEXT("core", "Restore offsets %1"), {arg::text(*ranges)}), .why = *proofs};
+    }
+
+    RepairWork& work_;
+    const RestoreTarget& target_;
+    const RestoredLog& log_;
+};
+
+} // namespace
+
+std::set<Offset> writeRestoredSegments(RepairWork& work, const RestoreTarget& target, const RestoredLog& log,
+                                       const RestoredLayout& layout, const PartitionDir& before)
+{
+    std::set<Offset> stale;
+    for (const Segment& segment : before.segments) {
+        if (!layout.contains(segment.base)) {
+            deleteFileOfDroppedSegment(work, segment.log.name);
+            stale.insert(segment.base);
+        }
+    }
+
+    RestoredSegmentWriter writer(work, target, log);
+    for (const auto& [base, pieces] : layout) {
+        work.stopIfAsked();
+        const Segment* const old = log.replaced ? nullptr : before.segment(base);
+        if (old != nullptr && writer.isUnchanged(*old, pieces)) {
+            continue;
+        }
+        if (old != nullptr && writer.patchInPlace(*old, pieces)) {
+            continue;
+        }
+        writer.rewrite(base, old, pieces);
+        stale.insert(base);
+    }
+    return stale;
+}
+
+void deleteFileOfDroppedSegment(RepairWork& work, const std::string& file)
+{
+    work.unlink(work.in(file), sentence(CORE_TEXT("core", "Delete the file")),
+                sentence(CORE_TEXT("core", "The restored log has no such segment.")));
+}
+
+} // namespace core
