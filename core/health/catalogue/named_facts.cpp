@@ -29,7 +29,8 @@ std::string kafkaCommandOf(const Finding& finding)
 
 std::optional<std::string> checkOfNewLogDir(const Finding& finding)
 {
-    const std::optional<TextArg> command = finding.evidence.find("check");
+    // This fact has no label, so it is not among the evidence. The finding keeps it because a step names it.
+    const std::optional<TextArg> command = finding.facts.find("check");
     if (!finding.has(Trait::ForeignDirectory) || !command) {
         return std::nullopt;
     }

@@ -39,7 +39,7 @@ constexpr StepList kOwnDirectorySteps{
                    "Move Kafka's data into a directory of its own. {file} is not Kafka's, so leave it where it is."),
          "{move}"}),
     {CORE_TEXT("core", "Point log.dirs to the new directory.")},
-    kCheckStep};
+    {.command = "{check}", .kind = StepSpec::Check}};
 
 const CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
