@@ -40,7 +40,7 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
             continue; // the replica keeps these batches of its own
         }
 
-        // A piece ends at each segment boundary. For a person, consecutive pieces from one source are one copy.
+        // A piece can end at a segment boundary. For a person, consecutive pieces from one source are one copy.
         if (continuesLastCopy) {
             copies.back().offsets.to = batches.offsets.to;
             copies.back().bytes += batches.bytes;
