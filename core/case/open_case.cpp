@@ -89,7 +89,7 @@ private:
         }
 
         // Standard input can be read only once, so its first bytes decide. An archive, and bytes that were pasted as
-        // text, are data. Any other text is evidence, or else is lost.
+        // text, are data. Any other text is evidence, or else is reported as unread.
         const int fd = choices_.standardInput;
         if (fd < 0 || !continuesWithText(fd, context_) || continuesWithPaste(fd, context_)) {
             return std::nullopt;

@@ -108,7 +108,7 @@ enum class StartCause : std::uint8_t {
 enum class StartPhase : std::uint8_t {
     Other,
     TemporaryFiles,    // .deleted, .cleaned and void .swap files are removed
-    InterruptedSwap,   // .swap files take the place of the segments that they cover
+    InterruptedSwap,   // .swap files replace the segments that they cover, or a missing offset index is created
     UnflushedSegments, // the segments from the recovery point on are recovered, emptied or deleted
     MovedReplica       // the directory is deleted because its future log in another log dir replaces it
 };

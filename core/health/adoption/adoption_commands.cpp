@@ -129,7 +129,7 @@ std::string keepRecordsCommand(const AdoptedPartitions& partitions)
 
 std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t elections)
 {
-    // Only an election raises a leader epoch, and a preferred election happens only if the first replica is not the
+    // Each election raises the leader epoch, but a preferred election happens only if the first replica is not the
     // leader. So each round reads the assignment, moves the first replica to the end, and elects the new first one.
     // The assignment is read when the command runs, because the topics may not exist yet.
     //

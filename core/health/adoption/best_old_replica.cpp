@@ -186,6 +186,7 @@ struct AdoptionRank {
     bool intact = false;
     std::uint64_t batchCount = 0;
 
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const AdoptionRank&, const AdoptionRank&) = default;
 };
 
