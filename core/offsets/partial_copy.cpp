@@ -163,7 +163,7 @@ Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bo
             continue;
         }
 
-        // A segment that is not read is taken to have all offsets up to the next one, even if that one is lost.
+        // A segment that is not read is taken to have all offsets up to the next one, which can be a lost one.
         const Offset limit = segment.nextBase.value_or(std::max(checkpointedEnd(whole), segment.base + 1));
         const std::optional<Offset> lostSegment = lostSegmentAfter(whole, segment, limit, lostIndexes);
         const Offset end = lostSegment.value_or(limit);
