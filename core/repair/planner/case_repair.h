@@ -70,7 +70,8 @@ private:
         bool inPlace = false;               // false for --output, whose copy has neither tiered storage nor a journal
         bool mayLose = false;               // records may be given up, at once or after a question
 
-        // These two hold only as long as no batch was restored or given up.
+        // These two hold only as long as no batch was restored or given up. The phase RepairFindings then makes only
+        // the lossless repairs of problems and of named findings, which the guard checks, unlike the manual ones.
         bool takesManualRepairs = false; // also the repairs that are not automatic or lose something
         bool takesNonProblems = false;   // also the findings that are only information
     };

@@ -169,8 +169,8 @@ bool CaseRepair::belongsToCurrentPhase(const Finding& finding) const
     }
 }
 
-/// If the broker as a whole has a finding, such as a lost metadata log, the topic IDs of its partitions are right
-/// although the metadata disagrees. Replacing them would contradict the fix of the metadata log, so the user must ask.
+/// If any broker as a whole has a finding, such as a lost metadata log, the partitions' topic IDs may be right although
+/// the metadata disagrees. Replacing them would contradict the fix of the metadata log, so the user must ask.
 bool CaseRepair::mustKeepTopicIds() const
 {
     const bool mayBeAskedFor = !request_.topicId.empty() || !request_.ids.empty();

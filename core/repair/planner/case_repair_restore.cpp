@@ -24,7 +24,9 @@ CaseDir dirOfReplica(const SurveyedPartition& surveyed, std::size_t replica)
     return {surveyed.partition.replicas[replica].logDir, surveyed.partition.name};
 }
 
-/// Returns the indexes of the compared replicas, by falling log end offset.
+/// Returns the indexes of the compared replicas, by falling log end offset. The order matters in a compacted partition,
+/// of which a round restores only one replica without loss. A long replica is then made whole, and its keys are
+/// compared, before a short one is filled with a copy that would count as a second vote for its source.
 std::vector<std::size_t> longestReplicasFirst(const SurveyedPartition& surveyed)
 {
     std::vector<std::size_t> indexes(surveyed.comparison.needs.size());
