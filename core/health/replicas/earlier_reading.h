@@ -1,5 +1,6 @@
 #pragma once
-// What is known from the assessment before a rehearsed repair, so that the next one reads only what has changed.
+// A repair is first simulated in memory, and its result is checked again. The types here carry over what the check
+// before the repair has read, so that the one after it reads only what has changed.
 
 #include <map>
 #include <set>
@@ -9,23 +10,26 @@
 
 namespace core {
 
-/// A log dir of the case, and a partition dir in it.
+/// Names a replica by the index of its log dir in the case, and the name of its partition dir.
 using ReplicaKey = std::pair<std::size_t, std::string>;
 
-/// Finds the survey that a replica is part of. It points into `surveys`, and is void once they change.
+/// Finds the surveyed partition that a replica is part of. The index points into `surveys`, and must not be used once
+/// they have changed or moved.
 class SurveyIndex {
 public:
     SurveyIndex() = default;
     explicit SurveyIndex(std::span<const SurveyedPartition> surveys)
     {
-        for (const SurveyedPartition& each : surveys) {
-            for (std::size_t i = 0; i < each.comparison.needs.size(); ++i) {
-                byReplica_.try_emplace({each.partition.replicas[i].logDir, each.partition.name}, &each);
+        for (const SurveyedPartition& surveyed : surveys) {
+            // If all replicas of a partition are absent, none was compared, and the partition is left out.
+            const std::size_t comparedReplicas = surveyed.comparison.needs.size();
+            for (std::size_t i = 0; i < comparedReplicas; ++i) {
+                byReplica_.try_emplace({surveyed.partition.replicas[i].logDir, surveyed.partition.name}, &surveyed);
             }
         }
     }
 
-    /// Null if there is none.
+    /// Returns null if the replica is in none of the surveys.
     const SurveyedPartition* find(const ReplicaKey& replica) const
     {
         const auto found = byReplica_.find(replica);
@@ -36,12 +40,15 @@ private:
     std::map<ReplicaKey, const SurveyedPartition*> byReplica_;
 };
 
+/// What the check after a simulated repair is told about the state before it.
 struct EarlierReading {
+    /// The surveys before the repair. The runs and digests of unchanged segments are taken from them.
     SurveyIndex surveys = {};
-    bool onlyCopied = false; // all new batches are copies from the other replicas
-    /// The base offsets of the segments of which a file has changed.
+    /// Whether all new batches are copies from the other replicas, so that they need not be compared with those.
+    bool onlyCopied = false;
+    /// For each replica, the base offsets of the segments of which the repair has changed a file.
     std::map<ReplicaKey, std::set<Offset>> changed = {};
-    /// Of these replicas, the checks read only these segments and the active one.
+    /// Of a replica with an entry here, the checks read only these segments and the active one. Of any other, all.
     std::map<ReplicaKey, std::set<Offset>> checked = {};
 };
 

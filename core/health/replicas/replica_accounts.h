@@ -1,27 +1,30 @@
 #pragma once
-// Between the account of a replica and the comparison with the others. The account says which holes are explained, and
-// the others add offsets that only they show to be missing, and whether they have them.
+// Corrects the holes that a survey has found with what the account of each replica knows. The account (account.h) says
+// what became of every offset, and uses evidence that a survey does not, such as the uploads to tiered storage and the
+// journals of earlier repairs. So it can reveal further holes, and explain others as no new loss.
+// account_with_replicas.h goes the other way, and adds the result of the comparison to an account.
 
-#include "core/health/replicas/replica_survey.h"
+#include "core/health/replicas/surveyed_partition.h"
 #include "core/offsets/account.h"
+#include "core/segment/settings.h"
 
 namespace core {
 
 class RemoteUploads;
 
-/// Sets ReplicaFacts::explainedGaps of the replicas in `subject`, and compares them again if that changes anything.
-void explainHoles(SurveyedPartition& surveyed, const Case& subject, RemoteUploads& uploads, const Settings& settings,
-                  const RunContext& context);
-
-/// `replica` is an index in `surveyed`. The account of an absent one starts empty.
-void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::size_t replica);
-
-/// In a compacted log a survey takes a gap for the cleaner's work. It becomes a hole if the replica's own account
-/// calls it missing, and another replica has batches there.
+/// Adds holes for segments that a compacted log has lost, which a survey takes for the cleaner's work. Such a gap
+/// becomes a hole if another replica has batches there, and the replica's own account calls it missing.
+/// `surveyed.comparison` must be filled in, and the caller must renew it afterwards.
 void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context);
 
-/// A survey takes all that precedes the first segment of a tiered log for uploaded. What `uploads` deny becomes a hole.
+/// Adds a hole for the offsets between the last upload and the first local segment of a tiered log. A survey takes all
+/// offsets before that segment for uploaded.
 void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, const Settings& settings,
                        const RunContext& context);
+
+/// Sets ReplicaFacts::explainedGaps of each replica to those parts of its holes that are no new loss, and compares the
+/// replicas again if there are any.
+void explainHoles(SurveyedPartition& surveyed, const Case& openedCase, RemoteUploads& uploads, const Settings& settings,
+                  const RunContext& context);
 
 } // namespace core

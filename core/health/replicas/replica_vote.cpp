@@ -1,332 +1,208 @@
+// The vote has three steps:
+//
+//   1. The digests of the survey show where all replicas have the same batches. Segments there are not read again.
+//   2. The other batch headers are read side by side, always the lowest offset first, as in a merge. A batch is
+//      confirmed if any other replica has it too. Against the rest, each replica's BatchVoter collects evidence.
+//   3. Batches are foreign if two replicas outvote them, or if one does and their replica's own files speak against
+//      them too. A difference that an election explains is no matter for the vote, and any other stays disputed.
+
 #include "core/health/replicas/replica_vote.h"
 
 #include <algorithm>
 #include <map>
 
-#include "core/io/pages_behind.h"
+#include "core/health/replicas/batch_voter.h"
 
 namespace core {
 
 namespace {
 
-constexpr std::uint64_t kMostMisdirectedBytes = std::uint64_t{64} << 10;
-constexpr std::size_t kMostForeignStretches = 10'000;
-
-/// Compaction keeps a batch's offsets, epoch and producer, and may change its records and its delete horizon.
-bool isSameBatch(const BatchHeader& a, const BatchHeader& b)
-{
-    if (a.isLegacy() || b.isLegacy()) { // without epochs, a difference can be an unclean election
-        return true;
-    }
-    // Each run of scrub has pseudonyms of its own, and so other checksums.
-    const bool sameContent =
-        a.isScrubbed() && b.isScrubbed() ? a.maxTimestamp == b.maxTimestamp && a.count == b.count : a.crc == b.crc;
-    const auto isRewritten = [](const BatchHeader& each) {
-        return each.hasDeleteHorizon() || each.count != std::int64_t{each.lastOffsetDelta} + 1;
-    };
-    return a.baseOffset == b.baseOffset && a.lastOffset == b.lastOffset &&
-           (sameContent || ((isRewritten(a) || isRewritten(b)) && a.partitionLeaderEpoch == b.partitionLeaderEpoch &&
-                            a.producerId == b.producerId && a.baseSequence == b.baseSequence));
-}
-
-bool covers(const OffsetSet& set, OffsetSpan offsets)
-{
-    const auto span = std::ranges::upper_bound(set.spans(), offsets.from, {}, &OffsetSpan::to);
-    return span != set.spans().end() && span->from <= offsets.from && offsets.to <= span->to;
-}
-
-/// Where the digests show that all these replicas have the same batches. A block at each end is left to the vote,
-/// which asks whether the logs agree again behind a difference, unless all logs begin or end there.
-OffsetSet agreedOffsets(const SurveyedPartition& surveyed, const std::vector<std::size_t>& replicas)
-{
-    std::map<std::int64_t, std::vector<std::uint64_t>> digests;
-    bool hasBatchesBefore = surveyed.digested.size() == 0;
-    bool hasBatchesAfter = hasBatchesBefore;
-    for (std::size_t i = 0; i < replicas.size(); ++i) {
-        for (const BatchRun& run : surveyed.files[replicas[i]].runs) {
-            hasBatchesBefore |= run.offsets.from < surveyed.digested.from;
-            hasBatchesAfter |= run.offsets.to > surveyed.digested.to;
-        }
-        for (const BlockDigest& part : surveyed.files[replicas[i]].blocks) {
-            digests.try_emplace(part.block, replicas.size()).first->second[i] += part.digest;
-        }
-    }
-    const auto agrees = [&](std::int64_t block) {
-        if (block < digests.begin()->first) {
-            return !hasBatchesBefore;
-        }
-        if (block > digests.rbegin()->first) {
-            return !hasBatchesAfter;
-        }
-        const auto found = digests.find(block);
-        return found != digests.end() &&
-               std::ranges::adjacent_find(found->second, std::not_equal_to()) == found->second.end();
-    };
-    std::vector<OffsetSpan> spans;
-    for (const auto& each : digests) {
-        if (const std::int64_t block = each.first; agrees(block - 1) && agrees(block) && agrees(block + 1)) {
-            spans.push_back({{block * BlockDigest::kOffsets}, {(block + 1) * BlockDigest::kOffsets}});
-        }
-    }
-    return OffsetSet(std::move(spans));
-}
-
-/// Adjacent batches of one replica that no other replica confirms, and what speaks against them.
-struct Unconfirmed {
-    SegmentSpan bytes = {};
-    OffsetSpan offsets = {};
-    bool afterCorruption = false;
-    bool beforeCorruption = false;
-    bool contradicted = false;
-    bool byTwo = false;           // that agree with each other
-    bool sameEpoch = false;       // so it is no divergence after an election
-    bool byCheckpoint = false;    // its own has the epoch of the other replica's batch
-    bool agreesLater = false;     // logs that have diverged never do
-    bool takesTheirPlace = false; // it lies where the others' earlier batches would, and beyond every checkpoint
-
-    /// No election explains the difference.
-    bool isOfOneHistory() const { return sameEpoch || byCheckpoint || agreesLater; }
-    bool isOutvoted() const { return takesTheirPlace || (byTwo && isOfOneHistory()); }
-    bool isDisputed() const { return contradicted && isOfOneHistory(); }
-    /// With one other replica, the replica's own files must cast the second vote.
-    bool isSuspect() const
-    {
-        const bool small = bytes.end - bytes.pos <= kMostMisdirectedBytes;
-        const bool torn = small ? afterCorruption || beforeCorruption : afterCorruption && beforeCorruption;
-        return isDisputed() && (torn || (byCheckpoint && agreesLater));
-    }
-};
-
-/// The intact batches of one replica, in order.
-class Voter {
+/// The digests of some replicas, block by block.
+class BlockDigestTable {
 public:
-    Voter(std::size_t replica, const ReplicaFiles& files, std::size_t voters, Offset from, const OffsetSet& agreed)
-        : replica_(replica)
-        , files_(&files)
-        , agreed_(&agreed)
-        , checkpointedEnd_(checkpointedEnd(files.files))
-        , othersInGap_(voters)
+    BlockDigestTable(const SurveyedPartition& surveyed, const std::vector<std::size_t>& replicas)
+        : hasBatchesBefore_(surveyed.digested.empty())
+        , hasBatchesAfter_(surveyed.digested.empty())
     {
-        checkpoint_.epochs = checkpointedEpochs(files.files);
-        while (run_ < files.runs.size() && files.runs[run_].offsets.to <= from) {
-            ++run_;
-        }
-        advance();
-    }
-
-    std::size_t replica() const { return replica_; }
-    const std::optional<BatchHeader>& front() const { return front_; }
-    bool failed() const { return failed_ || stretches_.size() > kMostForeignStretches; }
-    const std::vector<Unconfirmed>& stretches() const { return stretches_; }
-
-    /// Its batch at the offsets of `batch`, which is the lowest that any replica has left.
-    const BatchHeader* counterpartOf(const BatchHeader& batch) const
-    {
-        if (previous_ && previous_->lastOffset >= batch.baseOffset) {
-            return &*previous_;
-        }
-        return front_ && front_->baseOffset <= batch.lastOffset ? &*front_ : nullptr;
-    }
-
-    /// Another voter has passed this batch.
-    void notice(std::size_t voter, const BatchHeader& batch)
-    {
-        if (front_ && batch.baseOffset >= gapFrom_ && batch.lastOffset < front_->baseOffset) {
-            othersInGap_[voter] += batch.size;
+        for (std::size_t column = 0; column < replicas.size(); ++column) {
+            const ReplicaFiles& replica = surveyed.files[replicas[column]];
+            for (const BatchRun& run : replica.runs) {
+                hasBatchesBefore_ |= run.offsets.from < surveyed.digested.from;
+                hasBatchesAfter_ |= run.offsets.to > surveyed.digested.to;
+            }
+            // A block has several parts if a segment ends in it.
+            for (const BlockDigest& part : replica.blocks) {
+                std::vector<std::uint64_t>& row = digestsByBlock_[part.block];
+                row.resize(replicas.size());
+                row[column] += part.digest;
+            }
         }
     }
 
-    void confirm()
+    /// The offsets on which no vote is needed. The blocks on both sides of a difference are left to the vote, because
+    /// it must see whether the logs agree again.
+    OffsetSet agreedOffsets() const
     {
-        for (; judged_ < stretches_.size(); ++judged_) {
-            stretches_[judged_].agreesLater = true;
+        std::vector<OffsetSpan> spans;
+        for (const auto& [block, digests] : digestsByBlock_) {
+            if (allAgreeOn(block - 1) && allAgreeOn(block) && allAgreeOn(block + 1)) {
+                spans.push_back({Offset{block * BlockDigest::kOffsets}, Offset{(block + 1) * BlockDigest::kOffsets}});
+            }
         }
-        if (!stretches_.empty() && !stretches_.back().contradicted && !stretches_.back().takesTheirPlace) {
-            stretches_.pop_back();
-            judged_ = stretches_.size();
-        }
-        advance();
-    }
-
-    /// `against`: the other replicas' batches at these offsets. `alone`: they all end before it.
-    void doubt(std::span<const BatchHeader* const> against, bool alone, Offset cleanedBelow)
-    {
-        const BatchHeader batch = *front_;
-        Unconfirmed& stretch = stretchFor(batch);
-        for (const BatchHeader* const other : against) {
-            const std::int32_t epoch = other->partitionLeaderEpoch;
-            stretch.contradicted = true;
-            stretch.byTwo |= std::ranges::any_of(
-                against, [&](const BatchHeader* each) { return each != other && isSameBatch(*each, *other); });
-            stretch.sameEpoch |= epoch >= 0 && epoch == batch.partitionLeaderEpoch;
-            stretch.byCheckpoint |=
-                epoch != batch.partitionLeaderEpoch && checkpoint_.epochAt(batch.baseOffset) == epoch;
-        }
-        stretch.takesTheirPlace |= alone && batch.baseOffset >= checkpointedEnd_ && gapFrom_ >= cleanedBelow &&
-                                   std::ranges::max(othersInGap_) > gapBytes_;
-        const std::uint64_t fileBytes = log_.size();
-        advance();
-        const bool sameFile = front_ && segment_ == stretch.bytes.segment;
-        stretch.beforeCorruption = sameFile ? gapBytes_ > 0 : batch.end() < fileBytes;
+        return OffsetSet(std::move(spans));
     }
 
 private:
-    Unconfirmed& stretchFor(const BatchHeader& batch)
+    /// The table must not be empty. Outside it, the replicas are known to agree only if none has a batch there.
+    bool allAgreeOn(std::int64_t block) const
     {
-        const auto pos = static_cast<std::uint64_t>(batch.pos.value);
-        const auto goesOn = [&](const Unconfirmed& last) {
-            return last.bytes.segment == *segment_ && last.bytes.end == pos && last.offsets.to == batch.baseOffset;
-        };
-        if (stretches_.empty() || !goesOn(stretches_.back())) {
-            if (!stretches_.empty() && !stretches_.back().contradicted && !stretches_.back().takesTheirPlace) {
-                stretches_.pop_back();
-            }
-            judged_ = std::min(judged_, stretches_.size());
-            stretches_.push_back({{*segment_, pos}, {batch.baseOffset}, gapBytes_ > 0});
+        const auto& [firstBlock, firstDigests] = *digestsByBlock_.begin();
+        if (block < firstBlock) {
+            return !hasBatchesBefore_;
         }
-        stretches_.back().bytes.end = batch.end();
-        stretches_.back().offsets.to = batch.nextOffset();
-        return stretches_.back();
+        const auto& [lastBlock, lastDigests] = *digestsByBlock_.rbegin();
+        if (block > lastBlock) {
+            return !hasBatchesAfter_;
+        }
+
+        const auto found = digestsByBlock_.find(block);
+        if (found == digestsByBlock_.end()) {
+            return false;
+        }
+        const std::vector<std::uint64_t>& digests = found->second;
+        return std::ranges::all_of(digests, [&](std::uint64_t digest) { return digest == digests.front(); });
     }
 
-    bool isWholeSegment(const BatchRun& run) const
-    {
-        return run.segment != segment_ && run.bytes == files_->files.segment(run.segment)->log.size;
-    }
-
-    void advance()
-    {
-        if (front_) {
-            previous_ = std::exchange(front_, std::nullopt);
-        }
-        const std::vector<BatchRun>& runs = files_->runs;
-        std::uint64_t pos = previous_ ? previous_->end() : 0;
-        gapBytes_ = 0;
-        if (previous_ && pos >= runs[run_].pos + runs[run_].bytes) {
-            ++run_;
-        }
-        while (run_ < runs.size() && isWholeSegment(runs[run_]) && covers(*agreed_, runs[run_].offsets)) {
-            ++run_;
-        }
-        if (run_ == runs.size()) {
-            return;
-        }
-        if (segment_ != runs[run_].segment) {
-            segment_ = runs[run_].segment;
-            const Result<FileContent> log = openFile(files_->files, files_->files.segment(*segment_)->log.name);
-            log_ = log ? log.value() : FileContent();
-            pages_ = PagesBehind(log_);
-            pos = 0;
-        }
-        gapBytes_ = std::max(pos, runs[run_].pos) - pos;
-        gapFrom_ = std::max(*segment_, previous_ ? previous_->nextOffset() : Offset{});
-        std::ranges::fill(othersInGap_, 0);
-        pages_.reached(pos);
-        front_ = readBatchHeader(log_.bytes(), pos + gapBytes_);
-        failed_ = failed_ || !front_;
-    }
-
-    std::size_t replica_;
-    const ReplicaFiles* files_;
-    const OffsetSet* agreed_;
-    ReplicaState checkpoint_; // only its epochs
-    Offset checkpointedEnd_;
-    std::size_t run_ = 0;
-    std::optional<Offset> segment_;
-    FileContent log_;
-    PagesBehind pages_{{}};
-    std::optional<BatchHeader> previous_;
-    std::optional<BatchHeader> front_;
-    // What lies before the front in its segment: from which offset, in how many bytes, and in how many on each voter.
-    Offset gapFrom_;
-    std::uint64_t gapBytes_ = 0;
-    std::vector<std::uint64_t> othersInGap_;
-    std::vector<Unconfirmed> stretches_;
-    std::size_t judged_ = 0; // those before it are followed by a confirmed batch
-    bool failed_ = false;
+    std::map<std::int64_t, std::vector<std::uint64_t>> digestsByBlock_; // with one digest for each replica
+    // Whether a replica may have batches below or above the digested offsets:
+    bool hasBatchesBefore_;
+    bool hasBatchesAfter_;
 };
 
-/// False if the files could not be read to their end.
-bool holdVote(std::vector<Voter>& voters, const OffsetSet& agreed, Offset cleanedBelow, const RunContext& context)
+/// The index of the first voter whose current batch has the lowest base offset. Nothing if all are at their end.
+std::optional<std::size_t> voterWithLowestBatch(const std::vector<BatchVoter>& voters)
 {
-    std::vector<const BatchHeader*> against;
-    while (!context.stopRequested() && std::ranges::none_of(voters, &Voter::failed)) {
-        Voter& next = *std::ranges::min_element(voters, {}, [](const Voter& each) {
-            return std::pair(!each.front(), each.front() ? each.front()->baseOffset : Offset{});
-        });
-        if (!next.front()) {
+    std::optional<std::size_t> lowest;
+    for (std::size_t i = 0; i < voters.size(); ++i) {
+        const std::optional<BatchHeader>& batch = voters[i].current();
+        if (batch && (!lowest || batch->baseOffset < voters[*lowest].current()->baseOffset)) {
+            lowest = i;
+        }
+    }
+    return lowest;
+}
+
+/// Step 2. Returns false if not all batches could be voted on.
+bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, Offset cleanedBelow,
+                      const RunContext& context)
+{
+    std::vector<const BatchHeader*> counterparts; // outside the loop, so that no batch allocates
+    while (!context.stopRequested() && std::ranges::none_of(voters, &BatchVoter::failed)) {
+        const std::optional<std::size_t> owner = voterWithLowestBatch(voters);
+        if (!owner) {
             return true;
         }
-        const BatchHeader& batch = *next.front();
-        bool confirmed = covers(agreed, {batch.baseOffset, batch.nextOffset()}); // the others may have skipped it
-        bool alone = true;
-        against.clear();
-        for (Voter& other : voters) {
-            if (&other == &next) {
+        const BatchHeader& batch = *voters[*owner].current();
+
+        // Segments end at different offsets, so the others may have skipped an agreed batch that this voter reads.
+        bool confirmed = coversAllOffsets(agreed, {batch.baseOffset, batch.nextOffset()});
+        bool othersHaveEnded = true;
+        counterparts.clear();
+        for (std::size_t i = 0; i < voters.size(); ++i) {
+            if (i == *owner) {
                 continue;
             }
-            other.notice(static_cast<std::size_t>(&next - voters.data()), batch);
-            alone = alone && !other.front();
-            if (const BatchHeader* const theirs = other.counterpartOf(batch)) {
-                confirmed = confirmed || isSameBatch(batch, *theirs);
-                against.push_back(theirs);
+            BatchVoter& other = voters[i];
+            other.noteBatchOfOther(*owner, batch);
+            othersHaveEnded = othersHaveEnded && !other.current();
+            if (const BatchHeader* const counterpart = other.counterpartOf(batch)) {
+                confirmed = confirmed || isSameBatchOnBoth(batch, *counterpart);
+                counterparts.push_back(counterpart);
             }
         }
-        confirmed ? next.confirm() : next.doubt(against, alone && against.empty(), cleanedBelow);
+
+        if (confirmed) {
+            voters[*owner].confirmCurrent();
+        } else {
+            const bool isBeyondOtherLogs = othersHaveEnded && counterparts.empty();
+            voters[*owner].doubtCurrent(counterparts, isBeyondOtherLogs, cleanedBelow);
+        }
     }
     return false;
+}
+
+/// The offsets at which a replica other than that of `voter` has batches that are outvoted or suspect.
+OffsetSet offsetsDistrustedOnOthers(const std::vector<BatchVoter>& voters, const BatchVoter& voter)
+{
+    std::vector<OffsetSpan> distrusted;
+    for (const BatchVoter& other : voters) {
+        if (&other == &voter) {
+            continue;
+        }
+        for (const UnconfirmedBatches& batches : other.unconfirmed()) {
+            if (batches.areOutvoted() || batches.areSuspect()) {
+                distrusted.push_back(batches.offsets);
+            }
+        }
+    }
+    return OffsetSet(std::move(distrusted));
+}
+
+/// Step 3, for the replica of one voter. Returns whether it has got new foreign batches.
+bool recordResultOfVote(ReplicaFiles& replica, const BatchVoter& voter, const OffsetSet& distrustedOnOthers)
+{
+    bool foundForeign = false;
+    std::vector<OffsetSpan> disputed;
+    for (const UnconfirmedBatches& batches : voter.unconfirmed()) {
+        // The word of a replica that is itself distrusted at these offsets counts no more than this one's.
+        const OffsetSet offsets({batches.offsets});
+        const bool losesToOneReplica = batches.areSuspect() && offsets - distrustedOnOthers == offsets;
+        if (batches.areOutvoted() || losesToOneReplica) {
+            replica.foreign.push_back(batches.bytes);
+            foundForeign = true;
+        } else if (batches.areDisputed()) {
+            disputed.push_back(batches.offsets);
+        }
+    }
+
+    replica.disputed = OffsetSet(std::move(disputed));
+    if (foundForeign) {
+        std::ranges::sort(replica.foreign);
+    }
+    return foundForeign;
 }
 
 } // namespace
 
 std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset from, const RunContext& context)
 {
+    // A replica has a vote if it is of the current topic and has an intact batch.
     std::vector<std::size_t> replicas;
-    Offset cleanedBelow;
+    Offset cleanedBelow = {};
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
         if (!surveyed.comparison.needs[i].otherTopic && !surveyed.files[i].runs.empty()) {
             replicas.push_back(i);
             cleanedBelow = std::max(cleanedBelow, surveyed.partition.replicas[i].facts.cleanedBelow());
         }
     }
-    const OffsetSet agreed = agreedOffsets(surveyed, replicas);
-    std::vector<Voter> voters;
+
+    const OffsetSet agreed = BlockDigestTable(surveyed, replicas).agreedOffsets();
+    std::vector<BatchVoter> voters;
     voters.reserve(replicas.size());
     for (const std::size_t i : replicas) {
         voters.emplace_back(i, surveyed.files[i], surveyed.files.size(), from, agreed);
     }
-    std::vector<std::size_t> changed;
-    if (voters.size() < 2 || !holdVote(voters, agreed, cleanedBelow, context)) {
-        return changed;
+    if (voters.size() < 2 || !voteOnAllBatches(voters, agreed, cleanedBelow, context)) {
+        return {};
     }
-    for (const Voter& voter : voters) {
-        std::vector<OffsetSpan> doubted; // on the other replicas, whose word then counts no more than this one's
-        for (const Voter& other : voters) {
-            for (const Unconfirmed& each : other.stretches()) {
-                if (&other != &voter && (each.isOutvoted() || each.isSuspect())) {
-                    doubted.push_back(each.offsets);
-                }
-            }
-        }
-        const OffsetSet elsewhere(std::move(doubted));
-        std::vector<SegmentSpan>& foreign = surveyed.files[voter.replica()].foreign;
-        const std::size_t known = foreign.size();
-        std::vector<OffsetSpan> disputed;
-        for (const Unconfirmed& each : voter.stretches()) {
-            const OffsetSet own({each.offsets});
-            if (each.isOutvoted() || (each.isSuspect() && own - elsewhere == own)) {
-                foreign.push_back(each.bytes);
-            } else if (each.isDisputed()) {
-                disputed.push_back(each.offsets);
-            }
-        }
-        surveyed.files[voter.replica()].disputed = OffsetSet(std::move(disputed));
-        if (foreign.size() > known) {
-            std::ranges::sort(foreign);
-            changed.push_back(voter.replica());
+
+    std::vector<std::size_t> withNewForeignBatches;
+    for (const BatchVoter& voter : voters) {
+        if (recordResultOfVote(surveyed.files[voter.replica()], voter, offsetsDistrustedOnOthers(voters, voter))) {
+            withNewForeignBatches.push_back(voter.replica());
         }
     }
-    return changed;
+    return withNewForeignBatches;
 }
 
 } // namespace core

@@ -1,0 +1,129 @@
+// The corrupt bytes of a replica are those outside its runs of intact batches. Each such range is read as batches of
+// magic 2, from its beginning and for as long as one of two faults explains the next batch:
+//
+//   - The length or the magic byte is wrong. The CRC covers neither, so it still matches the bytes up to the next run.
+//   - One bit is flipped in the CRC or in the bytes under it. The difference of the checksums tells which.
+
+#include "core/health/replicas/correctable_batches.h"
+
+#include <algorithm>
+
+#include "core/format/valid_batch.h"
+#include "core/health/log/bit_flip.h"
+
+namespace core {
+
+namespace {
+
+/// The search for a flipped bit takes one step for each bit of the batch.
+constexpr std::size_t kMostCorrectionTries = 100;
+
+/// The header of the corrupt batch at `pos`, with the size and offsets that it has once corrected. Nothing if it
+/// cannot be corrected. The corrupt bytes reach up to `end`.
+std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std::uint64_t end)
+{
+    constexpr std::int8_t kMagicV2 = 2;
+    const Bytes corrupt = log.subspan(pos, std::min<std::uint64_t>(end, log.size()) - pos);
+    if (corrupt.size() < kMinBatchBytesV2) {
+        return std::nullopt;
+    }
+
+    // readBatchHeader() would reject a wrong length or magic byte.
+    BatchHeader header;
+    readV2Fields(corrupt.data(), header);
+    header.pos = {static_cast<std::int64_t>(pos)};
+    header.magic = kMagicV2;
+    header.size = kLogOverhead + static_cast<std::uint32_t>(load(corrupt.data(), v2::kBatchLength));
+
+    const bool isOneWholeBatch = computeBatchCrc(corrupt, kMagicV2) == header.crc;
+    if (isOneWholeBatch) {
+        const bool lengthIsRight = header.size == corrupt.size();
+        const bool magicIsRight = load(corrupt.data(), v2::kMagic) == kMagicV2;
+        if (!lengthIsRight && !magicIsRight) {
+            return std::nullopt;
+        }
+        header.size = corrupt.size();
+        return header;
+    }
+
+    const bool lengthIsPossible = header.size >= kMinBatchBytesV2 && header.size <= corrupt.size();
+    if (!lengthIsPossible) {
+        return std::nullopt;
+    }
+    const std::optional<BitFlip> flip = findBitFlip({header, computeBatchCrc(corrupt.first(header.size), kMagicV2)});
+    if (!flip) {
+        return std::nullopt;
+    }
+
+    // If the bit is in lastOffsetDelta, the last offset that was read is wrong. The record count stands in for it.
+    const std::uint64_t deltaPos = pos + v2::kLastOffsetDelta.at;
+    if (flip->byte >= deltaPos && flip->byte < deltaPos + sizeof(std::int32_t)) {
+        header.lastOffset = header.baseOffset + (std::int64_t{header.count} - 1);
+    }
+    return header;
+}
+
+class CorrectableBatchSearch {
+public:
+    explicit CorrectableBatchSearch(const ReplicaFiles& replica)
+        : replica_(replica)
+    {
+    }
+
+    OffsetSet run() &&
+    {
+        auto run = replica_.runs.begin();
+        for (const Segment& segment : replica_.files.segments) {
+            std::uint64_t posAfterRun = 0;
+            Offset offsetAfterRun = segment.base;
+            for (; run != replica_.runs.end() && run->segment == segment.base; ++run) {
+                // If all bytes between two runs can be corrected, the other offsets there are gaps that the cleaner
+                // has left, and are not lost either.
+                if (collectBatchesIn(segment, posAfterRun, run->pos)) {
+                    correctable_.push_back({offsetAfterRun, run->offsets.from});
+                }
+                posAfterRun = run->pos + run->bytes;
+                offsetAfterRun = run->offsets.to;
+            }
+            collectBatchesIn(segment, posAfterRun, segment.log.size);
+        }
+        return OffsetSet(std::move(correctable_));
+    }
+
+private:
+    /// Collects the correctable batches from `pos` on. Returns whether there are some, and they reach exactly to `end`.
+    bool collectBatchesIn(const Segment& segment, std::uint64_t pos, std::uint64_t end)
+    {
+        if (pos >= end) {
+            return false;
+        }
+        const Result<FileContent> log = openFile(replica_.files, segment.log.name);
+        if (!log) {
+            return false;
+        }
+
+        while (pos < std::min(end, log.value().size()) && tries_ < kMostCorrectionTries) {
+            ++tries_;
+            const std::optional<BatchHeader> batch = correctableBatchAt(log.value().bytes(), pos, end);
+            if (!batch) {
+                return false;
+            }
+            correctable_.push_back({batch->baseOffset, batch->nextOffset()});
+            pos = batch->end();
+        }
+        return pos == end;
+    }
+
+    const ReplicaFiles& replica_;
+    std::vector<OffsetSpan> correctable_;
+    std::size_t tries_ = 0;
+};
+
+} // namespace
+
+OffsetSet correctableOffsetsOf(const ReplicaFiles& replica)
+{
+    return CorrectableBatchSearch(replica).run();
+}
+
+} // namespace core

@@ -1,0 +1,181 @@
+// compareLogs() does the reading. For each of two logs it counts the records that only the other has, and looks up
+// whether compaction explains them, as it does if a newer record has the same key. This file keeps those results for
+// each pair of replicas, adds the first unexplained key for the report, and lets a third replica take sides.
+
+#include "core/health/replicas/record_comparisons.h"
+
+#include <algorithm>
+
+#include "core/compare/compare.h"
+#include "core/segment/decode.h"
+#include "core/segment/log_cursor.h"
+
+namespace core {
+
+namespace {
+
+/// The key only serves as an example in a finding.
+constexpr std::size_t kMostKeyBytes = 40;
+
+/// The beginning of the key of the record at `offset`. It is empty if that record cannot be read. There is no result
+/// if the record has a null key.
+std::optional<std::string> keyOfRecord(const PartitionDir& files, Offset offset, const RunContext& context)
+{
+    const Segment* const segment = files.segmentOf(offset);
+    if (segment == nullptr) {
+        return std::string();
+    }
+
+    const auto ignoreError = [](const Error&) {};
+    LogCursor cursor(files, {segment, 1}, context, ignoreError);
+    const auto reachesOffset = [offset](const LogCursor::Item& item) {
+        return item.sound && item.batch.header.lastOffset >= offset;
+    };
+    while (cursor.front() != nullptr && !reachesOffset(*cursor.front())) {
+        cursor.pop();
+    }
+    const LogCursor::Item* const item = cursor.front();
+    if (item == nullptr) {
+        return std::string();
+    }
+
+    std::optional<std::string> key = std::string();
+    BatchDecoder().decode(cursor.logOf(*item), item->batch.header, [&](const Record& record) {
+        if (record.offset == offset && record.key) {
+            key = std::string(textOf(*record.key).substr(0, kMostKeyBytes));
+        } else if (record.offset == offset) {
+            key.reset();
+        }
+        const bool readOn = record.offset < offset;
+        return readOn;
+    });
+    return key;
+}
+
+/// Whether the closed segment that would hold `offset` is empty, or ends before it. The record may then have been lost
+/// with a file, rather than removed by the cleaner.
+bool liesBetweenSegments(const ReplicaFiles& replica, Offset offset)
+{
+    const Segment* const segment = replica.files.segmentOf(offset);
+    return segment != nullptr && segment->nextBase && !hasBatchIn(replica, {offset, *segment->nextBase});
+}
+
+} // namespace
+
+bool followsPartitionHistory(const SurveyedPartition& surveyed, std::size_t replica)
+{
+    const ReplicaNeeds& needs = surveyed.comparison.needs[replica];
+    return !needs.otherTopic && !needs.divergedAt && !surveyed.files[replica].runs.empty();
+}
+
+bool hasSeenCleanedTombstones(const SurveyedPartition& surveyed, std::size_t replica)
+{
+    const Offset cleanedBelow = std::min(surveyed.partition.cleanedBelowOnAny(), surveyed.comparison.end);
+    return surveyed.partition.replicas[replica].end >= cleanedBelow;
+}
+
+bool canTestifyAboutRecord(const SurveyedPartition& surveyed, std::size_t replica, Offset offset)
+{
+    return followsPartitionHistory(surveyed, replica) &&
+           intactUntil(surveyed.partition.replicas[replica], offset) > offset &&
+           hasSeenCleanedTombstones(surveyed, replica);
+}
+
+RecordComparisons::Lack RecordComparisons::lackOf(std::size_t without, std::size_t with)
+{
+    const std::size_t side = without < with ? 0 : 1;
+    return pairOf(without, with).lackOfSide[side];
+}
+
+std::optional<Offset> RecordComparisons::conflictOf(std::size_t a, std::size_t b)
+{
+    return pairOf(a, b).conflict;
+}
+
+bool RecordComparisons::isSeconded(std::size_t replica, std::size_t against, Offset offset)
+{
+    // Two replicas can lose the same segment. They must not outvote one that was never too far behind to get their
+    // tombstones.
+    const std::vector<ReplicaState>& replicas = surveyed_.partition.replicas;
+    const bool opponentHasKeptUp = replicas[against].end >= replicas[replica].facts.cleanedBelow();
+    if (opponentHasKeptUp && liesBetweenSegments(surveyed_.files[replica], offset)) {
+        return false;
+    }
+
+    for (std::size_t third = 0; third < surveyed_.files.size(); ++third) {
+        const bool isParty = third == replica || third == against;
+        if (!isParty && canTestifyAboutRecord(surveyed_, third, offset) && haveSameKeys(replica, third)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// No difference may have been found, and at least one direction must have been compared in full.
+bool RecordComparisons::haveSameKeys(std::size_t a, std::size_t b)
+{
+    if (conflictOf(a, b)) {
+        return false;
+    }
+    const Lack ofA = lackOf(a, b);
+    const Lack ofB = lackOf(b, a);
+    const bool differ = ofA.keys || ofB.keys;
+    return !differ && (ofA.known || ofB.known);
+}
+
+const RecordComparisons::ComparedPair& RecordComparisons::pairOf(std::size_t a, std::size_t b)
+{
+    const Sides sides{std::min(a, b), std::max(a, b)};
+    if (!pairs_.contains(sides)) {
+        pairs_.emplace(sides, compare(sides));
+    }
+    return pairs_.at(sides);
+}
+
+/// If a file cannot be read, the result has no difference, and neither side's lack is `known`.
+RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) const
+{
+    const auto filesOfSide = [&](std::size_t side) -> const PartitionDir& {
+        return surveyed_.files[sides[side]].files;
+    };
+    const auto inputOfSide = [&](std::size_t side) {
+        return CompareInput{&filesOfSide(side), filesOfSide(side).segments};
+    };
+    bool readable = true;
+    const Result<Comparison> compared = compareLogs({inputOfSide(0), inputOfSide(1)}, context_.withoutProgress(),
+                                                    [&readable](const Error&) { readable = false; });
+    if (!compared || !readable) {
+        return {};
+    }
+    const Comparison& result = compared.value();
+
+    // A divergence at the end of one log is a matter of leader epochs, which compareReplicas() judges.
+    ComparedPair pair;
+    if (result.divergence && result.divergence->place == RangePlace::Inside) {
+        pair.conflict = result.divergence->offset;
+    }
+
+    for (std::size_t side = 0; side < sides.size(); ++side) {
+        const std::size_t otherSide = 1 - side;
+        const MissingRecords& missing = result.missing[side];
+        Lack& lack = pair.lackOfSide[side];
+
+        // The comparison looks up a limited number of records, skips batches that are out of order, and counts nothing
+        // after a conflict.
+        lack.known = missing.looked == missing.records && result.copies[otherSide].outOfOrder == 0 && !pair.conflict;
+
+        if (!missing.firstUnexplained) {
+            continue;
+        }
+        // The cleaner removes records with a null key, so the lack of one is no loss.
+        if (std::optional<std::string> key = keyOfRecord(filesOfSide(otherSide), *missing.firstUnexplained, context_)) {
+            lack.keys = ExtraKeys{.count = missing.unexplained,
+                                  .first = *missing.firstUnexplained,
+                                  .key = std::move(*key),
+                                  .other = sides[side]};
+        }
+    }
+    return pair;
+}
+
+} // namespace core

@@ -1,0 +1,66 @@
+#pragma once
+// Compares replicas record by record. Each replica of a compacted log is cleaned on its own, so their batches differ
+// all the time, and only their keys show whether they still hold the same data. A replica is named by its index in the
+// SurveyedPartition.
+
+#include <array>
+#include <map>
+
+#include "core/health/replicas/surveyed_partition.h"
+
+namespace core {
+
+/// Whether the replica has intact batches of the current topic, and has not diverged from the partition's history.
+bool followsPartitionHistory(const SurveyedPartition& surveyed, std::size_t replica);
+
+/// Whether the replica's log is long enough to have had every tombstone that any replica may have removed since.
+bool hasSeenCleanedTombstones(const SurveyedPartition& surveyed, std::size_t replica);
+
+/// Whether it means anything that the replica has or lacks the record at `offset`. It does not if the replica has
+/// diverged, has a hole there, or ends before a tombstone that could have deleted the record.
+bool canTestifyAboutRecord(const SurveyedPartition& surveyed, std::size_t replica, Offset offset);
+
+/// Answers questions about pairs of replicas. A pair is read when it is first asked about, and only once.
+class RecordComparisons {
+public:
+    /// Both arguments must outlive this object.
+    RecordComparisons(const SurveyedPartition& surveyed, const RunContext& context)
+        : surveyed_(surveyed)
+        , context_(context)
+    {
+    }
+
+    /// What one replica lacks of the records of another.
+    struct Lack {
+        /// Whether every lacking record was read and looked up. Only then does an empty `keys` prove anything.
+        bool known = false;
+        /// The lacking keys that neither a later record nor an aborted transaction explains.
+        std::optional<ExtraKeys> keys = {};
+    };
+    /// What the replica `without` lacks of the records of the replica `with`.
+    Lack lackOf(std::size_t without, std::size_t with);
+
+    /// The first offset at which both replicas have a record, and not the same.
+    std::optional<Offset> conflictOf(std::size_t a, std::size_t b);
+
+    /// Whether a third replica has the same keys as `replica`, and so sides with it in its difference with `against`
+    /// about the record at `offset`.
+    bool isSeconded(std::size_t replica, std::size_t against, Offset offset);
+
+private:
+    /// The indexes of two replicas, the lower one first.
+    using Sides = std::array<std::size_t, 2>;
+    struct ComparedPair {
+        std::array<Lack, 2> lackOfSide = {};
+        std::optional<Offset> conflict = {};
+    };
+    const ComparedPair& pairOf(std::size_t a, std::size_t b);
+    ComparedPair compare(const Sides& sides) const;
+    bool haveSameKeys(std::size_t a, std::size_t b);
+
+    const SurveyedPartition& surveyed_;
+    const RunContext& context_;
+    std::map<Sides, ComparedPair> pairs_;
+};
+
+} // namespace core

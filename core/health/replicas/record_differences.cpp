@@ -1,0 +1,225 @@
+// Reading two logs record by record is slow, so not all pairs are compared. One replica is chosen as the baseline, and
+// each other one is held against it, unless their digests are equal. Such a pair can differ in two ways:
+//
+//   - Both have a record at some offset, and not the same. That is a conflict, which is only reported.
+//   - One has a key of which the other has no record at all. In a compacted log, either the first was offline while the
+//     key's tombstone was written and removed again, or the second has lost the record. A restore in the wrong
+//     direction would bring deleted keys back or destroy the only copy, so judgeKeys() decides only with evidence.
+
+#include "core/health/replicas/record_differences.h"
+
+#include <algorithm>
+
+#include "core/health/replicas/record_comparisons.h"
+#include "core/segment/scrubbed.h"
+
+namespace core {
+
+namespace {
+
+/// How well a replica serves as the baseline. The members count in their order, and the lowest rank is the best.
+struct BaselineRank {
+    bool hasDiverged = false;
+    bool mayHaveMissedTombstones = false;
+    bool isDamaged = false;
+    std::uint64_t logBytes = 0; // the smallest log is the most likely to lack a key
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
+    friend auto operator<=>(const BaselineRank&, const BaselineRank&) = default;
+};
+
+class RecordDifferenceJudge {
+public:
+    RecordDifferenceJudge(SurveyedPartition& surveyed, const SurveyOptions& options, const RunContext& context)
+        : surveyed_(surveyed)
+        , replicas_(surveyed.partition.replicas)
+        , options_(options)
+        , records_(surveyed, context)
+    {
+    }
+
+    std::vector<ContentConflict> run() &&
+    {
+        const std::vector<std::size_t> comparable = comparableReplicas();
+        // Each run of `seglens scrub` fills the records with other bytes, so only the vote on headers applies to them.
+        if (comparable.size() < 2 || isScrubbedLogDir(*surveyed_.files[comparable.front()].files.directory)) {
+            return {};
+        }
+
+        const std::size_t baseline = std::ranges::min(comparable, {}, [this](std::size_t i) { return rankOf(i); });
+        for (const std::size_t replica : comparable) {
+            if (!digestsProveEqual(replica, baseline)) {
+                judgePair(replica, baseline);
+            }
+        }
+
+        // A hole keeps a replica from testifying, so none is added before all pairs are judged.
+        for (const LostRecord& lost : lostRecords_) {
+            addHoleFor(lost);
+        }
+        surveyed_.comparison = compareReplicas(surveyed_.partition);
+        return std::move(conflicts_);
+    }
+
+private:
+    /// The first record that a replica has lost without a trace in its own files.
+    struct LostRecord {
+        std::size_t replica = 0;
+        Offset offset = {};
+    };
+
+    bool isUndamaged(std::size_t i) const { return replicas_[i].holes.empty() && !replicas_[i].lostItsEnd(); }
+
+    /// A replica that has diverged discards its records from this offset on when it follows, so they do not matter.
+    Offset keptUntil(std::size_t i) const
+    {
+        return surveyed_.comparison.needs[i].divergedAt.value_or(Offset{INT64_MAX});
+    }
+
+    std::vector<std::size_t> comparableReplicas() const
+    {
+        const bool compacted = isAnyReplicaCompacted(surveyed_, options_);
+        std::vector<std::size_t> comparable;
+        for (std::size_t i = 0; i < replicas_.size(); ++i) {
+            // A compacted replica can have deleted keys in its intact part even if it is damaged or has diverged.
+            const bool hasBatchesOfTopic =
+                !surveyed_.comparison.needs[i].otherTopic && !surveyed_.files[i].runs.empty();
+            const bool isSound = followsPartitionHistory(surveyed_, i) && isUndamaged(i);
+            if (compacted ? hasBatchesOfTopic : isSound) {
+                comparable.push_back(i);
+            }
+        }
+        return comparable;
+    }
+
+    BaselineRank rankOf(std::size_t i) const
+    {
+        return {.hasDiverged = !followsPartitionHistory(surveyed_, i),
+                .mayHaveMissedTombstones = !hasSeenCleanedTombstones(surveyed_, i),
+                .isDamaged = !isUndamaged(i),
+                .logBytes = surveyed_.files[i].files.logBytes()};
+    }
+
+    /// The digests end with the shortest log. If a third replica is far behind, they leave out offsets that the
+    /// cleaners of these two may have changed, and then prove nothing.
+    bool digestsProveEqual(std::size_t a, std::size_t b) const
+    {
+        const Offset cleanedBelow =
+            std::min({replicas_[a].end, replicas_[b].end, surveyed_.partition.cleanedBelowOnAny()});
+        return surveyed_.files[a].digest == surveyed_.files[b].digest && cleanedBelow <= options_.digested.to;
+    }
+
+    void judgePair(std::size_t replica, std::size_t baseline)
+    {
+        const std::optional<Offset> conflict = records_.conflictOf(replica, baseline);
+        if (conflict && *conflict < std::min(keptUntil(replica), keptUntil(baseline))) {
+            // A damaged replica is reported for its damage.
+            if (isUndamaged(replica) && isUndamaged(baseline)) {
+                conflicts_.push_back({.replica = replica, .other = baseline, .offset = *conflict});
+            }
+            return;
+        }
+        judgeKeys(replica, baseline);
+        judgeKeys(baseline, replica);
+    }
+
+    /// Judges the keys that the replica `with` has and the replica `without` lacks, by the first of them. Either `with`
+    /// has missed their tombstones, or `without` has lost them, or that stays open.
+    void judgeKeys(std::size_t with, std::size_t without)
+    {
+        std::optional<ExtraKeys> keys = records_.lackOf(without, with).keys;
+        if (!keys) {
+            return;
+        }
+        const Offset first = keys->first;
+        if (!canTestifyAboutRecord(surveyed_, without, first) || first >= keptUntil(with)) {
+            return;
+        }
+
+        // If `with` has a record at every offset from the key on, a tombstone would be among them. So there was none.
+        const bool withIsReliable = canTestifyAboutRecord(surveyed_, with, first) && replicas_[with].holes.empty();
+        const bool tombstoneIsRuledOut = withIsReliable && surveyed_.files[with].gaplessFrom <= first;
+
+        if (records_.isSeconded(without, with, first)) {
+            // Two replicas lack the keys. That proves them deleted, unless it contradicts the above.
+            keys->deleted = !tombstoneIsRuledOut;
+        } else if (tombstoneIsRuledOut || (withIsReliable && records_.isSeconded(with, without, first))) {
+            if (canProveLossOn(without)) {
+                lostRecords_.push_back({without, first});
+            }
+            return;
+        }
+
+        // A replica keeps one verdict, and an open one must not replace a proven one.
+        if (keys->deleted || (!mayStillFetchTombstones(with, without) && !replicas_[with].hasDeletedKeys())) {
+            replicas_[with].extraKeys = std::move(keys);
+        }
+    }
+
+    /// The files of a running broker change while they are read, and a copy that the user names may be only a few
+    /// segments. With such copies, the first replica is the one to be restored.
+    bool canProveLossOn(std::size_t replica) const
+    {
+        const bool mayBePartialCopy = surveyed_.partition.partialCopies && replica > 0;
+        return !replicas_[replica].running && !mayBePartialCopy;
+    }
+
+    /// Whether `with` is a running follower that has not yet caught up with the tombstones. It can never fetch those
+    /// that its leader has already removed.
+    bool mayStillFetchTombstones(std::size_t with, std::size_t without) const
+    {
+        const std::optional<Assignment>& assignment = surveyed_.partition.assignment;
+        const bool leaderLacksKeys = assignment && replicas_[without].node == assignment->state.leader;
+        const bool isCatchingUp =
+            replicas_[with].running && replicas_[with].end < replicas_[without].facts.cleanedBelow();
+        return isCatchingUp && !leaderLacksKeys;
+    }
+
+    void addHoleFor(const LostRecord& lost)
+    {
+        // Several pairs can show the same loss.
+        ReplicaState& replica = replicas_[lost.replica];
+        const bool isInHoleAlready = intactUntil(replica, lost.offset) <= lost.offset;
+        if (isInHoleAlready) {
+            return;
+        }
+
+        const OffsetSpan offsets = offsetsLostWith(lost);
+        const auto isLater = [&](const SurveyedHole& hole) { return hole.offsets.from >= offsets.to; };
+        replica.holes.insert(std::ranges::find_if(replica.holes, isLater), SurveyedHole{offsets});
+        // The hole was taken for the cleaner's work, so a restore must treat it as a part of the compacted range.
+        replica.facts.advanceOwnCleanerPoint(offsets.to);
+    }
+
+    /// The offsets from the lost record to the next run or hole. Inside a run, only the record's own offset is known.
+    OffsetSpan offsetsLostWith(const LostRecord& lost) const
+    {
+        const std::vector<BatchRun>& runs = surveyed_.files[lost.replica].runs;
+        const auto endOfRun = [](const BatchRun& run) { return run.offsets.to; };
+        const auto next = std::ranges::upper_bound(runs, lost.offset, {}, endOfRun);
+        const bool isBeforeRun = next != runs.end() && next->offsets.from > lost.offset;
+        const Offset end = isBeforeRun ? next->offsets.from : lost.offset + 1;
+        return {lost.offset, std::min(end, intactUntil(replicas_[lost.replica], lost.offset))};
+    }
+
+    SurveyedPartition& surveyed_;
+    std::vector<ReplicaState>& replicas_;
+    const SurveyOptions& options_;
+    RecordComparisons records_;
+    std::vector<ContentConflict> conflicts_;
+    std::vector<LostRecord> lostRecords_;
+};
+
+} // namespace
+
+bool isAnyReplicaCompacted(const SurveyedPartition& surveyed, const SurveyOptions& options)
+{
+    return options.facts.compacted || surveyed.partition.cleanedBelowOnAny() > Offset{};
+}
+
+std::vector<ContentConflict> judgeRecordDifferences(SurveyedPartition& surveyed, const SurveyOptions& options,
+                                                    const RunContext& context)
+{
+    return RecordDifferenceJudge(surveyed, options, context).run();
+}
+
+} // namespace core

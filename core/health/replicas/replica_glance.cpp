@@ -1,0 +1,137 @@
+#include "core/health/replicas/replica_glance.h"
+
+#include <algorithm>
+
+#include "core/offsets/log_beginning.h"
+#include "core/offsets/witnesses.h"
+#include "core/payload/cluster_settings.h"
+#include "core/segment/file_roles.h"
+
+namespace core {
+
+ReplicaState stateOfBroker(const RootState& root)
+{
+    ReplicaState state;
+    // An archive cannot tell whether its lock was held. It counts as stopped, or a killed broker's damage would be
+    // hidden.
+    state.running = root.lock == LockState::Held;
+    state.node = root.meta ? nodeIdOf(*root.meta) : std::nullopt;
+    if (root.cleanMarker) {
+        constexpr std::int64_t kNoBrokerEpoch = -1; // older versions of Kafka write none into the clean shutdown file
+        state.cleanShutdown = root.marker ? root.marker->brokerEpoch.value_or(kNoBrokerEpoch) : kNoBrokerEpoch;
+    }
+    return state;
+}
+
+ReplicaState glanceReplica(const PartitionDir& partition)
+{
+    ReplicaState state = stateOfBroker(*partition.root);
+    if (partition.metadata && isTopicId(partition.metadata->topicId)) {
+        state.topicId = partition.metadata->topicId;
+    }
+
+    std::ranges::transform(partition.segments, std::back_inserter(state.segments), &Segment::base);
+    if (!state.segments.empty()) {
+        state.start = state.segments.front();
+        // If the active segment is empty, its name is the log end offset.
+        state.end = std::max(glanceLogEnd(partition).value_or(Offset{}), state.segments.back());
+    }
+
+    state.highWatermark = partition.highWatermark;
+    state.facts.ownCleanerPoint = checkpointedCleanerPoint(partition);
+    state.epochs = checkpointedEpochs(partition);
+    state.formerEnd = formerLogEndOf(partition, state);
+    return state;
+}
+
+PartitionDir absentPartition(std::shared_ptr<const Directory> logDir, const std::string& dir,
+                             std::shared_ptr<const RootState> root)
+{
+    PartitionDir partition;
+    partition.directory = std::move(logDir);
+    partition.dir = dir;
+    partition.name = parsePartitionDirName(dir);
+    partition.root = std::move(root);
+    return partition;
+}
+
+ReplicaState absentReplica(const PartitionDir& partition, const std::optional<Assignment>& assignment)
+{
+    ReplicaState state = stateOfBroker(*partition.root);
+    state.absent = true;
+    if (!assignment || !partition.name || state.running) {
+        return state;
+    }
+
+    // The broker's high watermark checkpoint still shows how far the log had come. But it names topics only by name, so
+    // the entry could be of a deleted topic. If the broker was in sync, the entry is of the current one.
+    const bool wasInSync = std::ranges::count(assignment->state.isr, state.node) > 0 ||
+                           std::ranges::count(assignment->state.elr, state.node) > 0;
+    const std::optional<Offset> highWatermark =
+        partition.root->highWatermarks.find(partition.name->topic, partition.name->partition);
+    const bool isPlausible = highWatermark && *highWatermark < Offset{kMostMissingOffsets};
+    if (wasInSync && isPlausible) {
+        state.formerEnd = *highWatermark;
+    }
+    return state;
+}
+
+Offset formerLogEndOf(const PartitionDir& partition, const ReplicaState& state)
+{
+    const Offset byIndexes = endOfCutLog(partition, state.end).value_or(state.end);
+    const Offset byLeaderEpochs = state.epochs.empty() ? Offset{} : state.epochs.back().startOffset;
+    return std::max({byIndexes, checkpointedEnd(partition), byLeaderEpochs});
+}
+
+bool isIndexAhead(const PartitionDir& partition, Offset end)
+{
+    return std::ranges::any_of(partition.files, [&](const NamedFile& file) {
+        const std::optional<Offset> base = liveBase(file.name, FileKind::OffsetIndex);
+        if (!base) {
+            return false;
+        }
+        const bool precedesActiveSegment = !partition.segments.empty() && *base < partition.segments.back().base;
+        if (precedesActiveSegment) {
+            return false;
+        }
+
+        const Result<FileContent> content = openFile(partition, file.entry.name);
+        const OffsetIndexView index = content ? OffsetIndexView(content.value(), *base) : OffsetIndexView();
+        const std::size_t entries = index.entries();
+        const bool hasLostItsLogFile = partition.segment(*base) == nullptr;
+        return hasLostItsLogFile || (entries > 0 && index.at(entries - 1).offset >= end);
+    });
+}
+
+std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tristate tiered)
+{
+    // Without the checkpoints of the log dir, the log start offset is unknown. The metadata log is not listed in them.
+    if (!partition.root->known || partition.dir == kClusterMetadataDir) {
+        return std::nullopt;
+    }
+    // Only the claim is wanted here, so nothing is concluded from how the broker has stopped.
+    return beginningOf(partition, {.brokerStop = BrokerStop::StillRunning, .tiered = tiered}).claimedStart;
+}
+
+bool hasLostItsEpochs(const PartitionDir& partition)
+{
+    const bool isLogInLogDir = partition.root->known && !partition.segments.empty();
+    return isLogInLogDir && partition.dir != kClusterMetadataDir && !hasEpochFileWithContent(partition);
+}
+
+void addBeginning(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
+                  TimestampMs now)
+{
+    // A stopped replica with leader epochs needs no claim: a survey makes its missing beginning a hole.
+    const Tristate tiered = tieringOf(settings, topicKnown);
+    if (state.running && !state.absent) {
+        state.claimedStart = claimedLogStartOf(partition, tiered);
+    } else if (tiered == Tristate::No && hasLostItsEpochs(partition)) {
+        // Nothing tells where this log began, so it may have had everything from its checkpointed log start offset on.
+        state.claimedStart = partition.logStartCheckpoint.value_or(Offset{});
+    }
+
+    state.keepsItsStart = topicKnown && !state.absent && keepsFirstSegment(partition, settings, now);
+}
+
+} // namespace core

@@ -1,0 +1,12 @@
+#pragma once
+// The step of a survey that finds what a replica lacks between its runs of intact batches.
+
+#include "core/health/replicas/survey_runs.h"
+
+namespace core {
+
+/// Sets `start`, `end`, `holes`, `tail` and `recoveryCut` of `state` from the runs of `replica`, and raises its
+/// `gaplessFrom` above the gaps that are left to compaction. `misplaced` is RejectedBatches::misplaced, sorted.
+void findHolesBetweenRuns(ReplicaFiles& replica, ReplicaState& state, std::span<const SegmentPosition> misplaced);
+
+} // namespace core

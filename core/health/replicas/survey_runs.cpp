@@ -1,0 +1,369 @@
+// No CRC covers the base offset of a batch, so only its neighbours and the replica's other files can show that it is
+// wrong. Each batch therefore passes three stages:
+//
+//   1. screen() keeps out batches that are known to be foreign, or whose base offset is far too high. If such a batch
+//      were believed, all later batches would seem to step back, and be rejected in its place.
+//   2. OffsetSequence compares each remaining batch with its neighbours. It holds one back until it has seen the next.
+//   3. addIntactBatch() adds a batch that is in sequence to the runs and the digests, and notes signs of compaction.
+//
+// Beside that, MisdirectedFinder sees all batches and corrupt bytes, and names foreign batches at the end of a segment.
+// After a simulated repair, the runs of unchanged segments are taken from the earlier survey instead.
+//
+// The three stages run for every batch of logs of any size, so they must not allocate or read for an ordinary batch.
+
+#include "core/health/replicas/survey_runs.h"
+
+#include <algorithm>
+
+#include "core/base/hash.h"
+#include "core/health/frame/sequence.h"
+#include "core/health/log/offset_jump.h"
+#include "core/segment/batch_finder.h"
+#include "core/segment/decode.h"
+#include "core/segment/misdirected.h"
+
+namespace core {
+
+namespace {
+
+/// Bounds the memory for one replica. Real damage and leader changes make a few runs per segment.
+constexpr std::size_t kMostRuns = 200'000;
+
+SegmentPosition positionOfBatch(const Segment& segment, const BatchHeader& header)
+{
+    return {segment.base, static_cast<std::uint64_t>(header.pos.value)};
+}
+
+/// What a batch adds to a digest. Its CRC stands for its records. But each run of `seglens scrub` fills the records
+/// with other bytes, so of a scrubbed batch only the header can be compared.
+std::uint64_t digestOfBatch(const BatchHeader& header)
+{
+    const auto content = header.isScrubbed() ? static_cast<std::uint32_t>(header.maxTimestamp.value) : header.crc;
+    return hashOf(static_cast<std::uint64_t>(header.lastOffset.value), content);
+}
+
+class BatchRunReader {
+public:
+    BatchRunReader(ReplicaFiles& replica, ReplicaState& state, OffsetSpan digested, const RunContext& context,
+                   const EarlierSurvey* earlier)
+        : replica_(replica)
+        , files_(replica.files)
+        , runs_(replica.runs)
+        , state_(state)
+        , digested_(digested)
+        , context_(context)
+        , earlier_(earlier)
+        , checkpointedEnd_(checkpointedEnd(files_))
+        , possibleEnds_{files_.highWatermark.value_or(Offset{}), files_.recoveryPoint.value_or(Offset{}),
+                        checkpointedEnd_}
+        , misdirected_(files_, checkpointedEnd_, context)
+    {
+    }
+
+    std::optional<RejectedBatches> read() &&
+    {
+        std::span<const Segment> rest = files_.segments;
+        while (!rest.empty()) {
+            // A changed segment before this one may now reach into its offsets. Then it must be judged again.
+            const std::span<const BatchRun> reusable = reusableRunsOf(rest.front());
+            if (!reusable.empty() && isAboveAllRuns(reusable.front().offsets.from)) {
+                reuseRuns(rest.front(), reusable);
+                rest = rest.subspan(1);
+                continue;
+            }
+
+            // One walk reads several segments in parallel, so it gets all up to the next reusable one.
+            std::size_t count = 1;
+            while (count < rest.size() && reusableRunsOf(rest[count]).empty()) {
+                ++count;
+            }
+            if (!readSegments(rest.first(count))) {
+                return std::nullopt;
+            }
+            rest = rest.subspan(count);
+        }
+
+        std::erase_if(rejected_.newlyForeign, [this](const SegmentSpan& span) {
+            return isKnownForeign({span.segment, span.pos});
+        });
+        return std::move(rejected_);
+    }
+
+private:
+    /// Whether a batch that begins at `offset` can follow the runs so far.
+    bool isAboveAllRuns(Offset offset) const { return runs_.empty() || offset >= runs_.back().offsets.to; }
+
+    /// The runs of this segment in the earlier survey, if it has not changed and was wholly intact. Otherwise empty.
+    std::span<const BatchRun> reusableRunsOf(const Segment& segment) const
+    {
+        if (earlier_ == nullptr || earlier_->changed.contains(segment.base)) {
+            return {};
+        }
+        const std::span<const BatchRun> runs =
+            std::ranges::equal_range(earlier_->files.runs, segment.base, {}, &BatchRun::segment);
+        std::uint64_t intactBytes = 0;
+        for (const BatchRun& run : runs) {
+            intactBytes += run.bytes;
+        }
+        return intactBytes == segment.log.size ? runs : std::span<const BatchRun>();
+    }
+
+    /// Has the effect of reading the segment, whose batches are all in `runs`.
+    void reuseRuns(const Segment& segment, std::span<const BatchRun> runs)
+    {
+        runs_.insert(runs_.end(), runs.begin(), runs.end());
+        for (const BlockDigest& block :
+             std::ranges::equal_range(earlier_->files.blocks, segment.base, {}, &BlockDigest::segment)) {
+            addToDigests(block);
+        }
+        state_.transactional = state_.transactional || earlier_->state.transactional;
+        offsetAfterLastValid_ = runs.back().offsets.to;
+        positionAfterLastValid_ = {segment.base, segment.log.size};
+    }
+
+    /// Returns false if a segment is unreadable or changes meanwhile, if there are too many runs, or after a stop.
+    bool readSegments(std::span<const Segment> segments)
+    {
+        bool complete = true;
+        const Segment* current = nullptr;
+        const auto onBlock = [&](const Segment& segment, const WalkBlock& block) {
+            if (current != &segment) {
+                current = &segment;
+                sequence_.start(segment, possibleEnds_);
+            }
+            takeBlock(segment, block);
+            complete = runs_.size() + rejected_.misplaced.size() < kMostRuns;
+            return complete;
+        };
+        const auto onSegmentEnd = [&](const Segment& segment, const Result<WalkSummary>& summary) {
+            finishSegment(segment);
+            complete = complete && summary && !summary.value().fileChanged;
+            return complete;
+        };
+        const Status walked = walkPartition(files_, segments, context_, onBlock, onSegmentEnd);
+        return walked && complete;
+    }
+
+    void takeBlock(const Segment& segment, const WalkBlock& block)
+    {
+        misdirected_.take(block);
+        for (const WalkedBatch& batch : block.batches) {
+            if (screen(segment, batch)) {
+                sequence_.add(batch);
+            }
+        }
+        takeSequencedBatches(segment);
+        sequence_.keep(); // the block goes away, so the batch that is held back must be copied
+    }
+
+    void finishSegment(const Segment& segment)
+    {
+        sequence_.flush(/*atEnd=*/true);
+        takeSequencedBatches(segment);
+        for (const MisdirectedBatches& batches : misdirected_.endSegment(segment)) {
+            rejected_.newlyForeign.push_back({segment.base, batches.pos, batches.end});
+        }
+    }
+
+    /// Stage 1. Returns whether the batch may take part in the sequence of offsets.
+    bool screen(const Segment& segment, const WalkedBatch& batch)
+    {
+        const BatchHeader& header = batch.header;
+        const SegmentPosition position = positionOfBatch(segment, header);
+        if (isKnownForeign(position)) {
+            return false;
+        }
+        if (!batch.crcValid()) { // the sequence takes it for a break, and does not believe its offsets
+            return true;
+        }
+
+        // A compressed message of magic 0 or 1 has only its last offset in its header, so it always seems to jump.
+        const Offset expected = std::max(offsetAfterLastValid_, segment.base);
+        const bool jumps = !header.isLegacy() && header.baseOffset != expected;
+        if (jumps && (beginsBeyondSegment(segment, header) || endsLogWithFlippedBit(segment, header, expected))) {
+            rejected_.misplaced.push_back(position);
+            return false;
+        }
+
+        offsetAfterLastValid_ = header.nextOffset();
+        positionAfterLastValid_ = {segment.base, header.end()};
+        return true;
+    }
+
+    bool isKnownForeign(const SegmentPosition& position) const
+    {
+        const std::vector<SegmentSpan>& foreign = replica_.foreign;
+        const auto firstAfter =
+            std::ranges::upper_bound(foreign, SegmentSpan{position.segment, position.pos, UINT64_MAX});
+        if (firstAfter == foreign.begin()) {
+            return false;
+        }
+        const SegmentSpan& span = *std::prev(firstAfter);
+        return span.segment == position.segment && position.pos < span.end;
+    }
+
+    /// Whether the base offset is one that this segment provably never reached.
+    bool beginsBeyondSegment(const Segment& segment, const BatchHeader& header) const
+    {
+        if (segment.nextBase) {
+            return header.baseOffset >= *segment.nextBase;
+        }
+
+        // The checkpoints usually lag behind the active segment. They are its end after a clean shutdown. They also
+        // rule out a later batch whose leader epoch had already ended at that offset.
+        if (header.baseOffset < checkpointedEnd_) {
+            return false;
+        }
+        const bool checkpointsAreFinal = files_.root->cleanMarker && files_.recoveryPoint;
+        const bool epochHadEnded =
+            header.partitionLeaderEpoch >= 0 && state_.epochAt(header.baseOffset) > header.partitionLeaderEpoch;
+        return checkpointsAreFinal || epochHadEnded;
+    }
+
+    /// Whether this is the last batch of the log, and one flipped bit explains why it does not begin at `expected`.
+    /// The sequence cannot see that, since no later batch contradicts it.
+    bool endsLogWithFlippedBit(const Segment& segment, const BatchHeader& header, Offset expected) const
+    {
+        if (!segment.isActive()) {
+            return false;
+        }
+
+        // Corrupt bytes before the batch may have held the offsets that it skips.
+        const bool followsValidBatch =
+            header.pos.value == 0 || positionAfterLastValid_ == positionOfBatch(segment, header);
+        if (!followsValidBatch ||
+            !jumpsByOneBit(header, expected, files_, possibleEnds_, mayHaveCompactionGaps(state_.facts))) {
+            return false;
+        }
+
+        // The batch is also the last if only an incomplete write follows it.
+        const Result<FileContent> log = openFile(files_, segment.log.name);
+        return log && !wholeEntryAt(log.value().bytes(), header.end());
+    }
+
+    /// Takes the batches that stage 2 has decided on. One with a wrong CRC is only corrupt bytes between two runs.
+    void takeSequencedBatches(const Segment& segment)
+    {
+        for (const SequencedBatch& sequenced : sequence_.judged()) {
+            const BatchHeader& header = sequenced.batch->header;
+            const bool hasKnownFormat = header.magic <= 2;
+            // The sequence sees one segment at a time, and so misses an overlap with the one before.
+            if (sequenced.inSequence && isAboveAllRuns(header.baseOffset) && hasKnownFormat) {
+                addIntactBatch(segment, header);
+            } else if (sequenced.batch->crcValid()) {
+                rejected_.misplaced.push_back(positionOfBatch(segment, header));
+            }
+        }
+        sequence_.judged().clear();
+    }
+
+    /// Stage 3.
+    void addIntactBatch(const Segment& segment, const BatchHeader& header)
+    {
+        const auto pos = static_cast<std::uint64_t>(header.pos.value);
+        const Offset previousEnd = runs_.empty() ? segment.base : runs_.back().offsets.to;
+        const bool touchesLastRun =
+            !runs_.empty() && runs_.back().segment == segment.base && runs_.back().pos + runs_.back().bytes == pos;
+
+        OffsetSpan offsets{header.baseOffset, header.nextOffset()};
+        const bool isCompressedLegacy = header.isLegacy() && header.count < 0;
+        if (isCompressedLegacy) {
+            offsets.from = firstOffsetOfCompressedLegacy(segment, header, previousEnd, touchesLastRun);
+        }
+        const bool skipsOffsets = offsets.from != previousEnd;
+
+        state_.transactional = state_.transactional || header.isTransactional();
+
+        // Compaction shows as a batch with fewer records than offsets, or as a gap between batches that touch.
+        const bool lacksRecords = !header.isLegacy() && header.count != std::int64_t{header.lastOffsetDelta} + 1;
+        if (lacksRecords) {
+            noteCompaction(segment, header, offsets.to);
+        } else if (touchesLastRun && skipsOffsets && mayHaveCompactionGaps(state_.facts)) {
+            noteCompaction(segment, header, offsets.from);
+        }
+
+        if (offsets.from >= digested_.from && offsets.to <= digested_.to) {
+            addToDigests({.segment = segment.base,
+                          .block = header.lastOffset.value / BlockDigest::kOffsets,
+                          .digest = digestOfBatch(header)});
+        }
+
+        // A compacted log can have a gap before every batch, so there a gap must not begin a new run.
+        const bool offsetsContinue = !skipsOffsets || mayHaveCompactionGaps(state_.facts);
+        if (touchesLastRun && offsetsContinue && runs_.back().epoch == header.partitionLeaderEpoch) {
+            BatchRun& run = runs_.back();
+            run.bytes += header.size;
+            run.offsets.to = offsets.to;
+            run.isSingleBatch = false;
+        } else {
+            runs_.push_back({.segment = segment.base,
+                             .pos = pos,
+                             .bytes = header.size,
+                             .offsets = offsets,
+                             .epoch = header.partitionLeaderEpoch});
+        }
+    }
+
+    /// Only the records of a compressed message of magic 0 or 1 tell its first offset. They are decoded only at the
+    /// start of a segment and after damage. Elsewhere the message is taken to continue from `previousEnd`.
+    Offset firstOffsetOfCompressedLegacy(const Segment& segment, const BatchHeader& header, Offset previousEnd,
+                                         bool touchesLastRun) const
+    {
+        Offset first = previousEnd;
+        if (!touchesLastRun) {
+            if (const Result<FileContent> log = openFile(files_, segment.log.name)) {
+                const auto readOn = [](const Record&) { return true; };
+                first = BatchDecoder().decode(log.value().bytes(), header, readOn).baseOffset;
+            }
+        }
+        return std::clamp(first, std::min(previousEnd, header.lastOffset), header.lastOffset);
+    }
+
+    /// Notes that the cleaner has removed records in or just before this batch, but none from `gaplessFrom` on so far.
+    void noteCompaction(const Segment& segment, const BatchHeader& header, Offset gaplessFrom)
+    {
+        replica_.gaplessFrom = gaplessFrom;
+        // The cleaner writes its checkpoint only at the end of a pass, so the batches can show that it came further.
+        state_.facts.advanceOwnCleanerPoint(segment.nextBase.value_or(header.nextOffset()));
+    }
+
+    void addToDigests(const BlockDigest& part)
+    {
+        replica_.digest += part.digest;
+
+        std::vector<BlockDigest>& blocks = replica_.blocks;
+        if (!blocks.empty() && blocks.back().segment == part.segment && blocks.back().block == part.block) {
+            blocks.back().digest += part.digest;
+        } else if (blocks.size() < kMostRuns) {
+            blocks.push_back(part);
+        }
+    }
+
+    ReplicaFiles& replica_;
+    const PartitionDir& files_;
+    std::vector<BatchRun>& runs_;
+    ReplicaState& state_;
+    const OffsetSpan digested_;
+    const RunContext& context_;
+    const EarlierSurvey* earlier_; // may be null
+
+    const Offset checkpointedEnd_;           // the highest offset that the other files show the log to have reached
+    const std::vector<Offset> possibleEnds_; // a last batch that ends at one of these has the right offsets
+
+    OffsetSequence sequence_;
+    MisdirectedFinder misdirected_;
+    // Where the last batch ends that has a valid CRC and has passed screen():
+    Offset offsetAfterLastValid_ = {-1};
+    SegmentPosition positionAfterLastValid_;
+    RejectedBatches rejected_;
+};
+
+} // namespace
+
+std::optional<RejectedBatches> readBatchRuns(ReplicaFiles& replica, ReplicaState& state, OffsetSpan digested,
+                                             const RunContext& context, const EarlierSurvey* earlier)
+{
+    return BatchRunReader(replica, state, digested, context, earlier).read();
+}
+
+} // namespace core
