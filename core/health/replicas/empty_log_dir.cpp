@@ -1,53 +1,106 @@
+// An empty log dir is dangerous because no election looks at the logs. If its broker is elected, the other replicas
+// truncate to nothing. A ZooKeeper broker starts on an empty directory, so the finding is always a loss. A KRaft node
+// must be formatted first, and its finding becomes a loss where the metadata shows that it would be elected.
+
 #include "core/health/replicas/empty_log_dir.h"
 
 #include <algorithm>
 
 #include "core/health/catalogue/finding_draft.h"
-#include "core/health/replicas/replica_findings.h"
+#include "core/health/dirs/root_check.h"
+#include "core/health/replicas/replica_phrases.h"
 
 namespace core {
 
 namespace {
 
-/// Then the partition waits for this node, and elects it whatever its log has.
-bool isOnlyCandidate(const ClusterPartition& state, std::int32_t node)
+/// Returns the nodes among which the controller looks for the next leader.
+const std::vector<std::int32_t>& leaderCandidatesOf(const ClusterPartition& state)
 {
-    const std::vector<std::int32_t>& candidates = !state.isr.empty()   ? state.isr
-                                                  : !state.elr.empty() ? state.elr
-                                                                       : state.lastKnownElr;
-    return state.replicas.size() > 1 && candidates == std::vector{node};
+    if (!state.isr.empty()) {
+        return state.isr;
+    }
+    return state.elr.empty() ? state.lastKnownElr : state.elr;
+}
+
+/// Tells whether the partition waits for this node and elects it whatever its log has, and has other replicas that
+/// would then truncate.
+bool erasesOtherReplicas(const ClusterPartition& state, std::int32_t node)
+{
+    return state.replicas.size() > 1 && leaderCandidatesOf(state) == std::vector{node};
+}
+
+/// Names the topics of which a start of the empty node erases a partition. The internal topics come last.
+std::vector<Text> topicsErasedBy(std::int32_t node, const ClusterState& cluster)
+{
+    const auto isErased = [node](const auto& entry) {
+        const auto& [number, state] = entry;
+        return erasesOtherReplicas(state, node);
+    };
+
+    std::vector<Text> erased;
+    for (const auto& [name, id] : cluster.topicIdByName) {
+        const ClusterTopic* const topic = cluster.topicOfId(id);
+        if (topic != nullptr && std::ranges::any_of(topic->partitions, isErased)) {
+            const bool isInternal = name.starts_with("__");
+            erased.insert(isInternal ? erased.end() : erased.begin(), sentence("%1", {arg::path(name)}));
+        }
+    }
+    return erased;
+}
+
+/// emptyLogDirFinding() gives the cluster ID only to the finding about a KRaft node.
+bool isAboutKraftNode(const Finding& emptyLogDir)
+{
+    return static_cast<bool>(emptyLogDir.evidence.find("clusterId"));
 }
 
 } // namespace
 
-bool hasDynamicQuorum(const ClusterState& cluster)
+Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
+                           std::int64_t replicas)
 {
-    return std::ranges::any_of(cluster.quorum.voters, [](const auto& each) { return !each.second.empty(); });
+    // An empty folder is no log dir of the case, so the finding is attached to one that is, and points out of it.
+    const std::string file = "../" + lastName(folder);
+    FindingDraft draft = draftOfLogDir("replica-log-dir-empty", Severity::Degraded, /*dir=*/{}, file);
+    draft.phrase("broker", nodesPhrase({node})).fact("folder", folder).plural(replicas);
+
+    if (clusterId.empty()) {
+        draft.severity = Severity::Loss;
+        draft.variant("zookeeper");
+    } else {
+        draft.fact("clusterId", clusterId);
+    }
+    return std::move(draft).finish();
 }
 
 Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* cluster)
 {
-    if (cluster == nullptr || !finding.evidence.find("clusterId")) {
+    if (cluster == nullptr || !isAboutKraftNode(finding)) {
         return finding;
     }
-    std::vector<Text> erased;
-    for (const auto& [name, id] : cluster->topicIdByName) {
-        const ClusterTopic* const topic = cluster->topicOfId(id);
-        const auto waits = [node](const auto& each) { return isOnlyCandidate(each.second, node); };
-        if (topic != nullptr && std::ranges::any_of(topic->partitions, waits)) {
-            erased.insert(name.starts_with("__") ? erased.end() : erased.begin(), sentence("%1", {arg::path(name)}));
-        }
-    }
+
+    // A reopened finding has forgotten its phrases, and the variants need this one.
     FindingDraft draft(std::move(finding));
     draft.phrase("broker", nodesPhrase({node}));
+
     if (hasDynamicQuorum(*cluster)) {
         draft.variant("dynamic-quorum");
     }
-    if (!erased.empty()) {
+    if (const std::vector<Text> erased = topicsErasedBy(node, *cluster); !erased.empty()) {
         draft.severity = Severity::Loss;
         draft.variant("last-in-sync").phrase("erased", listPhrase(erased));
     }
     return std::move(draft).finish();
+}
+
+bool hasDynamicQuorum(const ClusterState& cluster)
+{
+    // The voters of a static quorum have no directory IDs.
+    return std::ranges::any_of(cluster.quorum.voters, [](const auto& voter) {
+        const auto& [node, directoryId] = voter;
+        return !directoryId.empty();
+    });
 }
 
 } // namespace core

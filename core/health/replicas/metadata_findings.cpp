@@ -1,49 +1,99 @@
+// Log recovery truncates the metadata log at its first corrupt batch. If no voter has that batch intact, the cluster
+// forgets every topic that was created later, and the brokers take its directories for strays. reportLostTopics()
+//   1. makes sure that the copies of all voters are in the case, since any other might be intact,
+//   2. finds the offset at which the log ends even after a restore from those copies,
+//   3. replays the metadata up to there,
+//   4. and names the topics that have records on disk and are not in that metadata.
+
 #include "core/health/replicas/metadata_findings.h"
 
 #include <algorithm>
 
 #include "core/health/catalogue/partial_metadata.h"
 #include "core/health/log/bit_flip.h"
-#include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
 
 namespace {
 
-/// The log dirs that have a copy of the metadata log. Empty if that of a voter is not in the case.
+/// Returns the log dirs that have a copy of the metadata log. Returns none if the voters are unknown, or if the copy of
+/// one of them is not in the case.
 std::vector<std::size_t> metadataCopiesIn(const ListedCluster& cluster)
 {
+    const std::map<std::int32_t, std::string>& voters = cluster.metadata->quorum.voters;
+    std::map<std::int32_t, std::string> unseenVoters = voters;
     std::vector<std::size_t> copies;
-    std::map<std::int32_t, std::string> unseen = cluster.metadata->quorum.voters;
     for (const Broker* const broker : cluster.brokers) {
-        for (const std::size_t i : broker->logDirs) {
-            if (cluster.listings.at(i).has(kClusterMetadataDir)) {
-                copies.push_back(i);
-                unseen.erase(broker->nodeId.value_or(-1));
+        for (const std::size_t logDir : broker->logDirs) {
+            if (cluster.listings.at(logDir).has(kClusterMetadataDir)) {
+                copies.push_back(logDir);
+                unseenVoters.erase(broker->nodeId.value_or(-1));
             }
         }
     }
-    return unseen.empty() && !cluster.metadata->quorum.voters.empty() ? copies : std::vector<std::size_t>();
+
+    if (voters.empty() || !unseenVoters.empty()) {
+        return {};
+    }
+    return copies;
 }
 
-/// The topics with records on some broker that the metadata no longer has when its log ends at `kept.asOf`.
-std::set<std::string> forgottenTopics(const Case& subject, const ListedCluster& cluster, const ClusterState& kept)
+/// Returns where the metadata log ends after a restore, which brings back whatever one of several copies has intact.
+/// Returns nothing if the restore makes it whole. `corruptAt` is where the most advanced copy is corrupt.
+std::optional<Offset> metadataEndAfterRestore(Offset corruptAt, const SurveyedPartition* metadataLog)
+{
+    if (metadataLog == nullptr) {
+        return std::nullopt;
+    }
+    const OffsetSet lost = outcomeOf(metadataLog->partition, metadataLog->comparison).lost();
+    if (lost.empty()) {
+        return std::nullopt;
+    }
+    return std::max(corruptAt, lost.first());
+}
+
+/// Replays each copy up to `end`, and returns the state that keeps the most topics. Nothing if no copy can be read.
+std::optional<ClusterState> metadataKeptUpTo(Offset end, const std::vector<std::size_t>& copies, const Case& openedCase,
+                                             const RunContext& context)
+{
+    std::optional<ClusterState> best;
+    for (const std::size_t logDir : copies) {
+        Result<std::optional<ClusterState>> state =
+            readClusterState(*openedCase.logDirs()[logDir].directory, context, end);
+        if (!state || !state.value()) {
+            continue;
+        }
+        if (!best || state.value()->topics.size() > best->topics.size()) {
+            best = std::move(state).value();
+        }
+    }
+    return best;
+}
+
+/// Returns the topics that have records on some broker, in a partition that the metadata `kept` does not know.
+std::set<std::string> forgottenTopics(const Case& openedCase, const ListedCluster& cluster, const ClusterState& kept)
 {
     std::set<std::string> topics;
-    for (const auto& [i, listed] : cluster.listings) {
+    for (const auto& [logDir, listed] : cluster.listings) {
         for (const std::string& dir : listed.dirs) {
             const std::optional<PartitionDirName> name = parsePartitionDirName(dir);
-            if (!name || name->state != PartitionDirState::Live || dir == kClusterMetadataDir) {
+            const bool isLive = name && name->state == PartitionDirState::Live;
+            if (!isLive || dir == kClusterMetadataDir) {
                 continue;
             }
-            const Result<PartitionDir> files = glancePartition(subject.logDirs()[i].directory, dir, listed.root);
+
+            // Without partition.metadata there is no ID to look up, and an empty log has nothing to lose.
+            const Result<PartitionDir> files =
+                glancePartition(openedCase.logDirs()[logDir].directory, dir, listed.root);
             if (!files || !files.value().metadata || files.value().logBytes() == 0) {
                 continue;
             }
-            const std::string& id = files.value().metadata->topicId;
-            if (kept.partitionOf(id, name->partition) == nullptr &&
-                !cluster.metadata->quorum.deletedTopicIds.contains(id)) {
+
+            const std::string& topicId = files.value().metadata->topicId;
+            const bool wasDeletedOnPurpose = cluster.metadata->quorum.deletedTopicIds.contains(topicId);
+            if (kept.partitionOf(topicId, name->partition) == nullptr && !wasDeletedOnPurpose) {
                 topics.insert(name->topic);
             }
         }
@@ -51,90 +101,98 @@ std::set<std::string> forgottenTopics(const Case& subject, const ListedCluster& 
     return topics;
 }
 
-/// Then a repair of this copy alone makes it intact again.
-bool hasOnlyFlippedBits(const Case& subject, const ListedCluster& cluster, std::size_t logDir,
-                        const RunContext& context)
+/// Tells whether the .log file can be read, and each of its batches is intact or has one flipped bit.
+bool segmentHasOnlyFlippedBits(const Directory& logDir, const std::string& path, const RunContext& context)
 {
-    const std::shared_ptr<const Directory>& directory = subject.logDirs()[logDir].directory;
+    const auto isIntactOrCorrectable = [](const WalkedBatch& batch) { return batch.crcValid() || findBitFlip(batch); };
+
+    bool onlyFlippedBits = true;
+    const auto visit = [&](const WalkBlock& block) {
+        onlyFlippedBits = block.damage.empty() && std::ranges::all_of(block.batches, isIntactOrCorrectable);
+        return onlyFlippedBits; // the walk ends at the first other damage
+    };
+
+    const Result<FileContent> log = logDir.open(path);
+    const bool wasRead = log && walkLog(log.value(), /*options=*/{}, context, visit);
+    return wasRead && onlyFlippedBits;
+}
+
+/// Tells whether a repair of this copy of the metadata log alone makes it intact again.
+bool metadataCopyHasOnlyFlippedBits(const Case& openedCase, const ListedCluster& cluster, std::size_t logDir,
+                                    const RunContext& context)
+{
+    const std::shared_ptr<const Directory>& directory = openedCase.logDirs()[logDir].directory;
     const Result<PartitionDir> files =
         glancePartition(directory, kClusterMetadataDir, cluster.listings.at(logDir).root);
-    bool explained = static_cast<bool>(files);
-    for (std::size_t i = 0; explained && i < files.value().segments.size(); ++i) {
-        const Result<FileContent> log =
-            directory->open(joinPath(kClusterMetadataDir, files.value().segments[i].log.name));
-        const auto visit = [&explained](const WalkBlock& block) {
-            explained = block.damage.empty() && std::ranges::all_of(block.batches, [](const WalkedBatch& batch) {
-                            return batch.crcValid() || findBitFlip(batch);
-                        });
-            return explained;
-        };
-        const bool read = log && walkLog(log.value(), {}, context, visit);
-        explained = explained && read;
-    }
-    return explained;
+    return files && std::ranges::all_of(files.value().segments, [&](const Segment& segment) {
+               return segmentHasOnlyFlippedBits(*directory, joinPath(kClusterMetadataDir, segment.log.name), context);
+           });
+}
+
+FindingDraft draftOfLostTopics(const std::set<std::string>& topics, Offset end)
+{
+    constexpr std::size_t kNamed = 8;
+    FindingDraft draft = draftOfLogDir("kraft-topics-lost", Severity::Loss, kClusterMetadataDir, /*file=*/{});
+    draft.fact("offset", end).fact("topicCount", topics.size());
+    draft.phrase("topics", ownTopicsFirstPhrase({topics.begin(), topics.end()}, kNamed)).plural(std::ssize(topics));
+    return draft;
 }
 
 } // namespace
 
-void reportLostTopics(const Case& subject, const ListedCluster& cluster, const SurveyedPartition* metadataLog,
+void reportLostTopics(const Case& openedCase, const ListedCluster& cluster, const SurveyedPartition* metadataLog,
                       const RunContext& context, const RootSink& sink)
 {
     if (cluster.metadata == nullptr || !cluster.metadata->quorum.corruptAt) {
         return;
     }
+
+    const Offset corruptAt = *cluster.metadata->quorum.corruptAt;
     const std::vector<std::size_t> copies = metadataCopiesIn(cluster);
-    Offset end = *cluster.metadata->quorum.corruptAt;
-    if (copies.size() > 1) { // a restore brings back whatever one of them has
-        const OffsetSet lost =
-            metadataLog != nullptr ? outcomeOf(metadataLog->partition, metadataLog->comparison).lost() : OffsetSet();
-        if (lost.empty()) {
-            return;
-        }
-        end = std::max(end, lost.first());
+    const std::optional<Offset> end = copies.size() > 1 ? metadataEndAfterRestore(corruptAt, metadataLog) : corruptAt;
+    if (copies.empty() || !end) {
+        return;
     }
-    std::optional<ClusterState> kept;
-    for (const std::size_t i : copies) {
-        Result<std::optional<ClusterState>> state = readClusterState(*subject.logDirs()[i].directory, context, end);
-        if (state && state.value() && (!kept || state.value()->topics.size() > kept->topics.size())) {
-            kept = std::move(state).value();
-        }
+
+    const std::optional<ClusterState> kept = metadataKeptUpTo(*end, copies, openedCase, context);
+    if (!kept) {
+        return;
     }
-    const std::set<std::string> forgotten = kept ? forgottenTopics(subject, cluster, *kept) : std::set<std::string>();
+    const std::set<std::string> forgotten = forgottenTopics(openedCase, cluster, *kept);
     if (forgotten.empty()) {
         return;
     }
-    std::vector<Text> names;
-    for (const bool internal : {false, true}) {
-        for (const std::string& topic : forgotten) {
-            if (topic.starts_with("__") == internal) {
-                names.push_back(sentence("%1", {arg::path(topic)}));
-            }
+
+    // If one copy can be corrected, only that gets the finding. Once it is intact, the next check offers to restore the
+    // others from it.
+    for (const std::size_t logDir : copies) {
+        if (metadataCopyHasOnlyFlippedBits(openedCase, cluster, logDir, context)) {
+            FindingDraft draft = draftOfLostTopics(forgotten, *end);
+            draft.variant("flipped-bit");
+            sink(logDir, std::move(draft).finish());
+            return;
         }
     }
-    // Once one copy is intact, the next check offers to restore the others from it.
-    const auto restorable =
-        std::ranges::find_if(copies, [&](std::size_t i) { return hasOnlyFlippedBits(subject, cluster, i, context); });
-    for (const std::size_t i : restorable != copies.end() ? std::vector{*restorable} : copies) {
-        constexpr std::size_t kNamed = 8;
-        FindingDraft draft = draftOfLogDir("kraft-topics-lost", Severity::Loss, kClusterMetadataDir, {});
-        draft.fact("offset", end).fact("topicCount", names.size()).phrase("topics", listPhrase(names, kNamed));
-        if (restorable != copies.end()) {
-            draft.variant("flipped-bit");
-        }
-        sink(i, std::move(draft.plural(std::ssize(names))).finish());
+    for (const std::size_t logDir : copies) {
+        sink(logDir, draftOfLostTopics(forgotten, *end).finish());
     }
 }
 
-void notePartialMetadata(Finding& finding, const Case& subject)
+void notePartialMetadata(Finding& finding, const Case& openedCase)
 {
-    const std::shared_ptr<const ClusterState>& own = subject.brokerOf(finding.logDir).cluster;
-    if (own == nullptr || own->skippedCount == 0 || finding.inferred || !kRestsOnMetadata.contains(finding.id)) {
+    const std::shared_ptr<const ClusterState>& metadata = openedCase.brokerOf(finding.logDir).cluster;
+    const bool hasSkippedRecords = metadata != nullptr && metadata->skippedCount > 0;
+    if (!hasSkippedRecords || finding.inferred || !kRestsOnMetadata.contains(finding.id)) {
         return;
     }
-    // The comparison of replicas takes the best copy in the case, which is intact if any is.
-    if (own->unknownCount > 0 || !finding.has(Trait::Replicas)) {
+
+    // The comparison of replicas takes the best copy in the case, which is intact if any is. So corrupt records in this
+    // broker's copy do not affect its findings, whereas records of an unknown type are skipped in every copy.
+    const bool restsOnBestCopy = finding.has(Trait::Replicas);
+    if (metadata->unknownCount > 0 || !restsOnBestCopy) {
         FindingDraft draft(std::move(finding));
-        finding = std::move(draft.advise(kByPartialMetadata)).finish();
+        draft.advise(kByPartialMetadata);
+        finding = std::move(draft).finish();
     }
 }
 

@@ -1,16 +1,19 @@
 #pragma once
 // What follows when the cluster metadata is corrupt, or only partly understood.
 
-#include "core/health/replicas/absence_findings.h"
+#include "core/health/dirs/root_check.h"
+#include "core/health/replicas/listed_cluster.h"
 #include "core/health/replicas/replica_survey.h"
 
 namespace core {
 
-/// `metadataLog`: its replicas, if they differ or lack offsets; otherwise null.
-void reportLostTopics(const Case& subject, const ListedCluster& cluster, const SurveyedPartition* metadataLog,
+/// Reports the topics that the cluster forgets at its next start, because no voter has a batch of the metadata log
+/// intact. `metadataLog` is the comparison of its copies. It is null unless they differ or lack offsets.
+void reportLostTopics(const Case& openedCase, const ListedCluster& cluster, const SurveyedPartition* metadataLog,
                       const RunContext& context, const RootSink& sink);
 
-/// Makes the finding inferred if it rests on metadata of which records were passed over.
-void notePartialMetadata(Finding& finding, const Case& subject);
+/// Asks the user to confirm the finding, which makes it inferred, if it rests on metadata of which Seglens had to skip
+/// records.
+void notePartialMetadata(Finding& finding, const Case& openedCase);
 
 } // namespace core

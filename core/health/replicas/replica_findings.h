@@ -1,61 +1,35 @@
 #pragma once
-// The findings that follow from comparing a partition's replicas: one for each replica that differs from the history.
+// The findings that follow from comparing a partition's replicas. They need no files, only the comparison, so that the
+// check of a case and the merged results of its hosts say the same.
 
 #include <functional>
 
 #include "core/health/catalogue/finding.h"
 #include "core/health/producers/lost_markers.h"
+#include "core/health/replicas/empty_log_dir.h"
+#include "core/health/replicas/replica_outcome.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
 
-inline constexpr const char* kNoOtherReplica = CORE_TEXT(
-    "core",
-    "No other replica has these records, so only a backup can bring them back. The broker can run without them.");
-
+/// What the findings say beyond the comparison, and only the caller can know.
 struct ReplicaWords {
-    std::function<std::string(std::size_t replica)> path; // escaped
+    std::function<std::string(std::size_t replica)> path; // how a message names the replica's directory; escaped
     std::vector<std::string> groups = {};                 // that a partition of __consumer_offsets holds; escaped
-    std::vector<LostMarker> markers = {};                 // in the offsets that no replica has
-    OffsetSet correctable = {};                           // of those, what a repair can correct
-    bool showsKeys = true;
+    std::vector<LostMarker> markers = {};                 // transaction markers in the offsets that no replica has
+    OffsetSet correctable = {};                           // of those offsets, the ones that a repair can correct
+    bool showsKeys = true;                                // a message may quote the key of a record
 };
 
+/// Takes a finding about the replica that has this index in PartitionReplicas::replicas.
 using ReplicaSink = std::function<void(std::size_t replica, Finding)>;
 
+/// Reports each replica that has diverged, is damaged, is absent or lags behind. A healthy replica gets no finding.
 void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaWords& words,
                     const ReplicaSink& sink);
 
-/// What becomes of the records that a replica lacks, by the worst of its findings from reportReplicas().
-class ReplicaOutcome {
-public:
-    static bool isStatedBy(const Finding& ofReplica);
-    void add(const Finding& ofReplica);
-
-    /// Whether this finding about the replica alone is a part of the outcome.
-    bool explains(const Finding& local) const;
-    /// What one replica lacks is a loss only if it is one in the outcome of its partition.
-    void cap(Finding& local) const;
-
-private:
-    Severity severity_ = Severity::Info;
-    std::string id_;
-    bool refetched_ = false;
-};
-
-/// `folder` would be the log dir of a broker with this many replicas. The names are escaped. `clusterId` is what
-/// it must be formatted with, and is empty for a ZooKeeper broker, which starts without that.
-Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
-                           std::int64_t replicas);
-
-/// Also of a partition that has none now; -1 if unknown.
+/// Returns the node ID of the leader or, if the partition has none now, of the last known one. -1 if that is unknown.
 std::int32_t lastLeaderOf(const ClusterPartition& state);
-
-/// "a, b and c". Of many, the first `most` and how many more.
-Text listPhrase(const std::vector<Text>& items, std::size_t most = 4);
-/// "offset 7 and offsets 20 to 39"
-Text offsetsPhrase(const OffsetSet& offsets);
-/// "broker 2", "brokers 2 and 3"
-Text nodesPhrase(const std::vector<std::int32_t>& nodes);
 
 } // namespace core

@@ -1,0 +1,280 @@
+// ClusterSurvey::survey() takes a partition through these steps:
+//   1. List the files of each replica, and leave out scrubbed copies.
+//   2. Read every batch of each replica (replica_survey.h). A repair is tried in memory and checked again after each
+//      round, so segments that have not changed since an earlier survey are not read again.
+//   3. Add the holes that a replica's own batches do not show: a missing beginning, and missing uploads.
+//   4. Compare the replicas by offsets, leader epochs and contents (replica_contents.h).
+//   5. Set aside the holes that have an explanation, such as an earlier repair (replica_accounts.h).
+
+#include "core/health/replicas/cluster_survey.h"
+
+#include <algorithm>
+#include <numeric>
+
+#include "core/base/escape.h"
+#include "core/health/frame/check_context.h"
+#include "core/health/replicas/replica_accounts.h"
+#include "core/health/replicas/replica_contents.h"
+#include "core/health/replicas/replica_peers.h"
+#include "core/offsets/gap_causes.h"
+#include "core/payload/cluster_settings.h"
+#include "core/segment/scrubbed.h"
+
+namespace core {
+
+namespace {
+
+/// Tells whether the replicas differ only in which batches they have: none was cleaned, and none contradicts another.
+bool differOnlyInExtent(const SurveyedPartition& surveyed)
+{
+    const auto isCleaned = [](const ReplicaState& each) { return each.facts.wasCleaned(); };
+    const auto isContradicted = [](const ReplicaFiles& each) {
+        return !each.foreign.empty() || !each.disputed.empty();
+    };
+    return std::ranges::none_of(surveyed.partition.replicas, isCleaned) &&
+           std::ranges::none_of(surveyed.files, isContradicted);
+}
+
+/// Returns the earlier survey that the replica was part of, if what it read can be used again. In a compacted log, and
+/// where replicas contradict each other, the result for one replica also depends on the contents of the others.
+const SurveyedPartition* reusableSurveyOf(const ReplicaKey& replica, const SurveyOptions& options,
+                                          const EarlierReading* earlier)
+{
+    if (earlier == nullptr || options.facts.compacted) {
+        return nullptr;
+    }
+    const SurveyedPartition* const before = earlier->surveys.find(replica);
+    return before != nullptr && differOnlyInExtent(*before) ? before : nullptr;
+}
+
+/// If a repair has only copied batches between replicas that agreed, the copies need no comparison. The digests then
+/// keep covering the same offsets as before, so that the earlier ones stay valid.
+void keepEarlierDigestedOffsets(SurveyOptions& options, const ReplicaKey& replica, const EarlierReading* earlier)
+{
+    if (earlier == nullptr || !earlier->onlyCopied) {
+        return;
+    }
+    if (const SurveyedPartition* const before = reusableSurveyOf(replica, options, earlier)) {
+        options.digested = before->digested;
+    }
+}
+
+/// Returns the earlier survey of one replica, if it still holds for the segments that have not changed.
+std::optional<EarlierSurvey> earlierSurveyOf(std::size_t logDir, const std::string& dir, const SurveyOptions& options,
+                                             const EarlierReading* earlier)
+{
+    const ReplicaKey replica{logDir, dir};
+    const SurveyedPartition* const before = reusableSurveyOf(replica, options, earlier);
+    if (before == nullptr) {
+        return std::nullopt;
+    }
+
+    // A running broker changes its files unnoticed. Digests over other offsets are useless, but an only replica's are
+    // never compared.
+    const std::vector<ReplicaState>& states = before->partition.replicas;
+    const auto state = std::ranges::find(states, logDir, &ReplicaState::logDir);
+    const bool needsNewDigests = before->digested != options.digested && states.size() > 1;
+    if (state->running || needsNewDigests) {
+        return std::nullopt;
+    }
+
+    const auto index = static_cast<std::size_t>(std::distance(states.begin(), state));
+    EarlierSurvey reusable{.files = before->files[index], .state = *state};
+    if (earlier->changed.contains(replica)) {
+        reusable.changed = earlier->changed.at(replica);
+    }
+    return reusable;
+}
+
+/// Tells whether the replica's own leader epochs cannot show that its oldest segments are missing. Those of a running
+/// broker can lag behind retention.
+bool isLogStartInDoubt(const ReplicaFiles& replica)
+{
+    const bool isRunning = replica.files.root->lock == LockState::Held;
+    return isRunning || hasLostItsEpochs(replica.files);
+}
+
+/// Returns when any of the brokers last ran. Retention has deleted nothing since. Copying can only make the files of a
+/// stopped broker look newer, and a running one writes its high watermarks every few seconds.
+TimestampMs lastRunAmong(const std::vector<ReplicaFiles>& replicas)
+{
+    TimestampMs last{0};
+    for (const ReplicaFiles& replica : replicas) {
+        for (const NamedFile& file : replica.files.root->files) {
+            if (file.name.kind != FileKind::Lock) { // other programs take the lock too
+                last = std::max(last, TimestampMs{file.entry.mtimeMs});
+            }
+        }
+    }
+    return last;
+}
+
+/// Returns the indexes of the replicas in the order that they get in the survey. Among equally good sources, a restore
+/// takes the first. In a compacted log a missing segment leaves no hole, so there the largest replica comes first.
+std::vector<std::size_t> orderOfPreferenceAsSource(const std::vector<ReplicaFiles>& replicas, bool isCompacted)
+{
+    std::vector<std::size_t> order(replicas.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    if (isCompacted) {
+        std::ranges::stable_sort(order, std::greater(), [&](std::size_t i) { return replicas[i].files.logBytes(); });
+    }
+    return order;
+}
+
+} // namespace
+
+ClusterSurvey::ClusterSurvey(const Case& openedCase, const ListedCluster& cluster, const RunContext& context,
+                             const RootSink& sink)
+    : case_(openedCase)
+    , cluster_(cluster)
+    , context_(context)
+    , sink_(sink)
+    , uploads_(uploadsIn(openedCase, *cluster.brokers.front()))
+{
+    if (cluster.metadata != nullptr) {
+        electionRules_ = std::make_shared<const ElectionRules>(electionRulesOf(*cluster.metadata));
+    }
+}
+
+SurveyedPartition ClusterSurvey::survey(const std::string& dir, const std::vector<ReplicaLocation>& locations,
+                                        const EarlierReading* earlier)
+{
+    const ClusterState* const metadata = cluster_.metadata.get();
+    const std::string topic = parsePartitionDirName(dir).value_or(PartitionDirName()).topic;
+    const Settings settings = settingsOfTopic(cluster_.brokers.front()->settings, metadata, topic);
+    SurveyedPartition surveyed{.partition = {.name = dir,
+                                             .assignment = assignmentIn(case_, metadata, dir, settings),
+                                             .rules = electionRules_}};
+
+    OpenedReplicas opened = openReplicas(dir, locations);
+    leaveOutScrubbed(opened);
+
+    const bool isTopicKnown = surveyed.partition.assignment.has_value();
+    SurveyOptions options = surveyOptionsFor(opened.files, settings, tieringOf(settings, isTopicKnown));
+    keepEarlierDigestedOffsets(options, {locations.front().logDir, dir}, earlier);
+    surveyed.digested = options.digested;
+    readReplicas(surveyed, std::move(opened), options, settings, earlier);
+
+    confirmBeginnings(surveyed.partition.replicas);
+    addMissingUploads(surveyed, *uploads_, settings, context_);
+    compareAndReportConflicts(surveyed, options);
+    explainHoles(surveyed, case_, *uploads_, settings, context_);
+    return surveyed;
+}
+
+/// Within one input, the path from there is enough to tell the replicas apart.
+std::string ClusterSurvey::shownPathOf(std::size_t logDir, const std::string& dir) const
+{
+    const CaseLogDir& parent = case_.logDirs()[logDir];
+    return case_.inputs().size() > 1 ? parent.directory->displayPath(dir) : joinPath(parent.path, dir);
+}
+
+/// Leaves out the replicas that cannot be listed. The checks of their own log dirs report the errors.
+ClusterSurvey::OpenedReplicas ClusterSurvey::openReplicas(const std::string& dir,
+                                                          const std::vector<ReplicaLocation>& locations) const
+{
+    OpenedReplicas opened;
+    for (const ReplicaLocation& location : locations) {
+        const std::shared_ptr<const Directory>& directory = case_.logDirs()[location.logDir].directory;
+        const std::shared_ptr<const RootState>& root = cluster_.listings.at(location.logDir).root;
+        if (root == nullptr) {
+            continue;
+        }
+
+        Result<PartitionDir> files = location.absent ? Result<PartitionDir>(absentPartition(directory, dir, root))
+                                                     : glancePartition(directory, dir, root);
+        if (files) {
+            opened.files.push_back({.files = std::move(files).value(), .shown = shownPathOf(location.logDir, dir)});
+            opened.locations.push_back(location);
+        }
+    }
+    return opened;
+}
+
+/// Beside real data, a copy from `seglens scrub` is no replica, because its records are filler that no restore may
+/// copy. It is reported once for each log dir.
+void ClusterSurvey::leaveOutScrubbed(OpenedReplicas& opened)
+{
+    std::vector<const PartitionDir*> copies;
+    copies.reserve(opened.files.size());
+    for (const ReplicaFiles& replica : opened.files) {
+        copies.push_back(&replica.files);
+    }
+    const std::vector<bool> isFiller = fillerAmong(copies);
+
+    // Erasing from the back keeps the remaining indexes valid.
+    for (std::ptrdiff_t i = std::ssize(opened.files) - 1; i >= 0; --i) {
+        const auto index = static_cast<std::size_t>(i);
+        if (!isFiller[index]) {
+            continue;
+        }
+
+        const std::size_t logDir = opened.locations[index].logDir;
+        if (!logDirsReportedAsScrubbed_.contains(logDir)) {
+            logDirsReportedAsScrubbed_.insert(logDir);
+            FindingDraft draft = draftOfLogDir("replica-not-checked", Severity::Info, /*dir=*/{}, /*file=*/{});
+            draft.variant("scrubbed").fact("copy", escapeName(opened.files[index].shown));
+            sink_(logDir, std::move(draft).finish());
+        }
+        opened.files.erase(opened.files.begin() + i);
+        opened.locations.erase(opened.locations.begin() + i);
+    }
+}
+
+/// Adds each replica that can be read to `surveyed`.
+void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas opened, const SurveyOptions& options,
+                                 const Settings& settings, const EarlierReading* earlier)
+{
+    PartitionReplicas& partition = surveyed.partition;
+
+    // If the start of one log is in doubt, confirmBeginnings() needs to know of each what retention could have deleted.
+    const bool isAnyStartInDoubt = std::ranges::any_of(opened.files, isLogStartInDoubt);
+    const TimestampMs lastRetention = isAnyStartInDoubt ? lastRunAmong(opened.files) : TimestampMs{};
+    const bool isTopicKnown = partition.assignment.has_value();
+
+    for (const std::size_t i : orderOfPreferenceAsSource(opened.files, options.facts.compacted)) {
+        ReplicaFiles& replica = opened.files[i];
+        const std::size_t logDir = opened.locations[i].logDir;
+
+        std::optional<ReplicaState> state;
+        if (opened.locations[i].absent) {
+            state = absentReplica(replica.files, partition.assignment);
+        } else {
+            const std::optional<EarlierSurvey> before = earlierSurveyOf(logDir, partition.name, options, earlier);
+            state = surveyReplica(replica, options, context_, before ? &*before : nullptr);
+        }
+        if (!state) {
+            continue;
+        }
+
+        state->logDir = logDir;
+        state->cleanShutdown = cleanShutdownOf(logDir);
+        if (isAnyStartInDoubt) {
+            addBeginning(*state, replica.files, settings, isTopicKnown, lastRetention);
+        }
+        partition.replicas.push_back(std::move(*state));
+        surveyed.files.push_back(std::move(replica));
+    }
+}
+
+/// A conflict that no majority decides leaves no trace in the comparison, so reportReplicas() could not report it.
+void ClusterSurvey::compareAndReportConflicts(SurveyedPartition& surveyed, const SurveyOptions& options) const
+{
+    for (const ContentConflict& conflict : compareContents(surveyed, options, context_)) {
+        FindingDraft draft = draftOfLogDir("replica-diverged", Severity::Wrong, surveyed.partition.name, /*file=*/{});
+        draft.fact("other", escapeName(surveyed.files[conflict.other].shown)).fact("offset", conflict.offset);
+        sink_(surveyed.partition.replicas[conflict.replica].logDir, std::move(draft).finish());
+    }
+}
+
+/// Returns ReplicaState::cleanShutdown. It is kept, because it takes the root files of all the broker's log dirs.
+std::optional<std::int64_t> ClusterSurvey::cleanShutdownOf(std::size_t logDir)
+{
+    if (!cleanShutdownByLogDir_.contains(logDir)) {
+        const RootState& root = *cluster_.listings.at(logDir).root;
+        cleanShutdownByLogDir_[logDir] = brokerStateOf(case_, logDir, root).cleanShutdown;
+    }
+    return cleanShutdownByLogDir_.at(logDir);
+}
+
+} // namespace core

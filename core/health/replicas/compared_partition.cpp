@@ -1,0 +1,232 @@
+// The constructor finds the damaged replicas, and sorts the offsets that they lack and no replica has intact into
+//   - transaction markers whose outcome other files show, so that a repair can write them again,
+//   - corrupt batches that a repair can correct, such as those with one flipped bit,
+//   - and the rest, which is lost for good.
+// Only the rest is called a loss, so that a finding counts the same offsets as the plan of its repair. The other
+// functions put this into words. The variants that they select are in core/health/catalogue/replica_rows.cpp.
+
+#include "core/health/replicas/compared_partition.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/health/dirs/root_check.h"
+
+namespace core {
+
+ComparedPartition::ComparedPartition(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                                     const ReplicaWords& words)
+    : partition_(partition)
+    , comparison_(comparison)
+    , words_(words)
+    , outcome_(outcomeOf(partition, comparison))
+{
+    OffsetSet withoutSource;
+    for (std::size_t replica = 0; replica < comparison.needs.size(); ++replica) {
+        if (isDamaged(replica)) {
+            damaged_.push_back(replica);
+            withoutSource = withoutSource | OffsetSet(needs(replica).lost);
+        }
+    }
+    const OffsetSet intactNowhere = withoutSource - outcome_.intact;
+
+    const OffsetSet rewritableMarkers = regainedOffsets(words.markers, intactNowhere);
+    hasRewritableMarkers_ = !rewritableMarkers.empty();
+
+    const OffsetSet withoutMarkers = intactNowhere - rewritableMarkers;
+    correctable_ = commonOffsets(withoutMarkers, words.correctable);
+    lostForGood_ = withoutMarkers - correctable_;
+}
+
+bool ComparedPartition::isDamaged(std::size_t replica) const
+{
+    // An absent replica and one with a diverged end have findings of their own.
+    if (startsEmpty(replica) || needs(replica).dropsTail) {
+        return false;
+    }
+    if (!needs(replica).lacksAny() || !needsRestoring(partition_, comparison_, replica)) {
+        return false;
+    }
+
+    // An outdated replica discards its whole log and fetches anew, so its holes do not matter.
+    const bool hasHole = !needs(replica).outdated && firstLackedBy(replica) < state(replica).end;
+
+    // A replica that is only behind needs restoring too if it can be elected, but is not damaged. The metadata log is
+    // the exception: whatever makes a copy of it need a restore is judged by the quorum (adviseOnMetadataLog()).
+    return hasHole || state(replica).lostItsEnd() || partition_.isMetadataLog();
+}
+
+OffsetSet ComparedPartition::lackedBy(std::size_t replica) const
+{
+    std::vector<OffsetSpan> spans = needs(replica).lost;
+    std::ranges::transform(needs(replica).fills, std::back_inserter(spans), &ReplicaFill::offsets);
+    return OffsetSet(std::move(spans));
+}
+
+Offset ComparedPartition::firstLackedBy(std::size_t replica) const
+{
+    const OffsetSet lacked = lackedBy(replica);
+    return lacked.empty() ? state(replica).end : lacked.first();
+}
+
+Text ComparedPartition::brokersPhrase(const std::vector<std::size_t>& replicas) const
+{
+    std::vector<std::int32_t> nodes;
+    std::vector<Text> paths;
+    for (const std::size_t replica : replicas) {
+        paths.push_back(sentence("%1", {arg::name(words_.path(replica))}));
+        if (const std::optional<std::int32_t>& node = state(replica).node) {
+            nodes.push_back(*node);
+        }
+    }
+    const bool knowsAllNodes = nodes.size() == replicas.size();
+    return knowsAllNodes ? nodesPhrase(nodes) : listPhrase(paths);
+}
+
+Text ComparedPartition::keysPhrase(const ExtraKeys& keys) const
+{
+    const auto count = static_cast<std::int64_t>(keys.count);
+    if (!words_.showsKeys || keys.key.empty()) {
+        return {{CORE_TEXT_N("core", "%n keys (the first at offset %1)"), "%n key (at offset %1)"},
+                {arg::offset(keys.first.value)},
+                count};
+    }
+    return {{CORE_TEXT_N("core", "%n keys (the first is \"%2\" at offset %1)"), "%n key (\"%2\" at offset %1)"},
+            {arg::offset(keys.first.value), arg::words(escapeName(keys.key))},
+            count};
+}
+
+/// Batches from where the replica has diverged do not count, because they are other records at the same offsets.
+bool ComparedPartition::hasIntact(std::size_t replica, OffsetSpan offsets) const
+{
+    const Offset intactEnd = intactUntil(state(replica), offsets.from);
+    const Offset endOfHistory = needs(replica).divergedAt.value_or(offsets.to);
+    return std::min(intactEnd, endOfHistory) >= offsets.to;
+}
+
+/// Returns the replicas of which each has intact everything that `targets` can get back.
+std::vector<std::size_t> ComparedPartition::completeSourcesFor(const std::vector<std::size_t>& targets) const
+{
+    std::vector<std::size_t> sources;
+    for (std::size_t source = 0; source < partition_.replicas.size(); ++source) {
+        const auto hasFill = [&](const ReplicaFill& fill) { return hasIntact(source, fill.offsets); };
+        const auto completes = [&](std::size_t target) { return std::ranges::all_of(needs(target).fills, hasFill); };
+        if (!needs(source).otherTopic && std::ranges::all_of(targets, completes)) {
+            sources.push_back(source);
+        }
+    }
+    return sources;
+}
+
+/// Says whether the other replicas have none, some or all of what `targets` lack.
+Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) const
+{
+    const OffsetSet intactNowhere = lostForGood_ | correctable_;
+
+    const auto getsNothing = [this](std::size_t target) { return needs(target).fills.empty(); };
+    if (std::ranges::all_of(targets, getsNothing)) {
+        if (hasRewritableMarkers_ && intactNowhere.empty()) {
+            return sentence(CORE_TEXT("core", "These are transaction markers, and other files show their outcome."));
+        }
+        return sentence(CORE_TEXT("core", "No other replica has them intact."));
+    }
+
+    // lostForGood_ covers only the damaged replicas. The checkpoint of an absent one can show further lost offsets.
+    const bool asksWholePartition = lostForGood_.empty() && startsEmpty(targets.front());
+    const OffsetSet exceptions = asksWholePartition ? outcome_.lost() : intactNowhere;
+    if (!exceptions.empty()) {
+        return sentence(CORE_TEXT("core", "Other replicas have them intact, except for %1."),
+                        {arg::text(offsetsPhrase(exceptions))});
+    }
+
+    const std::vector<std::size_t> sources = completeSourcesFor(targets);
+    if (sources.empty()) { // the replicas are damaged at different offsets
+        return sentence(CORE_TEXT("core", "Every record is intact on at least one replica."));
+    }
+    return sentence(CORE_TEXT("core", "They are intact on %1."), {arg::text(brokersPhrase(sources))});
+}
+
+Text ComparedPartition::whereIntact(const std::vector<std::size_t>& targets) const
+{
+    if (correctable_.empty()) {
+        return whatOthersHave(targets);
+    }
+    return sentence(CORE_TEXT("core", "%1 A repair can correct %2."),
+                    {arg::text(whatOthersHave(targets)), arg::text(offsetsPhrase(correctable_))});
+}
+
+FindingDraft ComparedPartition::draftAbout(std::size_t replica, const char* id, Severity severity) const
+{
+    FindingDraft draft = draftOfLogDir(id, severity, partition_.name, /*file=*/{});
+    draft.phrase("broker", brokersPhrase({replica}));
+    return draft;
+}
+
+void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, Offset cut) const
+{
+    draft.severity = Severity::Loss;
+
+    // The checkpointed high watermarks lag, so records above them may have been acknowledged too. They are counted only
+    // if no record that was certainly acknowledged is at stake.
+    const OffsetSet discarded = outcome_.intact.from(cut);
+    const OffsetSet acknowledged = discarded.below(outcome_.acknowledged);
+    if (acknowledged.empty()) {
+        draft.variant("discard-unconfirmed").plural(discarded.size());
+    } else {
+        draft.variant("discard").plural(acknowledged.size());
+    }
+
+    // The ISR may have changed since the metadata was written, so the finding says how old that is.
+    const bool isIsrKnown = needs(replica).electable.has_value();
+    if (isIsrKnown && partition_.rules != nullptr && partition_.rules->asOf) {
+        draft.variant("electable").fact("metadataTime", *partition_.rules->asOf);
+    }
+}
+
+/// Raft keeps all committed records only while a majority of the voters has them. A voter that is not in the case is
+/// taken for intact, and a node that may be a voter is taken for one.
+bool ComparedPartition::lacksMajorityOfVoters() const
+{
+    const std::optional<Assignment>& assignment = partition_.assignment;
+    std::int64_t damagedVoters = 0;
+    for (std::size_t replica = 0; replica < partition_.replicas.size(); ++replica) {
+        const std::optional<std::int32_t>& node = state(replica).node;
+        const bool mayVote = !assignment || !node || assignment->state.hasReplica(*node);
+        if (mayVote && needsRestoring(partition_, comparison_, replica)) {
+            ++damagedVoters;
+        }
+    }
+
+    const std::int64_t voters = assignment ? std::ssize(assignment->state.replicas) : std::ssize(partition_.replicas);
+    const std::int64_t intactVoters = voters - damagedVoters;
+    return 2 * intactVoters <= voters;
+}
+
+void ComparedPartition::adviseOnMetadataLog(FindingDraft& draft, std::size_t replica) const
+{
+    if (lacksMajorityOfVoters()) {
+        draft.severity = Severity::Loss;
+        draft.variant("quorum");
+        return;
+    }
+
+    // Log recovery truncates at corrupt bytes, and the node then fetches the rest. A gap without such bytes stays.
+    const bool recoversByItself = std::ranges::all_of(state(replica).holes, &SurveyedHole::isCorrupt);
+    draft.severity = Severity::Degraded;
+    draft.variant(recoversByItself ? "voter" : "voter-gap");
+}
+
+void ComparedPartition::askForUnreadReplicas(FindingDraft& draft, const OffsetSet& lost) const
+{
+    if (lost.empty() || !partition_.assignment || partition_.isComplete()) {
+        return;
+    }
+
+    std::vector<std::int32_t> unread = partition_.assignment->state.replicas;
+    for (const ReplicaState& each : partition_.replicas) {
+        std::erase(unread, each.node);
+    }
+    draft.variant("ask-others").phrase("others", nodesPhrase(unread)).phrase("lost", offsetsPhrase(lost));
+}
+
+} // namespace core

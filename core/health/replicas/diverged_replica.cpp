@@ -1,0 +1,119 @@
+// Builds the finding replica-diverged, which compares a replica with the reference: the replica whose leader epochs are
+// the partition's history. A follower truncates its log to where the epochs part. That is routine after a leader change
+// if the records there were never acknowledged, and a loss if they were, so the severity goes by the high watermark.
+// The texts of the variants are in core/health/catalogue/replica_rows.cpp.
+
+#include "core/health/replicas/diverged_replica.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+/// Returns the offset below which the replica's records count as acknowledged. Without a checkpoint, all of them do.
+Offset acknowledgedEndOf(const ReplicaState& state)
+{
+    return std::min(state.highWatermark.value_or(state.end), state.end);
+}
+
+/// Tells whether the divergence will last. A running follower may be about to truncate what is above its high
+/// watermark, and that holds for the reference too.
+bool isDivergenceSettled(const ComparedPartition& compared, const ReplicaState& state, Offset divergedAt)
+{
+    const ReplicaState& reference = compared.state(compared.comparison().reference);
+    const std::optional<Assignment>& assignment = compared.partition().assignment;
+
+    const bool referenceLeads = assignment && reference.node == assignment->state.leader;
+    const bool isCommittedOnReference = reference.highWatermark && divergedAt < *reference.highWatermark;
+    const bool referenceKeepsItsRecords = !reference.running || referenceLeads || isCommittedOnReference;
+    const bool replicaKeepsItsRecords = !state.running || divergedAt < acknowledgedEndOf(state);
+    return referenceKeepsItsRecords && replicaKeepsItsRecords;
+}
+
+FindingDraft draftOfDivergence(const ComparedPartition& compared, std::size_t replica, std::size_t otherReplica)
+{
+    FindingDraft draft = compared.draftAbout(replica, "replica-diverged", Severity::Wrong);
+    draft.fact("other", compared.words().path(otherReplica));
+    return draft;
+}
+
+std::optional<FindingDraft> otherTopicIdFinding(const ComparedPartition& compared, std::size_t replica)
+{
+    // If the current ID is known, the check of partition.metadata reports the wrong one. If the others have records for
+    // this replica, absentReplicaFinding() names the ID.
+    if (compared.partition().knowsTopicId() || !compared.needs(replica).fills.empty()) {
+        return std::nullopt;
+    }
+
+    FindingDraft draft = draftOfDivergence(compared, replica, compared.comparison().reference);
+    draft.variant("topic-id");
+    return draft;
+}
+
+/// Says what is lost at the next start: the records that only this replica has, or those of the others if it wins.
+void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared, std::size_t replica,
+                          Offset divergedAt)
+{
+    const PartitionReplicas& partition = compared.partition();
+    const ReplicaState& state = compared.state(replica);
+    const std::optional<Offset> cut = compared.outcome().cutIfElected(replica);
+    const Offset acknowledgedEnd = acknowledgedEndOf(state);
+    const bool isAboveHighWatermark = divergedAt >= acknowledgedEnd;
+    const bool electsUncleanly = partition.assignment && partition.assignment->uncleanElection;
+
+    if (compared.needs(replica).dropsTail && cut) {
+        // The replica can be elected, and the others would then discard the records of the newer leader epoch.
+        compared.warnOfDiscard(draft, replica, *cut);
+        draft.variant("follow");
+    } else if (isAboveHighWatermark && !state.cleanShutdown && electsUncleanly) {
+        // After a crash the checkpoint lags, and a leader from outside the ISR may have lacked acknowledged records.
+        draft.severity = Severity::Loss;
+        draft.variant("only-copy").variant("only-copy-unconfirmed").plural(state.end - divergedAt);
+    } else if (partition.isMetadataLog() || isAboveHighWatermark) {
+        // In the metadata log, Raft only ever replaces records that were not committed.
+        draft.severity = Severity::Info;
+        draft.variant("uncommitted");
+    } else {
+        // Only a checkpoint proves that the records were acknowledged.
+        draft.severity = state.highWatermark ? Severity::Loss : Severity::Wrong;
+        draft.variant("only-copy").plural(acknowledgedEnd - divergedAt);
+    }
+}
+
+} // namespace
+
+std::optional<FindingDraft> divergedReplicaFinding(const ComparedPartition& compared, std::size_t replica)
+{
+    const ReplicaState& state = compared.state(replica);
+    const ReplicaNeeds& needs = compared.needs(replica);
+    if (needs.otherTopic) {
+        return otherTopicIdFinding(compared, replica);
+    }
+
+    const bool hasDivergedRecords = needs.divergedAt && *needs.divergedAt < state.end;
+    if (!hasDivergedRecords || !isDivergenceSettled(compared, state, *needs.divergedAt)) {
+        return std::nullopt;
+    }
+
+    FindingDraft draft = draftOfDivergence(compared, replica, compared.comparison().reference);
+    draft.fact("offset", *needs.divergedAt).fact("logEnd", state.end);
+    judgeDivergedRecords(draft, compared, replica, *needs.divergedAt);
+    return draft;
+}
+
+std::optional<FindingDraft> extraKeysFinding(const ComparedPartition& compared, std::size_t replica)
+{
+    // The finding about a damaged replica names its deleted keys itself.
+    const std::optional<ExtraKeys>& keys = compared.state(replica).extraKeys;
+    if (!keys || compared.isDamaged(replica)) {
+        return std::nullopt;
+    }
+
+    FindingDraft draft = draftOfDivergence(compared, replica, keys->other);
+    draft.fact("offset", keys->first).phrase("keys", compared.keysPhrase(*keys));
+    draft.variant(keys->deleted ? "deleted-keys" : "disputed-keys");
+    return draft;
+}
+
+} // namespace core

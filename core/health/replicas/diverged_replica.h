@@ -1,0 +1,16 @@
+#pragma once
+// The findings about a replica that has something which the others do not have: records of another leader epoch,
+// another topic ID, or keys that they have deleted.
+
+#include "core/health/replicas/compared_partition.h"
+
+namespace core {
+
+/// Returns nothing if the replica agrees with the history of the partition, or if another finding covers the
+/// difference.
+std::optional<FindingDraft> divergedReplicaFinding(const ComparedPartition& compared, std::size_t replica);
+
+/// Describes ReplicaState::extraKeys. Returns nothing without any, or if the replica is damaged.
+std::optional<FindingDraft> extraKeysFinding(const ComparedPartition& compared, std::size_t replica);
+
+} // namespace core

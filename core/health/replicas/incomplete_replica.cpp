@@ -1,0 +1,246 @@
+// Builds the finding replica-incomplete in three steps:
+//   1. The facts. The message covers all damaged replicas of the partition, because one restore repairs them together.
+//   2. The consequence, of which the first that applies is chosen: the quorum is affected, an election makes the
+//      others discard records, records are lost on all replicas, or clients suffer while this replica leads.
+//   3. Refinements of the cause and the fix. Where variants overlap, the last one wins, so their order matters.
+// The texts of the variants are in core/health/catalogue/replica_rows.cpp.
+
+#include "core/health/replicas/incomplete_replica.h"
+
+#include <algorithm>
+
+#include "core/format/file_name.h"
+
+namespace core {
+
+namespace {
+
+/// Tells whether corrupt bytes stay at the end of the log, so that a follower appends behind them. A clean shutdown
+/// skips log recovery, and recovery itself keeps valid batches, wherever they belong.
+bool keepsCorruptTail(const ReplicaState& state)
+{
+    const bool skipsRecovery = !state.recoveryCut && state.cleanShutdown.has_value();
+    return state.tail.isCorrupt() && (skipsRecovery || state.tail.survivesRecovery());
+}
+
+/// Tells whether something wrong stays in the replica, however much it fetches.
+bool keepsDamageDespiteFetching(const ReplicaState& state)
+{
+    return state.extraKeys || keepsCorruptTail(state) ||
+           std::ranges::any_of(state.holes, &SurveyedHole::survivesRecovery);
+}
+
+/// Tells whether the first hole lies before the first segment, as when the oldest segments were deleted by hand.
+bool lacksOldestSegments(const ReplicaState& state)
+{
+    return !state.holes.empty() && !state.segments.empty() && state.holes.front().offsets.from < state.segments.front();
+}
+
+class IncompleteReplicaDraft {
+public:
+    IncompleteReplicaDraft(const ComparedPartition& compared, std::size_t replica)
+        : compared_(compared)
+        , replica_(replica)
+        , state_(compared.state(replica))
+        , needs_(compared.needs(replica))
+        , lost_(compared.lostForGood())
+        , firstLacked_(compared.firstLackedBy(replica))
+        , draft_(compared.draftAbout(replica, "replica-incomplete", Severity::Wrong))
+    {
+    }
+
+    FindingDraft build() &&
+    {
+        addFacts();
+        pointAtCorruptSegment();
+        describeConsequence();
+        refineCauseAndFix();
+        return std::move(draft_);
+    }
+
+private:
+    void addFacts()
+    {
+        std::vector<Text> damages;
+        for (const std::size_t each : compared_.damagedReplicas()) {
+            const Text offsets = offsetsPhrase(compared_.lackedBy(each));
+            const Text broker = compared_.brokersPhrase({each});
+            damages.push_back(sentence(CORE_TEXT("core", "%1 on %2"), {arg::text(offsets), arg::text(broker)}));
+        }
+
+        // A damaged replica gets no finding of its own about its keys, so this message names them.
+        Text intact = compared_.whereIntact(compared_.damagedReplicas());
+        if (state_.hasDeletedKeys()) {
+            intact = sentence(CORE_TEXT("core", "%1 This replica also has %2 that the others have deleted."),
+                              {arg::text(intact), arg::text(compared_.keysPhrase(*state_.extraKeys))});
+        }
+
+        draft_.phrase("places", listPhrase(damages)).phrase("intact", std::move(intact));
+        draft_.fact("firstMissing", firstLacked_).fact("missingOffsets", compared_.lackedBy(replica_).size());
+    }
+
+    /// Names the .log file if the first damage consists of corrupt bytes. Missing offsets are in no file.
+    void pointAtCorruptSegment()
+    {
+        const SurveyedHole& firstDamage = state_.holes.empty() ? state_.tail : state_.holes.front();
+        const auto nextSegment = std::ranges::upper_bound(state_.segments, firstLacked_);
+        if (nextSegment != state_.segments.begin() && firstDamage.isCorrupt()) {
+            draft_.segment = *std::prev(nextSegment);
+            draft_.file = segmentFileName(*draft_.segment, ".log");
+        }
+    }
+
+    void describeConsequence()
+    {
+        if (compared_.partition().isMetadataLog()) {
+            compared_.adviseOnMetadataLog(draft_, replica_);
+        } else if (const std::optional<Offset> cut = compared_.outcome().cutIfElected(replica_)) {
+            compared_.warnOfDiscard(draft_, replica_, lowestCutOfDamagedReplicas(*cut));
+        } else if (!lost_.empty()) {
+            describeLossOnAllReplicas();
+        } else {
+            describeRecoverableDamage();
+            if (compared_.hasRewritableMarkers() && needs_.fills.empty()) { // the repair has no batches to copy
+                draft_.variant("marker");
+            }
+        }
+    }
+
+    /// The message is about all damaged replicas, so the count is that of the worst election among them.
+    Offset lowestCutOfDamagedReplicas(Offset ownCut) const
+    {
+        Offset lowest = ownCut;
+        for (const std::size_t each : compared_.damagedReplicas()) {
+            lowest = std::min(lowest, compared_.outcome().cutIfElected(each).value_or(lowest));
+        }
+        return lowest;
+    }
+
+    void nameLostOffsets()
+    {
+        draft_.phrase("lost", offsetsPhrase(lost_)).fact("lostOffsets", lost_.size());
+        hasNamedLostOffsets_ = true;
+    }
+
+    void describeLossOnAllReplicas()
+    {
+        draft_.severity = Severity::Loss;
+        nameLostOffsets();
+        draft_.plural(lost_.size());
+        draft_.variant(compared_.partition().isComplete() ? "lost" : "lost-here");
+
+        // A follower cannot fetch past its leader's corrupt batch. Its own log then looks intact and invites a copy,
+        // which would lose all later records.
+        std::vector<std::size_t> stuck;
+        for (std::size_t each = 0; each < compared_.partition().replicas.size(); ++each) {
+            const ReplicaState& other = compared_.state(each);
+            const bool endsAtTheLoss = !other.lostItsEnd() && other.end == lost_.first();
+            if (endsAtTheLoss && other.end < compared_.comparison().end) {
+                stuck.push_back(each);
+            }
+        }
+        if (!stuck.empty()) {
+            draft_.variant("stuck").phrase("stuck", compared_.brokersPhrase(stuck)).fact("offset", lost_.first());
+        }
+    }
+
+    /// Tells whether the replica becomes whole as a follower. Replication only appends, so all that it lacks must lie
+    /// beyond the end that log recovery leaves.
+    bool fetchesWhatItLacks() const
+    {
+        const Offset endAfterRecovery = state_.recoveryCut.value_or(state_.end);
+        const bool cannotBeElected = needs_.electable == false; // as opposed to unknown
+        return firstLacked_ >= endAfterRecovery && cannotBeElected && !keepsDamageDespiteFetching(state_);
+    }
+
+    /// No record is lost for good and no election discards any, so this says what clients see until the restore.
+    void describeRecoverableDamage()
+    {
+        const bool lacksOnlyItsEnd = firstLacked_ >= state_.end;
+        const auto firstCorrupt = std::ranges::find_if(state_.holes, &SurveyedHole::isCorrupt);
+        const auto firstForeign = std::ranges::find_if(state_.holes, &SurveyedHole::holdsForeignBatches);
+        const std::string& name = compared_.partition().name;
+
+        if (lacksOnlyItsEnd && keepsCorruptTail(state_)) {
+            draft_.variant("corrupt").fact("offset", state_.end);
+        } else if (lacksOnlyItsEnd || fetchesWhatItLacks()) {
+            draft_.severity = Severity::Degraded;
+            draft_.variant("follower");
+        } else if (firstForeign != state_.holes.end()) {
+            draft_.variant("foreign").fact("offset", firstForeign->offsets.from);
+        } else if (name.starts_with(kOffsetsTopic)) { // the two internal topics are read by coordinators, not consumers
+            describeAffectedGroups();
+        } else if (name.starts_with(kTransactionTopic)) {
+            draft_.variant("transactions");
+        } else if (firstCorrupt != state_.holes.end()) {
+            draft_.variant("corrupt").fact("offset", firstCorrupt->offsets.from);
+        } else {
+            describeGap();
+        }
+    }
+
+    void describeAffectedGroups()
+    {
+        std::vector<Text> groups;
+        for (const std::string& group : compared_.words().groups) {
+            groups.push_back(sentence("%1", {arg::name(group)}));
+        }
+        if (groups.empty()) {
+            draft_.variant("offsets");
+        } else {
+            draft_.variant("groups").phrase("groups", listPhrase(groups));
+        }
+    }
+
+    /// Corrupt bytes stop a consumer, but it skips a gap without an error. So a gap is a loss although other replicas
+    /// have the records.
+    void describeGap()
+    {
+        draft_.severity = Severity::Loss;
+        draft_.variant("gap").plural(compared_.lackedBy(replica_).size());
+        if (lacksOldestSegments(state_)) {
+            draft_.variant("beginning");
+        }
+    }
+
+    void refineCauseAndFix()
+    {
+        // A log that lacks only its end after an unclean shutdown has lost unflushed writes, or was copied from a
+        // running broker. If no other replica has the rest either, the user must confirm that it was not the latter.
+        const bool hasRecords = state_.end > state_.start;
+        if (state_.hasCrashed() && state_.holes.empty() && hasRecords) {
+            draft_.variant(needs_.fills.empty() ? "copied-or-lost" : "unclean-end");
+        }
+
+        // The consequence was about the quorum or an election, but the fix must still announce what it cannot restore.
+        if (!lost_.empty() && !hasNamedLostOffsets_) {
+            draft_.variant("partly");
+            nameLostOffsets();
+        }
+
+        // Filling the holes would leave the deleted keys in place.
+        if (state_.hasDeletedKeys() && lost_.empty()) {
+            draft_.variant("replace-whole");
+        }
+
+        compared_.askForUnreadReplicas(draft_, lost_);
+    }
+
+    const ComparedPartition& compared_;
+    const std::size_t replica_;
+    const ReplicaState& state_;
+    const ReplicaNeeds& needs_;
+    const OffsetSet& lost_; // of the whole partition
+    const Offset firstLacked_;
+    FindingDraft draft_;
+    bool hasNamedLostOffsets_ = false;
+};
+
+} // namespace
+
+FindingDraft incompleteReplicaFinding(const ComparedPartition& compared, std::size_t replica)
+{
+    return IncompleteReplicaDraft(compared, replica).build();
+}
+
+} // namespace core

@@ -1,0 +1,109 @@
+// Builds the finding replica-behind. Lag is normal, because brokers stop, and are copied, at different times. It costs
+// records only if the shorter replica is elected, since the others then truncate to its end. So the finding is
+//   - a note if the replica cannot be elected, or lacks only records that are not known to be acknowledged,
+//   - a loss if it may be elected, and either lacks acknowledged records or shows signs of having lost its end,
+//   - in between if it lacks acknowledged records and nothing tells whether it is in the ISR.
+// The texts of the variants are in core/health/catalogue/replica_rows.cpp.
+
+#include "core/health/replicas/lagging_replica.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+/// Tells whether the log was cut short by something other than Kafka. An index that points beyond the log is also left
+/// by a truncation, but a follower truncates only to the end of a leader epoch, and this log ends within one.
+bool wasCutWithinAnEpoch(const ReplicaState& state, const ReplicaState& reference)
+{
+    const Offset lastOffset = state.end + -1;
+    return state.indexAhead && reference.epochAt(state.end) == state.epochAt(lastOffset);
+}
+
+/// Kafka acknowledges records before it flushes them. After a power failure, a replica that was in sync can therefore
+/// lack acknowledged records, and the checkpointed high watermarks are too old to show that.
+bool mayHaveLostUnflushedRecords(const ComparedPartition& compared, std::size_t replica)
+{
+    // Without a node ID there is no meta.properties, so the clean shutdown file may just not have been copied either.
+    const ReplicaState& state = compared.state(replica);
+    if (!state.hasCrashed() || !state.node || compared.needs(replica).outdated) {
+        return false;
+    }
+
+    // An empty log that lacks committed records is judged like any other lag.
+    const bool hasRecords = state.end > state.start;
+    return hasRecords || state.end >= compared.comparison().committed;
+}
+
+/// Tells whether the replica may lack acknowledged records although it reaches every checkpointed high watermark. The
+/// checkpoint of a broker without a clean shutdown lags, and an unclean election can choose a replica outside the ISR.
+bool mayWinUncleanElection(const PartitionReplicas& partition, const ReplicaState& state)
+{
+    if (!partition.assignment || !partition.assignment->uncleanElection) {
+        return false;
+    }
+    const bool checkpointsLag =
+        std::ranges::any_of(partition.replicas, [](const ReplicaState& each) { return !each.cleanShutdown; });
+    const bool isInIsr = std::ranges::count(partition.assignment->state.isr, state.node) > 0;
+    return checkpointsLag && !isInIsr;
+}
+
+/// Judges the lag of a replica that can be elected, or of which that is unknown.
+void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared, std::size_t replica)
+{
+    const ReplicaState& state = compared.state(replica);
+    const ReplicaState& reference = compared.state(compared.comparison().reference);
+    const bool lacksCommittedRecords = state.end < compared.comparison().committed;
+    const bool isIsrKnown = compared.needs(replica).electable.has_value();
+
+    if (wasCutWithinAnEpoch(state, reference)) {
+        compared.warnOfDiscard(draft, replica, state.end);
+    } else if (state.ledWithoutWriting() && lacksCommittedRecords) {
+        // Its leader epochs show that it has been elected already, while it was out of sync.
+        compared.warnOfDiscard(draft, replica, state.end);
+        draft.variant("elected");
+    } else if (mayHaveLostUnflushedRecords(compared, replica)) {
+        compared.warnOfDiscard(draft, replica, state.end);
+        draft.variant("power-loss");
+    } else if (!lacksCommittedRecords && !mayWinUncleanElection(compared.partition(), state)) {
+        draft.variant("uncommitted");
+    } else if (!isIsrKnown) {
+        // As in ZooKeeper mode. The text without a variant asks for the output of kafka-topics.sh --describe.
+        draft.severity = Severity::Degraded;
+    } else {
+        compared.warnOfDiscard(draft, replica, compared.outcome().cutIfElected(replica).value_or(state.end));
+    }
+}
+
+} // namespace
+
+std::optional<FindingDraft> laggingReplicaFinding(const ComparedPartition& compared, std::size_t replica)
+{
+    const ReplicaState& state = compared.state(replica);
+    const ReplicaNeeds& needs = compared.needs(replica);
+    const ReplicaFill& lastFill = needs.fills.back();
+
+    // A running replica is still fetching. For a `manual` one, the restore that this finding offers would drop batches.
+    const bool lacksItsEnd = lastFill.offsets.to > state.end;
+    if (state.running || needs.manual || !lacksItsEnd) {
+        return std::nullopt;
+    }
+
+    FindingDraft draft = compared.draftAbout(replica, "replica-behind", Severity::Info);
+    draft.fact("other", compared.words().path(lastFill.source));
+    draft.fact("logEnd", state.end).fact("otherLogEnd", compared.comparison().end);
+
+    const bool cannotBeElected = needs.electable == false; // as opposed to unknown
+    if (compared.partition().isMetadataLog()) {
+        // Unlike the controller, Raft looks at the logs, and never elects a voter that lacks committed records.
+        draft.variant("metadata-log");
+    } else if (cannotBeElected) {
+        draft.variant("follower");
+    } else {
+        judgeLagOfCandidate(draft, compared, replica);
+    }
+    return draft;
+}
+
+} // namespace core

@@ -1,0 +1,165 @@
+// A log dir that is not in the case was either not collected, which only limits the check, or has lost its data, which
+// endangers the other replicas (empty_log_dir.h). An empty folder beside the given log dirs is the sign of the latter.
+// It has no meta.properties, so only its name and the number of such folders can tell whose it is.
+
+#include "core/health/replicas/missing_log_dirs.h"
+
+#include <algorithm>
+
+#include "core/base/escape.h"
+#include "core/case/broker_disks.h"
+#include "core/health/replicas/empty_log_dir.h"
+#include "core/health/replicas/replica_phrases.h"
+
+namespace core {
+
+namespace {
+
+/// Makes "kafka-1" and "kafka-3" alike.
+std::string folderNameWithoutDigits(const std::string& path)
+{
+    std::string name = folderNameOf(path);
+    std::erase_if(name, [](char c) { return c >= '0' && c <= '9'; });
+    return name;
+}
+
+std::vector<std::string> emptyFoldersNamedLikeLogDirs(const Case& openedCase, const ListedCluster& cluster)
+{
+    std::vector<std::string> folders;
+    for (const std::string& folder : openedCase.emptyDirs()) {
+        const auto isNamedAlike = [&](const auto& entry) {
+            const auto& [logDir, listed] = entry;
+            const std::string path = openedCase.logDirs()[logDir].directory->displayPath("");
+            return folderNameWithoutDigits(path) == folderNameWithoutDigits(folder);
+        };
+        if (std::ranges::any_of(cluster.listings, isNamedAlike)) {
+            folders.push_back(folder);
+        }
+    }
+    return folders;
+}
+
+/// Tells whether the user named the empty folder. The answer then lists it as unread already.
+bool wasEmptyFolderGiven(const Case& openedCase, const std::string& folder)
+{
+    return std::ranges::any_of(openedCase.unread(), [&folder](const Unread& each) {
+        return each.kind == Unread::Kind::EmptyFolder && folderNameOf(each.path) == folderNameOf(folder);
+    });
+}
+
+/// Returns the nodes that have replicas and are not in the case. With metadata, only registered brokers count.
+std::vector<std::int32_t> unseenNodesOf(const ListedCluster& cluster,
+                                        const std::map<std::int32_t, std::int64_t>& replicasByNode)
+{
+    std::vector<std::int32_t> unseen;
+    for (const auto& [node, replicas] : replicasByNode) {
+        const bool mayExist = cluster.metadata == nullptr || cluster.metadata->quorum.brokers.contains(node);
+        if (mayExist && !cluster.hasNode(node)) {
+            unseen.push_back(node);
+        }
+    }
+    return unseen;
+}
+
+/// Returns the cluster ID for emptyLogDirFinding(), which is empty in ZooKeeper mode.
+std::string clusterIdToFormatWith(const Broker& broker)
+{
+    return broker.kraft ? escapeName(broker.clusterId) : "";
+}
+
+/// Returns the partition dirs that are assigned to the broker and belong in none of its given log dirs.
+std::set<std::string> partitionsOnOtherDisks(const Case& openedCase, const Broker& broker)
+{
+    const AbsentReplicas absent = absentReplicas(openedCase, broker, broker.cluster.get());
+    std::set<std::string> dirs;
+    for (const auto& [dir, absence] : absent.all) {
+        if (absence.kind == Absence::Kind::Elsewhere) {
+            dirs.insert(dir);
+        }
+    }
+    return dirs;
+}
+
+/// `heldPartitions` are those that were on the broker's empty disks. `broker` has a node ID.
+Finding emptyDiskFinding(const Broker& broker, const std::string& folder, const std::set<std::string>& heldPartitions)
+{
+    const std::int32_t node = *broker.nodeId;
+    Finding empty = emptyLogDirFinding(node, escapeName(folder), clusterIdToFormatWith(broker), /*replicas=*/0);
+    FindingDraft draft(withEmptyStart(std::move(empty), node, broker.cluster.get()));
+
+    // A KRaft node exits if one of its log dirs is not formatted. A ZooKeeper broker starts, and can be elected.
+    if (broker.kraft) {
+        draft.severity = Severity::Fatal;
+        draft.variant("one-disk");
+    } else {
+        draft.severity = Severity::Loss;
+        draft.variant("one-disk-zookeeper");
+    }
+
+    // These variants have a message of their own, for which the reopened finding needs its facts again.
+    draft.phrase("broker", nodesPhrase({node})).fact("folder", escapeName(folder));
+    if (broker.kraft && !heldPartitions.empty()) {
+        draft.variant("one-disk-with-replicas").phrase("partitions", partitionDirsPhrase(heldPartitions));
+    }
+    return std::move(draft).finish();
+}
+
+} // namespace
+
+void reportUnseenBrokers(const Case& openedCase, const ListedCluster& cluster, const RootSink& sink)
+{
+    const ClusterState* const metadata = cluster.metadata.get();
+    const std::map<std::int32_t, std::int64_t> replicasByNode = replicaCounts(openedCase, metadata);
+    const std::vector<std::int32_t> unseen = unseenNodesOf(cluster, replicasByNode);
+    const std::vector<std::string> emptyFolders = emptyFoldersNamedLikeLogDirs(openedCase, cluster);
+    const Broker& firstBroker = *cluster.brokers.front();
+    const std::size_t logDir = firstBroker.logDirs.front();
+
+    // The empty folders are taken for the log dirs of the unseen brokers, in order, if the numbers fit: there is one
+    // for each, or as many for each as another broker has log dirs. With neither, there is nothing to report.
+    const std::size_t foldersPerBroker = emptyFolders.size() == unseen.size() ? 1 : firstBroker.logDirs.size();
+    if (unseen.size() * foldersPerBroker == emptyFolders.size()) {
+        for (std::size_t i = 0; i < unseen.size(); ++i) {
+            const std::int32_t node = unseen[i];
+            const std::string folder = escapeName(emptyFolders[i * foldersPerBroker]);
+            Finding finding =
+                emptyLogDirFinding(node, folder, clusterIdToFormatWith(firstBroker), replicasByNode.at(node));
+            sink(logDir, withEmptyStart(std::move(finding), node, metadata));
+        }
+        return;
+    }
+
+    // The verdict about a single broker says by itself that it covers no others.
+    if (!unseen.empty() && cluster.brokers.size() > 1) {
+        FindingDraft draft = draftOfLogDir("replica-not-checked", Severity::Info, /*dir=*/{}, /*file=*/{});
+        draft.phrase("others", nodesPhrase(unseen));
+        sink(logDir, std::move(draft).finish());
+    }
+
+    // An empty folder that fits no broker is still mentioned, unless the metadata shows that no broker is missing.
+    const bool mayLackBroker = metadata == nullptr || !unseen.empty();
+    const auto unmentioned = std::ranges::find_if(
+        emptyFolders, [&](const std::string& folder) { return !wasEmptyFolderGiven(openedCase, folder); });
+    if (unmentioned != emptyFolders.end() && mayLackBroker && wholeLogDirInView(openedCase, firstBroker)) {
+        FindingDraft draft = draftOfLogDir("replica-not-here", Severity::Info, /*dir=*/{}, /*file=*/{});
+        draft.variant("empty-folder").fact("emptyFolder", escapeName(*unmentioned));
+        sink(logDir, std::move(draft).finish());
+    }
+}
+
+std::vector<Finding> emptyDiskFindings(const Case& openedCase, const Broker& broker)
+{
+    if (broker.emptyDisks.empty() || !broker.nodeId) {
+        return {};
+    }
+
+    const std::set<std::string> heldPartitions = partitionsOnOtherDisks(openedCase, broker);
+    std::vector<Finding> findings;
+    findings.reserve(broker.emptyDisks.size());
+    for (const std::string& folder : broker.emptyDisks) {
+        findings.push_back(emptyDiskFinding(broker, folder, heldPartitions));
+    }
+    return findings;
+}
+
+} // namespace core

@@ -1,0 +1,194 @@
+#include "core/health/replicas/replica_peers.h"
+
+#include <algorithm>
+
+#include "core/case/case_evidence.h"
+#include "core/health/catalogue/finding_draft.h"
+#include "core/health/frame/check_context.h"
+#include "core/offsets/partial_copy.h"
+#include "core/segment/scrubbed.h"
+
+namespace core {
+
+namespace {
+
+/// A metadata.log.dir has no checkpoints, and gets no clean shutdown file.
+bool isRootOfDataLogDir(const RootState& root)
+{
+    return root.cleanMarker || !root.recoveryPoints.entries.empty();
+}
+
+bool isBrokerScrubbed(const Case& openedCase, const Broker& broker)
+{
+    return isScrubbedLogDir(*openedCase.logDirs()[broker.logDirs.front()].directory);
+}
+
+/// Tells whether the case has the real records of the replica on `peer`, so that they can be compared with `own`'s.
+bool canBeComparedWithPeer(const Case& openedCase, const Broker& own, const Broker& peer, const std::string& dir)
+{
+    // The records of a scrubbed copy are filler, which only another scrubbed copy can be compared with.
+    if (!isBrokerScrubbed(openedCase, own) && isBrokerScrubbed(openedCase, peer)) {
+        return false;
+    }
+    return std::ranges::none_of(peer.logDirs,
+                                [&](std::size_t logDir) { return lacksSegments(openedCase, logDir, dir); });
+}
+
+/// Returns the valid topic IDs that the partition dirs of this name have in the broker's cluster.
+std::set<std::string> topicIdsOfReplicas(const Case& openedCase, const Broker& own, const std::string& dir)
+{
+    std::set<std::string> ids;
+    if (own.clusterId.empty()) { // a directory of the same name could then be of any cluster
+        return ids;
+    }
+
+    for (std::size_t logDir = 0; logDir < openedCase.logDirs().size(); ++logDir) {
+        if (openedCase.brokerOf(logDir).clusterId != own.clusterId) {
+            continue;
+        }
+        const std::shared_ptr<const Directory>& directory = openedCase.logDirs()[logDir].directory;
+        const auto root = readRoot(*directory);
+        if (!root) {
+            continue;
+        }
+        const Result<PartitionDir> files = glancePartition(directory, dir, root.value());
+        if (files && files.value().metadata && isTopicId(files.value().metadata->topicId)) {
+            ids.insert(files.value().metadata->topicId);
+        }
+    }
+    return ids;
+}
+
+/// Returns the ID that kafka-topics.sh --describe has printed for the topic of this partition dir.
+std::optional<std::string> describedTopicIdOf(const Case& openedCase, const std::string& dir)
+{
+    const std::string topic = parsePartitionDirName(dir).value_or(PartitionDirName()).topic;
+    const auto& idByTopic = openedCase.evidence().topicIds;
+    if (!idByTopic.contains(topic)) {
+        return std::nullopt;
+    }
+    return idByTopic.at(topic);
+}
+
+bool hasProposedTopicId(const Finding& finding)
+{
+    return static_cast<bool>(finding.evidence.find("proposedTopicId"));
+}
+
+/// Tells whether another replica has the described topic ID, or may have it because it was not checked. Otherwise the
+/// description may be what is outdated, and the directory must stay.
+bool mayBeReplicatedUnderDescribedId(const Case& openedCase, const Finding& finding,
+                                     const std::set<std::string>& idsOfReplicas, const std::string& describedId)
+{
+    if (idsOfReplicas.contains(describedId)) {
+        return true;
+    }
+    const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(openedCase, finding);
+    return unseen && !unseen->empty();
+}
+
+} // namespace
+
+ReplicaState brokerStateOf(const Case& openedCase, std::size_t logDir, const RootState& root)
+{
+    constexpr std::int64_t kNoBrokerEpoch = -1;
+
+    ReplicaState state = stateOfBroker(root);
+    if (!state.cleanShutdown) {
+        return state;
+    }
+
+    for (const std::size_t other : openedCase.brokerOf(logDir).logDirs) {
+        const Directory& directory = *openedCase.logDirs()[other].directory;
+        if (other == logDir || !directory.hasRootFiles()) {
+            continue;
+        }
+        const auto otherRoot = readRoot(directory);
+        if (!otherRoot || !isRootOfDataLogDir(*otherRoot.value())) {
+            continue;
+        }
+
+        // This log dir still has its clean shutdown file and skips log recovery, but no election can rely on its epoch.
+        if (stateOfBroker(*otherRoot.value()).cleanShutdown != state.cleanShutdown) {
+            state.cleanShutdown = kNoBrokerEpoch;
+        }
+    }
+    return state;
+}
+
+std::optional<Assignment> assignmentIn(const Case& openedCase, const ClusterState* cluster, const std::string& dir,
+                                       const Settings& settings)
+{
+    if (cluster != nullptr) {
+        return assignmentOf(*cluster, dir, settings);
+    }
+
+    const auto& described = openedCase.evidence().partitions;
+    if (!described.contains(dir)) {
+        return std::nullopt;
+    }
+    return assignmentOf(described.at(dir), settings);
+}
+
+std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& openedCase, const Finding& finding)
+{
+    const Broker& own = openedCase.brokerOf(finding.logDir);
+    const std::string dir = lastName(finding.partition());
+    const std::optional<Assignment> assignment = assignmentIn(openedCase, own.cluster.get(), dir, own.settings);
+    if (!assignment) {
+        if (dir == kGraylogJournal) { // Graylog's journal is never replicated
+            return std::vector<std::int32_t>();
+        }
+        return std::nullopt;
+    }
+
+    // An only replica is the finding's own, even if the copy lacks meta.properties and so has no node ID.
+    std::vector<std::int32_t> unseen = assignment->state.replicas;
+    if (unseen.size() == 1) {
+        return std::vector<std::int32_t>();
+    }
+
+    std::erase_if(unseen, [&](std::int32_t node) {
+        return std::ranges::any_of(openedCase.brokers(), [&](const Broker& each) {
+            const bool isThatNode = each.clusterId == own.clusterId && each.nodeId == node;
+            return isThatNode && (&each == &own || canBeComparedWithPeer(openedCase, own, each, dir));
+        });
+    });
+    return unseen;
+}
+
+void proposeTopicIdOfReplicas(Finding& finding, const Case& openedCase)
+{
+    const bool needsFix = !finding.harmless && finding.severity != Severity::Info;
+    if (!finding.has(Trait::PartitionMetadata) || !needsFix) {
+        return;
+    }
+
+    // The finding is about an outdated ID or a lost one. Only a row that has the variant for that can take the fix.
+    const bool hasOutdatedId = finding.has(Trait::ForeignTopicId) && finding.repair.verb == RepairVerb::None;
+    if (!offersVariant(finding, hasOutdatedId ? "replicated" : "id-from-replicas") || hasProposedTopicId(finding)) {
+        return;
+    }
+
+    const std::string dir = lastName(finding.partition());
+    const std::set<std::string> idsOfReplicas =
+        topicIdsOfReplicas(openedCase, openedCase.brokerOf(finding.logDir), dir);
+    const std::optional<std::string> describedId = describedTopicIdOf(openedCase, dir);
+    const bool canBeFilledAgain = hasOutdatedId && describedId &&
+                                  mayBeReplicatedUnderDescribedId(openedCase, finding, idsOfReplicas, *describedId);
+
+    FindingDraft draft(std::move(finding));
+    if (hasOutdatedId) {
+        if (canBeFilledAgain) {
+            draft.variant("replicated");
+            draft.file.clear(); // the fix moves the whole directory, not only partition.metadata
+        }
+    } else if (idsOfReplicas.size() == 1) {
+        draft.variant("id-from-replicas").fact("proposedTopicId", *idsOfReplicas.begin());
+    } else if (describedId) {
+        draft.variant("id-from-description").fact("proposedTopicId", *describedId);
+    }
+    finding = std::move(draft).finish();
+}
+
+} // namespace core

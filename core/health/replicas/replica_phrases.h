@@ -1,0 +1,33 @@
+#pragma once
+// The parts of sentences that name offsets, brokers and partitions, for findings and for the steps that follow them.
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/base/text.h"
+#include "core/offsets/offset_set.h"
+
+namespace core {
+
+inline constexpr const char* kNoOtherReplica = CORE_TEXT(
+    "core",
+    "No other replica has these records, so only a backup can bring them back. The broker can run without them.");
+
+/// Joins at least one item as "a, b and c". Of a long list it names the first `most`, and says how many more there are.
+Text listPhrase(const std::vector<Text>& items, std::size_t most = 4);
+
+/// Names the ranges as in "offset 7 and offsets 20 to 39".
+Text offsetsPhrase(const OffsetSet& offsets);
+
+/// Names at least one node as in "broker 2" or "brokers 2 and 3". The IDs are sorted, and each is named once.
+Text nodesPhrase(const std::vector<std::int32_t>& nodes);
+
+/// Lists at least one topic or partition dir; the names are not escaped yet. The internal topics come last, because a
+/// long list is shortened and people look for their own. Otherwise the order is kept.
+Text ownTopicsFirstPhrase(std::vector<std::string> names, std::size_t most);
+
+/// Does the same for partition dirs, and names only a few.
+Text partitionDirsPhrase(const std::set<std::string>& dirs);
+
+} // namespace core
