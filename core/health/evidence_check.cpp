@@ -110,7 +110,10 @@ const char* kindOfNote(const LogMatch& match)
 {
     const LogMessage& message = *match.message;
     if (message.impact == Impact::Note) {
-        return message.findings.empty() ? "routine" : match.role == MessageRole::Past ? "past" : "note";
+        if (message.findings.empty()) {
+            return "routine";
+        }
+        return match.role == MessageRole::Past ? "past" : "note";
     }
     if (match.role == MessageRole::Past) {
         return message.impact == Impact::Startup || leavesCauseOpen(message.impact) ? "routine" : "past";
@@ -477,9 +480,10 @@ private:
             (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(match, broker)) ||
             (!confirmed && precedesRepair(match, broker, case_));
         const bool failure = explainsFailure(match.role) && !outdated;
-        const LoggedKind kind = outdated  ? LoggedKind{Severity::Info, "note"}
-                                : failure ? kindOfFailure(match.role)
-                                          : kindOfLoggedError(match);
+        LoggedKind kind{Severity::Info, "note"};
+        if (!outdated) {
+            kind = failure ? kindOfFailure(match.role) : kindOfLoggedError(match);
+        }
         // A finding about the files has the exact steps. It leads unless the log shows something worse or proves it.
         const bool joins = confirmed && (kind.severity == Severity::Info ||
                                          ((!counterpart->inferred || counterpart->evidence.find("command")) &&

@@ -1,5 +1,5 @@
 // A log does not say in one place who wrote it. The node ID is taken from the context in front of messages, and the
-// Kafka version from whichever line shows it first, since a broker that fails early never prints it.
+// Kafka version from its own line, the class path or a stack frame, since a broker that fails early never prints it.
 
 #include "core/server_log/log_author.h"
 
