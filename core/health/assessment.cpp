@@ -272,14 +272,14 @@ private:
     /// For where no finding names the brokers that are absent.
     void noteUncompared(const PartitionChecked& one)
     {
-        Tristate& uncompared = result_.coverage.uncompared;
-        if (uncompared == Tristate::Yes || case_.brokers().size() > 1 || one.files.dir == kClusterMetadataDir ||
+        Tri& uncompared = result_.coverage.uncompared;
+        if (uncompared == Tri::Yes || case_.brokers().size() > 1 || one.files.dir == kClusterMetadataDir ||
             isGraylogJournal(one.files) || !liveKeyOf(one.files.name)) {
             return;
         }
         const auto assignment = assignmentIn(case_, case_.brokerOf(one.logDir).cluster.get(), one.files.dir, {});
         if (!assignment || assignment->state.replicas.size() > 1) {
-            uncompared = assignment ? Tristate::Yes : Tristate::Unknown;
+            uncompared = assignment ? Tri::Yes : Tri::Unknown;
         }
     }
 
@@ -435,8 +435,7 @@ private:
         const auto namesThem = [](const Finding& each) {
             return each.has(Trait::Replicas) && each.has(Trait::LimitsCoverage);
         };
-        result_.coverage.uncompared =
-            std::ranges::any_of(findings, namesThem) ? Tristate::No : result_.coverage.uncompared;
+        result_.coverage.uncompared = std::ranges::any_of(findings, namesThem) ? Tri::No : result_.coverage.uncompared;
         result_.verdict = verdictOf(findings, outlook_, result_.coverage);
         result_.summary = summaryOf(case_, result_);
         if (const Text evidence = evidenceSummary(case_); !evidence.empty()) {

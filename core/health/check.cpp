@@ -143,7 +143,7 @@ private:
     {
         recovery_.reset();
         if (recoveries_ == nullptr || recoveries_->isFull() || segment_->log.size < kLeastFollowedBytes ||
-            context_.recovers(*segment_) != Tristate::Yes) {
+            context_.recovers(*segment_) != Tri::Yes) {
             return;
         }
         if (Result<FileContent> log = openFile(context_.partition(), segment_->log.name)) {

@@ -138,7 +138,7 @@ public:
                 coverage.otherPartitions +=
                     facts.partitions.size() - std::min(facts.partitions.size(), facts.dirs.size());
                 coverage.metadataUnread =
-                    broker_.cluster == nullptr && usesKraftBy(*facts.root, broker_.settings.release) == Tristate::Yes;
+                    broker_.cluster == nullptr && usesKraftBy(*facts.root, broker_.settings.release) == Tri::Yes;
             }
             listUnreadable({}, facts.root->files, coverage);
         }

@@ -133,7 +133,7 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
             next != orphans.end() && next->offset < segment.nextBase
                 ? next->kind == Witness::Kind::Snapshot && indexedEnd(whole, segment) <= next->offset
                 : isTooShortForItsOffsets(index, segment);
-        if (mayEndEarly && known.compacted() != Tristate::Yes && indexedEnd(whole, segment) < segment.nextBase) {
+        if (mayEndEarly && known.compacted() != Tri::Yes && indexedEnd(whole, segment) < segment.nextBase) {
             ask("gap", &segment);
         }
     }

@@ -89,8 +89,8 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
 std::vector<Text> scopeOf(const Coverage& coverage)
 {
     std::vector<Text> scope;
-    if (coverage.uncompared != Tristate::No) {
-        scope.push_back(sentence(coverage.uncompared == Tristate::Yes
+    if (coverage.uncompared != Tri::No) {
+        scope.push_back(sentence(coverage.uncompared == Tri::Yes
                                      ? CORE_TEXT("core", "Other replicas were not compared.")
                                      : CORE_TEXT("core", "Other replicas, if any, were not compared.")));
     }
@@ -119,9 +119,8 @@ const char* titleWithoutFindings(const Coverage& coverage)
         return CORE_TEXT("core", "Not fully checked");
     }
     if (coverage.partitions == 0) {
-        return coverage.onlyEvidence
-                   ? CORE_TEXT("core", "Seglens found no current problem in the logs and settings")
-                   : CORE_TEXT("core", "No Kafka partitions here");
+        return coverage.onlyEvidence ? CORE_TEXT("core", "Seglens found no current problem in the logs and settings")
+                                     : CORE_TEXT("core", "No Kafka partitions here");
     }
     return coverage.isComplete() ? CORE_TEXT("core", "No problems found")
                                  : CORE_TEXT("core", "No problems found in a partial check");
@@ -150,9 +149,10 @@ void addOpenQuestions(std::span<const Finding> findings, const Coverage& coverag
         }
         if (const auto more = std::ranges::count_if(all, [](const Finding* each) { return !each->dir.empty(); }) - 1;
             more > 0) {
-            text = {{CORE_TEXT_N("core", "%1 The same holds in %n more places."), "%1 The same holds in %n more place."},
-                    {arg::text(text)},
-                    more};
+            text = {
+                {CORE_TEXT_N("core", "%1 The same holds in %n more places."), "%1 The same holds in %n more place."},
+                {arg::text(text)},
+                more};
         }
         questions.push_back(std::move(text));
     }

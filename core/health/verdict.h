@@ -26,12 +26,12 @@ struct Coverage {
     std::uint64_t decodeLimitBytes = 0;
     bool singleFiles = false; // filtered only in that the input consists of files
     bool indexWithoutLog = false;
-    bool onlyEvidence = false; // there are logs or settings, but no data files
+    bool onlyEvidence = false;       // there are logs or settings, but no data files
     bool startKnown = false;         // root files or the user say whether the last shutdown was clean
     bool metadataUnread = false;     // a KRaft log dir was checked without its metadata log
     bool otherReplicas = true;       // one that is not here may have the records that are missing
     std::size_t otherPartitions = 0; // of the same brokers, which were not asked about
-    Tristate uncompared = Tristate::No; // partitions have replicas on brokers that are not in the case
+    Tri uncompared = Tri::No;        // partitions have replicas on brokers that are not in the case
     bool remoteSegments = false;     // some offsets are only in tiered storage
 
     void add(const Coverage& other);
@@ -111,7 +111,7 @@ struct Verdict {
     Recommendation action;
     std::vector<Text> notChecked;
     std::vector<Text> scope; // what an all-clear does not cover although every file was read
-    bool complete = false; // Coverage::isComplete(), and no question is open
+    bool complete = false;   // Coverage::isComplete(), and no question is open
     bool dependsOnSettings = false;
 };
 

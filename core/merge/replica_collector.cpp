@@ -97,7 +97,7 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
                  const RunContext& context)
 {
     std::array onlyReplica{ReplicaFiles{checked.files}};
-    const Tristate tiered = tieringOf(checked.settings, /*topicKnown=*/replica.assignment.has_value());
+    const Tri tiered = tieringOf(checked.settings, /*topicKnown=*/replica.assignment.has_value());
     const SurveyOptions options = surveyOptionsFor(onlyReplica, checked.settings, tiered);
     ReplicaFiles& files = onlyReplica.front();
 

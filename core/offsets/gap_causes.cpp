@@ -125,20 +125,20 @@ GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string&
     return {.offsets = OffsetSet(std::move(gaps)), .fresh = fresh};
 }
 
-Tristate GapCauses::compacted() const
+Tri GapCauses::compacted() const
 {
     if (cleanerSeen || policy.everCompacted) {
-        return Tristate::Yes;
+        return Tri::Yes;
     }
-    return againstCleaner ? Tristate::No : Tristate::Unknown;
+    return againstCleaner ? Tri::No : Tri::Unknown;
 }
 
-Tristate tieringOf(const Settings& settings, bool topicKnown)
+Tri tieringOf(const Settings& settings, bool topicKnown)
 {
     if (isTiered(settings)) {
-        return Tristate::Yes;
+        return Tri::Yes;
     }
-    return topicKnown ? Tristate::No : Tristate::Unknown;
+    return topicKnown ? Tri::No : Tri::Unknown;
 }
 
 GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, const ClusterState* cluster,
@@ -187,18 +187,18 @@ std::shared_ptr<RemoteUploads> uploadsIn(const Case& openedCase, const Broker& b
 
 void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context)
 {
-    if (causes.tiered == Tristate::No) {
+    if (causes.tiered == Tri::No) {
         return;
     }
     if (const std::optional<Offset> last = uploads.uploadedOffset(partition, context)) {
-        causes.tiered = Tristate::Yes;
+        causes.tiered = Tri::Yes;
         causes.uploadedTo = *last + 1;
         return;
     }
 
     // Uploads are recorded by topic ID. So the lack of a record only means that nothing was uploaded if
     // partition.metadata gives that ID, and all of __remote_log_metadata was read.
-    if (causes.tiered == Tristate::Yes && partition.metadata && uploads.isComplete(context)) {
+    if (causes.tiered == Tri::Yes && partition.metadata && uploads.isComplete(context)) {
         causes.uploadedTo = Offset{0};
     }
 }

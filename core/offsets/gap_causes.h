@@ -3,7 +3,7 @@
 // tiered storage, retention, earlier repairs, and files that were left out of a copy.
 
 #include "core/base/run_context.h"
-#include "core/base/tristate.h"
+#include "core/base/tri.h"
 #include "core/offsets/account.h"
 #include "core/segment/cleanup_policy.h"
 
@@ -37,14 +37,14 @@ struct GapCauses {
     bool cleanerSeen = false; // batches have the marks of the log cleaner
     /// What speaks against compaction. It only counts if neither the policy nor the batches show compaction.
     std::optional<Witness::Kind> againstCleaner = {};
-    Tristate tiered = Tristate::Unknown;
+    Tri tiered = Tri::Unknown;
     std::optional<Offset> uploadedTo = {}; // the end of the finished uploads; nothing: unknown
     GivenUp givenUp = {};
     bool notSent = false;             // the end of the log is in files that this copy leaves out
     std::vector<Segment> unsent = {}; // the segments that a file list shows and this copy lacks (partial_copy.h)
 
     /// Whether compaction touches or touched the partition.
-    Tristate compacted() const;
+    Tri compacted() const;
 };
 
 /// What the partition's own log dir and settings tell. `cluster` may be null. `cleanShutdown` overrides the clean
@@ -64,7 +64,7 @@ void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads&
 Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context);
 
 /// Whether the topic is tiered. `topicKnown`: the cluster metadata or a description has all of its own settings.
-Tristate tieringOf(const Settings& settings, bool topicKnown);
+Tri tieringOf(const Settings& settings, bool topicKnown);
 
 /// No data partition in the log dirs of the case has a .log file, so the copy was made without them. This is a guess,
 /// and does not hold for a partition that a file list shows.

@@ -55,7 +55,7 @@ AccountRange GapExplainer::explain(OffsetSpan gap, AccountRange::Location locati
     if (causes_.givenUp.covers(gap)) {
         return givenUpRange(gap, location);
     }
-    if (causes_.compacted() == Tristate::Yes || hasCleanedBatches_) {
+    if (causes_.compacted() == Tri::Yes || hasCleanedBatches_) {
         return {.offsets = gap, .state = OffsetState::Compacted, .location = location};
     }
 

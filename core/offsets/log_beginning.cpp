@@ -75,7 +75,7 @@ Beginning tieredBeginning(Offset logStart, Offset firstBase, const GapCauses& ca
 /// offset. So the leader epochs cannot lag behind a deletion.
 bool keepsItsFirstOffset(const GapCauses& causes)
 {
-    const bool topicKnown = causes.policy.known && causes.tiered == Tristate::No;
+    const bool topicKnown = causes.policy.known && causes.tiered == Tri::No;
     return topicKnown && causes.policy.compacts && !causes.policy.deletes;
 }
 
@@ -94,7 +94,7 @@ Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& caus
                             bool hasLogStartCheckpoint)
 {
     // A tiered log keeps the epochs of its uploaded offsets, and has a checkpoint below its first segment.
-    const bool mayBeTiered = causes.tiered != Tristate::No && hasLogStartCheckpoint;
+    const bool mayBeTiered = causes.tiered != Tri::No && hasLogStartCheckpoint;
     const std::optional<Offset> claimedStart = mayBeTiered ? std::nullopt : std::optional(absent.from);
 
     AccountRange missing = missingBeginning(absent, {Witness::Kind::LeaderEpochs, absent.from});
@@ -138,7 +138,7 @@ Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
 
     // Without tiered storage, a checkpoint below the first segment is outdated, which a clean shutdown rules out.
     const bool checkpointIsCurrent = checkpoint && causes.brokerStop == BrokerStop::Clean;
-    if (causes.tiered == Tristate::Yes || (causes.tiered == Tristate::Unknown && checkpointIsCurrent)) {
+    if (causes.tiered == Tri::Yes || (causes.tiered == Tri::Unknown && checkpointIsCurrent)) {
         const bool checkpointDecides = checkpointIsCurrent || (checkpoint && epochs.empty());
         return tieredBeginning(checkpointDecides ? checkpointedStart : epochsStart, firstBase, causes);
     }

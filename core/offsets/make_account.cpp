@@ -455,7 +455,7 @@ Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const
     Account account = Accountant(partition, tally, causes, context).run();
 
     // Lost offsets can be called records if the readable ones show neither compaction nor transaction markers.
-    const bool isCompacted = causes.compacted() == Tristate::Yes || account.count(OffsetState::Compacted) != 0;
+    const bool isCompacted = causes.compacted() == Tri::Yes || account.count(OffsetState::Compacted) != 0;
     account.onlyRecords = !isCompacted && !tally.hasTransactions() && account.count(OffsetState::Readable) > 0;
     return account;
 }

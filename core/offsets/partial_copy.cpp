@@ -152,7 +152,7 @@ Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bo
     // The cleaner joins segments, and a crash can leave their indexes behind. So in a compacted log, an index
     // without its .log file proves no loss.
     const std::vector<Witness> lostIndexes =
-        causes.compacted() == Tristate::Yes ? std::vector<Witness>() : orphanIndexesOf(whole);
+        causes.compacted() == Tri::Yes ? std::vector<Witness>() : orphanIndexesOf(whole);
 
     OffsetTally tally;
     std::vector<OffsetSpan> unsent;

@@ -17,7 +17,7 @@ Offset checkpointedCleanerPoint(const PartitionDir& replica)
     return replica.cleanerPoint.value_or(Offset{});
 }
 
-ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, const Settings& settings, Tristate tiered)
+ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, const Settings& settings, Tri tiered)
 {
     // The cleaner's checkpoint is a file of the log dir, so copies of partition dirs alone come without it.
     const bool hasCheckpoints =
@@ -49,14 +49,14 @@ ReplicaFacts factsOfReplica(const PartitionDir& replica, ReplicaFacts shared)
     return shared;
 }
 
-OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tristate tiered)
+OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tri tiered)
 {
-    if (replica.segments.empty() || tiered == Tristate::No) {
+    if (replica.segments.empty() || tiered == Tri::No) {
         return {};
     }
     const Offset checkpointedStart = replica.logStartCheckpoint.value_or(Offset{});
     const Offset firstLocal = replica.segments.front().base;
-    if (tiered == Tristate::Yes) {
+    if (tiered == Tri::Yes) {
         return {checkpointedStart, firstLocal};
     }
 

@@ -16,7 +16,7 @@ struct ReplicaFacts {
 
     /// The topic is or was compacted, or the files cannot rule that out.
     bool compacted = false;
-    Tristate tiered = Tristate::Unknown;
+    Tri tiered = Tri::Unknown;
     /// The furthest cleaner point of all replicas, as far as it was known before they were compared. A follower copies
     /// the gaps of its leader, so a log can have gaps that its own cleaner did not make.
     Offset furthestCleanerPoint = {};
@@ -40,13 +40,13 @@ struct ReplicaFacts {
 Offset checkpointedCleanerPoint(const PartitionDir& replica);
 
 /// The facts that these replicas of one partition share. `tiered` comes from tieringOf().
-ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, const Settings& settings, Tristate tiered);
+ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, const Settings& settings, Tri tiered);
 /// Adds to the `shared` facts what is known of one replica before its batches are read.
 ReplicaFacts factsOfReplica(const PartitionDir& replica, ReplicaFacts shared);
 
 /// The offsets from the log start offset to the first local segment, which only tiered storage can have. Empty if the
 /// log starts with its local segments. Unless the topic is known to be tiered, the replica's files must show them.
-OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tristate tiered);
+OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tri tiered);
 
 /// The part of the `corrupt` offsets that tiered storage can serve instead.
 std::vector<AccountRange> explainCorruptOffsets(const PartitionDir& replica, const OffsetSet& corrupt,

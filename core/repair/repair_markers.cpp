@@ -91,7 +91,7 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
 /// those records end, so the warning names no producer.
 void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
 {
-    const OffsetSpan remote = offsetsBeforeLocalSegments(partition, Tristate::Unknown);
+    const OffsetSpan remote = offsetsBeforeLocalSegments(partition, Tri::Unknown);
     const OffsetSet lost = offsetsGivenUpBy(work);
     const bool keepsRemoteRecordsBeforeLoss =
         !lost.empty() && remote.contains(lost.first()) && lost.first() > remote.from;

@@ -33,7 +33,7 @@ public:
     const std::shared_ptr<Overlay>& overlay() const { return overlay_; }
     const Surroundings& surroundings() const { return *surroundings_; }
     /// Sets the surroundings of this handle, and of the copies that are made of it from now on.
-    void surround(Surroundings with) { surroundings_ = std::make_shared<const Surroundings>(std::move(with)); }
+    void setSurroundings(Surroundings with) { surroundings_ = std::make_shared<const Surroundings>(std::move(with)); }
 
     // The following functions throw Error if a file cannot be read or written.
 

@@ -18,15 +18,15 @@ bool hasNode(const std::vector<std::int32_t>& nodes, std::int32_t node)
 
 /// Whether the controller accepts the broker's last shutdown as clean: the broker epoch in its clean shutdown file is
 /// that of its last registration. Unknown for a broker whose replica or registration is not at hand.
-Tristate wasShutDownCleanly(const PartitionReplicas& partition, std::int32_t node)
+Tri wasShutDownCleanly(const PartitionReplicas& partition, std::int32_t node)
 {
     const auto replica = std::ranges::find(partition.replicas, std::optional(node), &ReplicaState::node);
     const auto registration = partition.rules->brokerEpochs.find(node);
     if (replica == partition.replicas.end() || registration == partition.rules->brokerEpochs.end()) {
-        return Tristate::Unknown;
+        return Tri::Unknown;
     }
     const std::int64_t registeredEpoch = registration->second;
-    return replica->running || replica->cleanShutdown == registeredEpoch ? Tristate::Yes : Tristate::No;
+    return replica->running || replica->cleanShutdown == registeredEpoch ? Tri::Yes : Tri::No;
 }
 
 /// An unknown shutdown is taken to be whatever lets `node` win: clean on that node, and unclean on the others.
@@ -34,11 +34,11 @@ bool isElectableWithElr(const PartitionReplicas& partition, std::int32_t node)
 {
     const ClusterPartition& state = partition.assignment->state;
     const bool inIsr = hasNode(state.isr, node);
-    if ((inIsr || hasNode(state.elr, node)) && wasShutDownCleanly(partition, node) != Tristate::No) {
+    if ((inIsr || hasNode(state.elr, node)) && wasShutDownCleanly(partition, node) != Tri::No) {
         return true;
     }
 
-    const auto mayBeUnclean = [&](std::int32_t each) { return wasShutDownCleanly(partition, each) != Tristate::Yes; };
+    const auto mayBeUnclean = [&](std::int32_t each) { return wasShutDownCleanly(partition, each) != Tri::Yes; };
     const bool noCleanElr = std::ranges::all_of(state.elr, mayBeUnclean);
     if (state.isr.empty()) {
         // Despite its name, lastKnownElr has the last leader. It is elected even if unclean election is off.

@@ -106,7 +106,7 @@ struct LogDirPreview {
     {
         const auto root = core::readRoot(*logDir);
         if (!prediction.failure && options.cluster == nullptr && root &&
-            core::usesKraftBy(*root.value(), prediction.release) == core::Tristate::Yes) {
+            core::usesKraftBy(*root.value(), prediction.release) == core::Tri::Yes) {
             notes.push_back(core::sentence(
                 CORE_TEXT("core", "The metadata log was not read: this assumes that the KRaft metadata is intact.")));
         }

@@ -22,6 +22,28 @@ bool hasProposedTopicId(const Finding& finding)
     return finding.evidence.find("proposedTopicId").has_value();
 }
 
+bool isAboutKraftNode(const Finding& emptyLogDir)
+{
+    return emptyLogDir.evidence.find("clusterId").has_value();
+}
+
+std::optional<Offset> firstMissingOffsetOf(const Finding& finding)
+{
+    const std::optional<TextArg> fact = finding.evidence.find("firstMissing");
+    return fact ? std::optional(Offset{fact->number}) : std::nullopt;
+}
+
+std::optional<Offset> formerEndOfAbsentReplica(const Finding& finding)
+{
+    if (const std::optional<TextArg> logged = finding.evidence.find("lostOffsets")) {
+        return Offset{logged->number};
+    }
+    if (const std::optional<TextArg> checkpointed = finding.evidence.find("highWatermark")) {
+        return Offset{checkpointed->number};
+    }
+    return std::nullopt;
+}
+
 std::string kafkaCommandOf(const Finding& finding)
 {
     return finding.evidence.find("command").value_or(TextArg()).text;

@@ -1,7 +1,7 @@
 #pragma once
-// The facts of a finding that decide its steps, by name. The rows declare a fact under a string key, and a misspelt key
-// only finds nothing, so each key is written once, here. A trait holds for all findings of a row or variant, whereas a
-// fact can differ from one finding to the next.
+// The facts of a finding that decide its steps and repairs, by name. The rows declare a fact under a string key, and a
+// misspelt key only finds nothing, so each key is written once, here. A trait holds for all findings of a row or
+// variant, whereas a fact can differ from one finding to the next.
 
 #include "core/health/catalogue/finding.h"
 
@@ -19,6 +19,15 @@ bool isFirstCrcMismatchOneBit(const Finding& finding);
 
 /// For a finding about partition.metadata: whether the case shows which topic ID the file should have.
 bool hasProposedTopicId(const Finding& finding);
+
+/// For the finding about an empty log directory: whether it is of a KRaft node, because only that gets a cluster ID.
+bool isAboutKraftNode(const Finding& emptyLogDir);
+
+/// Returns where the gap begins, if the finding is about one.
+std::optional<Offset> firstMissingOffsetOf(const Finding& finding);
+
+/// For a finding about an absent replica: returns how far it had come, by the server log or else by the checkpoint.
+std::optional<Offset> formerEndOfAbsentReplica(const Finding& finding);
 
 /// Returns the command of Kafka's tools that carries out the finding's fix, or an empty string if there is none.
 std::string kafkaCommandOf(const Finding& finding);

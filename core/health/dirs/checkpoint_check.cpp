@@ -102,7 +102,7 @@ void Checkpoints::recoveryPoint(const std::vector<const Segment*>& damaged)
         return;
     }
     const auto below = std::ranges::find_if(damaged, [&](const Segment* segment) {
-        return segment->nextBase && *segment->nextBase <= point && context_.recovers(*segment) == Tristate::No;
+        return segment->nextBase && *segment->nextBase <= point && context_.recovers(*segment) == Tri::No;
     });
     if (below == damaged.end()) {
         return;
@@ -279,7 +279,7 @@ public:
     {
         lastBatch_ = batch.header.pos;
         endsInDamage_ = !batch.crcValid();
-        uncheckedEnd_ = endsInDamage_ && context_.recovers(*segment_) == Tristate::No
+        uncheckedEnd_ = endsInDamage_ && context_.recovers(*segment_) == Tri::No
                             ? std::optional(batch.header.nextOffset())
                             : std::nullopt;
     }

@@ -240,7 +240,7 @@ private:
 void ModifiedTimeCheck::endPartition()
 {
     std::erase_if(counting_, [&](const Counting& each) {
-        return !each.noTimes && !(each.legacy && context_.compacted() == Tristate::Yes);
+        return !each.noTimes && !(each.legacy && context_.compacted() == Tri::Yes);
     });
     std::vector<Counting> future;
     std::set<std::int64_t> times;

@@ -13,7 +13,7 @@ namespace {
 
 Severity severityOfMissing(const CheckContext& context)
 {
-    if (context.usesKraft() != Tristate::Yes ||
+    if (context.usesKraft() != Tri::Yes ||
         context.rule(&ReleaseRules::missingTopicId) == ReleaseRules::MissingTopicId::IsNothing) {
         return Severity::Info;
     }
@@ -182,8 +182,8 @@ void glancePartitionMetadata(CheckContext& context)
         return;
     }
     const PartitionDirState state = partition.name->state;
-    if (context.usesKraft() != Tristate::No &&
-        (state == PartitionDirState::Live || state == PartitionDirState::Future) && !context.isMetadataLog()) {
+    if (context.usesKraft() != Tri::No && (state == PartitionDirState::Live || state == PartitionDirState::Future) &&
+        !context.isMetadataLog()) {
         reportMissing(context);
     }
 }

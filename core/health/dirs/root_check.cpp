@@ -146,7 +146,7 @@ private:
     void marker()
     {
         if (!root_.marker || root_.marker->brokerEpoch || !rulesOf(release()).markerHasBrokerEpoch ||
-            usesKraftBy(root_, release()) != Tristate::Yes) {
+            usesKraftBy(root_, release()) != Tri::Yes) {
             return;
         }
         sink_(draftOfLogDir("marker-bad-json", Severity::Info, {}, kCleanShutdownFile));

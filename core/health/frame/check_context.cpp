@@ -89,17 +89,17 @@ bool isGraylogJournal(const PartitionDir& partition)
     return partition.dir == kGraylogJournal && !partition.root->meta && !partition.highWatermark;
 }
 
-Tristate usesKraftBy(const RootState& root, const Release& release)
+Tri usesKraftBy(const RootState& root, const Release& release)
 {
     if (!root.known) {
-        return Tristate::Unknown;
+        return Tri::Unknown;
     }
     const std::string* const version = root.meta ? root.meta->find("version") : nullptr;
     if (version != nullptr) {
-        return *version == "0" ? Tristate::No : Tristate::Yes;
+        return *version == "0" ? Tri::No : Tri::Yes;
     }
     const ReleaseRules rules = rulesOf(release);
-    return rules.kraftOnly ? Tristate::Yes : rules.kraftReady ? Tristate::Unknown : Tristate::No;
+    return rules.kraftOnly ? Tri::Yes : rules.kraftReady ? Tri::Unknown : Tri::No;
 }
 
 CheckContext::CheckContext(const PartitionDir& partition, const CheckOptions& options, TimestampMs wallClock,
@@ -136,24 +136,24 @@ bool CheckContext::isGiven(std::initializer_list<const char*> names) const
     return std::ranges::any_of(names, [&](const char* name) { return settings().isGiven(name); });
 }
 
-Tristate CheckContext::recovers(const Segment& segment) const
+Tri CheckContext::recovers(const Segment& segment) const
 {
     if (!segment.index && startRecoversMissingIndex()) {
-        return Tristate::Yes;
+        return Tri::Yes;
     }
     if (isMarkedDelete() || start_ == StartKind::Clean) {
-        return Tristate::No;
+        return Tri::No;
     }
     if (start_ == StartKind::Unknown) {
-        return Tristate::Unknown;
+        return Tri::Unknown;
     }
     if (segment.isActive() || isTopic(partition_, kMetadataTopic)) {
-        return Tristate::Yes;
+        return Tri::Yes;
     }
     if (!partition_.root->known) {
-        return Tristate::Unknown;
+        return Tri::Unknown;
     }
-    return *segment.nextBase > partition_.recoveryPoint.value_or(Offset{0}) ? Tristate::Yes : Tristate::No;
+    return *segment.nextBase > partition_.recoveryPoint.value_or(Offset{0}) ? Tri::Yes : Tri::No;
 }
 
 bool CheckContext::startRecoversMissingIndex() const
@@ -166,7 +166,7 @@ bool CheckContext::isMarkedDelete() const
     return partition_.name && partition_.name->state == PartitionDirState::Delete;
 }
 
-Tristate CheckContext::usesKraft() const
+Tri CheckContext::usesKraft() const
 {
     return usesKraftBy(*partition_.root, release());
 }
@@ -218,7 +218,7 @@ bool CheckContext::isIndexReplaced(const Segment& segment, FileKind kind) const
 
 bool CheckContext::startsInTieredStorage() const
 {
-    return known_.tiered == Tristate::Yes && !offsetsBeforeLocalSegments(partition_, known_.tiered).empty();
+    return known_.tiered == Tri::Yes && !offsetsBeforeLocalSegments(partition_, known_.tiered).empty();
 }
 
 void CheckContext::readUploads(const RunContext& run)

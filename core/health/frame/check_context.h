@@ -42,7 +42,7 @@ struct PlaceList {
 };
 
 /// As CheckContext::usesKraft(), for a log dir.
-Tristate usesKraftBy(const RootState& root, const Release& release);
+Tri usesKraftBy(const RootState& root, const Release& release);
 
 /// Graylog keeps its journal with Kafka's log classes: there is no broker, replica or high watermark.
 inline constexpr std::string_view kGraylogJournal = "messagejournal-0";
@@ -83,7 +83,7 @@ public:
 
     StartKind start() const { return start_; }
     /// The next start validates the segment's log and rebuilds its indexes (start-up 3.3, 3.4).
-    Tristate recovers(const Segment& segment) const;
+    Tri recovers(const Segment& segment) const;
     /// Up to 2.2 a start looks at index contents and rebuilds what it finds wrong (indexes 1.3).
     bool startChecksIndexes() const
     {
@@ -108,7 +108,7 @@ public:
     /// The topic is known to be tiered, and the log starts before its local segments.
     bool startsInTieredStorage() const;
     void readUploads(const RunContext& run);
-    Tristate compacted() const { return known_.compacted(); }
+    Tri compacted() const { return known_.compacted(); }
     void sawCompaction() { known_.cleanerSeen = true; }
     void ruleOutCompaction() { known_.againstCleaner = known_.againstCleaner.value_or(Witness::Kind::SequenceGap); }
     OffsetTally& tally() { return tally_; }
@@ -120,7 +120,7 @@ public:
     /// Who runs the broker, where that is known.
     const std::optional<std::uint32_t>& brokerUid() const { return brokerUid_; }
     /// The broker keeps its cluster in a metadata log, not in ZooKeeper (meta.properties, or the release alone).
-    Tristate usesKraft() const;
+    Tri usesKraft() const;
     bool isMetadataLog() const;
     /// Whether the cluster metadata shows that this partition has never had such a leader epoch.
     bool isFutureEpoch(std::int32_t epoch) const;

@@ -35,7 +35,7 @@ void reportIndexFault(CheckContext& context, const Segment& segment, FindingDraf
     if (finding.evidence.find("entry") && !finding.has(Trait::TxnIndex) && mayHaveStaleEntries(context, segment)) {
         return;
     }
-    if ((oldStart == OldStart::Repairs && context.startChecksIndexes()) || context.recovers(segment) == Tristate::Yes) {
+    if ((oldStart == OldStart::Repairs && context.startChecksIndexes()) || context.recovers(segment) == Tri::Yes) {
         finding.effect = BrokerEffect::Repairs;
         finding.broker = {}; // the running broker never sees this index
     }

@@ -419,7 +419,7 @@ void OffsetIndexCheck::reportUnindexable()
     if (!context_.isGiven({"segment.index.bytes", "log.index.size.max.bytes"})) {
         finding.variant("default-setting");
     }
-    if (context_.recovers(*at_.segment) == Tristate::Yes) {
+    if (context_.recovers(*at_.segment) == Tri::Yes) {
         finding.variant("recovered");
     }
     context_.report(std::move(finding));

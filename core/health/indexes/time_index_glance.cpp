@@ -20,7 +20,7 @@ void reportAgeByFileTime(CheckContext& context, const char* id, const Segment& s
 {
     FindingDraft finding = timeIndexFinding(context, id, Severity::Degraded, segment);
     finding.fact("maxTimestamp", largest).fact("logModified", segment.log.mtimeMs);
-    if (context.recovers(segment) != Tristate::Yes && isDeletedByFileTime(context, segment, largest)) {
+    if (context.recovers(segment) != Tri::Yes && isDeletedByFileTime(context, segment, largest)) {
         finding.severity = Severity::Loss;
         finding.variant(context.isRetentionGiven() ? "expired" : "expired-by-default");
         finding.fact("retention", context.settings().retentionMs);

@@ -118,7 +118,7 @@ void LeaderEpochCheck::batch(const WalkedBatch& batch, bool inSequence)
 {
     const BatchHeader& header = batch.header;
     if (!batch.crcValid()) {
-        if (end_ == header.baseOffset && context_.recovers(*segment_) == Tristate::No) {
+        if (end_ == header.baseOffset && context_.recovers(*segment_) == Tri::No) {
             end_ = std::max(header.baseOffset, header.nextOffset()); // the broker keeps the corrupt batch
         }
         return;
@@ -236,7 +236,7 @@ void LeaderEpochCheck::endSegment(const WalkSummary& /*summary*/)
 /// have merely lagged.
 bool LeaderEpochCheck::leapsAlone(const Point& last) const
 {
-    const bool mayJudge = context_.usesKraft() != Tristate::Yes && context_.partition().root->lock != LockState::Held;
+    const bool mayJudge = context_.usesKraft() != Tri::Yes && context_.partition().root->lock != LockState::Held;
     return mayJudge && mismatch_.batches == 0 && std::int64_t{last.epoch()} - entries_.back().epoch >= kUnlikelyStep;
 }
 
@@ -331,7 +331,7 @@ void LeaderEpochCheck::reportLost()
     const bool killed = partition.leaderEpochs && context_.start() == StartKind::Unclean;
     if (tiered) {
         finding.variant("tiered");
-    } else if (killed && context_.recovers(partition.segments.front()) == Tristate::Yes) {
+    } else if (killed && context_.recovers(partition.segments.front()) == Tri::Yes) {
         finding.variant("not-yet-written").severity = Severity::Info;
     } else if (killed && end && mayHaveJustDeletedAll(partition, *end)) {
         finding.variant("all-deleted").severity = Severity::Info;

@@ -22,11 +22,11 @@ const char* recoveryVariant(const CheckContext& context, const Segment& segment,
     const bool forMissingIndex =
         !segment.index && context.startRecoversMissingIndex() && context.start() != StartKind::Unclean;
     switch (context.recovers(segment)) {
-    case Tristate::Yes:
+    case Tri::Yes:
         return tail && !forMissingIndex ? "tail-recovered" : "recovered";
-    case Tristate::No:
+    case Tri::No:
         return "not-recovered";
-    case Tristate::Unknown:
+    case Tri::Unknown:
         break;
     }
     return tail ? "tail-maybe-recovered" : "maybe-recovered";

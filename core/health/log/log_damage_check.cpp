@@ -256,7 +256,7 @@ void LogDamageCheck::reportTorn(RangeFault& fault)
         finding.fact("announcedBytes", whole).fact("written", fault.first.bytes).fact("declared", whole);
     }
     addLost(fault, finding);
-    if (at_.segment->isActive() && context_.wasClosed() && context_.recovers(*at_.segment) == Tristate::No) {
+    if (at_.segment->isActive() && context_.wasClosed() && context_.recovers(*at_.segment) == Tri::No) {
         finding.variant("appended-to");
     }
     finding.repair.automatic = at_.segment->isActive();
@@ -290,7 +290,7 @@ void LogDamageCheck::reportZeroHole(RangeFault& fault)
     }
     FindingDraft finding = rangeFinding("log-zero-hole", Severity::Loss, fault);
     const auto lost = countBetween(fault.first.expected.value_or(at_.segment->base), fault.first.nextGood);
-    if (lost && context_.compacted() != Tristate::Yes) {
+    if (lost && context_.compacted() != Tri::Yes) {
         finding.variant("counted").plural(*lost);
     }
     finding.fact("zeroFrom", fault.first.zeroFrom).fact("zeroBytes", fault.first.zeroBytes);
@@ -379,7 +379,7 @@ void LogDamageCheck::reportBadCrc()
     }
     const WalkedBatch& first = fault.first;
     const BatchHeader& header = first.header;
-    const bool recovered = context_.recovers(*at_.segment) == Tristate::Yes;
+    const bool recovered = context_.recovers(*at_.segment) == Tri::Yes;
     FindingDraft finding = draft("batch-crc-mismatch", recovered ? Severity::Loss : Severity::Wrong);
     finding.fact("storedCrc", header.crc)
         .fact("computedCrc", first.computedCrc)

@@ -188,8 +188,8 @@ std::optional<Offset> LogHeaderCheck::rightBase(const Suspect& suspect, std::opt
         return suspect.expected;
     }
     if (suspect.zeroed) { // it ends where the next one starts, unless the cleaner has left a gap
-        const bool gapless = context_.compacted() != Tristate::Yes ||
-                             context_.partition().cleanerPoint.value_or(Offset{}) <= segment_->base;
+        const bool gapless =
+            context_.compacted() != Tri::Yes || context_.partition().cleanerPoint.value_or(Offset{}) <= segment_->base;
         return nextBase && gapless && *nextBase - suspect.expected > delta ? std::optional(*nextBase + (-delta - 1))
                                                                            : std::nullopt;
     }
@@ -324,7 +324,7 @@ void LogHeaderCheck::checkLastBatch()
     const Offset expected = beforeLast_.value_or(segment_->base + -1) + 1;
     if (segment_->isActive() && last_ && !lastFollowsBreak_ && !isWrapper(*last_) &&
         jumpsByOneBit(*last_, expected, context_.partition(), context_.knownLogEnds(),
-                      context_.compacted() != Tristate::No)) {
+                      context_.compacted() != Tri::No)) {
         addFault(*segment_, HeaderFaults::Field::BaseOffset, *last_, expected.value, expected.value);
     }
 }
@@ -338,15 +338,15 @@ void LogHeaderCheck::reportWrongName()
     const bool whollyBelow = first_->lastOffset < base;
     const SegmentBeginning beginning{.firstOffset = first_->baseOffset,
                                      .previousLastOffset =
-                                         context_.compacted() != Tristate::Yes ? previousLast_ : std::nullopt};
+                                         context_.compacted() != Tri::Yes ? previousLast_ : std::nullopt};
     const auto continuesLaterSegment = [this] {
         return first_->pos.value <= 0 && laterSegmentEndsAt(context_.partition(), *segment_, first_->baseOffset);
     };
     if (!isMisnamed(*segment_, beginning, continuesLaterSegment)) {
         return;
     }
-    const Tristate recovers = context_.recovers(*segment_);
-    const bool aborts = whollyBelow && recovers == Tristate::Yes;
+    const Tri recovers = context_.recovers(*segment_);
+    const bool aborts = whollyBelow && recovers == Tri::Yes;
     FindingDraft finding = context_.draft("log-wrong-segment-name", aborts ? Severity::Fatal : Severity::Loss, segment_,
                                           segment_->log.name);
     finding.places = {{static_cast<std::uint64_t>(first_->pos.value), first_->size, first_->baseOffset}};
@@ -392,7 +392,7 @@ void LogHeaderCheck::reportMagic()
         return;
     }
     // Compaction by 4.x writes old formats anew, so that an untouched older format may follow.
-    const bool down = stepDown_ && context_.compacted() != Tristate::Yes;
+    const bool down = stepDown_ && context_.compacted() != Tri::Yes;
     const MagicStep& step = down ? *stepDown_ : *firstStep_;
     FindingDraft finding = context_.draft("log-mixed-magic", down ? Severity::Degraded : Severity::Info, step.segment,
                                           step.segment->log.name);

@@ -29,7 +29,7 @@ void reportBackwards(CheckContext& context, const Segment& segment, OffsetFaults
         .fact("firstOffset", context.firstOffset(first).value_or(first.baseOffset));
     if (missingIndex) {
         finding.variant("no-index");
-    } else if (context.recovers(segment) == Tristate::Yes) {
+    } else if (context.recovers(segment) == Tri::Yes) {
         finding.variant("recovered");
     }
     context.report(std::move(finding));
@@ -38,7 +38,7 @@ void reportBackwards(CheckContext& context, const Segment& segment, OffsetFaults
 void reportBelowBase(CheckContext& context, const Segment& segment, OffsetFaults faults)
 {
     const BatchHeader first = faults.places.first;
-    const bool aborts = context.recovers(segment) == Tristate::Yes;
+    const bool aborts = context.recovers(segment) == Tri::Yes;
     FindingDraft finding =
         faultFinding(context, "batch-offset-below-base", aborts ? Severity::Fatal : Severity::Loss, segment, faults);
     finding.fact("offsetBefore", faults.before).fact("lastOffset", first.lastOffset);
@@ -52,13 +52,13 @@ void reportOverflow(CheckContext& context, const Segment& segment, OffsetFaults 
 {
     const BatchHeader first = faults.places.first;
     const bool splits = context.rule(&ReleaseRules::overflowSplits) && lastToo;
-    const bool aborts = !splits && context.recovers(segment) == Tristate::Yes;
+    const bool aborts = !splits && context.recovers(segment) == Tri::Yes;
     FindingDraft finding =
         faultFinding(context, "batch-offset-overflow", aborts ? Severity::Fatal : Severity::Degraded, segment, faults);
     finding.fact("lastOffset", first.lastOffset).fact("distance", first.lastOffset - segment.base);
     if (aborts) {
         finding.variant("stops-startup");
-    } else if (context.recovers(segment) == Tristate::Yes) {
+    } else if (context.recovers(segment) == Tri::Yes) {
         finding.variant("recovered");
     }
     context.report(std::move(finding));

@@ -169,7 +169,7 @@ private:
             return false;
         }
         const InnerOffsets inner = innerOffsets(decoder_.stream());
-        if (inner.count > 0 && !innerOffsetsFit(inner, header, context_.compacted() == Tristate::No)) {
+        if (inner.count > 0 && !innerOffsetsFit(inner, header, context_.compacted() == Tri::No)) {
             if (inner_.places.empty()) {
                 inner_.offsets = inner;
             }
@@ -291,7 +291,7 @@ private:
 
     void reportTombstones()
     {
-        if (tombstones_.records == 0 || context_.compacted() != Tristate::Yes) {
+        if (tombstones_.records == 0 || context_.compacted() != Tri::Yes) {
             return;
         }
         FindingDraft finding = findingAt("compacted-leftover-tombstones", Severity::Info, tombstones_.places);

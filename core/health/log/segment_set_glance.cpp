@@ -78,7 +78,7 @@ void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
                    "The .log file of segment %1 is empty"},
                   {arg::offset(first.base.value)},
                   static_cast<std::int64_t>(finding.count)});
-    if (context.compacted() == Tristate::Yes) {
+    if (context.compacted() == Tri::Yes) {
         finding.variant("emptied-compacted");
     }
     if (partition.logBytes() == 0 || !isEmptied(partition, first)) {
@@ -102,7 +102,7 @@ void reportEmpty(CheckContext& context)
     const auto wasEmptied = [&](const Segment& segment) {
         const bool outside = head == partition.segments.end() || segment.base < head->base || segment.base > tail->base;
         return isEmptied(partition, segment) || (outside && segment.nextBase > partition.logStart() &&
-                                                 context.compacted() == Tristate::No && !context.isMetadataLog());
+                                                 context.compacted() == Tri::No && !context.isMetadataLog());
     };
     for (auto segment = partition.segments.begin(); segment != partition.segments.end(); ++segment) {
         if (const auto end = std::find_if_not(segment, partition.segments.end(), wasEmptied); end != segment) {

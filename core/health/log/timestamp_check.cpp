@@ -255,7 +255,7 @@ void TimestampCheck::endPartition()
     }
     reportPast(seconds, true);
     // A cleaner has worked here, and nothing says that the topic deletes too. Old records are then what it keeps.
-    const bool keepsAll = context_.compacted() == Tristate::Yes && !surelyDeletes(context_.gapCauses().policy);
+    const bool keepsAll = context_.compacted() == Tri::Yes && !surelyDeletes(context_.gapCauses().policy);
     if (!keepsAll || context_.isRetentionGiven()) {
         reportPast(past, false);
     }

@@ -251,7 +251,7 @@ const LogHole* CutTransactions::holeAt(Offset offset) const
 
 std::vector<ProducerEntry> openBeforeFirstSegment(const PartitionDir& log)
 {
-    const OffsetSpan remote = offsetsBeforeLocalSegments(log, Tristate::Unknown);
+    const OffsetSpan remote = offsetsBeforeLocalSegments(log, Tri::Unknown);
     if (remote.empty()) {
         return {};
     }

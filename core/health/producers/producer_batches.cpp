@@ -71,9 +71,9 @@ void ProducerBatches::before(const BatchHeader& header)
         add(Duplicate, header);
     } else if (!replay_.hasGapBehind(known->entry.lastOffset)) {
         add(SequenceGap, header, recent.front().last);
-    } else if (context_.compacted() == Tristate::No) {
+    } else if (context_.compacted() == Tri::No) {
         add(SequenceGap, header, recent.front().last, true);
-    } else if (context_.compacted() == Tristate::Unknown && header.baseSequence > recent.front().last) {
+    } else if (context_.compacted() == Tri::Unknown && header.baseSequence > recent.front().last) {
         add(GapOfUnknownPolicy, header, recent.front().last, true);
     }
 }
@@ -152,7 +152,7 @@ FindingDraft ProducerBatches::draft(const char* id, Severity severity, Fault& fa
 
 void ProducerBatches::failIfRecovered(FindingDraft& finding) const
 {
-    if (context_.recovers(*segment_) == Tristate::Yes) {
+    if (context_.recovers(*segment_) == Tri::Yes) {
         finding.severity = Severity::Fatal;
         finding.variant("recovered");
     }
@@ -175,7 +175,7 @@ void ProducerBatches::endPartition()
 {
     // Compaction also removes sequence numbers, but it leaves many gaps, thinned batches or a cleaner checkpoint.
     const std::uint64_t mostGaps = context_.partition().root->known ? 3 : 1;
-    if (heldGaps_.empty() || context_.compacted() == Tristate::Yes || replay_.gaps() > mostGaps) {
+    if (heldGaps_.empty() || context_.compacted() == Tri::Yes || replay_.gaps() > mostGaps) {
         return;
     }
     context_.ruleOutCompaction();

@@ -102,7 +102,7 @@ public:
     void endPartition() override
     {
         const bool openAtEnd = hasOpenTransaction() && expected_ && isKnownBeyond(context_.partition(), *expected_);
-        if (!misplaced_ && (cutByCorruption_ || openAtEnd || (cutByGap_ && context_.compacted() != Tristate::Yes))) {
+        if (!misplaced_ && (cutByCorruption_ || openAtEnd || (cutByGap_ && context_.compacted() != Tri::Yes))) {
             reportLostMarkers(context_, run_);
         }
         batches_.endPartition();

@@ -21,7 +21,7 @@ bool standsForTieredRecords(const CheckContext& context, Offset snapshot)
     const PartitionDir& partition = context.partition();
     const Segment* const first = partition.segments.empty() ? nullptr : &partition.segments.front();
     return first != nullptr && first->base == snapshot && first->txnIndex && context.startsInTieredStorage() &&
-           context.recovers(*first) != Tristate::No;
+           context.recovers(*first) != Tri::No;
 }
 
 void checkContent(CheckContext& context, const SnapshotFile& file)

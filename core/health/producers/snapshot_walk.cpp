@@ -96,8 +96,8 @@ bool SnapshotWalk::agrees(const ProducerEntry& stored, const ProducerState::Prod
     const bool noBatch = log.lastOffset == kNoTransaction;
     if (sameBatch(stored, log)) {
         // The cleaner may have removed the batch's newest record since.
-        return log.lastOffset < context_.partition().cleanerPoint || stored.timestamp == log.timestamp || stored.timestamp == trace.dataTimestamp ||
-               (noBatch && stored.timestamp.value == -1);
+        return log.lastOffset < context_.partition().cleanerPoint || stored.timestamp == log.timestamp ||
+               stored.timestamp == trace.dataTimestamp || (noBatch && stored.timestamp.value == -1);
     }
     // 0.11: the marker is the last batch.
     return trace.markerOffset > log.lastOffset && stored.lastOffset == trace.markerOffset && stored.offsetDelta == 0 &&
@@ -298,9 +298,8 @@ void SnapshotWalk::reportNone(std::optional<Offset> end)
 void SnapshotWalk::checkDataGone()
 {
     const PartitionDir& partition = context_.partition();
-    const bool tiered = context_.gapCauses().tiered == Tristate::Yes; // then the log starts before its local segments
-    context_.relyOn(
-        [tiered](const CheckContext& other) { return (other.gapCauses().tiered == Tristate::Yes) == tiered; });
+    const bool tiered = context_.gapCauses().tiered == Tri::Yes; // then the log starts before its local segments
+    context_.relyOn([tiered](const CheckContext& other) { return (other.gapCauses().tiered == Tri::Yes) == tiered; });
     const Offset logStart = (tiered ? partition.logStartCheckpoint : partition.logStart()).value_or(Offset{0});
     const SnapshotFile* usable = nullptr; // the newest one that can be read
     std::optional<ProducerSnapshot> snapshot;
@@ -323,7 +322,8 @@ void SnapshotWalk::checkDataGone()
                                                : producer->entry.currentTxnFirstOffset != stored.currentTxnFirstOffset;
         // While it has records in the log or its producer is active, it is an open transaction like any other.
         const ProducerEntry& newest = producer == nullptr ? stored : producer->entry;
-        if (ended || newest.lastOffset >= logStart || context_.now() - newest.timestamp < kDefaultTransactionTimeoutMs) {
+        if (ended || newest.lastOffset >= logStart ||
+            context_.now() - newest.timestamp < kDefaultTransactionTimeoutMs) {
             continue;
         }
         first = places.empty() ? i : first;

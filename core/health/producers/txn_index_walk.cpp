@@ -120,7 +120,7 @@ void TxnIndexWalk::compareStable(const Slot& slot, const TxnEntry& expected)
     }
     if (stored < expected.lastStableOffset) {
         // Up to 1.1 a recovery could store the offset of a transaction that was long finished (start-up 10).
-        if (context_.compacted() != Tristate::Yes && context_.rule(&ReleaseRules::stableOffsetOfOthers)) {
+        if (context_.compacted() != Tri::Yes && context_.rule(&ReleaseRules::stableOffsetOfOthers)) {
             addStable(at_.stableLow, slot, expected.lastStableOffset);
         }
         return;

@@ -10,8 +10,13 @@
 
 namespace core {
 
-/// Names a replica by the index of its log dir in the case, and the name of its partition dir.
-using ReplicaKey = std::pair<std::size_t, std::string>;
+/// Names one replica in a case.
+struct ReplicaKey {
+    std::size_t logDir = 0;        // the index in the case
+    std::string partitionDir = {}; // "orders-0"
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
+    friend auto operator<=>(const ReplicaKey&, const ReplicaKey&) = default;
+};
 
 /// Finds the surveyed partition that a replica is part of. The index points into `surveys`, and must not be used once
 /// they have changed or moved.

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/replicas/replica_phrases.h"
 
@@ -47,12 +48,6 @@ std::vector<Text> topicsErasedBy(std::int32_t node, const ClusterState& cluster)
         }
     }
     return erased;
-}
-
-/// emptyLogDirFinding() gives the cluster ID only to the finding about a KRaft node.
-bool isAboutKraftNode(const Finding& emptyLogDir)
-{
-    return static_cast<bool>(emptyLogDir.evidence.find("clusterId"));
 }
 
 } // namespace

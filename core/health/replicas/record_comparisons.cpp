@@ -120,7 +120,7 @@ bool RecordComparisons::haveSameKeys(std::size_t a, std::size_t b)
     const Lack ofA = lackOf(a, b);
     const Lack ofB = lackOf(b, a);
     const bool differ = ofA.keys || ofB.keys;
-    return !differ && (ofA.known || ofB.known);
+    return !differ && (ofA.isComplete || ofB.isComplete);
 }
 
 const RecordComparisons::ComparedPair& RecordComparisons::pairOf(std::size_t a, std::size_t b)
@@ -132,7 +132,7 @@ const RecordComparisons::ComparedPair& RecordComparisons::pairOf(std::size_t a, 
     return pairs_.at(sides);
 }
 
-/// If a file cannot be read, the result has no difference, and neither side's lack is `known`.
+/// If a file cannot be read, the result has no difference, and neither side's lack is complete.
 RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) const
 {
     const auto filesOfSide = [&](std::size_t side) -> const PartitionDir& {
@@ -162,7 +162,8 @@ RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) c
 
         // The comparison looks up a limited number of records, skips batches that are out of order, and counts nothing
         // after a conflict.
-        lack.known = missing.looked == missing.records && result.copies[otherSide].outOfOrder == 0 && !pair.conflict;
+        lack.isComplete =
+            missing.looked == missing.records && result.copies[otherSide].outOfOrder == 0 && !pair.conflict;
 
         if (!missing.firstUnexplained) {
             continue;

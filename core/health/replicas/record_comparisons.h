@@ -33,7 +33,7 @@ public:
     /// What one replica lacks of the records of another.
     struct Lack {
         /// Whether every lacking record was read and looked up. Only then does an empty `keys` prove anything.
-        bool known = false;
+        bool isComplete = false;
         /// The lacking keys that neither a later record nor an aborted transaction explains.
         std::optional<ExtraKeys> keys = {};
     };

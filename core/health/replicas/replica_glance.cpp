@@ -103,7 +103,7 @@ bool isIndexAhead(const PartitionDir& partition, Offset end)
     });
 }
 
-std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tristate tiered)
+std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tri tiered)
 {
     // Without the checkpoints of the log dir, the log start offset is unknown. The metadata log is not listed in them.
     if (!partition.root->known || partition.dir == kClusterMetadataDir) {
@@ -123,10 +123,10 @@ void addBeginning(ReplicaState& state, const PartitionDir& partition, const Sett
                   TimestampMs now)
 {
     // A stopped replica with leader epochs needs no claim: a survey makes its missing beginning a hole.
-    const Tristate tiered = tieringOf(settings, topicKnown);
+    const Tri tiered = tieringOf(settings, topicKnown);
     if (state.running && !state.absent) {
         state.claimedStart = claimedLogStartOf(partition, tiered);
-    } else if (tiered == Tristate::No && hasLostItsEpochs(partition)) {
+    } else if (tiered == Tri::No && hasLostItsEpochs(partition)) {
         // Nothing tells where this log began, so it may have had everything from its checkpointed log start offset on.
         state.claimedStart = partition.logStartCheckpoint.value_or(Offset{});
     }

@@ -27,7 +27,7 @@ Offset formerLogEndOf(const PartitionDir& partition, const ReplicaState& state);
 bool isIndexAhead(const PartitionDir& partition, Offset end);
 
 /// Where the log began by its leader epochs, if that is before its first segment and tiered storage is not the reason.
-std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tristate tiered);
+std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tri tiered);
 /// Whether leader-epoch-checkpoint is gone or empty. Then only another replica can show that first segments are
 /// missing.
 bool hasLostItsEpochs(const PartitionDir& partition);

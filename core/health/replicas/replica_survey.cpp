@@ -51,7 +51,7 @@ OffsetSpan offsetsWithinAllLogs(std::span<const ReplicaFiles> replicas)
 
 } // namespace
 
-SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings, Tristate tiered)
+SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings, Tri tiered)
 {
     std::vector<const PartitionDir*> dirs;
     dirs.reserve(replicas.size());

@@ -21,7 +21,7 @@ struct EarlierSurvey {
 };
 
 /// The options with which to survey each of these replicas of one partition.
-SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings, Tristate tiered);
+SurveyOptions surveyOptionsFor(std::span<const ReplicaFiles> replicas, const Settings& settings, Tri tiered);
 
 /// Reads every batch, and fills in the runs and digests of `replica`. Segments that were intact in `earlier`, and have
 /// not changed, are not read. There is no result if a file is unreadable, changes or is about to be replaced, if the

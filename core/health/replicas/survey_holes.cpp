@@ -77,8 +77,8 @@ private:
         if (state_.running) {
             return state_.start;
         }
-        const bool mayBeTiered = state_.facts.tiered != Tristate::No;
-        return claimedLogStartOf(files_, mayBeTiered ? Tristate::Unknown : Tristate::No).value_or(state_.start);
+        const bool mayBeTiered = state_.facts.tiered != Tri::No;
+        return claimedLogStartOf(files_, mayBeTiered ? Tri::Unknown : Tri::No).value_or(state_.start);
     }
 
     /// Moves the cursor to `next`, where the log goes on with `nextOffset`, and records what lies in between.

@@ -104,7 +104,7 @@ void CaseRepair::explainWhatStays()
 
         // The repair of one directory has tried every finding, and has said itself what it leaves out. Among several
         // brokers, a refusal or an omission may have done so.
-        if (scope_ == Scope::OneDirectory || workOf(dir.logDir).hasOmissions(dir.name)) {
+        if (scope_ == Scope::OneDirectory || workOf(dir.logDir).hasTentativeOmissions(dir.name)) {
             continue;
         }
         const bool isRunning = original_.brokerOf(dir.logDir).running;

@@ -86,8 +86,8 @@ Result<std::vector<ReplicaState>> readReplicaAndCopies(ReplicaWithCopies& listed
     // Unless its topic is known to be tiered, missing first segments of the replica count as a hole, so that it takes
     // them if a copy has them.
     SurveyOptions ownOptions = options;
-    if (options.facts.tiered == Tristate::Unknown) {
-        ownOptions.facts.tiered = Tristate::No;
+    if (options.facts.tiered == Tri::Unknown) {
+        ownOptions.facts.tiered = Tri::No;
     }
 
     std::vector<ReplicaState> states;

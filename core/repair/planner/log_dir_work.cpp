@@ -39,7 +39,7 @@ LogDirWork::LogDirWork(const Case& subject, const std::shared_ptr<const Director
     : stage_(logDir)
     , namesPartitions_(namesPartitions)
 {
-    stage_.surround(surroundingsOfLogDir(subject, subject.indexOf(logDir.get())));
+    stage_.setSurroundings(surroundingsOfLogDir(subject, subject.indexOf(logDir.get())));
     made_.after = stage_.overlay();
 }
 
@@ -50,7 +50,7 @@ LogDirWork::LogDirWork(const LogDirWork& other)
     , made_(other.made_)
     , omissions_(other.omissions_)
 {
-    stage_.surround(other.stage_.surroundings());
+    stage_.setSurroundings(other.stage_.surroundings());
     made_.after = stage_.overlay();
 }
 
@@ -115,7 +115,7 @@ void LogDirWork::omit(const std::string& dir, PlanOmission omission)
     omissions_[dir].settled.push_back(std::move(omission));
 }
 
-bool LogDirWork::hasOmissions(const std::string& dir) const
+bool LogDirWork::hasTentativeOmissions(const std::string& dir) const
 {
     const auto found = omissions_.find(dir);
     return found != omissions_.end() && !found->second.tentative.empty();

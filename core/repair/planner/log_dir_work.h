@@ -47,7 +47,7 @@ public:
     /// Adds a settled omission.
     void omit(const std::string& dir, PlanOmission omission);
     /// Whether a tentative omission already says why `dir` is not repaired.
-    bool hasOmissions(const std::string& dir) const;
+    bool hasTentativeOmissions(const std::string& dir) const;
 
     /// Makes the plan. `verb` is the name of the command, such as "repair", and `command` is its whole command line.
     Result<RepairPlan> plan(const std::string& verb, const std::string& command, const RunContext& context) const;

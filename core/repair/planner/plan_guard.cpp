@@ -82,7 +82,7 @@ SurveyedPartition surveyAsOnlyReplica(const Case& files, std::size_t logDir, con
     SurveyedPartition surveyed{.partition = {.name = dir}, .files = {{.files = std::move(partition).value()}}};
     ReplicaFiles& replica = surveyed.files.front();
     const Settings settings = files.brokerOf(logDir).settingsOf(replica.files);
-    const SurveyOptions options = surveyOptionsFor(surveyed.files, settings, Tristate::Unknown);
+    const SurveyOptions options = surveyOptionsFor(surveyed.files, settings, Tri::Unknown);
 
     if (std::optional<ReplicaState> state = surveyReplica(replica, options, context)) {
         state->recoveryCut.reset(); // what log recovery truncates is left to comparison 4, which simulates the startup

@@ -2,23 +2,9 @@
 
 #include <map>
 
+#include "core/health/catalogue/named_facts.h"
+
 namespace core {
-
-namespace {
-
-/// Returns how far the absent replica of this finding had come, by the server log or else by the checkpoint.
-std::optional<Offset> formerEndOfAbsentReplica(const Finding& finding)
-{
-    if (const std::optional<TextArg> logged = finding.evidence.find("lostOffsets")) {
-        return Offset{logged->number};
-    }
-    if (const std::optional<TextArg> checkpointed = finding.evidence.find("highWatermark")) {
-        return Offset{checkpointed->number};
-    }
-    return std::nullopt;
-}
-
-} // namespace
 
 std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
 {

@@ -203,7 +203,7 @@ ReplacementLog CompactedSources::chooseReplacement() const
         }
         const RecordComparisons::Lack lack = records.lackOf(source, target_.index);
         const Offset inDoubtFrom = lack.keys ? lack.keys->first : target_.stateOf(source).start;
-        const bool hasEveryKey = lack.known && !lack.keys;
+        const bool hasEveryKey = lack.isComplete && !lack.keys;
         if (hasEveryKey || records.isSeconded(source, target_.index, inDoubtFrom)) {
             return {.fills = fillsForCopyOf(source)};
         }
@@ -233,7 +233,7 @@ ReplacementLog CompactedSources::chooseReplacement() const
         const RecordComparisons::Lack lack = records.lackOf(beginner, target_.index);
         const Offset endOfBeginning = fills->empty() ? Offset{} : fills->front().offsets.to;
         const bool lacksKeysInBeginning = lack.keys && lack.keys->first < endOfBeginning;
-        if (lack.known && !lacksKeysInBeginning) {
+        if (lack.isComplete && !lacksKeysInBeginning) {
             return {.fills = std::move(*fills)};
         }
     }

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
 
@@ -110,13 +111,6 @@ bool makesRecordsUnreadable(const Finding& finding, std::size_t logDir, const st
         return false;
     }
     return finding.has(Trait::CorruptLog | Trait::WrongCrc | Trait::CorruptHeader | Trait::MissingRecords);
-}
-
-/// Returns where the gap begins, if the finding is about one.
-std::optional<Offset> firstMissingOffsetOf(const Finding& finding)
-{
-    const std::optional<TextArg> fact = finding.evidence.find("firstMissing");
-    return fact ? std::optional(Offset{fact->number}) : std::nullopt;
 }
 
 } // namespace

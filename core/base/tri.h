@@ -5,6 +5,6 @@
 
 namespace core {
 
-enum class Tristate : std::uint8_t { No, Yes, Unknown };
+enum class Tri : std::uint8_t { No, Yes, Unknown };
 
 } // namespace core
