@@ -35,8 +35,9 @@ bool differOnlyInExtent(const SurveyedPartition& surveyed)
            std::ranges::none_of(surveyed.files, isContradicted);
 }
 
-/// Returns the earlier survey that the replica was part of, if what it read can be used again. In a compacted log, and
-/// where replicas contradict each other, the result for one replica also depends on the contents of the others.
+/// Returns the earlier survey that the replica was part of, if what it read can be used again. A compacted log is read
+/// anew, because only its batches show how far the cleaner has come, and runs do not keep that. Where replicas
+/// contradict each other, the result for one of them also depends on the contents of the others.
 const SurveyedPartition* reusableSurveyOf(const ReplicaKey& replica, const SurveyOptions& options,
                                           const EarlierReading* earlier)
 {

@@ -25,7 +25,8 @@ bool wasCutWithinAnEpoch(const ReplicaState& state, const ReplicaState& referenc
 /// lack acknowledged records, and the checkpointed high watermarks are too old to show that.
 bool mayHaveLostUnflushedRecords(const ComparedPartition& compared, std::size_t replica)
 {
-    // Without a node ID there is no meta.properties, so the clean shutdown file may just not have been copied either.
+    // The node ID comes from meta.properties. A copy that lacks that file may lack the clean shutdown file too, and
+    // then only seems to have crashed.
     const ReplicaState& state = compared.state(replica);
     if (!state.hasCrashed() || !state.node || compared.needs(replica).outdated) {
         return false;

@@ -4,6 +4,7 @@
 
 #include "core/case/case_evidence.h"
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/frame/check_context.h"
 #include "core/offsets/partial_copy.h"
 #include "core/segment/scrubbed.h"
@@ -68,11 +69,6 @@ std::optional<std::string> describedTopicIdOf(const Case& openedCase, const std:
         return std::nullopt;
     }
     return idByTopic.at(topic);
-}
-
-bool hasProposedTopicId(const Finding& finding)
-{
-    return static_cast<bool>(finding.evidence.find("proposedTopicId"));
 }
 
 /// Tells whether another replica has the described topic ID, or may have it because it was not checked. Otherwise the
