@@ -108,8 +108,8 @@ private:
         return intactBytes == segment.log.size ? runs : std::span<const BatchRun>();
     }
 
-    /// Has the effect of reading the segment, whose batches are all in `runs`. Signs of compaction are not noted, so the
-    /// earlier survey must be of a log that was never cleaned.
+    /// Has the effect of reading the segment, whose batches are all in `runs`. Signs of compaction are not noted, so
+    /// the earlier survey must be of a log that was never cleaned.
     void reuseRuns(const Segment& segment, std::span<const BatchRun> runs)
     {
         runs_.insert(runs_.end(), runs.begin(), runs.end());
