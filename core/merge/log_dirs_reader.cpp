@@ -151,7 +151,7 @@ ResultReplica readReplica(const JsonNode& json)
     state.formerEnd = state.end;
     state.highWatermark = offsetOf(json["highWatermark"]);
     state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});
-    state.claimedStart = offsetOf(json["claimedStart"]);
+    state.possibleEarlierStart = offsetOf(json["claimedStart"]);
     state.keepsItsStart = isTrue(json["keepsItsStart"]);
     state.epochs = readNewestEpochs(json["epochs"]);
 

@@ -126,8 +126,8 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);
     }
-    if (state.claimedStart) {
-        json.member("claimedStart", state.claimedStart->value);
+    if (state.possibleEarlierStart) {
+        json.member("claimedStart", state.possibleEarlierStart->value);
     }
     if (state.keepsItsStart) {
         json.member("keepsItsStart", true);

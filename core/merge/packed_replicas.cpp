@@ -29,7 +29,7 @@ void eachPackedMember(Struct& value, Visitor& visit)
         visitAll(value.usable, state.absent, state.indexAhead, state.topicId, state.start, state.end, state.formerEnd,
                  state.tail, state.highWatermark, state.recoveryCut, state.facts.ownCleanerPoint, state.epochs,
                  state.holes, state.segments, state.transactional, value.assignment, value.logStart,
-                 value.provenMarkers, value.givenUp, state.claimedStart, state.keepsItsStart);
+                 value.provenMarkers, value.givenUp, state.possibleEarlierStart, state.keepsItsStart);
     } else if constexpr (std::is_same_v<Type, Assignment>) {
         auto& state = value.state;
         visitAll(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,

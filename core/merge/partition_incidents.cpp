@@ -77,7 +77,7 @@ private:
     void addComparedFindings()
     {
         // A replica is named as scp would name it: "host:orders-0".
-        ReplicaWords words{
+        ReplicaDetails words{
             .path = [this](std::size_t replica) { return logDirOfReplica(replica).hostName + ":" + partition_.name; }};
         for (const Offset marker : partition_.provenMarkers) {
             words.markers.push_back({.marker = TxnMarker{marker}});

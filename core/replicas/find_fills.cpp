@@ -45,10 +45,10 @@ public:
         // may be a few segments do not tell where that is.
         const bool startsEmpty = target_.absent || needs_.otherTopic;
         const Offset lowestStart = lowestStartOfSources();
-        const Offset newStart = partition_.partialCopies ? lowestStart : gaplessStartOfSources();
-        const bool endsBeforeSources = !partition_.partialCopies && target_.end < newStart;
+        const Offset newStart = partition_.copiesMayBePartial ? lowestStart : gaplessStartOfSources();
+        const bool endsBeforeSources = !partition_.copiesMayBePartial && target_.end < newStart;
         needs_.outdated = endsBeforeSources && !startsEmpty && !needs_.divergedAt;
-        needs_.dropsTail = mustDropDivergedTail();
+        needs_.mustReplaceDivergedEnd = mustDropDivergedTail();
 
         if (startsEmpty || needs_.outdated) {
             // The high watermark checkpoint of an absent replica can show offsets that no other one has.
@@ -58,7 +58,7 @@ public:
         }
 
         fillHoles(lowestStart);
-        if (needs_.dropsTail) {
+        if (needs_.mustReplaceDivergedEnd) {
             addLost(fill({*needs_.divergedAt, comparison_.end}, reference_), BytesInHole());
         } else if (!needs_.divergedAt) {
             fillEnd();
@@ -90,7 +90,7 @@ private:
         std::vector<OffsetSpan> logs;
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             if (isSource(i)) {
-                logs.push_back({replicas_[i].claimedStart.value_or(replicas_[i].start), replicas_[i].end});
+                logs.push_back({replicas_[i].possibleEarlierStart.value_or(replicas_[i].start), replicas_[i].end});
             }
         }
         if (logs.empty()) {
@@ -124,7 +124,7 @@ private:
     {
         for (const SurveyedHole& hole : target_.holes) {
             OffsetSpan wanted = hole.offsets;
-            if (needs_.dropsTail) { // all from the divergence on is replaced anyway
+            if (needs_.mustReplaceDivergedEnd) { // all from the divergence on is replaced anyway
                 if (wanted.from >= *needs_.divergedAt) {
                     break;
                 }
@@ -139,7 +139,7 @@ private:
             // The batches must fit between the target's own, so its epochs count here, even if it has diverged.
             addLost(fill(wanted, target_), hole.bytes);
             if (hole.bytes.hasMisplacedBatches && hole.offsets.size() == 0) { // nothing would be copied for them
-                needs_.manual = true;
+                needs_.restoreWouldDropBatches = true;
             }
         }
     }
@@ -154,7 +154,7 @@ private:
 
         // What partial copies lack is no gap in the partition. So the fills stop there, and only what the target itself
         // once had counts as lost.
-        if (partition_.partialCopies && !partition_.noOtherCopies && !lost.empty()) {
+        if (partition_.copiesMayBePartial && !partition_.noOtherCopies && !lost.empty()) {
             const Offset gap = lost.front().from;
             std::erase_if(needs_.fills, [gap](const ReplicaFill& each) { return each.offsets.from > gap; });
             lost.clear();
@@ -165,7 +165,7 @@ private:
 
         addLost(lost, target_.tail.bytes);
         if (target_.tail.bytes.hasMisplacedBatches && target_.end == wantedEnd) { // nothing would be copied for them
-            needs_.manual = true;
+            needs_.restoreWouldDropBatches = true;
         }
     }
 
@@ -177,7 +177,7 @@ private:
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             // A replica that has missed tombstones would pass the deleted keys on.
             const ReplicaState& source = replicas_[i];
-            const bool wouldReviveKeys = source.hasDeletedKeys() && wanted.from < source.facts.cleanedBelow();
+            const bool wouldReviveKeys = source.holdsKeysOthersDeleted() && wanted.from < source.facts.cleanedBelow();
             if (isSource(i) && !wouldReviveKeys) {
                 limits[i] = std::min(firstEpochConflict(source, history).value_or(wanted.to), wanted.to);
             }
@@ -242,7 +242,7 @@ private:
     void addLost(const std::vector<OffsetSpan>& lost, const BytesInHole& bytes)
     {
         if (bytes.hasMisplacedBatches && !lost.empty()) { // they may be the only copy of these records
-            needs_.manual = true;
+            needs_.restoreWouldDropBatches = true;
         }
 
         // A gap is replicated, so its explanation on one replica holds for all. But corrupt bytes are still to be given

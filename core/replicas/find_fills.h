@@ -5,8 +5,8 @@
 
 namespace core {
 
-/// Sets `fills`, `lost`, `outdated`, `dropsTail` and `manual` in the needs of each replica. All else in `comparison`
-/// must be set already.
+/// Sets `fills`, `lost`, `outdated`, `mustReplaceDivergedEnd` and `restoreWouldDropBatches` in the needs of each
+/// replica. All else in `comparison` must be set already.
 void findFills(const PartitionReplicas& partition, ReplicaComparison& comparison);
 
 } // namespace core

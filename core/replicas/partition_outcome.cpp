@@ -20,8 +20,9 @@ Offset truncationIfElected(const ReplicaState& replica, const ReplicaNeeds& need
     }
 
     const Offset endAfterRecovery = replica.recoveryCut.value_or(replica.end);
-    if (needs.divergedAt) { // a divergence only counts as a loss if it costs committed records, which `dropsTail` says
-        return needs.dropsTail ? std::min(endAfterRecovery, *needs.divergedAt) : kNoTruncation;
+    if (needs.divergedAt) { // a divergence only counts as a loss if it costs committed records, which
+                            // `mustReplaceDivergedEnd` says
+        return needs.mustReplaceDivergedEnd ? std::min(endAfterRecovery, *needs.divergedAt) : kNoTruncation;
     }
     return endAfterRecovery;
 }
@@ -63,9 +64,9 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
         const OffsetSet own = intactOffsetsOf(replica, needs);
 
         // A copy that may be a few segments says nothing about retention by where it starts.
-        const bool mayBeExcerpt = partition.partialCopies && replica.isCopy();
+        const bool mayBeExcerpt = partition.copiesMayBePartial && replica.isCopy();
         if (!own.empty() && !mayBeExcerpt) {
-            outcome.retainedFrom = std::max(outcome.retainedFrom, replica.claimedStart.value_or(replica.start));
+            outcome.retainedFrom = std::max(outcome.retainedFrom, replica.possibleEarlierStart.value_or(replica.start));
         }
 
         // No broker starts on a copy, so its records only count once they are restored to a replica.

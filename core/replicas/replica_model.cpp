@@ -158,7 +158,7 @@ bool dropsCorruptBytes(const PartitionReplicas& partition, const ReplicaState& r
     const bool hasForeignBatches =
         replica.tail.holdsForeignBatches() || std::ranges::any_of(replica.holes, &SurveyedHole::holdsForeignBatches);
     // They are only given up once every replica was read, because another one might still have their records.
-    return isCorrupt && (hasForeignBatches || !needs.lost.empty()) && partition.isComplete();
+    return isCorrupt && (hasForeignBatches || !needs.lost.empty()) && partition.hasAllReplicas();
 }
 
 } // namespace
@@ -179,7 +179,7 @@ ElectionRules electionRulesOf(const ClusterState& cluster)
     return rules;
 }
 
-bool PartitionReplicas::isComplete() const
+bool PartitionReplicas::hasAllReplicas() const
 {
     if (noOtherCopies) {
         return true;
@@ -187,7 +187,7 @@ bool PartitionReplicas::isComplete() const
     const auto isHere = [this](std::int32_t node) {
         return std::ranges::count(replicas, std::optional(node), &ReplicaState::node) > 0;
     };
-    return assignment && !partialCopies && std::ranges::all_of(assignment->state.replicas, isHere);
+    return assignment && !copiesMayBePartial && std::ranges::all_of(assignment->state.replicas, isHere);
 }
 
 Offset PartitionReplicas::cleanedBelowOnAny() const
@@ -202,7 +202,7 @@ Offset PartitionReplicas::cleanedBelowOnAny() const
 void confirmBeginnings(std::vector<ReplicaState>& replicas)
 {
     for (ReplicaState& replica : replicas) {
-        if (!replica.claimedStart) {
+        if (!replica.possibleEarlierStart) {
             continue;
         }
 
@@ -213,7 +213,7 @@ void confirmBeginnings(std::vector<ReplicaState>& replicas)
             if (canConfirm) {
                 // DeleteRecords moves the first leader epoch, and can leave the segment.
                 const Offset undeleted = other.epochs.empty() ? other.start : other.epochs.front().startOffset;
-                missingFrom = std::min(missingFrom, std::max({*replica.claimedStart, other.start, undeleted}));
+                missingFrom = std::min(missingFrom, std::max({*replica.possibleEarlierStart, other.start, undeleted}));
             }
         }
 
@@ -271,13 +271,13 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
 
     // A node cannot skip a record of the metadata log, so a gap there would stop it.
     const bool leavesGap = !needs.lost.empty() && needs.lost.front().from < comparison.end;
-    if (needs.manual || (partition.isMetadataLog() && leavesGap)) {
+    if (needs.restoreWouldDropBatches || (partition.isMetadataLog() && leavesGap)) {
         return false;
     }
     if (needs.otherTopic) { // it starts empty, which only does harm if it is elected
         return !needs.fills.empty() && !state.running && mayBeElected;
     }
-    if (state.hasDeletedKeys() || needs.dropsTail) {
+    if (state.holdsKeysOthersDeleted() || needs.mustReplaceDivergedEnd) {
         return true;
     }
     if (needs.fills.empty()) {

@@ -38,10 +38,11 @@ struct SurveyedHole {
 /// Keys that have a value on one replica of a compacted log, and no record on another.
 struct ExtraKeys {
     std::uint64_t count = 0;
-    Offset first = {};
-    std::string key = {};  // of the first, raw and perhaps shortened
-    std::size_t other = 0; // the replica without them
-    bool deleted = false;  // two replicas agree on that. Otherwise the other one may as well have lost them
+    Offset firstOffset = {};
+    std::string firstKey = {};      // raw and perhaps shortened
+    std::size_t replicaWithout = 0; // the index of the replica that has no record for them
+    /// Two replicas lack the keys, so they were deleted. Otherwise `replicaWithout` may as well have lost them.
+    bool provenDeleted = false;
 };
 
 /// One replica, as much as a comparison needs of it.
@@ -74,8 +75,8 @@ struct ReplicaState {
     bool indexAhead = false;                // its last index points beyond its log, which a truncation also leaves
     std::optional<Offset> recoveryCut = {}; // where log recovery will truncate it before its end
     std::optional<ExtraKeys> extraKeys = {};
-    std::optional<Offset> claimedStart = {}; // its log may have begun there; see confirmBeginnings()
-    bool keepsItsStart = false;              // retention would not remove its first records
+    std::optional<Offset> possibleEarlierStart = {}; // its log may have begun there; see confirmBeginnings()
+    bool keepsItsStart = false;                      // retention would not remove its first records
 
     bool isCopy() const { return logDir == kCopy; }
     bool hasCrashed() const { return !running && !cleanShutdown; }
@@ -84,7 +85,7 @@ struct ReplicaState {
     /// Whether it was elected at its log end, and nothing was written since.
     bool ledWithoutWriting() const { return !epochs.empty() && epochs.back().startOffset == end && !lostItsEnd(); }
     /// Whether it still has values for keys whose tombstones it has missed.
-    bool hasDeletedKeys() const { return extraKeys && extraKeys->deleted; }
+    bool holdsKeysOthersDeleted() const { return extraKeys && extraKeys->provenDeleted; }
     /// The leader epoch of an offset by `epochs`. Nothing before the first entry.
     std::optional<std::int32_t> epochAt(Offset offset) const;
 };
@@ -114,13 +115,13 @@ struct PartitionReplicas {
     std::shared_ptr<const ElectionRules> rules = {}; // may be null
 
     // For a restore of the first replica from copies that the user names:
-    bool partialCopies = false; // all but the first replica may be a few of their segments
-    bool followsCopies = false; // the first replica gives up its own records where it has diverged from them
-    bool noOtherCopies = false; // by the user's word, nobody has what these lack
+    bool copiesMayBePartial = false; // all but the first replica may be a few of their segments
+    bool followsCopies = false;      // the first replica gives up its own records where it has diverged from them
+    bool noOtherCopies = false;      // by the user's word, nobody has what these lack
 
     bool isMetadataLog() const { return name == kClusterMetadataDir; }
     /// Whether what `replicas` lack is lost, because no assigned replica is left to ask.
-    bool isComplete() const;
+    bool hasAllReplicas() const;
     /// Whether the metadata says which topic ID is the current one.
     bool knowsTopicId() const { return assignment && !assignment->topicId.empty(); }
     /// The highest ReplicaFacts::cleanedBelow() of the replicas, which includes what the batches of each have shown.
@@ -140,8 +141,8 @@ struct ReplicaNeeds {
     std::optional<Offset> divergedAt = {}; // it truncates to this offset when it follows
     std::optional<bool> electable = {};    // nothing: the ISR is unknown
     bool outdated = false;                 // it ends before the other logs start, so it begins anew
-    bool dropsTail = false;                // it has diverged and can be elected, so a restore replaces its end
-    bool manual = false;                   // a restore would drop valid batches that no other replica has
+    bool mustReplaceDivergedEnd = false;   // it has diverged and can be elected, so a restore replaces its end
+    bool restoreWouldDropBatches = false;  // a restore would drop valid batches that no other replica has
     std::vector<ReplicaFill> fills = {};   // in order
     std::vector<OffsetSpan> lost = {};     // no replica has these intact
 

@@ -41,7 +41,7 @@ bool mayHaveBeenLongestLog(const PartitionReplicas& partition, const ReplicaStat
         const bool isInElr = std::ranges::count(assigned.elr, each.node) > 0;
         return !each.absent && (isInIsr || isInElr);
     };
-    return partition.isComplete() && std::ranges::none_of(partition.replicas, isPresentAndInSync);
+    return partition.hasAllReplicas() && std::ranges::none_of(partition.replicas, isPresentAndInSync);
 }
 
 Text whereAbsentRecordsAre(const ComparedPartition& compared, std::size_t replica)

@@ -15,7 +15,7 @@
 namespace core {
 
 ComparedPartition::ComparedPartition(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                                     const ReplicaWords& words)
+                                     const ReplicaDetails& words)
     : partition_(partition)
     , comparison_(comparison)
     , words_(words)
@@ -41,7 +41,7 @@ ComparedPartition::ComparedPartition(const PartitionReplicas& partition, const R
 bool ComparedPartition::isDamaged(std::size_t replica) const
 {
     // An absent replica and one with a diverged end have findings of their own.
-    if (startsEmpty(replica) || needs(replica).dropsTail) {
+    if (startsEmpty(replica) || needs(replica).mustReplaceDivergedEnd) {
         return false;
     }
     if (!needs(replica).lacksAny() || !needsRestoring(partition_, comparison_, replica)) {
@@ -86,13 +86,13 @@ Text ComparedPartition::brokersPhrase(const std::vector<std::size_t>& replicas) 
 Text ComparedPartition::keysPhrase(const ExtraKeys& keys) const
 {
     const auto count = static_cast<std::int64_t>(keys.count);
-    if (!words_.showsKeys || keys.key.empty()) {
+    if (!words_.showsKeys || keys.firstKey.empty()) {
         return {{CORE_TEXT_N("core", "%n keys (the first at offset %1)"), "%n key (at offset %1)"},
-                {arg::offset(keys.first.value)},
+                {arg::offset(keys.firstOffset.value)},
                 count};
     }
     return {{CORE_TEXT_N("core", "%n keys (the first is \"%2\" at offset %1)"), "%n key (\"%2\" at offset %1)"},
-            {arg::offset(keys.first.value), arg::words(escapeName(keys.key))},
+            {arg::offset(keys.firstOffset.value), arg::words(escapeName(keys.firstKey))},
             count};
 }
 
@@ -218,7 +218,7 @@ void ComparedPartition::adviseOnMetadataLog(FindingDraft& draft, std::size_t rep
 
 void ComparedPartition::askForUnreadReplicas(FindingDraft& draft, const OffsetSet& lost) const
 {
-    if (lost.empty() || !partition_.assignment || partition_.isComplete()) {
+    if (lost.empty() || !partition_.assignment || partition_.hasAllReplicas()) {
         return;
     }
 

@@ -12,11 +12,11 @@ class ComparedPartition {
 public:
     /// The arguments must outlive this object.
     ComparedPartition(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                      const ReplicaWords& words);
+                      const ReplicaDetails& words);
 
     const PartitionReplicas& partition() const { return partition_; }
     const ReplicaComparison& comparison() const { return comparison_; }
-    const ReplicaWords& words() const { return words_; }
+    const ReplicaDetails& words() const { return words_; }
     const PartitionOutcome& outcome() const { return outcome_; }
     const ReplicaState& state(std::size_t replica) const { return partition_.replicas[replica]; }
     const ReplicaNeeds& needs(std::size_t replica) const { return comparison_.needs[replica]; }
@@ -60,7 +60,7 @@ private:
 
     const PartitionReplicas& partition_;
     const ReplicaComparison& comparison_;
-    const ReplicaWords& words_;
+    const ReplicaDetails& words_;
     const PartitionOutcome outcome_;
     std::vector<std::size_t> damaged_;
     OffsetSet lostForGood_;

@@ -62,7 +62,7 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
     const bool isAboveHighWatermark = divergedAt >= acknowledgedEnd;
     const bool electsUncleanly = partition.assignment && partition.assignment->uncleanElection;
 
-    if (compared.needs(replica).dropsTail && cut) {
+    if (compared.needs(replica).mustReplaceDivergedEnd && cut) {
         // The replica can be elected, and the others would then discard the records of the newer leader epoch.
         compared.warnOfDiscard(draft, replica, *cut);
         draft.variant("follow");
@@ -110,9 +110,9 @@ std::optional<FindingDraft> extraKeysFinding(const ComparedPartition& compared, 
         return std::nullopt;
     }
 
-    FindingDraft draft = draftOfDivergence(compared, replica, keys->other);
-    draft.fact("offset", keys->first).phrase("keys", compared.keysPhrase(*keys));
-    draft.variant(keys->deleted ? "deleted-keys" : "disputed-keys");
+    FindingDraft draft = draftOfDivergence(compared, replica, keys->replicaWithout);
+    draft.fact("offset", keys->firstOffset).phrase("keys", compared.keysPhrase(*keys));
+    draft.variant(keys->provenDeleted ? "deleted-keys" : "disputed-keys");
     return draft;
 }
 

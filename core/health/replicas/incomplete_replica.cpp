@@ -70,7 +70,7 @@ private:
 
         // A damaged replica gets no finding of its own about its keys, so this message names them.
         Text intact = compared_.whereIntact(compared_.damagedReplicas());
-        if (state_.hasDeletedKeys()) {
+        if (state_.holdsKeysOthersDeleted()) {
             intact = sentence(CORE_TEXT("core", "%1 This replica also has %2 that the others have deleted."),
                               {arg::text(intact), arg::text(compared_.keysPhrase(*state_.extraKeys))});
         }
@@ -127,7 +127,7 @@ private:
         draft_.severity = Severity::Loss;
         nameLostOffsets();
         draft_.plural(lost_.size());
-        draft_.variant(compared_.partition().isComplete() ? "lost" : "lost-here");
+        draft_.variant(compared_.partition().hasAllReplicas() ? "lost" : "lost-here");
 
         // A follower cannot fetch past its leader's corrupt batch. Its own log then looks intact and invites a copy,
         // which would lose all later records.
@@ -219,7 +219,7 @@ private:
         }
 
         // Filling the holes would leave the deleted keys in place.
-        if (state_.hasDeletedKeys() && lost_.empty()) {
+        if (state_.holdsKeysOthersDeleted() && lost_.empty()) {
             draft_.variant("replace-whole");
         }
 

@@ -85,9 +85,10 @@ std::optional<FindingDraft> laggingReplicaFinding(const ComparedPartition& compa
     const ReplicaNeeds& needs = compared.needs(replica);
     const ReplicaFill& lastFill = needs.fills.back();
 
-    // A running replica is still fetching. For a `manual` one, the restore that this finding offers would drop batches.
+    // A running replica is still fetching. For a `restoreWouldDropBatches` one, the restore that this finding offers
+    // would drop batches.
     const bool lacksItsEnd = lastFill.offsets.to > state.end;
-    if (state.running || needs.manual || !lacksItsEnd) {
+    if (state.running || needs.restoreWouldDropBatches || !lacksItsEnd) {
         return std::nullopt;
     }
 

@@ -81,10 +81,10 @@ bool canTestifyAboutRecord(const SurveyedPartition& surveyed, std::size_t replic
            hasSeenCleanedTombstones(surveyed, replica);
 }
 
-RecordComparisons::Lack RecordComparisons::lackOf(std::size_t without, std::size_t with)
+RecordComparisons::Lack RecordComparisons::lackOf(Roles roles)
 {
-    const std::size_t side = without < with ? 0 : 1;
-    return pairOf(without, with).lackOfSide[side];
+    const std::size_t side = roles.lacking < roles.holder ? 0 : 1;
+    return pairOf(roles.lacking, roles.holder).lackOfSide[side];
 }
 
 std::optional<Offset> RecordComparisons::conflictOf(std::size_t a, std::size_t b)
@@ -117,8 +117,8 @@ bool RecordComparisons::haveSameKeys(std::size_t a, std::size_t b)
     if (conflictOf(a, b)) {
         return false;
     }
-    const Lack ofA = lackOf(a, b);
-    const Lack ofB = lackOf(b, a);
+    const Lack ofA = lackOf({.lacking = a, .holder = b});
+    const Lack ofB = lackOf({.lacking = b, .holder = a});
     const bool differ = ofA.keys || ofB.keys;
     return !differ && (ofA.isComplete || ofB.isComplete);
 }
@@ -171,9 +171,9 @@ RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) c
         // The cleaner removes records with a null key, so the lack of one is no loss.
         if (std::optional<std::string> key = keyOfRecord(filesOfSide(otherSide), *missing.firstUnexplained, context_)) {
             lack.keys = ExtraKeys{.count = missing.unexplained,
-                                  .first = *missing.firstUnexplained,
-                                  .key = std::move(*key),
-                                  .other = sides[side]};
+                                  .firstOffset = *missing.firstUnexplained,
+                                  .firstKey = std::move(*key),
+                                  .replicaWithout = sides[side]};
         }
     }
     return pair;

@@ -126,11 +126,11 @@ private:
     /// has missed their tombstones, or `without` has lost them, or that stays open.
     void judgeKeys(std::size_t with, std::size_t without)
     {
-        std::optional<ExtraKeys> keys = records_.lackOf(without, with).keys;
+        std::optional<ExtraKeys> keys = records_.lackOf({.lacking = without, .holder = with}).keys;
         if (!keys) {
             return;
         }
-        const Offset first = keys->first;
+        const Offset first = keys->firstOffset;
         if (!canTestifyAboutRecord(surveyed_, without, first) || first >= keptUntil(with)) {
             return;
         }
@@ -141,7 +141,7 @@ private:
 
         if (records_.isSeconded(without, with, first)) {
             // Two replicas lack the keys. That proves them deleted, unless it contradicts the above.
-            keys->deleted = !tombstoneIsRuledOut;
+            keys->provenDeleted = !tombstoneIsRuledOut;
         } else if (tombstoneIsRuledOut || (withIsReliable && records_.isSeconded(with, without, first))) {
             if (canProveLossOn(without)) {
                 lostRecords_.push_back({without, first});
@@ -150,7 +150,8 @@ private:
         }
 
         // A replica keeps one verdict, and an open one must not replace a proven one.
-        if (keys->deleted || (!mayStillFetchTombstones(with, without) && !replicas_[with].hasDeletedKeys())) {
+        if (keys->provenDeleted ||
+            (!mayStillFetchTombstones(with, without) && !replicas_[with].holdsKeysOthersDeleted())) {
             replicas_[with].extraKeys = std::move(keys);
         }
     }
@@ -159,7 +160,7 @@ private:
     /// segments. With such copies, the first replica is the one to be restored.
     bool canProveLossOn(std::size_t replica) const
     {
-        const bool mayBePartialCopy = surveyed_.partition.partialCopies && replica > 0;
+        const bool mayBePartialCopy = surveyed_.partition.copiesMayBePartial && replica > 0;
         return !replicas_[replica].running && !mayBePartialCopy;
     }
 

@@ -31,7 +31,7 @@ bool hasReplicaThatDiffers(const SurveyedPartition& surveyed)
         return needs.lacksAny() || needs.divergedAt || needs.otherTopic;
     };
     return std::ranges::any_of(surveyed.comparison.needs, differs) ||
-           std::ranges::any_of(surveyed.partition.replicas, &ReplicaState::hasDeletedKeys);
+           std::ranges::any_of(surveyed.partition.replicas, &ReplicaState::holdsKeysOthersDeleted);
 }
 
 /// Returns the offsets that no replica has intact, but that a repair can correct in one of them.
@@ -146,7 +146,7 @@ private:
 
     void reportDifferences(const SurveyedPartition& surveyed)
     {
-        ReplicaWords words{.path = [&](std::size_t replica) { return escapeName(surveyed.files[replica].shown); }};
+        ReplicaDetails words{.path = [&](std::size_t replica) { return escapeName(surveyed.files[replica].shown); }};
         words.markers = markersInLostOffsets(surveyed, context_);
         words.correctable = correctableLostOffsets(surveyed);
         words.groups = groupsAffectedByHoles(surveyed, cluster_, context_);

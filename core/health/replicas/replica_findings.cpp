@@ -25,7 +25,7 @@ std::optional<FindingDraft> lackedRecordsFinding(const ComparedPartition& compar
 
     // Where a restore replaces a diverged end, the finding about the divergence also covers what the replica lacks.
     const ReplicaNeeds& needs = compared.needs(replica);
-    if (needs.fills.empty() || needs.dropsTail) {
+    if (needs.fills.empty() || needs.mustReplaceDivergedEnd) {
         return std::nullopt;
     }
 
@@ -37,8 +37,8 @@ std::optional<FindingDraft> lackedRecordsFinding(const ComparedPartition& compar
 
 } // namespace
 
-void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaWords& words,
-                    const ReplicaSink& sink)
+void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                    const ReplicaDetails& words, const ReplicaSink& sink)
 {
     const ComparedPartition compared(partition, comparison, words);
 

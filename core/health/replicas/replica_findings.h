@@ -14,7 +14,7 @@
 namespace core {
 
 /// What the findings say beyond the comparison, and only the caller can know.
-struct ReplicaWords {
+struct ReplicaDetails {
     std::function<std::string(std::size_t replica)> path; // how a message names the replica's directory; escaped
     std::vector<std::string> groups = {};                 // that a partition of __consumer_offsets holds; escaped
     std::vector<LostMarker> markers = {};                 // transaction markers in the offsets that no replica has
@@ -26,8 +26,8 @@ struct ReplicaWords {
 using ReplicaSink = std::function<void(std::size_t replica, Finding)>;
 
 /// Reports each replica that has diverged, is damaged, is absent or lags behind. A healthy replica gets no finding.
-void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaWords& words,
-                    const ReplicaSink& sink);
+void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison,
+                    const ReplicaDetails& words, const ReplicaSink& sink);
 
 /// Returns the node ID of the leader or, if the partition has none now, of the last known one. -1 if that is unknown.
 std::int32_t lastLeaderOf(const ClusterPartition& state);

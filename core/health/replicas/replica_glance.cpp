@@ -125,10 +125,10 @@ void addBeginning(ReplicaState& state, const PartitionDir& partition, const Sett
     // A stopped replica with leader epochs needs no claim: a survey makes its missing beginning a hole.
     const Tri tiered = tieringOf(settings, topicKnown);
     if (state.running && !state.absent) {
-        state.claimedStart = claimedLogStartOf(partition, tiered);
+        state.possibleEarlierStart = claimedLogStartOf(partition, tiered);
     } else if (tiered == Tri::No && hasLostItsEpochs(partition)) {
         // Nothing tells where this log began, so it may have had everything from its checkpointed log start offset on.
-        state.claimedStart = partition.logStartCheckpoint.value_or(Offset{});
+        state.possibleEarlierStart = partition.logStartCheckpoint.value_or(Offset{});
     }
 
     state.keepsItsStart = topicKnown && !state.absent && keepsFirstSegment(partition, settings, now);

@@ -31,9 +31,9 @@ std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tri tiere
 /// Whether leader-epoch-checkpoint is gone or empty. Then only another replica can show that first segments are
 /// missing.
 bool hasLostItsEpochs(const PartitionDir& partition);
-/// Sets `claimedStart` and `keepsItsStart` of `state`, from which confirmBeginnings() tells whether a replica has lost
-/// its first segments. `topicKnown` says that `settings` has all the topic's own settings. Retention is judged as of
-/// `now`.
+/// Sets `possibleEarlierStart` and `keepsItsStart` of `state`, from which confirmBeginnings() tells whether a replica
+/// has lost its first segments. `topicKnown` says that `settings` has all the topic's own settings. Retention is judged
+/// as of `now`.
 void addBeginning(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
                   TimestampMs now);
 

@@ -28,11 +28,11 @@ constexpr int kMostRounds = 24;
 bool mayLackWhatOnlyOthersHave(const SurveyedPartition& surveyed, std::size_t replica)
 {
     const ReplicaState& own = surveyed.partition.replicas[replica];
-    if (!own.claimedStart) {
+    if (!own.possibleEarlierStart) {
         return false;
     }
     return std::ranges::any_of(surveyed.partition.replicas, [&own](const ReplicaState& other) {
-        const bool hasRecordsFromClaimedStart = std::max(other.start, *own.claimedStart) < other.end;
+        const bool hasRecordsFromClaimedStart = std::max(other.start, *own.possibleEarlierStart) < other.end;
         return hasRecordsFromClaimedStart && other.end < own.start;
     });
 }

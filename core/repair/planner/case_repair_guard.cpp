@@ -49,8 +49,8 @@ Status CaseRepair::guardRound(const DirSet& changed, const Case& after, Assessme
     }
 
     // A salvage keeps the first batch with each offset, which may be a misplaced one, and the guard has a further test
-    // for that. The test only acts if a surveyed replica has ReplicaNeeds::manual, and such a replica is never
-    // restored. So in a restore from copies only a copy can have it, and a copy is not changed. Among brokers,
+    // for that. The test only acts if a surveyed replica has ReplicaNeeds::restoreWouldDropBatches, and such a replica
+    // is never restored. So in a restore from copies only a copy can have it, and a copy is not changed. Among brokers,
     // obstacleAmongReplicas() refuses a restore with a loss in that situation, and the test is a second safeguard.
     const bool mayKeepMisplacedBatches =
         phase_ == RepairPhase::Salvage || (phase_ != RepairPhase::RestoreWithoutLoss && !rules_.withCopies);

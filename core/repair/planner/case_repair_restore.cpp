@@ -40,7 +40,7 @@ std::vector<std::size_t> longestReplicasFirst(const SurveyedPartition& surveyed)
 std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surveyed)
 {
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
-        if (surveyed.comparison.needs[i].manual) {
+        if (surveyed.comparison.needs[i].restoreWouldDropBatches) {
             return i;
         }
     }
@@ -95,7 +95,7 @@ AllowedLoss CaseRepair::allowedLoss(const SurveyedPartition& surveyed) const
 
     // A broker that is not here may have what these replicas lack. Without metadata, no such broker is known.
     const PartitionReplicas& partition = surveyed.partition;
-    const bool allReplicasRead = !partition.assignment || partition.isComplete();
+    const bool allReplicasRead = !partition.assignment || partition.hasAllReplicas();
     if (request_.acceptLoss || (request_.asksFirst && allReplicasRead)) {
         return AllowedLoss::Any;
     }
@@ -162,7 +162,7 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
         spread = spreadLogStart(surveyed, request.replica).value_or(SpreadLogStart());
     }
     const std::vector<CaseDir> adopters = requestedAdopters(surveyed, spread);
-    const bool reachesAllAdopters = adopters.size() == spread.adopters.size() && surveyed.partition.isComplete();
+    const bool reachesAllAdopters = adopters.size() == spread.adopters.size() && surveyed.partition.hasAllReplicas();
     request.lowersLogStart = !rules_.withCopies && reachesAllAdopters;
 
     const Result<std::optional<Error>> obstacle = whyNotRestore(request, spread);

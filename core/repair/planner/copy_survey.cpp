@@ -172,11 +172,11 @@ CopyStart copyStartOf(const ReplicaState& copy, const ReplicaFiles& files)
     return files.files.leaderEpochs ? CopyStart::AtLogStart : CopyStart::Unknown;
 }
 
-/// Sets PartitionReplicas::partialCopies, and refuses to fill an empty replica with a known part of its partition.
+/// Sets PartitionReplicas::copiesMayBePartial, and refuses to fill an empty replica with a known part of its partition.
 Status judgeExtentOfCopies(SurveyedPartition& surveyed)
 {
     PartitionReplicas& partition = surveyed.partition;
-    partition.partialCopies = true;
+    partition.copiesMayBePartial = true;
     const std::optional<std::size_t> earliest = earliestCopy(partition.replicas);
     if (!earliest) {
         return Done{};
@@ -197,7 +197,7 @@ Status judgeExtentOfCopies(SurveyedPartition& surveyed)
     // The copies count as whole replicas only where that is both proven and needed: the partition's log start offset
     // has passed the end of this replica, which is outdated and must begin anew.
     const bool replicaIsOutdated = start == CopyStart::AtLogStart && partition.replicas[kOwnReplica].end < copy.start;
-    partition.partialCopies = !replicaIsOutdated;
+    partition.copiesMayBePartial = !replicaIsOutdated;
     return Done{};
 }
 

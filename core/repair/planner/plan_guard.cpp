@@ -188,8 +188,9 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
                          {dir});
     }
 
-    // `manual` means that a replica has valid batches which do not fit into the log, and which no other replica has.
-    const bool hasMisfitBatches = std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::manual);
+    // `restoreWouldDropBatches` means that a replica has valid batches which do not fit into the log, and which no
+    // other replica has.
+    const bool hasMisfitBatches = std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
     if (plan.salvages && hasMisfitBatches) {
         if (Status safe = checkSalvageKeepsNoForeignBatches(before, after); !safe) {
             return safe;

@@ -54,7 +54,8 @@ bool CompactedSources::hasIntact(std::size_t source, OffsetSpan offsets) const
         return false;
     }
     const ReplicaState& other = target_.stateOf(source);
-    const ReplicaState& history = target_.needs().dropsTail ? target_.stateOf(comparison.reference) : target_.state();
+    const ReplicaState& history =
+        target_.needs().mustReplaceDivergedEnd ? target_.stateOf(comparison.reference) : target_.state();
     return intactUntil(other, offsets.from) >= offsets.to &&
            firstEpochConflict(other, history).value_or(offsets.to) >= offsets.to;
 }
@@ -88,7 +89,7 @@ bool CompactedSources::hasSameIndexes(std::size_t source, OffsetSpan offsets) co
 /// Whether the source's batches are what was in the hole, which shows that both were in the same state of compaction.
 bool CompactedSources::fitsExactly(std::size_t source, const SurveyedHole& hole) const
 {
-    if (!hasIntact(source, hole.offsets) || target_.stateOf(source).hasDeletedKeys()) {
+    if (!hasIntact(source, hole.offsets) || target_.stateOf(source).holdsKeysOthersDeleted()) {
         return false;
     }
     const auto isBatchBoundary = [&](Offset offset) { return locator_.batchStartOf(source, offset) == offset; };
@@ -127,7 +128,7 @@ bool CompactedSources::appendsCleanedBatches() const
 
 bool CompactedSources::adaptFillsToOwnBatches(std::vector<ReplicaFill>& fills) const
 {
-    if (target_.state().hasDeletedKeys() || appendsCleanedBatches()) {
+    if (target_.state().holdsKeysOthersDeleted() || appendsCleanedBatches()) {
         return false;
     }
 
@@ -167,8 +168,8 @@ bool CompactedSources::canReplaceTarget(std::size_t source) const
     const ReplicaState& other = target_.stateOf(source);
 
     // A whole replica that starts later has deleted its first records. A partial copy may just leave them out.
-    const bool startsInTime = other.start <= target_.state().start || !target_.surveyed.partition.partialCopies;
-    const bool isUndamaged = other.holes.empty() && !other.hasDeletedKeys();
+    const bool startsInTime = other.start <= target_.state().start || !target_.surveyed.partition.copiesMayBePartial;
+    const bool isUndamaged = other.holes.empty() && !other.holdsKeysOthersDeleted();
     const Offset cleanedEnd = std::min(cleanedBelow_, target_.surveyed.comparison.end);
     return startsInTime && isUndamaged && hasIntact(source, {other.start, std::max(other.end, cleanedEnd)});
 }
@@ -201,15 +202,15 @@ ReplacementLog CompactedSources::chooseReplacement() const
         if (!canReplaceTarget(source)) {
             continue;
         }
-        const RecordComparisons::Lack lack = records.lackOf(source, target_.index);
-        const Offset inDoubtFrom = lack.keys ? lack.keys->first : target_.stateOf(source).start;
+        const RecordComparisons::Lack lack = records.lackOf({.lacking = source, .holder = target_.index});
+        const Offset inDoubtFrom = lack.keys ? lack.keys->firstOffset : target_.stateOf(source).start;
         const bool hasEveryKey = lack.isComplete && !lack.keys;
         if (hasEveryKey || records.isSeconded(source, target_.index, inDoubtFrom)) {
             return {.fills = fillsForCopyOf(source)};
         }
         if (!firstUnproven) {
             firstUnproven = source;
-            keysAtRisk = lack.keys.value_or(ExtraKeys{.first = inDoubtFrom, .other = source});
+            keysAtRisk = lack.keys.value_or(ExtraKeys{.firstOffset = inDoubtFrom, .replicaWithout = source});
         }
     }
     if (firstUnproven) {
@@ -230,9 +231,9 @@ ReplacementLog CompactedSources::chooseReplacement() const
         if (!fills) {
             continue;
         }
-        const RecordComparisons::Lack lack = records.lackOf(beginner, target_.index);
+        const RecordComparisons::Lack lack = records.lackOf({.lacking = beginner, .holder = target_.index});
         const Offset endOfBeginning = fills->empty() ? Offset{} : fills->front().offsets.to;
-        const bool lacksKeysInBeginning = lack.keys && lack.keys->first < endOfBeginning;
+        const bool lacksKeysInBeginning = lack.keys && lack.keys->firstOffset < endOfBeginning;
         if (lack.isComplete && !lacksKeysInBeginning) {
             return {.fills = std::move(*fills)};
         }
@@ -251,11 +252,11 @@ ReplicaFill CompactedSources::longestSafeFill(OffsetSpan wanted, std::optional<s
         const ReplicaState& state = target_.stateOf(replica);
         const bool isTarget = replica == target_.index;
         OffsetSpan offered{wanted.from, std::min(intactUntil(state, wanted.from), wanted.to)};
-        if (isTarget && target_.needs().dropsTail) {
+        if (isTarget && target_.needs().mustReplaceDivergedEnd) {
             offered.to = std::min(offered.to, *target_.needs().divergedAt);
         }
 
-        const bool mayBeCompacted = replica == beginner && !state.hasDeletedKeys();
+        const bool mayBeCompacted = replica == beginner && !state.holdsKeysOthersDeleted();
         const bool isSafe = mayBeCompacted || hasEveryOffsetFrom(replica, wanted.from);
         const bool isUsable = isSafe && (isTarget || hasIntact(replica, offered));
         if (isUsable && offered.to > longest.offsets.to) {
@@ -271,7 +272,7 @@ std::optional<std::vector<ReplicaFill>> CompactedSources::spliceBeginningWith(st
 {
     // A target that keeps its diverged tail cannot be continued with the records of the other history.
     const ReplicaNeeds& needs = target_.needs();
-    const bool keepsDivergedTail = needs.divergedAt && !needs.dropsTail;
+    const bool keepsDivergedTail = needs.divergedAt && !needs.mustReplaceDivergedEnd;
     const Offset end = keepsDivergedTail ? target_.state().end : target_.surveyed.comparison.end;
     const OffsetSet lost(needs.lost);
 
@@ -321,18 +322,19 @@ void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fil
     for (std::size_t replica = 0; replica < target_.replicaCount(); ++replica) {
         // Keys that only the target has are judged by chooseReplacement().
         const std::optional<ExtraKeys>& keys = target_.stateOf(replica).extraKeys;
-        const bool isDisputed = replica != target_.index && keys && !keys->deleted;
+        const bool isDisputed = replica != target_.index && keys && !keys->provenDeleted;
         if (!isDisputed) {
             continue;
         }
 
         const auto takesSides = [&](const ReplicaFill& fill) {
-            return fill.source != target_.index && (fill.source == replica || fill.source == keys->other);
+            return fill.source != target_.index && (fill.source == replica || fill.source == keys->replicaWithout);
         };
         if (std::ranges::any_of(fills, takesSides)) {
-            refuse(sentence(CORE_TEXT("core", "%1 has keys from offset %3 on that %2 lacks, and nothing shows "
-                                              "whether they were deleted or lost."),
-                            {target_.nameOf(replica), target_.nameOf(keys->other), arg::offset(keys->first.value)}));
+            refuse(sentence(
+                CORE_TEXT("core", "%1 has keys from offset %3 on that %2 lacks, and nothing shows "
+                                  "whether they were deleted or lost."),
+                {target_.nameOf(replica), target_.nameOf(keys->replicaWithout), arg::offset(keys->firstOffset.value)}));
         }
     }
 }

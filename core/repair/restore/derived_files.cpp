@@ -116,8 +116,8 @@ void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const Part
 {
     // Unless every replica was read, a checkpoint beyond the log end is the proof that another may have more, and
     // stays. A checkpoint of an earlier topic or a dropped tail proves nothing about this log, and shows no loss in it.
-    const bool areOfOtherHistory = target.needs().otherTopic || target.needs().dropsTail;
-    const bool mayLower = target.surveyed.partition.isComplete() || areOfOtherHistory;
+    const bool areOfOtherHistory = target.needs().otherTopic || target.needs().mustReplaceDivergedEnd;
+    const bool mayLower = target.surveyed.partition.hasAllReplicas() || areOfOtherHistory;
     if (mayLower) {
         if (!areOfOtherHistory) {
             nameLostEndStep(work);

@@ -59,7 +59,7 @@ std::set<Offset> giveUpLostOffsets(RepairWork& work, const RestoreTarget& target
     if (!needs.lost.empty() && hasTransactions(partition)) {
         // The rebuild that follows removes the last traces of markers beyond the log end. So they are written now,
         // unless another replica may still supply them.
-        const bool beyondEnd = partition.isComplete() && !needs.divergedAt;
+        const bool beyondEnd = partition.hasAllReplicas() && !needs.divergedAt;
         stale.merge(restoreMarkersStep(work, witnessesOf(target.surveyed), beyondEnd));
     }
     return stale;
@@ -69,13 +69,13 @@ std::set<Offset> giveUpLostOffsets(RepairWork& work, const RestoreTarget& target
 void recordDroppedRecords(RepairWork& work, const RestoreTarget& target, const RestoredLog& log)
 {
     const Offset formerEnd = target.state().end;
-    if (target.needs().dropsTail) {
+    if (target.needs().mustReplaceDivergedEnd) {
         const OffsetSpan tail{*target.needs().divergedAt, formerEnd};
         work.lose({.from = tail.from, .to = tail.to, .records = static_cast<std::uint64_t>(tail.size())});
     }
     if (log.unproven) {
         // The count is 0 if the keys could not be compared. The plan must still show a loss.
-        const Offset first = log.unproven->first;
+        const Offset first = log.unproven->firstOffset;
         work.lose({.from = first,
                    .to = std::max(first + 1, formerEnd),
                    .records = std::max<std::uint64_t>(log.unproven->count, 1)});
@@ -100,7 +100,7 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
 
     stale.insert(request.suspect.begin(), request.suspect.end());
     // The active segment's other files still describe a lost end. They stay as evidence until every replica was read.
-    if (target.state().lostItsEnd() && target.surveyed.partition.isComplete() && !layout.empty()) {
+    if (target.state().lostItsEnd() && target.surveyed.partition.hasAllReplicas() && !layout.empty()) {
         const auto& [activeBase, activePieces] = *layout.rbegin();
         stale.insert(activeBase);
     }
@@ -125,7 +125,7 @@ void requireLossAllowed(const std::vector<OffsetSpan>& lost, AllowedLoss allowed
 void requireCopiesCoverCorruptBytes(const RestoreTarget& target)
 {
     const PartitionReplicas& partition = target.surveyed.partition;
-    if (!partition.partialCopies || partition.noOtherCopies) {
+    if (!partition.copiesMayBePartial || partition.noOtherCopies) {
         return;
     }
     const std::vector<OffsetSpan>& lost = target.needs().lost;
@@ -146,7 +146,7 @@ void requireConsentToDropRecords(const RestoreTarget& target, const RestoredLog&
     if (allowed == AllowedLoss::Any) {
         return;
     }
-    if (target.needs().dropsTail) {
+    if (target.needs().mustReplaceDivergedEnd) {
         refuse(sentence(CORE_TEXT("core", "Only this replica has its records from offset %1 on. Export them, then add "
                                           "--accept-loss."),
                         {arg::offset(target.needs().divergedAt->value)}));
@@ -155,7 +155,7 @@ void requireConsentToDropRecords(const RestoreTarget& target, const RestoredLog&
         refuse(sentence(
             CORE_TEXT("core", "The whole replica must be replaced, but %1 may lack some keys from offset %2 on. Add a "
                               "third replica. If there is none, add --accept-loss."),
-            {target.nameOf(log.unproven->other), arg::offset(log.unproven->first.value)}));
+            {target.nameOf(log.unproven->replicaWithout), arg::offset(log.unproven->firstOffset.value)}));
     }
 }
 

@@ -79,7 +79,7 @@ private:
         }
 
         // Its end is of another history, so only its batches before the divergence go into the new log.
-        if (needs.dropsTail) {
+        if (needs.mustReplaceDivergedEnd) {
             log_.replaced = true;
             addOwnBatches(fills_, target_, target_.state().start);
         }

@@ -31,7 +31,8 @@ struct RestoreTarget {
     /// anew.
     bool keepsNothing() const
     {
-        const bool isInDoubt = needs().dropsTail || (!needs().comparable && !surveyed.partition.partialCopies);
+        const bool isInDoubt =
+            needs().mustReplaceDivergedEnd || (!needs().comparable && !surveyed.partition.copiesMayBePartial);
         const bool endsBelowLogStart = keptUntil() <= dirOf(surveyed.comparison.reference).logStartCheckpoint;
         const bool getsLaterRecords = !needs().fills.empty() && needs().fills.back().offsets.to > keptUntil();
         return isInDoubt && endsBelowLogStart && getsLaterRecords;

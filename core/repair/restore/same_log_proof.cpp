@@ -129,7 +129,7 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
                             {arg::name(topicId), target.nameOf(source)});
         }
         // If the target drops its tail, the comparison of the replicas has already found by the epochs where they part.
-        if (target.needs().dropsTail || agreeOnLastCommonEpoch(target.state(), target.stateOf(source))) {
+        if (target.needs().mustReplaceDivergedEnd || agreeOnLastCommonEpoch(target.state(), target.stateOf(source))) {
             return sentence(
                 CORE_TEXT("core", "%2 is the same partition, with the topic ID %1 and the same leader epochs."),
                 {arg::name(topicId), target.nameOf(source)});
