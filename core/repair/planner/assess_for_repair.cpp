@@ -17,7 +17,8 @@ std::optional<Error> errorThatHidesReplicas(const Case& files, const Assessment&
         return unread->why;
     }
 
-    // On a single broker, an unreadable partition is no replica of the others, and those can still be repaired.
+    // `assessment.error` says that some partition could not be checked. A single broker has one replica of each
+    // partition, so that one cannot hold records of the other partitions, which can still be repaired.
     if (files.brokers().size() == 1) {
         return std::nullopt;
     }
@@ -58,7 +59,7 @@ Result<Assessment> assessForRepair(const Case& files, const RepairRequest& reque
         }
     };
 
-    const ReadFailures failures; // collects the failed reads from here on
+    const ReadFailures failures; // sees the reads that fail in this process from here on
     Assessment assessment = assess(files, options, context, progress);
     if (assessment.error && (assessment.isCancelled() || !readAnyPartition)) {
         return *assessment.error;

@@ -27,7 +27,8 @@ struct CaseDir {
     friend auto operator<=>(const CaseDir&, const CaseDir&) = default;
 };
 
-/// An assessment names a finding as in its input, "broker-1/orders-0". This makes it "orders-0", as CaseDir needs it.
+/// Makes the paths in each finding relative to its log dir, as CaseDir needs them: "broker-1/orders-0" becomes
+/// "orders-0".
 void useNamesOfLogDirs(std::vector<Finding>& findings, const Case& assessed);
 
 /// Returns the index of this log dir's replica in the survey, or the number of replicas if it has none there.

@@ -18,13 +18,21 @@ namespace core {
 
 namespace {
 
-/// Each round but the last changes files, which takes at most: corrections, restore, bits, restore, derived files,
-/// loss, restore, derived files, other files. A compacted partition takes a round for each replica.
+/// A safeguard against phases that keep giving each other new work. The longest expected request has nine rounds:
+/// Correct, RestoreWithoutLoss, RestoreBit, RestoreWithoutLoss, RepairFindings, a phase with a loss,
+/// RestoreWithoutLoss, RepairFindings and ReplaceFiles. A compacted partition adds a round for each replica. The rest
+/// is a margin.
+///
+/// Reaching the limit is no error, and has no message of its own. Every round so far was guarded, so the plan is safe.
+/// It may leave problems, which another `repair` takes up.
 constexpr int kMostRounds = 24;
 
-/// The replica may have lost its first segments, and another one has some of those records but ends before this one
-/// starts. With rebuilt leader epochs, this one would seem to have passed the other by retention, and the other's
-/// records would be dropped as outdated.
+/// Tells whether the replica may have lost its first segments, of which only a much shorter replica still has records.
+///
+/// Say that this replica's segments begin at offset 200, while its leader-epoch-checkpoint begins at 0. That 0 is its
+/// `claimedStart`, which is only set if the epochs begin before the segments. Another replica has the offsets 0 to 150.
+/// If the epochs were rebuilt from the segments, retention would seem to have deleted everything below 200, and the
+/// other replica's records would be dropped as outdated.
 bool mayLackWhatOnlyOthersHave(const SurveyedPartition& surveyed, std::size_t replica)
 {
     const ReplicaState& own = surveyed.partition.replicas[replica];
@@ -53,12 +61,13 @@ CaseRepair::CaseRepair(const Case& original, Assessment assessment, Scope scope,
     , events_(events)
     , current_(original)
     , findings_(std::move(assessment.findings))
-    , accounts_(indexOf(std::move(assessment.accounts)))
+    , accounts_(accountsByReplica(std::move(assessment.accounts)))
     , surveys_(std::move(assessment.replicas))
 {
     useNamesOfLogDirs(findings_, original);
 
     // The caller makes a plan of its one log dir even if nothing changes, so work() must have that entry.
+    // Case::indexOf() without an argument returns the first log dir in view, and this scope has only one.
     if (scope == Scope::OneDirectory) {
         workOf(original.indexOf());
     }
@@ -91,6 +100,7 @@ Status CaseRepair::apply(const RepairRequest& request)
 
 Status CaseRepair::beginRequest(const RepairRequest& request)
 {
+    // A case with copies has only one log dir in view, the one to restore. indexOf() returns its index.
     const auto& copies = original_.logDirs()[original_.indexOf()].copies;
     request_ = request;
     if (copies) {
@@ -132,8 +142,9 @@ CaseRepair::Rules CaseRepair::rulesOfRequest(bool withCopies) const
     rules.inPlace = request_.output.empty();
     rules.mayLose = !request_.lossless && (request_.acceptLoss || request_.asksFirst);
 
-    // A repair that is not automatic must be asked for: by the finding's id, or by a plain `repair` of one directory.
-    // With --accept-loss such repairs wait for the phase ReplaceFiles, after the batches have been dealt with.
+    // A manual repair must be asked for: by the finding's id, or by a plain `repair` of one directory. --accept-loss
+    // does not forbid manual repairs, but postpones them. RepairFindings comes before RestoreWithLoss and Salvage,
+    // which must deal with the batches first. ReplaceFiles then makes the manual repairs that cost no record.
     const bool repairsWholeDirectory = scope_ == Scope::OneDirectory && !withCopies;
     rules.takesManualRepairs = !request_.acceptLoss && (namesFindings || repairsWholeDirectory);
 
@@ -168,11 +179,14 @@ Result<CaseRepair::DirSet> CaseRepair::runFirstPhaseThatChangesAnything()
 
     for (const RepairPhase phase : kRepairPhasesInOrder) {
         if (needsAcceptedLoss(phase) && !request_.acceptLoss) {
-            break;
+            break; // such phases are the last ones
         }
         phase_ = phase;
         Result<DirSet> changed = runCurrentPhase();
-        if (changed && changed.value().empty()) {
+        if (!changed) {
+            return changed;
+        }
+        if (changed.value().empty()) {
             continue;
         }
 
@@ -195,6 +209,7 @@ Result<CaseRepair::DirSet> CaseRepair::runCurrentPhase()
     if (phase_ == RepairPhase::GiveUpGaps) {
         return giveUpGaps();
     }
+    // Only RestoreWithoutLoss and RestoreWithLoss are left. A new phase needs its own branch above.
     return restoreReplicas();
 }
 
@@ -208,7 +223,8 @@ bool CaseRepair::isRequested(const CaseDir& dir) const
     const CaseLogDir& logDir = original_.logDirs()[dir.logDir];
     const bool asksForAllPartitions = request_.partitions.empty();
     if (dir.isLogDirRoot()) {
-        return asksForAllPartitions && !logDir.views.empty();
+        const bool isInView = !logDir.views.empty();
+        return asksForAllPartitions && isInView;
     }
     if (!asksForAllPartitions && !request_.partitions.contains(dir.name)) {
         return false;
@@ -276,8 +292,14 @@ Status CaseRepair::recordOutcome(const CaseDir& dir, Result<RepairOutcome> outco
     const bool changedAnything = workOf(dir.logDir).add(dir.name, std::move(outcome).value(), omissionsAreTentative);
     if (changedAnything) {
         changed.insert(dir);
+
+        // The repair may have removed the clean shutdown file or lowered a recovery point. A restore, which does not
+        // come through here, keeps the clean shutdown file and rebuilds the indexes itself.
         logDirsThatMayForceRecovery_.insert(dir.logDir);
-        if (concernsLogs(phase_)) { // a refused restore may no longer be needed, and is tried again if it is
+
+        // After a correction or a salvage, a refused restore may no longer be needed, and is tried again if it is.
+        // RepairFindings and ReplaceFiles are there for the files beside the log, so the refusal stands after those.
+        if (isAimedAtLogFiles(phase_)) {
             refusals_.erase(dir);
         }
     }

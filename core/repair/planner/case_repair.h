@@ -10,6 +10,30 @@
 //
 // A survey is the result of reading and comparing the replicas of one partition. An account says of each offset of one
 // replica whether it is readable, and if not, why. The copies are what the user named with --replica.
+//
+// The phases, in their order:
+//
+//   Correct             corrects batch headers and file names from the partition's own files
+//   RestoreWithoutLoss  copies batches from other replicas, where that loses nothing
+//   RestoreBit          restores a flipped bit whose batch would otherwise be given up
+//   UseTieredCopy       removes corrupt segments that tiered storage has
+//   RepairFindings      runs the repair of every other finding, such as an index rebuild
+//   RestoreWithLoss     restores replicas although corrupt or diverged batches are given up
+//   Salvage             rewrites a log without its corrupt batches
+//   ReplaceFiles        replaces checkpoints and similar files, losing some of their content (--accept-loss only)
+//   GiveUpGaps          lists the offsets that are still missing as lost (--accept-loss only)
+//
+// Three members of RepairRequest say what may be lost:
+//
+//   lossless    --lossless: nothing
+//   acceptLoss  --accept-loss: whatever the replicas at hand lack, because the user vouches that no other one has it
+//   asksFirst   the command runs at a terminal without --yes or --dry-run, so a person will confirm the plan. That
+//               allows losing what no known replica has.
+//
+// With none of them, a restore gives up records only where several replicas were compared and none has them intact.
+//
+// A manual repair is one that Seglens makes only when asked, because it is not marked as automatic or loses something.
+// Moving a directory out of the log dir is an example.
 
 #include "core/health/assessment.h"
 #include "core/repair/planner/assess_for_repair.h"
@@ -46,7 +70,9 @@ public:
     /// The changes so far, by log dir.
     const std::map<std::size_t, LogDirWork>& work() const { return work_; }
 
-    /// The last request restored or gave up batches. With --accept-loss, correcting them counts too.
+    /// Tells whether the last request has dealt with damaged batches, so that planCaseRepair() can return its plans
+    /// despite a refusal elsewhere. A correction counts with --accept-loss, because it has saved batches that the user
+    /// was ready to give up.
     bool repairedBatches() const { return restoredOrRemovedBatches_ || (changedLogFile_ && request_.acceptLoss); }
     /// The last request changed logs only by correcting them from their own files.
     bool onlyCorrectedLogs() const { return changedLogFile_ && !restoredOrRemovedBatches_; }
@@ -56,7 +82,7 @@ public:
     /// The same for any partition, but without the restores that only wait for --restore-bits.
     std::optional<Error> refusalApartFromBits() const;
     /// Why the last request has had no use for the copies. Nothing if it has, or if there are none.
-    std::optional<Error> unusedCopies() const;
+    std::optional<Error> refusalOfUnusedCopies() const;
 
 private:
     using DirSet = std::set<CaseDir>;
@@ -70,9 +96,10 @@ private:
         bool inPlace = false;               // false for --output, whose copy has neither tiered storage nor a journal
         bool mayLose = false;               // records may be given up, at once or after a question
 
-        // These two hold only as long as no batch was restored or given up. The phase RepairFindings then makes only
-        // the lossless repairs of problems and of named findings, which the guard checks, unlike the manual ones.
-        bool takesManualRepairs = false; // also the repairs that are not automatic or lose something
+        // These two widen the phase RepairFindings. They are never reset, but are ignored once the request has restored
+        // or removed batches: such a plan promises to lose only the offsets that it lists, and the guard cannot check
+        // that promise for a manual repair.
+        bool takesManualRepairs = false; // also the manual repairs
         bool takesNonProblems = false;   // also the findings that are only information
     };
 
@@ -111,7 +138,8 @@ private:
     bool awaitsRestore(const CaseDir& replica) const;
     /// Notes that the current phase tries this directory. Returns false if it has done so before.
     bool beginAttempt(const CaseDir& dir);
-    /// Adds a repair to the plan and its directory to `changed`, or notes why the repair was refused.
+    /// Adds a repair to the plan and its directory to `changed`, or notes why the repair was refused. All phases that
+    /// change files use this, except the two restores.
     Status recordOutcome(const CaseDir& dir, Result<RepairOutcome> outcome, DirSet& changed);
     /// Notes a refusal, both for the plan's text and for refusal().
     void recordRefusal(const CaseDir& dir, const Error& why);
@@ -122,9 +150,9 @@ private:
     // case_repair_surveys.cpp reads the replicas that the assessment has not surveyed.
     void surveyLoneReplicas();
     bool needsSurvey(const Finding& finding) const;
-    void addSurveys(const Case& files, const DirSet& replicas, const EarlierReading* earlier,
+    void addSurveys(const Case& subject, const DirSet& replicas, const EarlierReading* earlier,
                     std::vector<SurveyedPartition>& surveys) const;
-    Status replaceWithSurveysOfCopies(const Case& files, const std::set<std::string>& partitions,
+    Status replaceWithSurveysOfCopies(const Case& subject, const std::set<std::string>& partitions,
                                       std::vector<SurveyedPartition>& surveys) const;
 
     // case_repair_restore.cpp has the phases RestoreWithoutLoss and RestoreWithLoss.
@@ -160,7 +188,7 @@ private:
     DirSet giveUpGaps();
 
     // case_repair_review.cpp checks the files again after a round.
-    static AccountIndex indexOf(std::vector<ReplicaAccount> accounts);
+    static AccountIndex accountsByReplica(std::vector<ReplicaAccount> accounts);
     Status reviewRound(const DirSet& changed);
     void noteChangedSegments(EarlierReading& earlier);
     void limitCheckOfLargeLogs(EarlierReading& earlier, const DirSet& changed) const;
@@ -196,18 +224,18 @@ private:
     SurveyIndex surveyIndex_; // points into surveys_, and is only valid while a request is applied
 
     // What all requests so far have done and left out.
-    std::map<std::size_t, LogDirWork> work_;           // by log dir
-    std::map<std::size_t, std::size_t> reviewedNotes_; // by log dir, how many of its changes findings_ reflects
+    std::map<std::size_t, LogDirWork> work_;                  // by log dir
+    std::map<std::size_t, std::size_t> reviewedChangeCounts_; // by log dir, how many of its file changes were reviewed
     std::map<CaseDir, Error> refusals_;
-    DirSet keptForFlippedBit_; // their last restore was left out because it would drop a batch with a flipped bit
+    DirSet refusedForFlippedBit_; // their last restore would have dropped a batch that --restore-bits can save
 
     // The current request.
     RepairRequest request_;
     Rules rules_;
     RepairPhase phase_ = RepairPhase::RestoreWithoutLoss; // the one that runs, or whose round is reviewed
     std::set<Attempt> attempts_;
-    bool restoredOrRemovedBatches_ = false;
-    bool changedLogFile_ = false;                       // in any phase
+    bool restoredOrRemovedBatches_ = false;             // by a restore or a salvage, in any partition
+    bool changedLogFile_ = false;                       // in any phase, so also by a correction
     std::set<std::size_t> logDirsThatMayForceRecovery_; // changed by something other than a restore
 };
 

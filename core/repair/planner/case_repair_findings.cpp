@@ -5,6 +5,26 @@
 //   2. chooses the log dirs in which one of them is a reason to change anything,
 //   3. holds back, in each directory, the repairs that would erase the evidence of a loss or confirm wrong batches,
 //   4. runs the others.
+//
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
+// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
+// options, and `phase_` is the phase of this round. The phases of this file, in their order:
+//
+//   Correct         wrong batch headers and file names, and missing segments that tiered storage has
+//   RestoreBit      flipped bits; follows the restore without a loss
+//   UseTieredCopy   corrupt segments that tiered storage has
+//   RepairFindings  all other findings, such as a corrupt index
+//   ReplaceFiles    corrupt checkpoints and the like; only with --accept-loss, after batches were given up
+//
+// The first three are the lossless corrections (isLosslessCorrection()). A manual repair is one that is not marked as
+// automatic, or that loses something, such as the content of a checkpoint. `rules_` follows from the command:
+//
+//   takesManualRepairs  it names findings, or repairs one directory without --replica; never with --accept-loss
+//   takesNonProblems    it has neither --accept-loss nor --replica
+//   mayLose             it has --accept-loss, or will ask at the terminal; never with --lossless
+//   inPlace             it has no --output
+//
+// Finding::has() with several traits asks for any of them.
 
 #include <algorithm>
 
@@ -15,7 +35,8 @@ namespace core {
 
 namespace {
 
-/// The finding is about a root file, but its repair is made in each partition dir.
+/// The finding is about a root file, but its repair is made in each partition dir. HandOver leaves a log to the
+/// broker's own log recovery at the next startup.
 bool isRepairedInEveryPartition(const Finding& ofRoot)
 {
     return ofRoot.repair.verb == RepairVerb::RebuildIndexes || ofRoot.repair.verb == RepairVerb::HandOver;
@@ -29,13 +50,16 @@ bool isMisdirected(const Finding& finding)
 
 /// A wrong batch header or file name makes valid indexes, snapshots and checkpoints look wrong, or intact records
 /// corrupt, until it is corrected.
+/// PatchHeader corrects the header fields that no CRC covers, and Names renames files. isCorrection() says that the
+/// files prove the right value.
 bool misleadsOtherChecks(const Finding& finding)
 {
     const RepairVerb verb = finding.repair.verb;
     return (verb == RepairVerb::PatchHeader || verb == RepairVerb::Names) && isCorrection(finding);
 }
 
-/// The finding's repair may lose what a checkpoint said, but no record.
+/// Tells whether ReplaceFiles may run the finding's repair. That may lose what a checkpoint said, but must neither
+/// remove records nor assign them to another topic.
 bool costsNoRecord(const Finding& finding)
 {
     switch (finding.repair.verb) {
@@ -47,7 +71,8 @@ bool costsNoRecord(const Finding& finding)
     case RepairVerb::Salvage:
     case RepairVerb::Truncate:
         return false;
-    default: // a topic ID decides whose records these are, so accepting a loss does not change it
+    default:
+        // Replacing a topic ID declares the records to be those of another topic. --accept-loss is no consent to that.
         return finding.repair.loses.empty() && !finding.has(Trait::ForeignTopicId);
     }
 }
@@ -98,6 +123,7 @@ Result<CaseRepair::DirSet> CaseRepair::runRepairsOfFindings()
     return changed;
 }
 
+/// Returns what repairFindings() may do in the current phase.
 FindingRepairRequest CaseRepair::findingRequest() const
 {
     FindingRepairRequest wanted;
@@ -106,10 +132,16 @@ FindingRepairRequest CaseRepair::findingRequest() const
         wanted.topicId = request_.topicId;
     }
 
-    // ReplaceFiles is there for the repairs that lose something, and only gets the findings that cost no record.
-    const bool takesManualRepairs =
-        phase_ == RepairPhase::ReplaceFiles || (rules_.takesManualRepairs && !restoredOrRemovedBatches_);
-    wanted.lossless = request_.lossless || correctsLogs(phase_) || !takesManualRepairs;
+    // `wanted.lossless` is not the option --lossless. It tells repairFindings() to leave out the manual repairs, and is
+    // false only in these two situations, and never with --lossless:
+    //   - In ReplaceFiles, which exists for manual repairs, and only gets findings that pass costsNoRecord().
+    //   - In RepairFindings, if the command asks for manual repairs. That ends once the request has restored or removed
+    //     batches. Such a plan promises to lose only the offsets that it lists, and the guard does not check a round of
+    //     RepairFindings with manual repairs.
+    const bool commandAsksForManualRepairs = rules_.takesManualRepairs && !restoredOrRemovedBatches_;
+    const bool phaseTakesManualRepairs =
+        phase_ == RepairPhase::ReplaceFiles || (commandAsksForManualRepairs && !isLosslessCorrection(phase_));
+    wanted.lossless = request_.lossless || !phaseTakesManualRepairs;
 
     // A bit that is very likely right is better than a lost batch. But a batch from another replica is certain, so
     // without --restore-bits this waits for its own phase, which follows the restore.
@@ -124,12 +156,15 @@ FindingRepairRequest CaseRepair::findingRequest() const
 /// named ones pass too: holdBackHarmfulRepairs() must see them, and repairFindings() leaves them alone.
 bool CaseRepair::isWanted(const Finding& finding) const
 {
+    // A finding is a problem, a note, or `harmless`: a healthy state that only looks odd. A harmless one is taken only
+    // if it is named. A plan that has restored or removed batches keeps to the damage, and leaves the notes alone too.
     const bool takesNonProblems = rules_.takesNonProblems && !restoredOrRemovedBatches_;
     const bool isSevereEnough = takesNonProblems ? !finding.harmless : isProblem(finding);
     if (!isSevereEnough && !request_.ids.contains(finding.id)) {
         return false;
     }
 
+    // `views` has an entry for each path by which the user has asked about this log dir.
     const bool isOnlyContext = original_.logDirs()[finding.logDir].views.empty();
     if (isOnlyContext) {
         return false;
@@ -145,7 +180,8 @@ bool CaseRepair::belongsToCurrentPhase(const Finding& finding) const
     // The repair of these findings leaves records to tiered storage, which a copy for --output does not have. A missing
     // segment can be left to it at once. A corrupt one may have been uploaded with its damage, so another replica
     // comes first.
-    if (lastUploadedOffset(finding)) {
+    const bool isLeftToTieredStorage = lastUploadedOffset(finding).has_value();
+    if (isLeftToTieredStorage) {
         const RepairPhase itsPhase = isCorruptButUploaded(finding) ? RepairPhase::UseTieredCopy : RepairPhase::Correct;
         return rules_.inPlace && phase_ == itsPhase;
     }
@@ -199,7 +235,12 @@ Status CaseRepair::repairLogDir(std::size_t logDir, FindingsByDir& findingsByDir
         // The findings of root files can have brought in partitions that the request does not cover.
         const CaseDir dir{logDir, name};
         const bool isExcluded = !dir.isLogDirRoot() && !isRequested(dir);
-        if (isExcluded || !beginAttempt(dir)) {
+        if (isExcluded) {
+            continue;
+        }
+        // A repair that does not resolve its finding would otherwise be made again in every round.
+        const bool isFirstTryOfPhase = beginAttempt(dir);
+        if (!isFirstTryOfPhase) {
             continue;
         }
 
@@ -241,7 +282,8 @@ void CaseRepair::holdBackHarmfulRepairs(const CaseDir& dir, std::vector<Finding>
         });
     }
 
-    // Where only the indexes show that the log was longer, they are rebuilt only if the request names their finding.
+    // Where only the indexes show that the log was longer, a rebuild erases the only evidence of the loss, and the next
+    // check would call the log healthy. So they are rebuilt only if the request names their finding.
     if (anyHasTrait(findings, Trait::ShownByIndexes)) {
         std::erase_if(findings, [this](const Finding& finding) {
             return finding.has(Trait::OffsetIndex | Trait::TimeIndex) && !request_.ids.contains(finding.id);
@@ -255,6 +297,8 @@ void CaseRepair::holdBackHarmfulRepairs(const CaseDir& dir, std::vector<Finding>
                       [](const Finding& finding) { return finding.has(Trait::BeyondLogEnd | Trait::CorruptTail); });
     }
 
+    // While the replica still needs batches from others, its own repairs would destroy what proves the damage, such as
+    // an index or a checkpoint beyond the log end.
     if (awaitsRestore(dir)) {
         std::erase_if(findings, [this](const Finding& finding) { return mustWaitForRestore(finding); });
     }
@@ -269,7 +313,7 @@ bool CaseRepair::mustWaitForRestore(const Finding& finding) const
     }
 
     // A correction of a corrupt batch is proven by its CRC, whatever the other replicas have.
-    if (correctsLogs(phase_) && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
+    if (isLosslessCorrection(phase_) && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
         return false;
     }
 
@@ -286,8 +330,9 @@ Status CaseRepair::repairDir(const CaseDir& dir, std::vector<Finding>& findings,
     sortFindings(findings);
     Result<RepairOutcome> outcome = repairFindings(workOf(dir.logDir).stage(), dir.name, findings, wanted, context_);
 
-    // A transaction whose outcome can change counts as a loss. The change is already on the overlay, so the whole
-    // request fails.
+    // `transactions` lists those whose outcome the repair can change, which counts as a loss. A phase without manual
+    // repairs must not do that, unless the user has given --accept-loss. The change is already on the overlay, so the
+    // whole request fails.
     const bool mustKeepAll = wanted.lossless && !request_.acceptLoss;
     if (outcome && mustKeepAll && !outcome.value().transactions.empty()) {
         return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),

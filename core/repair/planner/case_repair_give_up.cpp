@@ -4,6 +4,19 @@
 //   - GiveUpGaps changes no file, because a deleted segment leaves nothing to remove. It lists the missing offsets as
 //     lost. They then go into the journal, which tells later checks that they are no longer a problem.
 // Neither touches a replica that can still get batches from another one.
+//
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
+// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
+// options, and `phase_` is the phase of this round. The members that decide here mean:
+//
+//   mayChangeLog(replica)   the request covers the replica, and its broker is stopped
+//   awaitsRestore(replica)  another replica has batches that this one needs, or --replica has named a wrong copy
+//   mayGiveUp(finding)      the request covers the finding, and has --accept-loss. A question at the terminal does as
+//                           well, unless a broker outside the case is known to have a replica.
+//   beginAttempt(replica)   notes that this phase tries the replica, and is false if it has done so before. These two
+//                           phases try a replica once in a request, so this is asked after the tests that can change.
+//   rules_.withCopies       the command has --replica
+//   rules_.inPlace          the command has no --output
 
 #include "core/repair/planner/case_repair.h"
 #include "core/repair/planner/copy_refusals.h"
@@ -27,7 +40,8 @@ bool isGapToGiveUp(const AccountRange& range)
     const bool isSurelyMissing = range.state == OffsetState::Missing && range.unless == AccountRange::Unless::Nothing;
     // A missing end is given up by lowering the checkpoints instead, since the broker writes new records there.
     const bool isAtLogEnd = range.location == AccountRange::Location::End;
-    return isSurelyMissing && !range.hasCopy() && !isAtLogEnd;
+    const bool existsElsewhere = range.hasCopy(); // on another replica, or in tiered storage
+    return isSurelyMissing && !existsElsewhere && !isAtLogEnd;
 }
 
 } // namespace
@@ -44,7 +58,9 @@ Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
             continue;
         }
 
-        // With copies, a salvage is the last resort: they have restored nothing, and are damaged at the same offsets.
+        // With --replica, a salvage is the last resort: the copies must be damaged at the same offsets, and the request
+        // must not have restored or removed any batch yet. The second test is cautious, since it covers all partitions
+        // of the request. What it leaves is salvaged if the command is run again.
         const SurveyedPartition* const surveyed = surveyIndex_.find(replica.key());
         if (rules_.withCopies) {
             const bool isLastResort = !restoredOrRemovedBatches_ && surveyed != nullptr && isLostInCopies(*surveyed);
@@ -66,12 +82,14 @@ Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
 
 bool CaseRepair::asksForSalvage(const Finding& finding) const
 {
-    // The repair of corrupt bytes after the last batch is usually a truncation, so needsRemoving() does not cover them.
-    // If the earlier phases have left them, --accept-loss removes them here.
+    // The repair of corrupt bytes after the last batch is usually a truncation, so needsBatchesRemoved() does not cover
+    // them. If the earlier phases have left them, --accept-loss removes them here.
     const bool isAcceptedCorruptTail = request_.acceptLoss && finding.has(Trait::CorruptTail) && !finding.harmless;
-    return (needsRemoving(finding) || isAcceptedCorruptTail) && mayGiveUp(finding);
+    return (needsBatchesRemoved(finding) || isAcceptedCorruptTail) && mayGiveUp(finding);
 }
 
+/// The user's consent is not tested here, because this phase is only reached with --accept-loss. The phase takes the
+/// gaps of every requested replica, even if the request names other findings.
 CaseRepair::DirSet CaseRepair::giveUpGaps()
 {
     DirSet changed;
@@ -87,7 +105,8 @@ CaseRepair::DirSet CaseRepair::giveUpGaps()
         }
 
         // A refused repair on any replica of the partition may still bring the records back once its obstacle is gone.
-        const bool mayStillBeRestored = refusal(replica.name) || awaitsRestore(replica);
+        const bool partitionHasRefusal = refusal(replica.name).has_value();
+        const bool mayStillBeRestored = partitionHasRefusal || awaitsRestore(replica);
         if (mayStillBeRestored || !beginAttempt(replica)) {
             continue;
         }

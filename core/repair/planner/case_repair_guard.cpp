@@ -3,6 +3,21 @@
 //   - after each round, with the directories that the round has changed and all losses that were announced so far,
 //   - once at the end, about the log recovery that the plan may force at the next startup.
 // Before the guard is asked, an announced loss is withdrawn if another replica still has those records.
+//
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
+// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
+// options, and `phase_` is the phase of this round.
+//
+// The guard (plan_guard.h) always tests that a broker which started before still starts. What else it compares after a
+// round depends on the phase:
+//
+//   Correct, RestoreBit, UseTieredCopy, ReplaceFiles  the number of readable offsets
+//   RepairFindings                                    the same; but with manual repairs the guard is not asked
+//   RestoreWithoutLoss, RestoreWithLoss, Salvage      each offset, on all replicas of the partition
+//   GiveUpGaps                                        the guard is not asked
+//
+// `current_`, `findings_`, `accounts_` and `surveyIndex_` still describe the files before the round. `work_` has the
+// changes and the announced losses of all rounds, by log dir.
 
 #include <algorithm>
 
@@ -13,12 +28,31 @@ namespace core {
 
 namespace {
 
+/// Tells whether the offsets of a loss say which records are lost. They do not for valid batches that repeat earlier
+/// offsets, which are the only losses that have `records` set. Nor do they for bytes that hold no whole batch, whose
+/// range is empty.
+bool isDescribedByOffsets(const LostRange& range)
+{
+    const bool repeatsEarlierOffsets = range.records != 0;
+    return !repeatsEarlierOffsets && range.from < range.to;
+}
+
+/// Tells whether the round may have kept a misplaced batch, one with a valid CRC and a wrong base offset. Say that a
+/// batch of another log claims the offsets 50 to 59, and lies before the log's own batch with those offsets. A salvage
+/// keeps the first of the two, so all offsets are still there, but with the wrong records.
+bool mayKeepMisplacedBatches(RepairPhase phase, bool withCopies)
+{
+    // Among brokers, a restore with a loss is refused beforehand if any replica has such batches and nothing could be
+    // copied for them, so the guard is only a second safeguard. With --replica, that test must stay off: a replica with
+    // such batches is never restored, so they can only be in a copy, which is not changed.
+    const bool isLossyRestoreAmongBrokers = phase == RepairPhase::RestoreWithLoss && !withCopies;
+    return phase == RepairPhase::Salvage || isLossyRestoreAmongBrokers;
+}
+
 /// Tells whether the partition, as surveyed after the round, still has the records that one replica has given up.
 bool partitionStillHas(const SurveyedPartition& surveyed, const LostRange& range)
 {
-    // The offsets say nothing about batches that repeat earlier offsets, or about bytes that hold no whole batch.
-    const bool isDescribedByOffsets = range.records == 0 && range.from < range.to;
-    if (!isDescribedByOffsets) {
+    if (!isDescribedByOffsets(range)) {
         return false;
     }
 
@@ -29,7 +63,8 @@ bool partitionStillHas(const SurveyedPartition& surveyed, const LostRange& range
     }
 
     // In a compacted log, the gap that the repair leaves counts as intact too. So the range must lie above what
-    // compaction has reached, and some replica must really have a batch in it.
+    // compaction has reached, and some replica must really have a batch in it. cleanedBelow() is the highest cleaner
+    // point of all replicas, so any of them can be asked.
     const bool mayBeCompacted = range.from < surveyed.partition.replicas.front().facts.cleanedBelow();
     const auto hasBatch = [&offsets](const ReplicaFiles& replica) { return hasBatchIn(replica, offsets); };
     return !mayBeCompacted && std::ranges::any_of(surveyed.files, hasBatch);
@@ -37,36 +72,42 @@ bool partitionStillHas(const SurveyedPartition& surveyed, const LostRange& range
 
 } // namespace
 
-/// Adds to `assessedAfter` the surveys that the guard needs and the assessment has not made.
+/// Returns a refusal if the round that has changed the directories `changed` loses more than was announced. `after`,
+/// `assessedAfter` and `accountsAfter` are the case, its check and its accounts after the round. The surveys that the
+/// guard needs beyond those are added to `assessedAfter`. `earlier` spares them from reading unchanged segments again.
 Status CaseRepair::guardRound(const DirSet& changed, const Case& after, Assessment& assessedAfter,
                               const AccountIndex& accountsAfter, const EarlierReading& earlier)
 {
-    // Giving up a gap changes no file. Manual repairs say in their own words what they cost, such as a directory that
-    // is moved out, and list no offsets that the guard could compare.
-    const bool ranManualRepairs = phase_ == RepairPhase::RepairFindings && !findingRequest().lossless;
-    if (phase_ == RepairPhase::GiveUpGaps || ranManualRepairs) {
+    if (phase_ == RepairPhase::GiveUpGaps) { // changes no file
         return Done{};
     }
 
-    // A salvage keeps the first batch with each offset, which may be a misplaced one, and the guard has a further test
-    // for that. The test only acts if a surveyed replica has ReplicaNeeds::restoreWouldDropBatches, and such a replica
-    // is never restored. So in a restore from copies only a copy can have it, and a copy is not changed. Among brokers,
-    // obstacleAmongReplicas() refuses a restore with a loss in that situation, and the test is a second safeguard.
-    const bool mayKeepMisplacedBatches =
-        phase_ == RepairPhase::Salvage || (phase_ != RepairPhase::RestoreWithoutLoss && !rules_.withCopies);
+    // A manual repair is one that the user must ask for, because it is not automatic or loses something. It says in its
+    // own words what it costs, such as a directory that is moved out, and lists no offsets that the guard could
+    // compare. findingRequest() is what this phase was allowed to do, and its `lossless` is what excludes manual
+    // repairs.
+    const bool allowedManualRepairs = phase_ == RepairPhase::RepairFindings && !findingRequest().lossless;
+    if (allowedManualRepairs) {
+        return Done{};
+    }
 
     // A correction can move batches to other offsets, so the guard only counts the readable offsets. After a restore or
     // a salvage it compares the surveys offset by offset, which needs one from before the round.
+    //
+    // A restore always has that survey. A salvage lacks it if the replica could not be surveyed, or is a metadata log
+    // without peers. The guard then only tests that the broker still starts, and the salvage's own list of losses is
+    // trusted.
+    const bool isRestoreOrSalvage = restoresOrRemovesBatches(phase_);
     std::map<std::size_t, GuardedPlan> plans; // by log dir
     DirSet comparedBySurvey;
     for (const CaseDir& dir : changed) {
         GuardedPlan& plan = plans[dir.logDir];
         plan.logDir = dir.logDir;
-        plan.salvages = mayKeepMisplacedBatches;
-        if (runsRepairsOfFindings(phase_)) {
-            plan.corrected.insert(dir.name);
+        plan.mayKeepMisplacedBatches = mayKeepMisplacedBatches(phase_, rules_.withCopies);
+        if (!isRestoreOrSalvage) {
+            plan.comparedByCount.insert(dir.name);
         } else if (surveyIndex_.find(dir.key()) != nullptr) {
-            plan.dirs.insert(dir.name);
+            plan.comparedByOffset.insert(dir.name);
             comparedBySurvey.insert(dir);
         }
     }
@@ -81,14 +122,15 @@ Status CaseRepair::guardRound(const DirSet& changed, const Case& after, Assessme
     // The guard judges a partition with all its replicas, so each log dir is excused by the losses of all.
     forgetLossesThatOthersHave(comparedBySurvey, surveysAfter);
     std::vector<LostRange> announced;
-    for (const auto& [logDir, work] : work_) {
-        std::ranges::copy(work.made().lost, std::back_inserter(announced));
+    for (auto& [logDir, work] : work_) {
+        std::ranges::copy(work.lost(), std::back_inserter(announced));
     }
 
     const GuardedFiles beforeRound{current_, &surveyIndex_, findings_, &accounts_};
     const GuardedFiles afterRound{after, &surveysAfter, assessedAfter.findings, &accountsAfter};
     for (auto& [logDir, plan] : plans) {
         plan.announced = announced;
+        // The guard only has warnings about log recovery, which is not tested here, so there are none to keep.
         if (const auto safe = guardPlan(beforeRound, afterRound, plan, context_); !safe) {
             return safe.error();
         }
@@ -116,6 +158,8 @@ void CaseRepair::forgetLossesThatOthersHave(const DirSet& replicas, const Survey
 }
 
 /// This runs only after the last round, because a later round may repair what a forced recovery would truncate.
+/// The candidates are all log dirs that something other than a restore has changed. recoveryRuleFor() tells which of
+/// them really face a recovery.
 Status CaseRepair::guardForcedRecoveries()
 {
     for (const std::size_t logDir : logDirsThatMayForceRecovery_) {
@@ -136,11 +180,12 @@ Status CaseRepair::guardForcedRecoveries()
 /// Returns whether intact records that a forced recovery discards fail the request, or only make a warning.
 GuardedPlan::Recovery CaseRepair::recoveryRuleFor(const LogDirWork& work) const
 {
+    // A plan forces log recovery by removing the clean shutdown file or by lowering a recovery point.
     if (!work.mayForceRecovery()) {
         return GuardedPlan::Recovery::NotForced;
     }
     // --lossless promises no loss, and a plan that restores or removes batches promises none beyond those that it
-    // lists.
+    // lists. Any other plan makes no such promise.
     if (request_.lossless || restoredOrRemovedBatches_) {
         return GuardedPlan::Recovery::MustKeepAll;
     }

@@ -2,6 +2,11 @@
 //   - before the rounds, RepairEvents::unmet gets the findings that were named and are absent or cannot be repaired,
 //   - after the rounds, the plan gets an omission, a line of text, for each directory in which a problem stays,
 //   - the caller asks for the refusals, and decides whether one of them fails the command.
+//
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. `request_` has the user's options, and
+// `request_.ids` the findings that were named. `findings_` and `surveys_` describe the files with the changes so far,
+// which `work_` has by log dir. `refusals_` has the last refusal of each directory, unless a later repair has settled
+// it.
 
 #include <algorithm>
 
@@ -19,11 +24,13 @@ namespace {
 /// A restore or a salvage takes care of the finding, so it does not matter that repairFindings() cannot.
 bool isLeftToRestoreOrSalvage(const Finding& finding, bool acceptsLoss)
 {
-    // A lost transaction marker may be written again without a loss.
-    if (needsRemoving(finding) && (acceptsLoss || finding.has(Trait::LostMarker))) {
+    // Corrupt batches are removed with --accept-loss. If they were a transaction marker, a restore may be able to write
+    // that again without a loss, and so needs no option.
+    if (needsBatchesRemoved(finding) && (acceptsLoss || finding.has(Trait::LostMarker))) {
         return true;
     }
-    return finding.repair.verb == RepairVerb::Restore || finding.has(Trait::Replicas);
+    const bool isDifferenceBetweenReplicas = finding.has(Trait::Replicas);
+    return finding.repair.verb == RepairVerb::Restore || isDifferenceBetweenReplicas;
 }
 
 /// Returns the first reason against repairing a finding with this id. Nothing if there is no such finding, or if at
@@ -53,7 +60,7 @@ std::optional<Text> whyNoneIsRepaired(const std::string& id, std::span<const Fin
 /// If the finding is about lost records, returns the brokers outside the case that are known to have a replica.
 std::vector<std::int32_t> brokersThatMayHaveRecords(const Case& files, const Finding& finding)
 {
-    if (!needsRemoving(finding) && !provesMissingRecords(finding)) {
+    if (!needsBatchesRemoved(finding) && !provesMissingRecords(finding)) {
         return {};
     }
     return unseenReplicasOf(files, finding).value_or(std::vector<std::int32_t>());
@@ -74,6 +81,8 @@ void CaseRepair::reportUnmetIds() const
         }
     }
 
+    // An absent id is reported only if all are absent. As long as one of them is present, the request has something to
+    // do, and the others are passed over silently.
     const auto isNamed = [this](const Finding& finding) { return request_.ids.contains(finding.id); };
     if (std::ranges::none_of(findings_, isNamed)) {
         events_.unmet(makeError(Errc::Refused, CORE_TEXT("core", "none of the requested findings is present")));
@@ -103,7 +112,8 @@ void CaseRepair::explainWhatStays()
         }
 
         // The repair of one directory has tried every finding, and has said itself what it leaves out. Among several
-        // brokers, a refusal or an omission may have done so.
+        // brokers, the plan may have a reason already too: a refusal, or what a finding's repair has left out. Both are
+        // kept as tentative omissions, so called because a later round that succeeds drops them.
         if (scope_ == Scope::OneDirectory || workOf(dir.logDir).hasTentativeOmissions(dir.name)) {
             continue;
         }
@@ -116,6 +126,7 @@ void CaseRepair::explainWhatStays()
 }
 
 /// A plan that only corrects the replica's own files must not hide that the user has named the wrong copy.
+/// This only runs with --replica, where every survey has the replica to restore first, and then its copies.
 void CaseRepair::mentionWrongCopies()
 {
     for (const SurveyedPartition& surveyed : surveys_) {
@@ -130,6 +141,8 @@ void CaseRepair::mentionWrongCopies()
     }
 }
 
+/// Returns the first refusal in the partition `dir` on any broker. Without `dir`, it returns the first of all, which
+/// can also be that of a log dir's root files.
 std::optional<Error> CaseRepair::refusal(const std::string& dir) const
 {
     for (const auto& [refused, why] : refusals_) {
@@ -140,18 +153,24 @@ std::optional<Error> CaseRepair::refusal(const std::string& dir) const
     return std::nullopt;
 }
 
+/// Returns the first refusal that may fail the whole command. A restore that was refused because it would drop a batch
+/// with one flipped bit does not count: the plan tells the user to add --restore-bits, and the other repairs can go on.
 std::optional<Error> CaseRepair::refusalApartFromBits() const
 {
     for (const auto& [refused, why] : refusals_) {
-        if (!keptForFlippedBit_.contains(refused)) {
+        if (!refusedForFlippedBit_.contains(refused)) {
             return why;
         }
     }
     return std::nullopt;
 }
 
-std::optional<Error> CaseRepair::unusedCopies() const
+/// Returns a refusal if the command has --replica and the copies were of no use, because a plan without a restore would
+/// look like success.
+std::optional<Error> CaseRepair::refusalOfUnusedCopies() const
 {
+    // The first flag is set by a restore or a salvage. The second is set by any change to a .log file, so also by a
+    // correction that has made the copies unnecessary.
     if (!rules_.withCopies || restoredOrRemovedBatches_ || changedLogFile_) {
         return std::nullopt;
     }
@@ -159,19 +178,27 @@ std::optional<Error> CaseRepair::unusedCopies() const
         return refused;
     }
 
-    // No log has changed, and nothing was refused. The first partition stands for all in the answer.
+    // No log has changed, and nothing was refused. There is one survey for each partition with copies. The command has
+    // room for one reason, so only the first partition is examined.
     const SurveyedPartition& surveyed = surveys_.front();
 
-    // The steps that `check` prints use --lossless, and an earlier one of them may have done the work.
+    // The steps that `check` prints use --lossless, and an earlier one of them may have done the work. That is no
+    // failure. With several partitions, a complete first one would prove nothing about the others.
     if (request_.lossless && surveys_.size() == 1 && isAsCompleteAsCopies(surveyed)) {
         return std::nullopt;
     }
 
-    // A loss can be accepted without changing a log: at its end by changing other files, and in a gap by an entry in
-    // the journal. The copies have then served to show that the records are gone, unless they are of another topic.
+    // `repair --replica COPY --accept-loss` can succeed without changing a log. The copy has then served to show that
+    // the records are gone:
+    //   - The log ends at offset 80, its high watermark is 100, and the copy ends at 80 too. The checkpoints are
+    //     lowered.
+    //   - Both lack the segment with the offsets 40 to 59. The gap is listed as lost, for the journal.
+    // Any change or listed loss is taken for one of these, without looking closer. The command fails if there is none
+    // and nothing is lost, as for a healthy replica, or if a copy is of another topic and so shows nothing.
     const auto& [logDir, work] = *work_.begin(); // a repair with copies has one log dir
-    const bool hasLoss = !work.isEmpty() || isLostInCopies(surveyed);
-    if (request_.acceptLoss && hasLoss && std::ranges::none_of(surveyed.comparison.needs, &ReplicaNeeds::otherTopic)) {
+    const bool hasChangeOrLoss = !work.isEmpty() || isLostInCopies(surveyed);
+    const bool allAreOfOneTopic = std::ranges::none_of(surveyed.comparison.needs, &ReplicaNeeds::otherTopic);
+    if (request_.acceptLoss && hasChangeOrLoss && allAreOfOneTopic) {
         return std::nullopt;
     }
     return nothingToRestore(surveyed);

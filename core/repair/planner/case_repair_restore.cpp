@@ -5,6 +5,18 @@
 //      noted, and the other replicas and partitions go on,
 //   3. if a leader lost its oldest segments, its followers have adopted its higher log start offset. These "adopters"
 //      get the former one back, or their retention would delete the restored records again (spread_log_start.h).
+//
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
+// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
+// options, and `phase_` is the phase of this round. `rules_.withCopies` says that the command has --replica.
+// `request_.asksFirst` says that a person will confirm the plan at the terminal. beginAttempt() is false if this phase
+// has tried the replica, and its partition has not changed since.
+//
+// A restore may lose one of these (AllowedLoss). The plan lists every loss.
+//
+//   None          nothing
+//   CorruptBytes  corrupt bytes at offsets that no surveyed replica has intact. Nobody can read those records now.
+//   Any           also valid records that only this replica has, and the outcome of transactions
 
 #include <algorithm>
 #include <numeric>
@@ -25,8 +37,10 @@ CaseDir dirOfReplica(const SurveyedPartition& surveyed, std::size_t replica)
 }
 
 /// Returns the indexes of the compared replicas, by falling log end offset. The order matters in a compacted partition,
-/// of which a round restores only one replica without loss. A long replica is then made whole, and its keys are
-/// compared, before a short one is filled with a copy that would count as a second vote for its source.
+/// of which a round restores only one replica without loss.
+///
+/// Say that A is long and has a hole, B is intact, and C is short. Once A is whole, its keys can show that B still has
+/// keys which were deleted. If C were filled from B first, B and C would agree, and outvote A.
 std::vector<std::size_t> longestReplicasFirst(const SurveyedPartition& surveyed)
 {
     std::vector<std::size_t> indexes(surveyed.comparison.needs.size());
@@ -37,6 +51,7 @@ std::vector<std::size_t> longestReplicasFirst(const SurveyedPartition& surveyed)
 }
 
 /// Returns the first replica with batches whose CRC is valid and whose header is wrong, and that no other replica has.
+/// A restore would drop those batches, so such a replica is not restored as it is.
 std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surveyed)
 {
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
@@ -51,7 +66,9 @@ std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surv
 
 Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
 {
-    // A restore rebuilds the indexes and snapshots of the segments that it writes, and also these.
+    // A restore rebuilds the indexes and snapshots of the segments that it writes. It also rebuilds those of the
+    // segments that are collected here, by replica. A finding without a segment adds nullopt, which stands for the
+    // active one.
     SuspectSegments suspect;
     for (const Finding& finding : findings_) {
         if (isProblem(finding) && finding.has(kOfDerivedFiles)) {
@@ -73,9 +90,14 @@ Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
             continue;
         }
 
-        // A restore leaves a gap only if no further replica could fill it. A user who accepts any loss has said so. For
-        // a lone replica it is assumed, since a marker that other files prove needs no other replica; `allowed` still
-        // protects its records. Other phases share the survey, so the assumption is taken back afterwards.
+        // A restore leaves a gap only if no further replica could fill it. `noOtherCopies` tells it that there is none,
+        // whether on a broker or as a copy. That is set in two situations:
+        //   - Any loss is allowed, so the user has said so or will be asked.
+        //   - The replica is alone. Its corrupt bytes may have been a COMMIT or ABORT marker, which the restore can
+        //     write again if other files prove the outcome. No other replica is needed for that, and `allowed` still
+        //     protects the records.
+        // Other phases share the survey, so the flag is taken back afterwards. After an error, the survey is not used
+        // again.
         const bool noOtherCopiesAsSurveyed = surveyed.partition.noOtherCopies;
         surveyed.partition.noOtherCopies = noOtherCopiesAsSurveyed || allowed == AllowedLoss::Any || isAlone;
         if (const Status restored = restorePartition(surveyed, allowed, suspect, changed); !restored) {
@@ -93,17 +115,19 @@ AllowedLoss CaseRepair::allowedLoss(const SurveyedPartition& surveyed) const
         return AllowedLoss::None;
     }
 
-    // A broker that is not here may have what these replicas lack. Without metadata, no such broker is known.
+    // A broker that is not here may have what these replicas lack. Without metadata there is no assignment, and so no
+    // such broker is known.
     const PartitionReplicas& partition = surveyed.partition;
-    const bool allReplicasRead = !partition.assignment || partition.hasAllReplicas();
-    if (request_.acceptLoss || (request_.asksFirst && allReplicasRead)) {
+    const bool noKnownReplicaIsUnread = !partition.assignment || partition.hasAllReplicas();
+    if (request_.acceptLoss || (request_.asksFirst && noKnownReplicaIsUnread)) {
         return AllowedLoss::Any;
     }
 
-    // Otherwise only bytes may go that are corrupt on several replicas. If a broker is missing, even that must be asked
-    // for, by the id of a finding or by naming copies.
+    // Without consent to a loss, bytes may still go if several replicas were compared and none has those offsets
+    // intact: the records are lost already, and the plan lists them. If a known replica was not read, even that must be
+    // asked for, by the id of a finding or by naming copies.
     const bool hasSeveralReplicas = surveyed.files.size() > 1;
-    if (hasSeveralReplicas && (allReplicasRead || rules_.namesFindingsOrCopies)) {
+    if (hasSeveralReplicas && (noKnownReplicaIsUnread || rules_.namesFindingsOrCopies)) {
         return AllowedLoss::CorruptBytes;
     }
     return AllowedLoss::None;
@@ -155,8 +179,10 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     const CaseDir dir = dirOfReplica(surveyed, request.replica);
     LogDirWork& work = workOf(dir.logDir);
 
-    // Unless this plan can lower the log start offset on every replica, the restore tells the user how to do that. The
-    // brokers of copies are always out of reach.
+    // `spread` has the adopters of this replica's log start offset, and is usually empty. The requested ones among them
+    // are always lowered below. `lowersLogStart` only decides about a hint: unless this plan reaches every replica, the
+    // restore tells the user how to lower the offset. The brokers of copies are always out of reach. If the offset has
+    // not spread, the restore ignores the flag.
     SpreadLogStart spread;
     if (!rules_.withCopies) {
         spread = spreadLogStart(surveyed, request.replica).value_or(SpreadLogStart());
@@ -165,12 +191,12 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     const bool reachesAllAdopters = adopters.size() == spread.adopters.size() && surveyed.partition.hasAllReplicas();
     request.lowersLogStart = !rules_.withCopies && reachesAllAdopters;
 
-    const Result<std::optional<Error>> obstacle = whyNotRestore(request, spread);
-    if (!obstacle) {
-        return obstacle.error();
+    const Result<std::optional<Error>> examined = whyNotRestore(request, spread);
+    if (!examined) { // a file could not be read, or the planning was cancelled
+        return examined.error();
     }
-    Result<RepairOutcome> outcome =
-        obstacle.value() ? *obstacle.value() : restoreReplica(work.stage(), request, context_);
+    const std::optional<Error>& obstacle = examined.value();
+    Result<RepairOutcome> outcome = obstacle ? *obstacle : restoreReplica(work.stage(), request, context_);
     if (!outcome) {
         if (outcome.error().code != Errc::Refused) {
             return outcome.error();
@@ -193,17 +219,18 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     return work.add(dir.name, std::move(outcome).value());
 }
 
-/// Returns the refusal if the restore must not even be tried, and keeps keptForFlippedBit_ up to date.
+/// Returns the refusal if the restore must not even be tried. A replica that is refused because --restore-bits could
+/// save one of its batches is noted in refusedForFlippedBit_, since that refusal does not fail the command.
 Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& request, const SpreadLogStart& spread)
 {
     const CaseDir dir = dirOfReplica(request.surveyed, request.replica);
-    keptForFlippedBit_.erase(dir);
+    refusedForFlippedBit_.erase(dir);
 
     if (std::optional<Error> obstacle = obstacleAmongReplicas(request, spread)) {
         return obstacle;
     }
 
-    // --accept-loss has restored every bit that it can before it gives anything up.
+    // With --accept-loss, the earlier phase RestoreBit has restored every bit that it can.
     const bool bitsWereTried = request_.acceptLoss && phase_ == RepairPhase::RestoreWithLoss;
     if (bitsWereTried) {
         return std::optional<Error>();
@@ -211,7 +238,7 @@ Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& req
 
     Result<std::optional<Error>> refusedForBit = refusalForFlippedBit(request.surveyed, request.replica, context_);
     if (refusedForBit && refusedForBit.value()) {
-        keptForFlippedBit_.insert(dir);
+        refusedForFlippedBit_.insert(dir);
     }
     return refusedForBit;
 }
@@ -222,8 +249,11 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
 {
     const SurveyedPartition& surveyed = request.surveyed;
     if (rules_.withCopies) {
-        // Nothing is given up on the word of a copy that was named by mistake. Whether the broker is running is left to
-        // the preconditions of the plan.
+        // Nothing is given up on the word of a copy that was named by mistake. Without --accept-loss, the restore
+        // itself refuses to give up corrupt bytes that the copies cannot replace.
+        //
+        // The tests below are not needed with copies. Whether the broker is running is left to the preconditions of the
+        // plan. A replica with wrong headers is never restored, and a copy that has some is not changed.
         return request_.acceptLoss ? wrongCopyAmong(surveyed) : std::nullopt;
     }
 

@@ -5,6 +5,12 @@
 //   4. replaces the findings, surveys and accounts that are now out of date, and keeps the others,
 //   5. lets the phases try again where the round may have changed their answer.
 // A case can have thousands of partitions and very large logs, so as little as possible is read again.
+//
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
+// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
+// options, and `phase_` is the phase of this round. `original_` is the case on disk, and `work_` has the changes of all
+// rounds, by log dir. `current_`, `findings_`, `surveys_` and `accounts_` describe the files after the last reviewed
+// round. `attempts_` has the directories that each phase has tried, and will not try again while they are listed.
 
 #include <algorithm>
 
@@ -52,7 +58,7 @@ bool isAboutRemovedRootFile(const Finding& finding, const Case& before, const Ca
 
 } // namespace
 
-AccountIndex CaseRepair::indexOf(std::vector<ReplicaAccount> accounts)
+AccountIndex CaseRepair::accountsByReplica(std::vector<ReplicaAccount> accounts)
 {
     AccountIndex index;
     for (ReplicaAccount& replica : accounts) {
@@ -63,9 +69,13 @@ AccountIndex CaseRepair::indexOf(std::vector<ReplicaAccount> accounts)
 
 Status CaseRepair::reviewRound(const DirSet& changed)
 {
-    // With this, the check takes over what it has read of the segments that have not changed.
+    // With this, the check takes over what it has read of the segments that have not changed. `onlyCopied` also spares
+    // it from comparing the new batches with the other replicas, from which they were just copied. Every other phase
+    // can remove or alter batches, so its result is compared.
     EarlierReading earlier{.surveys = surveyIndex_, .onlyCopied = phase_ == RepairPhase::RestoreWithoutLoss};
     noteChangedSegments(earlier);
+    // `check` rehearses repairs only to word its advice, and must stay fast. A plan that can be executed is checked in
+    // full.
     if (scope_ == Scope::Rehearsal) {
         limitCheckOfLargeLogs(earlier, changed);
     }
@@ -79,13 +89,14 @@ Status CaseRepair::reviewRound(const DirSet& changed)
     const Recheck recheck = chooseRecheck(changed, after);
     AssessOptions options = AssessOptions::atDepth(request_.depth);
     options.earlier = &earlier;
+    // The surveys of these partitions are wanted even if they are healthy now, because the guard compares them.
     options.followed = recheck.partitions;
     Assessment assessed = assess(after.viewing(recheck.dirsByLogDir), options, context_.withoutProgress());
     if (assessed.isCancelled()) {
         return *assessed.error;
     }
-    useNamesOfLogDirs(assessed.findings, after);
-    AccountIndex accounts = indexOf(std::move(assessed.accounts));
+    useNamesOfLogDirs(assessed.findings, after); // "broker-1/orders-0" becomes "orders-0", as in findings_
+    AccountIndex accounts = accountsByReplica(std::move(assessed.accounts));
 
     // An assessment compares brokers, and knows nothing of the copies.
     if (rules_.withCopies) {
@@ -110,12 +121,13 @@ Status CaseRepair::reviewRound(const DirSet& changed)
     return Done{};
 }
 
-/// Fills in EarlierReading::changed from the changes since the last review, and notes if a .log file has changed.
+/// Fills in EarlierReading::changed from the changes since the last review. It also sets changedLogFile_, by which the
+/// callers of CaseRepair later tell a plan that has mended a log from one that has only rebuilt the files beside it.
 void CaseRepair::noteChangedSegments(EarlierReading& earlier)
 {
     for (const auto& [logDir, work] : work_) {
         const std::vector<RepairNote>& notes = work.made().notes; // one for each change of a file, oldest first
-        const std::size_t firstNew = std::exchange(reviewedNotes_[logDir], notes.size());
+        const std::size_t firstNew = std::exchange(reviewedChangeCounts_[logDir], notes.size());
         for (const RepairNote& note : std::span(notes).subspan(firstNew)) {
             const FileName file = parseFileName(lastName(note.path));
             if (!file.base) { // the file belongs to no segment
@@ -182,6 +194,8 @@ Result<Case> CaseRepair::caseWithAllChanges() const
     return after;
 }
 
+/// Returns what to check again. For each changed log dir, `dirsByLogDir` has either a list of partition dirs, which may
+/// be empty, or nullopt for the whole log dir.
 CaseRepair::Recheck CaseRepair::chooseRecheck(const DirSet& changed, const Case& after) const
 {
     Recheck recheck;
@@ -192,8 +206,8 @@ CaseRepair::Recheck CaseRepair::chooseRecheck(const DirSet& changed, const Case&
         const bool stillExists = logDirHasEntry(after, dir.logDir, dir.name); // a repair can rename it or move it out
         const bool concernsEveryPartition = dir.isLogDirRoot() || dir.name == kClusterMetadataDir;
         if (concernsEveryPartition) {
-            onlyDirs.reset();
-        } else if (onlyDirs && stillExists) {
+            onlyDirs.reset(); // the whole log dir
+        } else if (const bool isLimitedToList = onlyDirs.has_value(); isLimitedToList && stillExists) {
             onlyDirs->push_back(dir.name);
         }
         recheck.partitions.insert(dir.name);
@@ -256,16 +270,19 @@ bool CaseRepair::isWorthRetrying(const Attempt& attempt, const Recheck& recheck)
         return isOfRecheckedPartition;
     }
 
-    // These two deal with the whole log at once, and get one turn in a request.
+    // A salvage removes all corrupt batches of a log at once, and GiveUpGaps lists all its gaps. What the first turn
+    // has left, a second would leave too, so these get one turn in a request.
     if (attempt.phase == RepairPhase::Salvage || attempt.phase == RepairPhase::GiveUpGaps) {
         return false;
     }
 
-    // The attempt ran the repairs of findings. Those give another result on a new log.
-    if (concernsLogs(phase_)) {
+    // The attempt was of a phase that runs the repairs of findings, so the answer depends on what this round has
+    // changed. A correction, a restore, a salvage or a gap that was given up changes the findings of that partition.
+    if (isAimedAtLogFiles(phase_)) {
         return isOfRecheckedPartition;
     }
-    // Apart from that, a checkpoint that was recreated can ask for a repair in every partition.
+    // This round was RepairFindings or ReplaceFiles. Only the latter makes new work: a checkpoint in the root has a
+    // line for each partition, so once it was recreated, the check can have a new finding for any of them.
     return phase_ == RepairPhase::ReplaceFiles && attempt.phase == RepairPhase::RepairFindings;
 }
 

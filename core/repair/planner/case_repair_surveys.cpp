@@ -4,6 +4,19 @@
 //     markers again,
 //   - of a replica together with its copies from --replica.
 // A survey reads every batch, so a lone replica is surveyed only if the request may act on the result.
+//
+// A "restore" of a lone replica copies nothing. The same code lays the log out anew from its own intact batches, lists
+// what is missing as lost, and makes the indexes and checkpoints match.
+//
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
+// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
+// options, and `phase_` is the phase of this round. `original_` is the case on disk, and `current_` the case with the
+// changes so far. `findings_` and `surveys_` describe `current_`, and `surveyIndex_` finds a replica's survey. The
+// questions that are asked here mean:
+//
+//   isRequested(finding)   the request names the finding's id, or no id at all
+//   mayGiveUp(finding)     that, and its records may be lost: by --accept-loss, or after a question at the terminal
+//   mayChangeLog(replica)  the request covers the replica, and its broker is stopped
 
 #include "core/health/replicas/replica_check.h"
 #include "core/repair/planner/case_repair.h"
@@ -34,22 +47,26 @@ void CaseRepair::surveyLoneReplicas()
 /// Tells whether the request lets a restore deal with this finding even without another replica.
 bool CaseRepair::needsSurvey(const Finding& finding) const
 {
-    // With --accept-loss, a restore also settles damage that leaves nothing to remove, such as a lost end of the log.
+    // With --accept-loss, a restore also settles damage that leaves nothing to remove. If a log ends at offset 80 and
+    // its high watermark is 100, it lists 80 to 99 as lost and lowers the checkpoints. has() asks for any of the
+    // traits.
     const bool showsLostRecords =
         isProblem(finding) && finding.has(Trait::CorruptLog | Trait::MissingRecords | Trait::BeyondLogEnd);
     if (request_.acceptLoss && showsLostRecords) {
         return isRequested(finding);
     }
 
-    if (!needsRemoving(finding)) {
+    if (!needsBatchesRemoved(finding)) {
         return false;
     }
-    // A marker that other files prove can be written again without a loss, so that needs no permission.
+    // Corrupt batches must go. If they were a COMMIT or ABORT marker whose outcome other files prove, the marker can be
+    // written again without a loss, so that needs no permission to give up records.
     return finding.has(Trait::LostMarker) ? isRequested(finding) : mayGiveUp(finding);
 }
 
-/// Surveys each of `replicas` with its peers in `files`, and appends the results to `surveys`.
-void CaseRepair::addSurveys(const Case& files, const DirSet& replicas, const EarlierReading* earlier,
+/// Surveys each of `replicas` with its peers in `subject`, if it has any, and appends the results to `surveys`. The
+/// guard uses this too, for the case after a round.
+void CaseRepair::addSurveys(const Case& subject, const DirSet& replicas, const EarlierReading* earlier,
                             std::vector<SurveyedPartition>& surveys) const
 {
     DirSet covered; // one survey serves all replicas of its partition
@@ -57,7 +74,7 @@ void CaseRepair::addSurveys(const Case& files, const DirSet& replicas, const Ear
         if (covered.contains(replica)) {
             continue;
         }
-        const Case narrowed = files.viewing({{replica.logDir, std::vector{replica.name}}});
+        const Case narrowed = subject.viewing({{replica.logDir, std::vector{replica.name}}});
         surveys.push_back(surveyWithPeers(narrowed, replica.logDir, replica.name, context_.withoutProgress(), earlier));
         for (const ReplicaState& peer : surveys.back().partition.replicas) {
             covered.insert({peer.logDir, replica.name});
@@ -65,19 +82,21 @@ void CaseRepair::addSurveys(const Case& files, const DirSet& replicas, const Ear
     }
 }
 
-/// All other surveys are dropped, because only the copies that were named may give batches.
-Status CaseRepair::replaceWithSurveysOfCopies(const Case& files, const std::set<std::string>& partitions,
+/// Surveys those of `partitions` that have copies. These are all requested partitions at the start, and the changed
+/// ones after a round. All other surveys are dropped, because only the copies that were named may give batches.
+Status CaseRepair::replaceWithSurveysOfCopies(const Case& subject, const std::set<std::string>& partitions,
                                               std::vector<SurveyedPartition>& surveys) const
 {
-    const std::size_t logDir = original_.indexOf();
+    const std::size_t logDir = original_.indexOf(); // the log dir in view; a case with copies has only one
     surveys.clear();
     for (const std::string& partition : partitions) {
-        const bool hasCopies = request_.partitions.contains(partition); // beginRequest() has listed exactly those
+        // With --replica, beginRequest() has replaced the list of --partition by the partitions that have copies.
+        const bool hasCopies = request_.partitions.contains(partition);
         if (!hasCopies) {
             continue;
         }
         Result<SurveyedPartition> surveyed =
-            surveyCopies(files, logDir, partition, request_, context_.withoutProgress());
+            surveyCopies(subject, logDir, partition, request_, context_.withoutProgress());
         if (!surveyed) {
             return surveyed.error();
         }

@@ -58,8 +58,9 @@ std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
             return makeError(Errc::Refused, CORE_TEXT("core", "%1 has another topic ID"), {arg::path(copy.shown)});
         }
 
-        // All partitions of a topic share its ID, so only the name can show that mistake. A copy that has some of the
-        // missing offsets is left to the restore, which tests that it is the same log.
+        // All partitions of a topic share its ID, so only the name can show that mistake. But a name is weak evidence.
+        // If the copy has some of the missing offsets, the restore tests by its batches that it is the same log, and
+        // refuses otherwise.
         const bool givesBatches = std::ranges::count(ownNeeds.fills, i, &ReplicaFill::source) > 0;
         if (isNamedAsOtherPartition(copy.files, surveyed.partition.name) && !givesBatches) {
             return makeError(Errc::Refused, CORE_TEXT("core", "%1 is another partition"), {arg::path(copy.shown)});
@@ -72,6 +73,8 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
 {
     const std::vector<ReplicaNeeds>& needs = surveyed.comparison.needs;
     const TextArg lastCopyPath = arg::path(surveyed.files.back().shown);
+    // Only the last copy is examined, since there is usually just one. If nothing could be compared, the reason is not
+    // known here, and the message about the topic ID is a guess.
     if (needs.empty() || needs.back().otherTopic) {
         return makeError(Errc::Refused, CORE_TEXT("core", "%1 has another topic ID"), {lastCopyPath});
     }

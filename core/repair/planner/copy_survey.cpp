@@ -3,7 +3,8 @@
 //   2. supplies what the cluster metadata says among brokers: the current topic ID, and who has a replica,
 //   3. takes from the options whether the user vouches that no other replica exists,
 //   4. decides whether the copies are the whole partition or a part of it,
-//   5. runs the same comparison as among brokers.
+//   5. runs the same comparison as among brokers,
+//   6. marks the holes that have an explanation in the case, such as tiered storage, and so are no damage.
 
 #include "core/repair/planner/copy_survey.h"
 
@@ -84,7 +85,8 @@ Result<std::vector<ReplicaState>> readReplicaAndCopies(ReplicaWithCopies& listed
                                                        const SurveyOptions& options, const RunContext& context)
 {
     // Unless its topic is known to be tiered, missing first segments of the replica count as a hole, so that it takes
-    // them if a copy has them.
+    // them if a copy has them. The copies keep Unknown, since a copy may be just a few segments, and a missing
+    // beginning is no damage there.
     SurveyOptions ownOptions = options;
     if (options.facts.tiered == Tri::Unknown) {
         ownOptions.facts.tiered = Tri::No;
@@ -128,7 +130,9 @@ std::string currentTopicId(const PartitionReplicas& partition, const Broker& bro
         return ownId;
     }
 
-    // The metadata overrules the replica's own ID only if a copy agrees with it.
+    // Say that the topic was deleted and created again, and this broker's metadata log is older than its replica. The
+    // replica then has the right ID, and the metadata has not. So the metadata overrules the replica only if a copy
+    // agrees with it. The count includes the replica itself, but if that agrees, both IDs are the same anyway.
     const bool isConfirmed = std::ranges::count(partition.replicas, inMetadata->topicId, &ReplicaState::topicId) > 0;
     return ownId.empty() || isConfirmed ? inMetadata->topicId : ownId;
 }
@@ -139,8 +143,12 @@ bool mayAssumeNoOtherCopies(const std::vector<ReplicaState>& states, const Repai
     if (request.acceptLoss) {
         return true;
     }
-    // A transaction marker that other files prove needs no other replica, and --lossless refuses to give up anything
-    // else.
+    // A damaged replica of a transactional partition may have lost only a COMMIT or ABORT marker. The restore can write
+    // that again if other files prove the outcome, which it tests itself. But without this assumption it would first
+    // refuse to touch corrupt bytes that no copy replaces, and ask for a further replica.
+    //
+    // That is safe with --lossless, under which the restore refuses to give up any record. The assumption is not made
+    // for every --lossless run, because it also switches off the refusal in judgeExtentOfCopies().
     const bool mayLackMarker =
         hasHolesOrLostEnd(states[kOwnReplica]) && std::ranges::any_of(states, &ReplicaState::transactional);
     return request.lossless && mayLackMarker;
@@ -160,7 +168,7 @@ std::optional<std::size_t> earliestCopy(const std::vector<ReplicaState>& states)
 
 /// Retention also removes the leader epochs of what it deletes. So if a leader epoch begins below the first segment of
 /// a copy, the partition has earlier segments that were not copied.
-CopyStart copyStartOf(const ReplicaState& copy, const ReplicaFiles& files)
+CopyStart copyStartOf(const ReplicaState& copy, const PartitionDir& dirOfCopy)
 {
     if (copy.epochs.empty()) {
         return CopyStart::Unknown;
@@ -169,10 +177,11 @@ CopyStart copyStartOf(const ReplicaState& copy, const ReplicaFiles& files)
         return CopyStart::Later;
     }
     // Without leader-epoch-checkpoint, the epochs come from the copied batches, and say nothing about earlier ones.
-    return files.files.leaderEpochs ? CopyStart::AtLogStart : CopyStart::Unknown;
+    return dirOfCopy.leaderEpochs ? CopyStart::AtLogStart : CopyStart::Unknown;
 }
 
 /// Sets PartitionReplicas::copiesMayBePartial, and refuses to fill an empty replica with a known part of its partition.
+/// `partialCopies` means that the copies are treated as if they might be only some segments of their replicas.
 Status judgeExtentOfCopies(SurveyedPartition& surveyed)
 {
     PartitionReplicas& partition = surveyed.partition;
@@ -182,9 +191,11 @@ Status judgeExtentOfCopies(SurveyedPartition& surveyed)
         return Done{};
     }
     const ReplicaState& copy = partition.replicas[*earliest];
-    const CopyStart start = copyStartOf(copy, surveyed.files[*earliest]);
+    const CopyStart start = copyStartOf(copy, surveyed.files[*earliest].files);
 
-    // As leader, such a replica would make the others delete what they have before its start.
+    // If the copy begins at offset 500, the filled replica would too. As leader, it would make the others delete what
+    // they have below 500. `noOtherCopies` lifts the refusal. That is meant for --accept-loss, but as a known limit it
+    // also applies to the exception for markers in mayAssumeNoOtherCopies().
     const bool replicaIsEmpty = surveyed.files[kOwnReplica].runs.empty();
     if (replicaIsEmpty && start == CopyStart::Later && !partition.noOtherCopies) {
         return makeError(Errc::Refused,
@@ -194,8 +205,10 @@ Status judgeExtentOfCopies(SurveyedPartition& surveyed)
                          {arg::offset(copy.start.value)});
     }
 
-    // The copies count as whole replicas only where that is both proven and needed: the partition's log start offset
-    // has passed the end of this replica, which is outdated and must begin anew.
+    // The copies count as whole replicas only where that is both proven and needed. If this replica ends at offset 100
+    // and the partition now starts at 500, the replica is outdated and must begin anew, which only a whole copy can
+    // justify. Elsewhere it is safer to treat them as partial: the restore then refuses to give up corrupt bytes that
+    // the copies lack, and asks for a further replica.
     const bool replicaIsOutdated = start == CopyStart::AtLogStart && partition.replicas[kOwnReplica].end < copy.start;
     partition.copiesMayBePartial = !replicaIsOutdated;
     return Done{};
@@ -208,16 +221,16 @@ bool hasHolesOrLostEnd(const ReplicaState& replica)
     return !replica.holes.empty() || replica.lostItsEnd();
 }
 
-Result<SurveyedPartition> surveyCopies(const Case& files, std::size_t logDir, const std::string& dir,
+Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,
                                        const RepairRequest& request, const RunContext& context)
 {
-    Result<ReplicaWithCopies> found = listReplicaWithCopies(files.logDirs()[logDir], dir);
+    Result<ReplicaWithCopies> found = listReplicaWithCopies(subject.logDirs()[logDir], dir);
     if (!found) {
         return found.error();
     }
     ReplicaWithCopies& listed = found.value();
 
-    const Broker& broker = files.brokerOf(logDir);
+    const Broker& broker = subject.brokerOf(logDir);
     const Settings settings = broker.settingsOf(listed.files[kOwnReplica].files);
     const bool topicSettingsKnown = broker.cluster != nullptr || settings.topics != nullptr;
     const SurveyOptions options = surveyOptionsFor(listed.files, settings, tieringOf(settings, topicSettingsKnown));
@@ -239,7 +252,8 @@ Result<SurveyedPartition> surveyCopies(const Case& files, std::size_t logDir, co
     partition.assignment = Assignment{.state = {.replicas = {kBrokerNotAtHand}, .isr = {}, .directories = {}},
                                       .topicId = currentTopicId(partition, broker, settings, request)};
 
-    // Whoever names the copies and accepts a loss wants their history, whether this replica can be elected or not.
+    // If the replica has diverged from the copies, `followsCopies` lets the restore replace its diverged end by their
+    // batches. That loses valid records, so it needs --accept-loss.
     partition.followsCopies = request.acceptLoss;
     partition.noOtherCopies = mayAssumeNoOtherCopies(partition.replicas, request);
     if (const Status usable = judgeExtentOfCopies(surveyed); !usable) {
@@ -247,7 +261,7 @@ Result<SurveyedPartition> surveyCopies(const Case& files, std::size_t logDir, co
     }
 
     compareContents(surveyed, options, context);
-    explainHoles(surveyed, files, *uploadsIn(files, broker), settings, context);
+    explainHoles(surveyed, subject, *uploadsIn(subject, broker), settings, context);
     return surveyed;
 }
 

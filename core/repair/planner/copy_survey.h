@@ -9,10 +9,10 @@
 
 namespace core {
 
-/// Reads the partition dir `dir`, which may be absent, and its copies in `files` (replica_copies.h). In the result the
-/// replica comes first, and then its copies. Refused if one of them cannot be compared, if a copy is scrubbed, or if an
-/// empty replica would get only the later part of its partition.
-Result<SurveyedPartition> surveyCopies(const Case& files, std::size_t logDir, const std::string& dir,
+/// Reads the partition dir `dir`, which may be absent, and its copies in `subject` (replica_copies.h). In the result
+/// the replica comes first, and then its copies. Refused if one of them cannot be compared, if a copy is scrubbed, or
+/// if an empty replica would get only the later part of its partition.
+Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, const std::string& dir,
                                        const RepairRequest& request, const RunContext& context);
 
 /// Tells whether the replica has lost records in the middle of its log or at its end.

@@ -11,7 +11,7 @@ inline constexpr Traits kOfDerivedFiles =
 
 /// The finding is a problem whose own repair rewrites the log without its corrupt parts, or removes local segments that
 /// tiered storage has.
-inline bool needsRemoving(const Finding& finding)
+inline bool needsBatchesRemoved(const Finding& finding)
 {
     return isProblem(finding) && (finding.repair.verb == RepairVerb::Salvage || isCorruptButUploaded(finding));
 }

@@ -20,6 +20,8 @@ Result<std::optional<Offset>> firstBatchWithFlippedBit(const PartitionDir& parti
     std::optional<Offset> found;
     const auto searchBlock = [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
+            // The CRC does not cover the base offset. A flip there is no CRC mismatch, and is corrected as a wrong
+            // header.
             const Offset base = batch.header.baseOffset;
             const auto hasBase = [base](const OffsetSpan& span) { return span.from <= base && base < span.to; };
             if (!batch.crcValid() && std::ranges::any_of(offsets.spans(), hasBase) && findBitFlip(batch)) {
@@ -60,6 +62,8 @@ Result<std::optional<Error>> refusalForFlippedBit(const SurveyedPartition& surve
         std::vector<OffsetSpan> givenUp = surveyed.comparison.needs[replica].lost;
         // After a crash, no checkpoint may show the last batches. A restore removes the replica's own corrupt tail
         // without counting a loss, so that tail is searched too.
+        // `comparison.end` is where the partition's log ends on the replicas together. What is missing below it is
+        // either copied or in `lost`.
         if (searched == replica && surveyed.partition.replicas[replica].tail.isCorrupt()) {
             givenUp.push_back({surveyed.comparison.end, kBeyondAnyLog});
         }

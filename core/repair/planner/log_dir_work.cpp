@@ -13,6 +13,7 @@ namespace core {
 namespace {
 
 /// Returns what a repair may consult beyond its own log dir: the broker's other log dirs, and those of its peers.
+/// Unless the topics' settings are known, a repair must tell from the files whether a topic uses tiered storage.
 Surroundings surroundingsOfLogDir(const Case& subject, std::size_t logDir)
 {
     const Broker& broker = subject.brokerOf(logDir);

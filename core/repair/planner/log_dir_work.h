@@ -28,7 +28,8 @@ public:
 
     /// Returns the log dir on which the next repair is to be made.
     const RepairStage& stage() const { return stage_; }
-    /// Returns the outcomes so far as one, without their omissions. It has a note for each change to a file.
+    /// Returns the outcomes so far as one, without their omissions. Its `notes` are no findings: each describes one
+    /// change to a file. Its `after` is the log dir with all changes.
     const RepairOutcome& made() const { return made_; }
     /// Whether no repair has changed a file or given up offsets.
     bool isEmpty() const { return made_.notes.empty() && made_.lost.empty(); }
@@ -38,13 +39,13 @@ public:
     /// Returns the losses that the plan will announce, for the caller to add to or to withdraw from.
     std::vector<LostRange>& lost() { return made_.lost; }
 
-    /// Adds the outcome of a repair of `dir`, and returns whether it changed anything. `tentative` says which kind its
-    /// omissions are.
+    /// Adds the outcome of a repair of `dir`, and returns whether it changed a file. Listing a loss alone does not
+    /// count. `tentative` is for omissions that a later round may make up for, such as those of a finding's repair.
     bool add(const std::string& dir, RepairOutcome outcome, bool tentative = false);
     /// Notes that `dir` stays unchanged because its repair failed. This replaces the tentative omissions of `dir`, and
     /// is tentative itself.
     void leaveOut(const std::string& dir, const Error& why);
-    /// Adds a settled omission.
+    /// Adds a settled omission. Unlike add(), this takes the name of its file as it is.
     void omit(const std::string& dir, PlanOmission omission);
     /// Whether a tentative omission already says why `dir` is not repaired.
     bool hasTentativeOmissions(const std::string& dir) const;

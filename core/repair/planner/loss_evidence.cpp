@@ -67,8 +67,8 @@ bool suggestsLoss(const PartitionDir& partition, const Broker& broker, const Run
             return false;
         }
 
-        // The account consults the indexes about a gap only if the log is compacted, and the last batches may not show
-        // that. So the indexes are consulted here too.
+        // The account names an index as evidence of a gap only if the log is compacted. A compacted log whose segment
+        // was cut can look uncompacted from its last batches alone, so the indexes are consulted here too.
         const Segment* const segment = partition.segmentOf(range.offsets.from);
         const bool isIndexed = segment != nullptr && indexedEnd(partition, *segment) > range.offsets.from;
         return isIndexed || isMissingByIndexOrSnapshot(range);
@@ -114,7 +114,8 @@ Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before,
         return Error{Errc::Cancelled, "planning was cancelled"};
     }
 
-    // A loss that other files still prove is left out: a journal would turn that problem into a note.
+    // A loss that other files still prove is left out. Listed offsets count as given up, so later checks would stop
+    // reporting them as a problem, although the user has accepted no loss.
     const OffsetSet missingBefore =
         offsetsWhere(accountOf(before, tally, gapCauses, context), isMissingByIndexOrSnapshot);
     const OffsetSet missingAfter = offsetsWhere(accountOf(after.value(), tally, gapCauses, context), isMissing);
@@ -131,6 +132,7 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
         return Done{};
     }
 
+    // Unlike gapCausesOf() in the quick test, gapCausesIn() asks the whole case, and may read __remote_log_metadata.
     const Result<OffsetSet> lost = erasedLoss(plan, partition, gapCausesIn(subject, partition, quiet), quiet);
     if (!lost) {
         return lost.error();

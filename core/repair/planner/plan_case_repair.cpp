@@ -5,6 +5,12 @@
 //     belong to one log dir.
 // On both routes, a partition that cannot be repaired does not hold up the others. Its refusal becomes the answer only
 // if the plans would not do what the user came for.
+//
+// The routes test that differently, because a plan proves more on one than on the other:
+//   - With --replica, planRepair() has already refused each log dir for which the copies were of no use. So a single
+//     plan is enough for the command to succeed.
+//   - Without it, a plan may only rebuild an index while the one restore that mattered was refused. So
+//     refusalInsteadOfPlans() also asks whether any batches were repaired.
 
 #include "core/repair/planner/plan_case_repair.h"
 
@@ -31,6 +37,7 @@ bool caseHasPartition(const Case& files, const Assessment& assessment, const std
     const auto hasItInView = [&dir](const CaseLogDir& logDir) {
         return hasPartitionDir(*logDir.directory, dir) && logDir.viewOf(dir) != nullptr;
     };
+    // A finding names its partition with the path of the log dir, as in "broker-1/orders-0".
     const auto isAboutIt = [&dir](const Finding& finding) { return lastName(finding.partition()) == dir; };
     return std::ranges::any_of(files.logDirs(), hasItInView) || std::ranges::any_of(assessment.findings, isAboutIt);
 }
@@ -52,6 +59,7 @@ std::map<std::size_t, std::set<std::string>> replicasThatLackRecords(const Asses
             lacking[replica.logDir].insert(lastName(replica.name));
         }
     }
+    // A partition whose directory is absent on every broker has no account above, so it gets one from its findings.
     for (const ReplicaAccount& replica : accountsOfVanished(assessment)) {
         lacking[replica.logDir].insert(lastName(replica.name));
     }
@@ -83,15 +91,19 @@ Result<RequestedPlan> planLogDirWithCopies(const Case& files, const Assessment& 
                                            const std::set<std::string>& dirs, RepairRequest request,
                                            const RunContext& context, const RepairEvents& events)
 {
-    // Only copies may give batches to such a plan. So the peers that can help join them, and nothing is given up that
-    // one of those has.
+    // A plan with --replica takes batches only from that list. So the replicas on the other brokers of the case are
+    // added to the list if they can help. Otherwise the plan could give up records that one of them has.
     for (const std::string& dir : dirs) {
         std::ranges::copy(pathsOfHelpfulPeers(assessment, {logDir, dir}), std::back_inserter(request.replicas));
     }
+
+    // The request is now for this log dir alone, so it gets the settings, metadata and other disks of its broker.
     request.start = files.contextOf(logDir);
 
-    // A single partition becomes the target itself, because its copy may then have any name. An absent one has no path
-    // that a command could take, so it is selected from its log dir, as several are.
+    // Copies are matched with partitions by the names of their directories. Only if the target is a single partition
+    // dir may its copy have any name, such as "backup", so that form is preferred. But the plan shows its `seglens
+    // repair PATH`, and an absent directory cannot be that path. An absent partition is therefore selected from its log
+    // dir with --partition, as several are. `namesFromRoot` makes the plan show "orders-0/FILE" in both forms.
     RepairTarget target{.logDir = files.logDirs()[logDir].directory, .namesFromRoot = true};
     const std::string& firstDir = *dirs.begin();
     if (hasPartitionDir(*target.logDir, firstDir) && dirs.size() == 1) {
@@ -111,6 +123,8 @@ bool isToRestoreFromCopies(const CaseLogDir& logDir, const std::string& dir, con
     return !isItselfACopy && isRequested && logDir.viewOf(dir) != nullptr;
 }
 
+/// Plans only the replicas that lack records, because that is what --replica is for. Other findings are left to a
+/// `repair` without it. If no requested replica lacks records, the result is no plan and no refusal.
 Result<std::vector<RepairPlan>> planWithCopies(const Case& files, const Assessment& assessment,
                                                const RepairRequest& request, const RunContext& context,
                                                RepairEvents events)
@@ -136,7 +150,8 @@ Result<std::vector<RepairPlan>> planWithCopies(const Case& files, const Assessme
         }
     }
 
-    // The refusal is the answer if the copies help no log dir. Otherwise the plan mentions it.
+    // The refusal is the answer if the copies help no log dir. Otherwise the first plan mentions it. Further refusals
+    // are not reported, and show when the command is run again.
     if (firstRefusal) {
         if (plans.empty()) {
             return *firstRefusal;
@@ -152,8 +167,14 @@ Result<std::vector<RepairPlan>> planWithCopies(const Case& files, const Assessme
 std::optional<Error> refusalInsteadOfPlans(const CaseRepair& repair, const RepairRequest& request,
                                            const std::vector<RepairPlan>& plans)
 {
-    // Whoever asks for everything must not take a few lesser repairs for the restore. A batch that stays for
-    // --restore-bits does not hold up the other partitions, because the plan names the option that saves it.
+    // Say that a plain `repair` can rebuild an index of orders-0, and must refuse to restore the corrupt segment of
+    // orders-1. A plan with only the index would look as if the damage were repaired, so the command fails with the
+    // refusal. The plans stand in these situations:
+    //   - The request has --lossless or names findings, and so expects damage to stay. --partition is no such limit: it
+    //     still asks for everything in those partitions, and only they can have a refusal.
+    //   - Batches were repaired somewhere, which is worth keeping. The plan lists the refusal as an omission.
+    //   - The only refused restores would drop a batch with one flipped bit. The plan says that --restore-bits saves
+    //     it.
     const bool asksForEverything = !request.lossless && request.ids.empty();
     if (asksForEverything && !repair.repairedBatches()) {
         if (std::optional<Error> refusal = repair.refusalApartFromBits()) {

@@ -24,7 +24,7 @@ Result<Case> caseNarrowedToTarget(const TargetedRequest& job)
         return caseWithCopies(job.subject, job.target, job.request, job.context);
     }
     if (job.isForWholeLogDir()) {
-        return job.subject.viewing({{job.logDir, std::nullopt}});
+        return job.subject.viewing({{job.logDir, std::nullopt}}); // nullopt: all its partitions
     }
     return job.subject.viewing({{job.logDir, job.target.dirs}});
 }
@@ -34,6 +34,7 @@ Result<Case> caseNarrowedToTarget(const TargetedRequest& job)
 Case withoutAbsentPartitions(const Case& inView, const TargetedRequest& job)
 {
     std::optional<std::vector<std::string>> dirs = inView.logDirs()[job.logDir].onlyDirs();
+    // For a whole log dir, `dirs` is only set if --replica has narrowed the view to the partitions with copies.
     if (dirs && job.isForWholeLogDir()) {
         std::erase_if(*dirs, [&job](const std::string& dir) {
             const auto lookup = job.target.logDir->find(dir);
@@ -62,7 +63,7 @@ Result<Assessment> takeOrMakeAssessment(const Case& inView, TargetedRequest& job
 std::optional<Error> refusalOfEmptyRepair(const CaseRepair& repair, const TargetedRequest& job)
 {
     if (!job.request.replicas.empty()) {
-        return std::nullopt; // CaseRepair::unusedCopies() has decided about such a request
+        return std::nullopt; // CaseRepair::refusalOfUnusedCopies() has decided about such a request
     }
     if (std::optional<Error> refusal = repair.refusal()) {
         return refusal;
@@ -83,11 +84,14 @@ bool overwritesIndexFile(const PlanStep& step)
 {
     const FileKind kind = parseFileName(step.file).kind;
     const bool isIndex = kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex;
+    // `basePath` is where the file's bytes are before the plan. It differs from path() if the plan renames the file.
     const bool existsUnderSameName = step.before.exists && step.basePath == step.path();
     return isIndex && step.kind == StepKind::Write && existsUnderSameName;
 }
 
-/// The repair of an index finding is a rebuild too, and so can replace the only evidence of a loss (loss_evidence.h).
+/// An index that points beyond the end of its .log file can be the only evidence that the log was longer. Like the
+/// command `rebuild`, the repair of an index finding erases that evidence, so the plan must list the loss
+/// (loss_evidence.h).
 Status announceLossesOfRebuiltIndexes(RepairPlan& plan, const TargetedRequest& job)
 {
     std::set<std::string> rebuiltDirs;
@@ -135,7 +139,7 @@ Result<RequestedPlan> planFindingRepairs(TargetedRequest job)
         return applied.error();
     }
 
-    if (std::optional<Error> unused = repair.unusedCopies()) {
+    if (std::optional<Error> unused = repair.refusalOfUnusedCopies()) {
         return std::move(*unused);
     }
     const LogDirWork& work = repair.work().at(job.logDir);

@@ -85,19 +85,23 @@ SurveyedPartition surveyAsOnlyReplica(const Case& files, std::size_t logDir, con
     const SurveyOptions options = surveyOptionsFor(surveyed.files, settings, Tri::Unknown);
 
     if (std::optional<ReplicaState> state = surveyReplica(replica, options, context)) {
-        state->recoveryCut.reset(); // what log recovery truncates is left to comparison 4, which simulates the startup
+        // `recoveryCut` is where log recovery will truncate this log. The surveys of `repair` keep it, so that a new
+        // truncation refuses the plan. This survey is for commands such as `truncate`, whose user has asked for a loss,
+        // and only gets the warning of comparison 4.
+        state->recoveryCut.reset();
         surveyed.partition.replicas.push_back(std::move(*state));
         surveyed.comparison = compareReplicas(surveyed.partition);
     }
     return surveyed;
 }
 
-/// A salvage keeps the first batch that it finds for each offset. If batches of another log have got into the files, it
-/// can keep those, and they either prolong the log or push the log's own batches out.
-Status checkSalvageKeepsNoForeignBatches(const SurveyedPartition& before, const SurveyedPartition& after)
+/// A salvage keeps the first batch that it finds for each offset. That can be a misplaced one, with a valid CRC and
+/// offsets that do not fit, such as a batch of another log. Those either prolong the log or push its own batches out.
+Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const SurveyedPartition& after)
 {
     const TextArg dir = arg::path(before.partition.name);
 
+    // A replica's `formerEnd` is the offset that its other files, such as checkpoints, show that its log had reached.
     const Offset formerEnd =
         std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
     if (after.comparison.end > formerEnd) {
@@ -134,7 +138,8 @@ OffsetSet impossibleOffsetsOf(const SurveyedPartition& surveyed)
     return OffsetSet({OffsetSpan{highestShown + INT32_MAX, Offset{INT64_MAX}}});
 }
 
-/// Returns the offsets below a replica's checkpointed log start offset, which no consumer could read.
+/// Returns the offsets below the highest checkpointed log start offset of any replica, which count as deleted. This is
+/// a known limit: if a replica has adopted too high a start, the guard does not protect the records below it.
 OffsetSet offsetsBelowLogStartOf(const SurveyedPartition& surveyed)
 {
     std::vector<OffsetSpan> spans;
@@ -153,7 +158,8 @@ OffsetSet acceptableLossOf(const SurveyedPartition& before, const GuardedPlan& p
 {
     OffsetSet acceptable = offsetsAnnouncedAsLost(plan, before.partition.name) | offsetsBelowLogStartOf(before);
 
-    // A batch at impossible offsets need not be listed under them, but the plan must admit to some loss.
+    // A batch at impossible offsets need not be listed under them, but the plan must admit to some loss. The test is
+    // loose: a loss in another partition satisfies it too.
     if (!plan.announced.empty()) {
         acceptable = acceptable | impossibleOffsetsOf(before);
     }
@@ -177,8 +183,9 @@ OffsetSet onlySpansWithBatches(const OffsetSet& offsets, const SurveyedPartition
 Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const SurveyedPartition& after,
                                  const GuardedPlan& plan)
 {
-    // There is nothing to compare with, as in a partition with the leftovers of a swap. The repairs for those list
-    // their losses themselves.
+    // There is nothing to compare with, so the plan's own list of losses is trusted. The usual cause is the leftovers
+    // of a swap, which `clean` must be able to remove. A partition that could not be read, or of which the caller has
+    // no survey, passes here too.
     if (!couldBeSurveyed(before)) {
         return Done{};
     }
@@ -188,15 +195,18 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
                          {dir});
     }
 
-    // `restoreWouldDropBatches` means that a replica has valid batches which do not fit into the log, and which no
-    // other replica has.
-    const bool hasMisfitBatches = std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
-    if (plan.salvages && hasMisfitBatches) {
-        if (Status safe = checkSalvageKeepsNoForeignBatches(before, after); !safe) {
+    // A restore would drop batches if a replica has misplaced ones for which no other replica has a replacement.
+    const bool hasMisplacedBatches =
+        std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
+    if (plan.mayKeepMisplacedBatches && hasMisplacedBatches) {
+        if (Status safe = checkKeepsNoMisplacedBatches(before, after); !safe) {
             return safe;
         }
     }
 
+    // An outcome has the offsets that are intact on any replica, and for each replica that can be elected, where the
+    // others would truncate at their next start. An offset is lost if it was intact and no longer is, or if some order
+    // of starting the brokers discards it only after the plan.
     const OffsetSet lost =
         lossBetween(outcomeOf(before.partition, before.comparison), outcomeOf(after.partition, after.comparison));
     const OffsetSet unannounced = onlySpansWithBatches(lost - acceptableLossOf(before, plan), before);
@@ -244,7 +254,8 @@ Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFile
     const Account& accountAfter = entryAfter->second;
 
     // What consumers could read before still counts as kept if the later check has not read it (Present), or explains
-    // it by compaction.
+    // it by compaction. This is only a lower bound of the loss: offsets that were Present or Compacted before count as
+    // kept too, and can hide a loss of the same size.
     std::int64_t lost = accountBefore.count(Readable) + accountBefore.count(Tiered);
     for (const OffsetState kept : {Readable, Present, Tiered, Compacted}) {
         lost -= accountAfter.count(kept);
@@ -271,12 +282,12 @@ Status checkBrokerAndLogs(const GuardedFiles& before, const GuardedFiles& after,
     if (Status safe = checkBrokerStillStarts(before, after, plan.logDir); !safe) {
         return safe;
     }
-    for (const std::string& dir : plan.dirs) {
+    for (const std::string& dir : plan.comparedByOffset) {
         if (Status safe = checkChangedLogKeepsRecords(before, after, plan, dir, context.withoutProgress()); !safe) {
             return safe;
         }
     }
-    for (const std::string& dir : plan.corrected) {
+    for (const std::string& dir : plan.comparedByCount) {
         if (Status safe = checkCorrectedLogKeepsCount(before, after, plan, dir); !safe) {
             return safe;
         }
@@ -293,6 +304,7 @@ using DiscardedRecordsByDir = std::map<std::string, std::uint64_t>;
 Result<DiscardedRecordsByDir> discardedAtStartup(const std::shared_ptr<const Directory>& logDir,
                                                  const Settings& settings, const RunContext& context)
 {
+    // Only the truncations matter, so neither the files after this startup are kept, nor is a second startup predicted.
     const Result<StartPrediction> prediction =
         predictStart(logDir, {.settings = settings, .keepsFiles = false, .predictsNext = false}, context);
     if (!prediction) {

@@ -1,7 +1,8 @@
 #pragma once
 // The one guard of all repairs. A plan announces which records it loses. The guard does not trust that list: it
 // compares what the broker's next startup would leave of the records without the plan and with it. If the result is
-// worse than the plan announces, or cannot be computed, the plan is refused and nothing is written.
+// worse than the plan announces, or can no longer be read, the plan is refused and nothing is written. A partition that
+// could not be read before the plan has nothing to be compared with, and passes.
 
 #include "core/case/case.h"
 #include "core/change/plan.h"
@@ -21,7 +22,7 @@ struct GuardedFiles {
     /// what the other replicas have does not count.
     const SurveyIndex* surveys = nullptr;
     std::span<const Finding> findings = {};
-    const AccountIndex* accounts = nullptr; // must be set if the plan has `corrected` partitions
+    const AccountIndex* accounts = nullptr; // must be set if the plan has `comparedByCount`
 };
 
 /// What a plan does to one log dir.
@@ -34,14 +35,16 @@ struct GuardedPlan {
     };
 
     std::size_t logDir = 0;
-    std::set<std::string> dirs = {};           // the partition dirs whose batches the plan changes
+    /// The partition dirs in which the plan adds or removes batches, as a restore, a salvage or a truncation does.
+    std::set<std::string> comparedByOffset = {};
     std::span<const LostRange> announced = {}; // the losses that the plan lists
-    /// The plan keeps the first batch that it finds for each offset, and that may be one from another log.
-    bool salvages = false;
+    /// The plan may keep a batch with a valid CRC at offsets where it does not belong. A salvage can, because it keeps
+    /// the first batch that it finds for each offset.
+    bool mayKeepMisplacedBatches = false;
     Recovery recovery = Recovery::NotForced;
-    /// The partition dirs that the plan corrects. A correction can move batches to other offsets, so their records are
-    /// only counted.
-    std::set<std::string> corrected = {};
+    /// The partition dirs that the plan corrects, such as by patching a base offset. That can move batches to other
+    /// offsets, so their records are only counted. No caller puts a dir into both sets.
+    std::set<std::string> comparedByCount = {};
 };
 
 /// Returns the warnings that the plan must show. The plan is refused if the broker no longer starts, if a partition can

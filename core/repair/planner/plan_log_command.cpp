@@ -146,8 +146,9 @@ private:
             return;
         }
 
-        // A refusal is about one partition, so planning goes on if there are others, or if a handler is told of it.
-        // Any other error, such as one of I/O, ends the planning.
+        // A refusal is about one partition, so planning goes on with the others. Any other error while a partition is
+        // changed, such as one of I/O, ends the planning. For a single partition the choice makes no difference:
+        // nothing has succeeded, so the request fails.
         const bool isRefusal = outcome.error().code == Errc::Refused;
         const bool goesOn = isRefusal && (!job_.isForOnePartition() || hasFailureHandler());
         addFailure(dir, outcome.error(), goesOn ? AfterFailure::TryNextPartition : AfterFailure::Stop);
@@ -171,9 +172,10 @@ private:
         stopped_ = then == AfterFailure::Stop;
     }
 
+    // The command line has a handler, which reports each failure. The window has none.
     bool hasFailureHandler() const { return static_cast<bool>(job_.events.failed); }
 
-    /// Otherwise the partitions that succeeded are still planned.
+    /// Tells whether the error is the answer. If not, the partitions that succeeded are still planned.
     bool failsWholeRequest(const Error& error) const
     {
         // Without a handler, the caller would take a plan that ends early for a complete one.
@@ -215,15 +217,18 @@ private:
     {
         GuardedPlan guarded{.logDir = job_.logDir, .announced = plan.lost};
 
-        // A salvage writes a copy and leaves the original as it is, so it can lose nothing.
+        // isCopy() is true for `salvage` alone. That writes a copy and leaves the original as it is, so it can lose
+        // nothing. A gap in the metadata log is refused all the same, because the copy is made to replace the original.
         if (!job_.request.isCopy()) {
-            guarded.dirs = dirsWithChangedLogs(plan);
+            guarded.comparedByOffset = dirsWithChangedLogs(plan);
         }
         // The user of `truncate` has asked for a loss. So what a forced log recovery discards gets only a warning.
+        // The other commands are not tested for this: `recover` is itself that recovery, `salvage` changes nothing in
+        // place, and `clean` is only compared in the logs that it changes.
         if (verb() == Verb::Truncate && work_.mayForceRecovery()) {
             guarded.recovery = GuardedPlan::Recovery::MayDiscard;
         }
-        if (guarded.dirs.empty() && guarded.recovery == GuardedPlan::Recovery::NotForced) {
+        if (guarded.comparedByOffset.empty() && guarded.recovery == GuardedPlan::Recovery::NotForced) {
             return Done{};
         }
 

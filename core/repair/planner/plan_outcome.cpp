@@ -59,6 +59,7 @@ Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, con
     std::ranges::transform(dirs, std::back_inserter(dirsAfter),
                            [&plan](const std::string& dir) { return dirAfter(plan, dir); });
 
+    // afterChange() replaces the one log dir in view, and always reads the metadata log again.
     Case after = subject.afterChange(logDirAfter.value(), dirsAfter, context);
     return checkFilesAfterPlans(subject, std::move(after), {&plan, 1}, options, context);
 }
@@ -68,7 +69,8 @@ Result<PlanOutcome> planOutcome(std::span<const RepairPlan> plans, const Case& s
 {
     std::map<std::size_t, std::shared_ptr<const Directory>> logDirsAfter;
     for (const RepairPlan& plan : plans) {
-        // A plan knows its log dir only by path.
+        // A plan knows its log dir only by path, and indexOf() compares the paths of directories. The plans were made
+        // from this case, so one matches.
         const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
         const auto logDirAfter = directoryAfter(plan, subject.logDirs()[logDir].directory);
         if (!logDirAfter) {

@@ -17,9 +17,10 @@ struct PlanOutcome {
     std::map<std::string, std::int64_t> problems = {}; // how many there are, by partition dir; "" for the root files
     std::optional<Offset> offset = {};                 // where the worst problem is, if it is in a .log file
     std::vector<Finding> remaining = {};               // the problems, worst first
-    std::vector<ReplicaAccount> accounts = {};
+    std::vector<ReplicaAccount> accounts = {};         // what becomes of the offsets of each replica
 
     /// Returns the worse of two ratings: that of the files, and that of the next startup.
+    /// Rating is ordered worst first, with Unknown last.
     Rating rating() const { return std::min(verdict.problem.rating, verdict.startup.rating); }
 };
 

@@ -24,7 +24,7 @@ namespace {
 
 /// A support case can come with the broker's own file list. If that shows segments which were not copied, a plan would
 /// take them for lost.
-Status refuseIncompleteCopies(const Case& subject, const RepairTarget& target, RepairRequest::Verb verb)
+Status refusePartlySentPartitions(const Case& subject, const RepairTarget& target, RepairRequest::Verb verb)
 {
     // Of a whole log dir, `repair` leaves such partitions out by itself. The other verbs would change them too.
     std::vector<std::string> dirs = target.dirs;
@@ -47,7 +47,9 @@ Status refuseIncompleteCopies(const Case& subject, const RepairTarget& target, R
     return Done{};
 }
 
-/// Sorts a selection of several partitions. A selection of all of them becomes the whole log dir.
+/// Sorts a selection of several partitions. A selection of all of them becomes the whole log dir, which takes one
+/// command instead of one for each. A single partition stays, even if it is the only one, because some verbs need
+/// exactly one.
 void normalizeSelection(RepairTarget& target)
 {
     if (target.dirs.size() <= 1) {
@@ -108,6 +110,7 @@ Result<RequestedPlan> planIndexRebuild(const TargetedRequest& job)
 
 Result<RequestedPlan> planPlacingOfCopy(const TargetedRequest& job)
 {
+    // `output` is the repaired copy that an earlier command has written, and path() the original that it replaces.
     Result<RepairPlan> plan = planPlace(job.request.output, job.path(), job.commandLine(), job.context);
     if (!plan) {
         return plan.error();
@@ -143,7 +146,7 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
         return makeError(Errc::Unsupported,
                          CORE_TEXT("core", "a repair needs one log dir or partition directory on disk"));
     }
-    if (const Status complete = refuseIncompleteCopies(subject, target, request.verb); !complete) {
+    if (const Status complete = refusePartlySentPartitions(subject, target, request.verb); !complete) {
         return complete.error();
     }
     normalizeSelection(target);

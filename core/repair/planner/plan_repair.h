@@ -30,8 +30,9 @@ struct RepairTarget {
 
 /// Handlers that are told what happens during planning. Each may be left empty.
 struct RepairEvents {
-    /// A part of the request failed. With a handler, the parts that succeeded are still planned. Without one the
-    /// request fails, unless one of several partitions refused: that becomes an omission of the plan.
+    /// A part of the request failed. Setting this handler also changes the result: the parts that succeeded are then
+    /// planned even after an error that ends the planning. Without it, such an error fails the request. A refusal of
+    /// one among several partitions becomes an omission of the plan either way.
     std::function<void(const Error&)> failed = {};
     /// A finding that was requested by id is absent or cannot be repaired.
     std::function<void(const Error&)> unmet = {};

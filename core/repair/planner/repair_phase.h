@@ -1,6 +1,32 @@
 #pragma once
 // The kinds of change that `repair` can make, from the most certain to the most costly. CaseRepair tries them in this
 // order. A request only says where the order ends, so a stronger option never repairs less.
+//
+//   phase               takes                            may lose                      the guard compares
+//   Correct             wrong headers and file names     nothing                       the number of records
+//   RestoreWithoutLoss  replicas that lack batches       nothing                       each offset
+//   RestoreBit          batches with one flipped bit     nothing                       the number of records
+//   UseTieredCopy       corrupt, uploaded segments       only the local segments       the number of records
+//   RepairFindings      other findings, automatic only   nothing                       the number of records
+//                       ... or with manual repairs       what each repair says         nothing
+//   RestoreWithLoss     replicas that still lack some    corrupt or diverged batches   each offset
+//   Salvage             logs that are still corrupt      the corrupt batches           each offset
+//   ReplaceFiles        checkpoints and similar files    their content, but no record  the number of records
+//   GiveUpGaps          offsets that are still missing   nothing that is still there   nothing
+//
+// The predicates below are true for these phases:
+//
+//                       isLossless-  restoresOr-     isAimedAt-  runsRepairs-  needsAccepted-
+//                       Correction   RemovesBatches  LogFiles    OfFindings    Loss
+//   Correct             x                            x           x
+//   RestoreWithoutLoss               x               x
+//   RestoreBit          x                            x           x
+//   UseTieredCopy       x                            x           x
+//   RepairFindings                                               x
+//   RestoreWithLoss                  x               x
+//   Salvage                          x               x
+//   ReplaceFiles                                                 x             x
+//   GiveUpGaps                                       x                         x
 
 #include <array>
 #include <cstdint>
@@ -36,7 +62,7 @@ inline constexpr std::array kRepairPhasesInOrder = {
     RepairPhase::Salvage,       RepairPhase::ReplaceFiles,       RepairPhase::GiveUpGaps};
 
 /// The phase puts a log right without another replica and without a loss.
-constexpr bool correctsLogs(RepairPhase phase)
+constexpr bool isLosslessCorrection(RepairPhase phase)
 {
     return phase == RepairPhase::Correct || phase == RepairPhase::RestoreBit || phase == RepairPhase::UseTieredCopy;
 }
@@ -49,7 +75,7 @@ constexpr bool restoresOrRemovesBatches(RepairPhase phase)
 }
 
 /// The phase is there for the logs, and not for the files beside them.
-constexpr bool concernsLogs(RepairPhase phase)
+constexpr bool isAimedAtLogFiles(RepairPhase phase)
 {
     return phase != RepairPhase::RepairFindings && phase != RepairPhase::ReplaceFiles;
 }
@@ -57,7 +83,7 @@ constexpr bool concernsLogs(RepairPhase phase)
 /// The phase selects findings, and runs the repair that each of them names (repair_findings.h).
 constexpr bool runsRepairsOfFindings(RepairPhase phase)
 {
-    return correctsLogs(phase) || !concernsLogs(phase);
+    return isLosslessCorrection(phase) || !isAimedAtLogFiles(phase);
 }
 
 /// Only --accept-loss reaches the phase. A plan that a person confirms at the terminal ends before it.

@@ -38,7 +38,7 @@ Status addCopiesInLogDir(const Opened& input, const LogDirSet::Member& logDir, c
             return files.error();
         }
         std::vector<Segment>& segments = files.value().segments;
-        if (!input.file.empty()) { // of a single file, only its own segment counts
+        if (!input.file.empty()) { // a single .log file gives its segment, and any other file none
             std::erase_if(segments, [&input](const Segment& segment) { return segment.log.name != input.file; });
         }
         if (!segments.empty()) {
@@ -84,6 +84,7 @@ Result<ReplicaCopies> copiesByPartition(const RepairTarget& target, const Repair
         }
 
         // One copy for one partition dir may have any name, such as "backup". Otherwise the names must match.
+        // A copy of the wrong partition is noticed later, by the restore or by wrongCopyAmong().
         const bool isOneForOne = target.dirs.size() == 1 && found.value().size() == 1;
         for (ReplicaCopy& copy : found.value()) {
             const std::string partition = isOneForOne ? target.dirs.front() : copy.files.dir;
@@ -126,7 +127,9 @@ std::set<std::string> absentDirsToCreate(const Case& files, std::size_t logDir, 
     // By naming the copy of just one partition, the user says that it belongs here. That does not overrule what the
     // broker's files say: emplace() keeps an entry for another of its log dirs, where this would make a duplicate.
     if (copies.size() == 1) {
-        // Among other partitions, a copy of the metadata log is not taken, since it may belong in a metadata.log.dir.
+        // No checkpoint lists the metadata log, so mayBelongInLogDir() cannot judge it. It is taken only if it is the
+        // one copy, since it may belong in a metadata.log.dir. If the copy is of another partition, this entry is not
+        // used.
         if (broker.kraft) {
             logDirByPartition.emplace(kClusterMetadataDir, logDir);
         }
@@ -173,6 +176,7 @@ Result<Case> caseWithCopies(const Case& original, const RepairTarget& target, co
     ReplicaCopies copies;
     std::vector<std::string> dirsInView;
     for (auto& [partition, copiesOfPartition] : found.value()) {
+        // `target.dirs` comes from the paths of the command, and `request.partitions` from --partition.
         const bool isRequested = request.partitions.empty() || request.partitions.contains(partition);
         if (dirsOfTarget.contains(partition) && isRequested) {
             copies.emplace(partition, std::move(copiesOfPartition));

@@ -33,14 +33,25 @@ Settings TargetedRequest::settingsOf(const PartitionDir& partition) const
 
 RequestedPlan TargetedRequest::resultOf(RepairPlan plan, const std::shared_ptr<const Directory>& after) const
 {
-    // A plan names its files relative to `partitionPath`. One that was made from an overlay takes that path from the
-    // files that change, but it is about the requested partition even if only a checkpoint in the root changes.
+    const bool isFromOverlay = after != nullptr;
+
+    // `partitionPath` is the directory that the plan is about, which can also be the log dir. The steps locate their
+    // files from the log dir, so they do not depend on it. But it is the plan's heading, and the files in it are shown
+    // without their directory.
     if (target.namesFromRoot) {
+        // The caller shows more than this partition: the window a whole log dir, or planCaseRepair() several. So a file
+        // must be shown as "orders-0/FILE", even if no other partition changes.
         plan.partitionPath = rootPath;
-    } else if (isForOnePartition() && after != nullptr) {
+    } else if (isForOnePartition() && isFromOverlay) {
+        // Such a plan has taken the path from the files that change. If the repair of orders-0 only changes a
+        // checkpoint in the root, the plan is still about orders-0. Rebuild and Place have set the right path
+        // themselves.
         plan.partitionPath = path();
     }
-    return {.plan = std::move(plan), .after = after != nullptr ? after : target.logDir};
+
+    // Rebuild and Place return the log dir as it is now, as RequestedPlan::after says. A caller that needs their result
+    // gets it from directoryAfter().
+    return {.plan = std::move(plan), .after = isFromOverlay ? after : target.logDir};
 }
 
 } // namespace core

@@ -1,6 +1,7 @@
 #pragma once
 // A repair request together with the directories that it is for. planRepair() makes one after it has checked the
-// target, and hands it to the planner of the request's verb. Nothing outside this folder needs it.
+// target, and hands it to the planner of the request's verb, which is its command, such as `repair`, `truncate` or
+// `rebuild`. Nothing outside this folder needs it.
 
 #include "core/repair/planner/plan_repair.h"
 
@@ -16,7 +17,7 @@ struct TargetedRequest {
     const RunContext& context;
     const RepairEvents& events;
 
-    /// Otherwise the target is a selection of partitions, or the whole log dir.
+    /// A target is one partition dir, a selection of several, or the whole log dir. For a selection, both are false.
     bool isForOnePartition() const { return target.dirs.size() == 1; }
     bool isForWholeLogDir() const { return target.dirs.empty(); }
 
@@ -29,7 +30,8 @@ struct TargetedRequest {
     /// Returns the settings of the partition's topic on the target's broker.
     Settings settingsOf(const PartitionDir& partition) const;
 
-    /// Makes the result of planRepair(). `after` is the log dir after the plan, or null if the verb has not built that.
+    /// Makes the result of planRepair(). `after` is the overlay on which the plan was made, and so the log dir after
+    /// the plan. It is null for the verbs Rebuild and Place, which make their plans without an overlay.
     RequestedPlan resultOf(RepairPlan plan, const std::shared_ptr<const Directory>& after) const;
 };
 

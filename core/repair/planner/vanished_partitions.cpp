@@ -17,7 +17,7 @@ std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
 
     // A partition that has an account on any broker was read, and so has not vanished.
     for (const ReplicaAccount& replica : assessment.accounts) {
-        if (problemsByPartition.empty()) {
+        if (problemsByPartition.empty()) { // only saves time
             break;
         }
         problemsByPartition.erase(lastName(replica.name));
@@ -26,14 +26,17 @@ std::vector<ReplicaAccount> accountsOfVanished(const Assessment& assessment)
     std::vector<ReplicaAccount> accounts;
     for (const auto& [partition, problems] : problemsByPartition) {
         for (const Finding* const finding : problems) {
+            // Only the finding about an absent replica has this offset, so the other kinds drop out here.
             const std::optional<Offset> end = formerEndOfAbsentReplica(*finding);
             const bool hadRecords = end && end->value > 0;
             if (!hadRecords) {
                 continue;
             }
             // The range is only inferred, because retention may have deleted a part of it before.
-            const AccountRange missing{
-                .offsets = {Offset{0}, *end}, .location = AccountRange::Location::End, .inferred = true};
+            const AccountRange missing{.offsets = {Offset{0}, *end},
+                                       .state = OffsetState::Missing,
+                                       .location = AccountRange::Location::End,
+                                       .inferred = true};
             accounts.push_back({.logDir = finding->logDir, .name = finding->dir, .account = {.ranges = {missing}}});
         }
     }
