@@ -181,7 +181,7 @@ CopyStart copyStartOf(const ReplicaState& copy, const PartitionDir& dirOfCopy)
 }
 
 /// Sets PartitionReplicas::copiesMayBePartial, and refuses to fill an empty replica with a known part of its partition.
-/// `partialCopies` means that the copies are treated as if they might be only some segments of their replicas.
+/// `copiesMayBePartial` means that the copies are treated as if they might be only some segments of their replicas.
 Status judgeExtentOfCopies(SurveyedPartition& surveyed)
 {
     PartitionReplicas& partition = surveyed.partition;
