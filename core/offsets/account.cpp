@@ -9,8 +9,9 @@ namespace core {
 
 namespace {
 
-/// How many of the holes of `range` lie below `span`, which begins inside it. Only their number is known. A caller cuts
-/// out a span because it lacks records, so the span takes holes first, and its two sides share the rest by size.
+/// How many of the holes of `range` lie below `span`, which begins strictly inside it, so that the part below is never
+/// empty. Only the number of holes is known. A caller cuts out a span because it lacks records, so the span takes holes
+/// first, and its two sides share the rest by size. That share is an estimate, and the total stays right.
 std::int64_t holesBelowSpan(const AccountRange& range, OffsetSpan span)
 {
     const std::int64_t sizeInside = std::min(span.to, range.offsets.to) - span.from;
@@ -31,7 +32,8 @@ void splitRangeAt(std::vector<AccountRange>& ranges, Offset cut, OffsetSpan span
         return;
     }
 
-    // At the end of the span, the lower part is the one inside it, and takes as many holes as it can hold.
+    // At the beginning of the span, the lower part is outside it, and gets its share of the holes. At the end of the
+    // span, the lower part is the one inside it, and takes as many holes as it can hold.
     const std::int64_t lowHoles = cut == span.from ? holesBelowSpan(*low, span) : low->holes;
     AccountRange high = *low;
     low->offsets.to = cut;

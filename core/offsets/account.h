@@ -96,7 +96,8 @@ struct Witness {
 struct AccountRange {
     /// Where the range lies in the log.
     enum class Location : std::uint8_t { Beginning, InSegment, BetweenSegments, End };
-    /// The one unknown fact that would explain a missing range.
+    /// The one unknown fact that would explain a missing range, as in "missing unless compaction removed them".
+    /// NotCopied is the suspicion that only the newest segments were copied. OffsetState::NotSent is no suspicion.
     enum class Unless : std::uint8_t { Nothing, Compacted, NotCopied };
 
     OffsetSpan offsets = {};
@@ -135,7 +136,8 @@ struct Account {
     const AccountRange* at(Offset offset) const;
     /// The number of offsets in this state, including the holes of readable ranges.
     std::int64_t count(OffsetState state) const;
-    /// Splits ranges at both ends of `span`, and returns those inside. Beyond the end, offsets are added as missing.
+    /// Splits ranges at both ends of `span`, and returns those inside. Nothing is removed. Beyond the end, offsets are
+    /// added as missing. The next call invalidates the pointers.
     std::vector<AccountRange*> cutOut(OffsetSpan span);
 };
 

@@ -15,6 +15,7 @@ AccountRange asHolesInReadableRange(const AccountRange& compacted)
             .holeState = OffsetState::Compacted};
 }
 
+/// The holes of both ranges are from compaction, since canExtendLastRange() refuses others. So `holeState` stays.
 void extendRange(AccountRange& range, const AccountRange& next)
 {
     range.offsets.to = next.offsets.to;
@@ -35,6 +36,7 @@ std::optional<TimestampMs> timeIfKnown(TimestampMs time)
 void AccountBuilder::append(AccountRange range)
 {
     range.offsets.from = end();
+    // The range may just have lost its beginning, and a count from corrupt offsets can have wrapped around.
     range.holes = std::clamp<std::int64_t>(range.holes, 0, range.offsets.size());
     if (range.offsets.size() == 0) {
         return;
@@ -72,7 +74,8 @@ bool AccountBuilder::endsWith(OffsetState state) const
     return !account_.ranges.empty() && account_.ranges.back().state == state;
 }
 
-/// Gaps and damage stay apart, because each has its own witnesses and times.
+/// Only deleted, readable and present ranges are merged. All others stay apart, because each has its own witnesses and
+/// times. So does a readable range whose holes are missing or corrupt, which makes it "unexplained".
 bool AccountBuilder::canExtendLastRange(const AccountRange& range) const
 {
     if (!endsWith(range.state) || !isDeletedOrOnDisk(range.state)) {

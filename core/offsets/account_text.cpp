@@ -65,7 +65,9 @@ const char* fateWordsOf(const Account& account, const AccountRange& range, Offse
     if (range.unless != AccountRange::Unless::Nothing) {
         return wordsOf(range.unless).fate;
     }
-    if (range.holes > 0 && state != OffsetState::Compacted) { // the ends of its gap are not known
+    // Only the first gaps of a segment get ranges of their own. The others are counted as holes, so their ends are not
+    // known. The sentence calls them missing even if they are corrupt.
+    if (range.holes > 0 && state != OffsetState::Compacted) {
         return CORE_TEXT("core", "Offset %1 is missing, in a segment with more gaps than Seglens lists.");
     }
     if (state == OffsetState::Deleted && account.byRetention) {
@@ -118,7 +120,8 @@ Text partPhrase(const Account& account, const SumPart& part)
     }
     const Text phrase = sentence(words, {arg::count(part.offsets)});
 
-    // Only a guess that excuses absent records must not pass for a fact. A finding says how sure a loss is.
+    // "Tiered" and "compacted" tell the user that a gap is harmless, so the summary says if that is only inferred. For
+    // a loss, the finding says how sure it is. Deleted and not sent offsets are never qualified.
     const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
     return part.inferred && excuses ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(phrase)}) : phrase;
 }

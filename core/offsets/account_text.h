@@ -8,7 +8,8 @@
 
 namespace core {
 
-/// One term of the offset summary: all offsets with the same state and the same reservation.
+/// One term of the offset summary: all offsets with the same state and the same `unless`. That is a reservation, as in
+/// "missing unless compaction removed them".
 struct SumPart {
     OffsetState state = OffsetState::Missing;
     AccountRange::Unless unless = AccountRange::Unless::Nothing;

@@ -1,3 +1,10 @@
+// The cleaner also empties, shortens and removes segments, but it writes their indexes anew or deletes them with the
+// .log file. So an index that names records which its .log file lacks speaks against the cleaner. There are two grades:
+//   - indexedLoss() wants proof, because its result is reported as a loss. Its tests, from emptied_log.h, rule out
+//     harmless causes, such as a swap in progress or offsets below the log start offset.
+//   - isGapDoubtful() takes any sign, without ruling those out. That is safe, because a doubt only counts if another
+//     replica confirms it.
+
 #include "core/offsets/compacted_gaps.h"
 
 #include <algorithm>
@@ -52,12 +59,17 @@ std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Seg
                             .witnesses = {witness}};
     };
 
+    // The .log file is empty, but its indexes have entries. A segment that the cleaner has emptied has none.
     if (isEmptied(partition, segment)) {
         return missingFrom(from, {Witness::Kind::EmptiedSegment, segment.base});
     }
+    // The .log file has batches, but its time index names a later offset, and is no leftover from before a compaction.
+    // An empty file was fully judged above.
     if (segment.log.size > 0 && isCutOff(partition, segment, from)) {
         return missingFrom(from, {Witness::Kind::CutSegment, segment.base});
     }
+    // A time index is left without its .log file, and its last entry lies in the gap. It takes a time index, because
+    // only that one ends with the newest record of a closed segment.
     if (const NamedFile* const index = indexOfLostSegment(partition, from, to)) {
         return missingFrom(*index->name.base, {Witness::Kind::TimeIndex, *index->name.base});
     }
@@ -66,13 +78,15 @@ std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Seg
 
 bool isGapDoubtful(const PartitionDir& partition, OffsetSpan gap, Offset before, Offset after, Offset cleanedBelow)
 {
-    // Above what the cleaner has reached, a gap that ends where a segment starts is a missing file.
+    // Above what the cleaner has reached, a gap that ends where a segment starts is what a missing file leaves. A gap
+    // that ends inside the segment `after` does not have that shape.
     const bool looksLikeMissingFile = gap.from >= cleanedBelow && gap.to == after;
     if (looksLikeMissingFile || hasOffsetIndexIn(partition, gap)) {
         return true;
     }
 
     // The time index of a closed segment ends with its newest record, so it shows if the .log file has lost its end.
+    // `before` and `after` need not be neighbours: segments without an intact batch can lie between them.
     for (auto segment = std::ranges::lower_bound(partition.segments, before, {}, &Segment::base);
          segment != partition.segments.end() && segment->base < after; ++segment) {
         if (!segment->timeIndex) {
@@ -101,6 +115,7 @@ std::optional<Witness> uncleanedRecord(const PartitionDir& partition, const RunC
             found = {Witness::Kind::NullKey, record.offset};
             return false;
         }
+        // Hashes keep the memory small. With 64 bits and so few keys, a collision is too unlikely to matter.
         const bool isNewKey = keyHashes.insert(std::hash<std::string_view>()(textOf(*record.key))).second;
         if (!isNewKey) {
             found = {Witness::Kind::RepeatedKey, record.offset};

@@ -14,8 +14,9 @@ std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Seg
 /// and `after`. Only another replica can confirm such a doubt. `cleanedBelow` is ReplicaFacts::cleanedBelow().
 bool isGapDoubtful(const PartitionDir& partition, OffsetSpan gap, Offset before, Offset after, Offset cleanedBelow);
 
-/// The cleaner starts at the beginning of the log, and keeps no record without a key or with a later duplicate. Such a
-/// record shows that it has never come further. Reads a sample of the first records.
+/// The cleaner starts at the beginning of the log. In the part that it has cleaned, every record has a key, and no key
+/// occurs twice. This returns the first record without a key, or the second record with the same key. The cleaner has
+/// never come beyond that record's offset. Reads a sample of the first records.
 std::optional<Witness> uncleanedRecord(const PartitionDir& partition, const RunContext& context);
 
 } // namespace core

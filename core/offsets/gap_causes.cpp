@@ -1,6 +1,9 @@
 // Collects the possible causes of gaps from four sources, in this order: the journals of earlier repairs, the settings
 // and the log dir, the uploads in __remote_log_metadata, and the way in which the files were copied. No segment of the
 // partition is read here.
+//
+// `root->known` means that the root files of the log dir were given, which a copy of a partition dir alone lacks.
+// `policy.known` means that cleanup.policy is certain, and not just inferred from cleaner-offset-checkpoint.
 
 #include "core/offsets/gap_causes.h"
 
@@ -25,7 +28,9 @@ BrokerStop brokerStopOf(const PartitionDir& partition, std::optional<bool> clean
         return BrokerStop::StillRunning;
     }
 
-    // A clean shutdown closes neither -delete nor -stray directories, and does not vouch for the metadata log.
+    // A clean shutdown closes neither -delete nor -stray directories. The clean shutdown file is written by the log
+    // manager, which does not manage the metadata log. So the files of these logs may be out of date whatever that file
+    // says, which is what Unclean stands for. Unknown is only for a partition without its log dir.
     const PartitionDirState state = partition.name ? partition.name->state : PartitionDirState::Live;
     const bool isMetadataLog = partition.name && partition.name->topic == kMetadataTopic;
     if (state == PartitionDirState::Delete || state == PartitionDirState::Stray || isMetadataLog) {
@@ -90,6 +95,7 @@ bool hasRunSinceChanges(const Case& openedCase, std::size_t logDir)
 {
     const CaseLogDir& changed = openedCase.logDirs()[logDir];
     const Result<std::shared_ptr<const RootState>> root = readRoot(*changed.directory);
+    // If the root files cannot be read, "yes" is the cautious answer: the journal then explains fewer gaps.
     if (openedCase.brokerOf(logDir).running || !root) {
         return true;
     }
@@ -120,7 +126,7 @@ GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string&
         }
     }
 
-    // A repair without a journal is only planned, so no broker has run on its result.
+    // A rehearsal enters its planned repair as a finished change without a journal. No broker has run on that result.
     const bool fresh = ownRepair != nullptr && (ownRepair->journal.empty() || !hasRunSinceChanges(openedCase, logDir));
     return {.offsets = OffsetSet(std::move(gaps)), .fresh = fresh};
 }
@@ -153,10 +159,12 @@ GapCauses gapCausesOf(const PartitionDir& partition, const Settings& settings, c
                      .policy = cleanupPolicyOf(partition, settings),
                      .tiered = tieringOf(settings, topicKnown)};
 
+    // This is set even if the known policy is "compact". GapCauses::compacted() looks at the policy first.
     if (causes.policy.known || isMetadataLog) {
         causes.againstCleaner = Witness::Kind::CleanupPolicy;
     } else if (inMetadata && partition.root->known && partition.name->state == PartitionDirState::Live) {
-        // The cluster metadata has every topic override, and compaction by broker default leaves a checkpoint.
+        // The cluster metadata has every topic override, so only the broker's default could compact this topic. That
+        // would have left an entry in cleaner-offset-checkpoint, which is at hand, and which `policy` reflects.
         causes.againstCleaner = Witness::Kind::NoOverride;
     }
     return causes;
@@ -171,7 +179,8 @@ GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, con
     addUploads(causes, partition, *uploadsIn(openedCase, broker), context);
     causes.givenUp = givenUpIn(openedCase, logDir, partition.dir);
     causes.unsent = unsentSegments(openedCase, logDir, partition);
-    // A file list says exactly what was left out, so the guess is only for a partition without one.
+    // Without any segment, the whole log, and so its end, may just have been left out of the copy. A file list says
+    // exactly what was left out, so this guess is only for a partition without one.
     causes.notSent = partition.segments.empty() && listedPartition(openedCase, logDir, partition.dir) == nullptr &&
                      segmentsWereNotSent(openedCase);
     return causes;
@@ -228,8 +237,10 @@ bool segmentsWereNotSent(const Case& openedCase)
     std::size_t partitionsWithoutLogs = 0;
     for (std::size_t i = 0; i < openedCase.logDirs().size(); ++i) {
         const Directory& logDir = *openedCase.logDirs()[i].directory;
+        // Someone who sent a log dir without .log files may then send one partition dir in full. That one has no root
+        // files, and says nothing about how the first copy was made.
         if (anyHasRootFiles && !logDir.hasRootFiles()) {
-            continue; // a partition that was sent afterwards
+            continue;
         }
         const Result<std::vector<DirEntry>> entries = logDir.names("");
         if (!entries) {

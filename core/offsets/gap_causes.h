@@ -17,10 +17,13 @@ class RemoteUploads;
 /// The offsets of one partition that finished repairs gave up, on any broker of its cluster: a gap is replicated.
 struct GivenUp {
     OffsetSet offsets = {};
-    bool fresh = false; // the replica's own broker has not run since the repair
+    /// This very replica was repaired, and its broker has not run since. The repairs of peers never make it true.
+    bool fresh = false;
 
-    /// Whether these repairs explain `gap`. Once the broker has run, it may have written new records there, so only a
-    /// gap with the same end counts. The first offsets may hold transaction markers that were written again.
+    /// Whether these repairs explain `gap`. Suppose offsets 100 to 199 were given up. While `fresh`, any gap among them
+    /// is explained. Later, the broker may have given those offsets to new records, and a gap from 120 to 149 would be
+    /// a new loss. The old gap still ends at 199, where the next batch begins, so only a gap with that end counts. It
+    /// may begin after 100, because the repair writes lost transaction markers into its first offsets.
     bool covers(OffsetSpan gap) const;
 };
 /// What the journals of the case say about the partition dir `dir` in one of its log dirs.
@@ -40,7 +43,8 @@ struct GapCauses {
     Tri tiered = Tri::Unknown;
     std::optional<Offset> uploadedTo = {}; // the end of the finished uploads; nothing: unknown
     GivenUp givenUp = {};
-    bool notSent = false;             // the end of the log is in files that this copy leaves out
+    /// The offsets after the last segment at hand are in files that this copy leaves out, and so are no lost end.
+    bool notSent = false;
     std::vector<Segment> unsent = {}; // the segments that a file list shows and this copy lacks (partial_copy.h)
 
     /// Whether compaction touches or touched the partition.
@@ -61,6 +65,7 @@ void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads&
 
 /// The segments below this offset can be removed, because the broker then reads their records from tiered storage:
 /// all their offsets are stored there, with the epochs of leader-epoch-checkpoint. Slow; ask only about damage.
+/// Returns 0 if no segment can be removed.
 Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context);
 
 /// Whether the topic is tiered. `topicKnown`: the cluster metadata or a description has all of its own settings.

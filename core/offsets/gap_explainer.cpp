@@ -95,12 +95,13 @@ bool GapExplainer::awaitsSwap(OffsetSpan gap)
 bool GapExplainer::isAboveCleanerPoint(Offset offset)
 {
     const Offset cleanerPoint = checkpointedCleanerPoint(partition_);
+    // The checkpoint only counts if the root files were given (`known`), and no running cleaner can be ahead of it.
     const bool hasSettledCheckpoint = partition_.root->known && causes_.brokerStop != BrokerStop::StillRunning;
     if (!hasSettledCheckpoint || offset < cleanerPoint) {
         return false;
     }
-    // The cleaner checkpoints only at the end of a pass. Marks above the checkpoint or a .swap file show that it has
-    // come further.
+    // The cleaner checkpoints only at the end of a pass. A .swap file shows that it has come further, and so do its
+    // traces in batches above the checkpoint: removed records, gaps, or a delete horizon.
     return tally_.cleanerMarksEnd() <= cleanerPoint && swapBases().empty();
 }
 
@@ -133,6 +134,7 @@ std::optional<Witness> GapExplainer::witnessAgainstCleaner(Offset gapStart)
     if (record && rulesOutCleaner(*record)) {
         return record;
     }
+    // What is left is unproven either way. The settings speak for the whole log, so they come before a repeated key.
     if (causes_.againstCleaner) {
         return Witness{*causes_.againstCleaner};
     }

@@ -19,7 +19,9 @@ public:
     GapExplainer(const PartitionDir& partition, const OffsetTally& tally, const GapCauses& causes,
                  const RunContext& context);
 
-    /// The state of a gap inside a segment or between two, by what holds for any gap of this log.
+    /// The state of a gap inside a segment or between two, by what holds for any gap of this log. In a compacted log,
+    /// that is Compacted unless a repair gave the offsets up. The caller asks awaitsSwap() before, and afterwards looks
+    /// for a loss among the compacted offsets, with the indexes and isAboveCleanerPoint().
     AccountRange explain(OffsetSpan gap, AccountRange::Location location);
 
     /// Whether a .log.swap file may have these offsets. The next startup puts such a file in the place of the segments
@@ -29,7 +31,7 @@ public:
     /// Whether the cleaner of this compacted log has not come as far as `offset`, by its checkpoint and the batches.
     bool isAboveCleanerPoint(Offset offset);
 
-    /// The result of orphansOf().
+    /// The indexes and producer snapshots without a .log file, sorted by their base offset.
     const std::vector<Witness>& orphans();
 
 private:

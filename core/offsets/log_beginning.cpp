@@ -1,7 +1,8 @@
 // Retention deletes whole segments and leaves no trace of them, so a log that has lost its oldest files looks almost
 // like a healthy one. beginningOf() asks the witnesses in this order:
 //   1. log-start-offset-checkpoint. If it reaches the first segment, nothing is left to explain.
-//   2. The high watermark. Retention never deletes above it, so the offsets from there on are missing.
+//   2. The high watermark. Retention never deletes above it, so the offsets from there on are missing. This step is
+//      skipped if the end of the uploads to tiered storage is known, because step 3 then tells more exactly.
 //   3. Tiered storage, which has the offsets before the local segments as far as they were uploaded.
 //   4. The leader epochs. A broker trims them when it deletes segments, so epochs that begin before the first segment
 //      show a loss, unless they only lag behind a deletion.
@@ -32,7 +33,8 @@ AccountRange missingBeginning(OffsetSpan offsets, Witness witness)
 std::optional<Offset> plausibleLogStartCheckpoint(const PartitionDir& partition)
 {
     const Offset last = partition.segments.empty() ? checkpointedEnd(partition) : partition.segments.back().base;
-    return partition.logStartCheckpoint < last + kMostMissingOffsets ? partition.logStartCheckpoint : std::nullopt;
+    const bool isPlausible = partition.logStartCheckpoint && *partition.logStartCheckpoint < last + kMostMissingOffsets;
+    return isPlausible ? partition.logStartCheckpoint : std::nullopt;
 }
 
 /// Whether the checkpointed high watermark proves that segments before `firstBase` were removed by hand.
@@ -41,7 +43,9 @@ bool isHighWatermarkBelow(Offset firstBase, const PartitionDir& partition, const
     if (causes.uploadedTo || !partition.highWatermark) { // known uploads tell more exactly what is missing
         return false;
     }
-    // A running broker can delete segments before it checkpoints the high watermark again.
+    // A running broker can delete segments before it checkpoints the high watermark again. A checkpoint entry names
+    // only the topic and the partition, so it need not be about a -delete, -stray or -future directory. The entry was
+    // found by the directory's name, so there is a name.
     return *partition.highWatermark < firstBase && causes.brokerStop != BrokerStop::StillRunning &&
            partition.name->state == PartitionDirState::Live;
 }
@@ -81,6 +85,8 @@ bool keepsItsFirstOffset(const GapCauses& causes)
 
 /// Whether the leader epochs can lag behind a deletion. A broker renames the segments that it deletes, and removes them
 /// a minute later. The epochs follow within moments, so those of a stopped broker only lag while such files are there.
+/// This rule is only relied on for live data partitions. For other directories and the metadata log, the answer is a
+/// cautious yes, so that no loss is claimed.
 bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
 {
     const bool isLiveDataPartition = liveKeyOf(partition.name) && partition.dir != kClusterMetadataDir;
@@ -90,6 +96,13 @@ bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
 }
 
 /// Step 4. The leader epochs cover the offsets `absent`, which end at the first segment.
+/// The first row that applies decides what these offsets are:
+///   a time index is left without its .log file      missing
+///   the log dir was not given                       missing, unless this is a partial copy
+///   the epochs are up to date (a clean stop, or a
+///     topic from which nothing is ever deleted)     missing
+///   the log may be tiered, or in a deletion         deleted
+///   otherwise                                       missing, but only inferred
 Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& causes, OffsetSpan absent,
                             bool hasLogStartCheckpoint)
 {
@@ -129,6 +142,8 @@ Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
         epochs.empty() ? firstBase : std::clamp(epochs.front().startOffset, checkpointedStart, firstBase);
 
     if (isHighWatermarkBelow(firstBase, partition, causes)) {
+        // Say the first segment is 500 and the high watermark 300. Then 300 to 499 are missing for certain. If the
+        // epochs begin at 100, the loss begins there. Offsets below the checkpointed start were deleted in any case.
         const Offset highWatermark = *partition.highWatermark;
         const Offset logStart = std::max(checkpointedStart, std::min(highWatermark, epochsStart));
         return {.logStart = logStart,
@@ -136,9 +151,12 @@ Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
                 .claimedStart = epochsStart};
     }
 
-    // Without tiered storage, a checkpoint below the first segment is outdated, which a clean shutdown rules out.
+    // Here the checkpoint, if there is one, is below the first segment. In a log that is not tiered it would be
+    // outdated, and a clean shutdown leaves no outdated checkpoint. So after a clean shutdown, the log must be tiered.
     const bool checkpointIsCurrent = checkpoint && causes.brokerStop == BrokerStop::Clean;
     if (causes.tiered == Tri::Yes || (causes.tiered == Tri::Unknown && checkpointIsCurrent)) {
+        // A checkpoint that may be outdated gives way to the leader epochs, which follow the log start offset sooner.
+        // Without epochs, it is still the only witness.
         const bool checkpointDecides = checkpointIsCurrent || (checkpoint && epochs.empty());
         return tieredBeginning(checkpointDecides ? checkpointedStart : epochsStart, firstBase, causes);
     }
@@ -157,12 +175,15 @@ bool keepsFirstSegment(const PartitionDir& partition, const Settings& settings, 
     const Segment& first = partition.segments.front();
     const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
     const Offset epochsStart = epochs.empty() ? Offset{} : epochs.front().startOffset;
-    if (partition.logStartCheckpoint > std::max(first.base, epochsStart)) {
-        return false; // DeleteRecords has removed records of it, and its leader epochs do not show which
+    // DeleteRecords has moved the log start offset beyond the start of the first segment and of the leader epochs.
+    // Other replicas may then rightly lack these records, whatever retention allows.
+    if (partition.logStartCheckpoint && *partition.logStartCheckpoint > std::max(first.base, epochsStart)) {
+        return false;
     }
 
     // Another replica may have rolled at other offsets, so that its segments expire earlier. The time limit must
-    // therefore be far away, or spare even the first batch.
+    // therefore be far away, or spare even the first batch. Half the retention time is a safety margin, and no rule of
+    // Kafka's.
     const CleanupPolicy policy = cleanupPolicyOf(partition, settings);
     const SegmentGlance times = glanceSegment(partition, first);
     const TimestampMs newest = times.lastTimestamp.value_or(TimestampMs{first.log.mtimeMs});

@@ -9,14 +9,14 @@ namespace core {
 struct Beginning {
     Offset logStart = {};                  // the offsets below it were deleted
     std::vector<AccountRange> ranges = {}; // from there to the first segment: in tiered storage, or missing
-    /// Where the leader epochs begin, if that is before the first segment and tiered storage is not the reason. They
-    /// can lag behind retention, so without a clean shutdown another replica must confirm that records are missing.
+    /// Where the leader epochs begin, if they or the high watermark suggest a loss and tiered storage is not the
+    /// reason. The epochs can lag behind retention, so without a clean shutdown another replica must confirm the loss.
     std::optional<Offset> claimedStart = {};
 };
 Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes);
 
-/// Whether neither time nor size lets retention delete the first segment. Then retention has not deleted these offsets
-/// from the other replicas either.
+/// Whether nothing allows the deletion of the first segment: neither time, nor size, nor DeleteRecords. Then the other
+/// replicas cannot have deleted these offsets by right either.
 bool keepsFirstSegment(const PartitionDir& partition, const Settings& settings, TimestampMs now);
 
 } // namespace core

@@ -1,9 +1,14 @@
 // The account is built in one pass from offset 0 upwards:
 //   1. The offsets before the first segment are deleted, in tiered storage or missing (log_beginning.h).
-//   2. Each part of a segment in the tally becomes a readable, corrupt or present range.
+//   2. Each part of a segment in the tally becomes a readable, corrupt or present range. A part is a stretch of one
+//      file that is all intact, all corrupt or all unread.
 //   3. The gaps inside and between those parts are explained as they come (gap_explainer.h).
 //   4. If a checkpoint, an index or a producer snapshot names offsets after the last batch, the log has lost its end.
-// An offset keeps the first state that it gets, so overlapping segments are not counted twice.
+//
+// `account_.append()` takes only the part of a range from end() on, and ignores a range that is then empty. So an
+// offset keeps the first state that it gets, overlapping segments are not counted twice, and the code below can append
+// a range without asking whether anything is left of it. appendGap() does the same, and also notes the times of the
+// batches around the range, from which the user learns when the lacking records were written.
 
 #include "core/offsets/make_account.h"
 
@@ -175,8 +180,10 @@ private:
     {
         const bool expires = causes_.policy.deletes && partition_.dir != kClusterMetadataDir;
 
-        // Without the log dir's files and the leader epochs, these may just be a few copied segments.
+        // Without the root files of the log dir (`known`) and the leader epochs, these may just be a few copied
+        // segments.
         const bool isWholeLog = partition_.root->known || !checkpointedEpochs(partition_).empty();
+        // `claimedStart` is where the leader epochs begin. Retention would have moved them to the log start offset.
         const bool epochsAgree = beginning.claimedStart.value_or(beginning.logStart) == beginning.logStart;
 
         // Retention deletes whole segments. DeleteRecords can end anywhere, and leaves an empty segment if it deletes
@@ -208,6 +215,8 @@ private:
     {
         // Corrupt bytes at the end of a file stand for the offsets up to the next segment. But an index without a .log
         // file among those offsets shows that a whole segment is missing too, so they end where that one began.
+        // A snapshot is no such proof, because a clean shutdown also leaves one where no segment starts. Only the first
+        // orphan is looked at. If that is a snapshot, all the offsets count as corrupt, which is damage as well.
         const std::vector<Witness>& orphans = explainer_.orphans();
         const auto orphan = std::ranges::upper_bound(orphans, end(), {}, &Witness::offset);
         const bool hasOrphanIndex =
@@ -223,8 +232,9 @@ private:
                            next != nullptr ? next->firstTime : kNoBatchTime);
     }
 
-    /// A listed gap gets a range of its own unless compaction explains it. All other gaps are only counted, as the
-    /// holes of the last readable range.
+    /// The tally lists only the first gaps of a part, but `gapOffsets` counts the offsets of all. A listed gap gets a
+    /// range of its own unless compaction explains it, and is then subtracted from that count. What remains of the
+    /// count becomes the `holes` of the last readable range.
     void addIntactPart(const SegmentPart& part)
     {
         std::int64_t countedOffsets = part.gapOffsets;
@@ -236,6 +246,7 @@ private:
                 countedOffsets -= gap.offsets.size();
                 continue;
             }
+            // A file with too many corrupt places has the later ones tallied as gaps, so all its gaps count as corrupt.
             AccountRange range = part.gapsHoldBytes
                                      ? AccountRange{.offsets = gap.offsets, .state = OffsetState::Corrupt}
                                      : explainer_.explain(gap.offsets, Location::InSegment);
@@ -254,7 +265,9 @@ private:
             account_.appendGap(std::move(range), gap.timeAfter);
         }
 
-        const Offset holes = Offset{countedOffsets} + part.removedFromBatches; // it wraps instead of overflowing
+        // The records that the cleaner has removed from inside batches are holes too. Corrupt offsets can make the sum
+        // huge, so it is made in an Offset, which wraps instead of overflowing. append() clamps it to the range.
+        const Offset holes = Offset{countedOffsets} + part.removedFromBatches;
         account_.append({.offsets = part.offsets,
                          .state = OffsetState::Readable,
                          .inferred = compactionIsInferred,
@@ -278,6 +291,8 @@ private:
             account_.append({.offsets = offsets, .state = OffsetState::Missing, .location = Location::Beginning});
             return;
         }
+        // An interrupted compaction has left a .log.swap file, which may have these offsets and which the next startup
+        // puts in place. That file is not read, so the offsets count as present.
         if (explainer_.awaitsSwap(offsets)) {
             account_.append({.offsets = offsets, .state = OffsetState::Present});
             return;
@@ -294,7 +309,8 @@ private:
 
         AccountRange rest = explainer_.explain({end(), to}, Location::BetweenSegments);
         if (rest.state == OffsetState::Compacted) {
-            // The cleaner empties and joins segments, so a loss shows only in indexes, or where it has never been.
+            // The cleaner empties and joins segments, so the gap alone shows no loss. Two things still can: indexes
+            // that name records in the gap, and a cleaner point below the gap. `rest` gets what they leave.
             const Segment& after = next != nullptr ? *partition_.segment(next->segment) : partition_.segments.back();
             const GapBetweenSegments gap{.offsets = rest.offsets,
                                          .before = indexOf(*before),
@@ -332,8 +348,9 @@ private:
             return;
         }
 
-        // The cleaner keeps the first base offset, so an empty first segment is its usual work. Only a checkpoint file
-        // that is there and intact shows that it has not run.
+        // The cleaner keeps the first base offset, so an empty first segment is its usual work. A missing or corrupt
+        // checkpoint file reads as the cleaner point 0, and would turn each such segment into a loss. So that file must
+        // be intact. Elsewhere in the log, the shape of the gap is the second piece of evidence instead.
         const Segment& before = partition_.segments[gap.before];
         const bool isInEmptyFirstSegment = gap.before == 0 && before.log.size == 0;
         const bool isLoss = isInEmptyFirstSegment ? hasIntactCleanerCheckpoint() : looksLikeOneLostSegment(gap);
@@ -341,9 +358,12 @@ private:
             return;
         }
 
-        // Without a later batch, the loss is only claimed up to the next segment. Segments that were not read can have
-        // marks of the cleaner that would refute it.
+        // Without a later batch, the loss is only claimed up to the next segment. For an empty first segment, the
+        // intact checkpoint speaks for the whole gap.
         const Offset to = gap.isFollowedByBatches || isInEmptyFirstSegment ? gap.offsets.to : *before.nextBase;
+
+        // This loss is never proven. At best it is inferred, if all segments were read. A segment that was not read can
+        // have traces of the cleaner, so the offsets are then only "missing unless compaction removed them".
         account_.appendGap(
             {.offsets = {gap.offsets.from, to},
              .state = OffsetState::Missing,
@@ -354,7 +374,12 @@ private:
             gap.nextBatchTime);
     }
 
-    /// A follower also copies the gaps of its leader, but hardly one that is exactly a segment, and no other.
+    /// A follower copies the gaps of a compacted leader, so a gap above its own cleaner point can be harmless. Such a
+    /// gap is only taken for a loss if one lost file would explain it:
+    ///   0.log with batches, [100.log is gone], 200.log              yes
+    ///   0.log with batches, an empty 100.log, 200.log               yes
+    ///   0.log with batches, an empty 100.log and 150.log, 200.log   no
+    ///   an empty 100.log, and then only an empty active segment     no
     bool looksLikeOneLostSegment(const GapBetweenSegments& gap) const
     {
         const Segment& before = partition_.segments[gap.before];
@@ -394,7 +419,7 @@ private:
         if (const std::optional<Offset> indexed = endOfCutLog(partition_, end())) {
             range.offsets.to = std::max(range.offsets.to, *indexed);
             range.witnesses.push_back({Witness::Kind::CutSegment, partition_.segments.back().base});
-            range.inferred = true;
+            range.inferred = true; // a truncation can also leave indexes that point beyond the log
         }
 
         for (const Witness& witness : endWitnessesOf(partition_)) {
@@ -416,8 +441,8 @@ private:
         if (partition_.recoveryPoint || !causes_.givenUp.fresh) {
             return end();
         }
-        const OffsetSet behindEnd = causes_.givenUp.offsets.from(end());
-        return !behindEnd.empty() && behindEnd.first() == end() ? behindEnd.spans().front().to : end();
+        const OffsetSet afterEnd = causes_.givenUp.offsets.from(end());
+        return !afterEnd.empty() && afterEnd.first() == end() ? afterEnd.spans().front().to : end();
     }
 
     void addLostEnd()
@@ -425,12 +450,13 @@ private:
         AccountRange range = witnessedEnd();
         range.offsets.to = std::max(range.offsets.to, journaledEnd());
 
-        if (causes_.notSent) {
+        if (causes_.notSent) { // the .log files at the end of the log were left out of this copy
             range.state = OffsetState::NotSent;
         } else if (tally_.endsInCorruption()) {
             range.state = OffsetState::Corrupt;
         } else if (causes_.givenUp.fresh && causes_.givenUp.covers(range.offsets)) {
-            // Only until the broker runs, because new records then take these offsets again.
+            // `fresh` means that the broker has not run since the repair. A gap inside the log stays for good, but at
+            // the end of the log, new records take the given-up offsets again. Their loss would be a new one.
             range = givenUpRange(range.offsets, Location::End);
         } else if (explainer_.awaitsSwap(range.offsets)) {
             range.state = OffsetState::Present;

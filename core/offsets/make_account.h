@@ -1,6 +1,7 @@
 #pragma once
-// Explains every offset of a replica. The first state that applies wins: deleted, readable, corrupt, in tiered
-// storage, given up, compacted, not sent. What none of them explains is missing.
+// Explains every offset of a replica. It is deleted if it is below the log start offset. Otherwise it is readable,
+// corrupt or present (not read) if a file has it. Otherwise it can be in tiered storage, given up, compacted or not
+// sent. What none of these explains is missing.
 
 #include "core/offsets/gap_causes.h"
 #include "core/offsets/offset_tally.h"

@@ -28,7 +28,7 @@ public:
     /// The spans are in order, and no two of them touch.
     const std::vector<OffsetSpan>& spans() const { return spans_; }
     bool empty() const { return spans_.empty(); }
-    /// The number of offsets.
+    /// The number of offsets. It can wrap around if the spans come from corrupt files.
     std::int64_t size() const;
     /// The lowest offset. The set must not be empty.
     Offset first() const { return spans_.front().from; }

@@ -32,6 +32,8 @@ void OffsetTally::addBatch(const BatchHeader& header, std::optional<Offset> firs
     // The cleaner keeps the offset range of a batch when it removes records from it. Formats 0 and 1 have no such
     // range, so any of their messages may have been cleaned.
     const std::int64_t removed = header.isLegacy() ? 0 : std::int64_t{header.lastOffsetDelta} + 1 - header.count;
+    // Any batch that does not continue the previous one counts, also after corrupt bytes. That errs towards compaction,
+    // so at worst a later gap is not called a loss.
     const bool followsGap = from != reached_;
     const bool showsCleaner = followsGap || removed != 0 || header.hasDeleteHorizon();
     if (showsCleaner || header.isLegacy()) {
@@ -58,8 +60,9 @@ void OffsetTally::addBatch(const BatchHeader& header, std::optional<Offset> firs
     endsInCorruption_ = false;
 }
 
-/// Whether a batch that begins at `from` skips the base offset of the next segment. A part that spanned this gap would
-/// hide the batches of the later segments.
+/// Whether a batch that begins at `from` skips the base offset of the next segment. No CRC covers a base offset, so a
+/// valid batch in 0.log can claim offset 900 although 100.log follows. A part from 0 to 900 would cover the offsets of
+/// 100.log, and the account, which takes each offset once, would skip that file. A batch at exactly 100 skips nothing.
 bool OffsetTally::leapsOverNextSegment(Offset from) const
 {
     return nextBase_ && reached_ < *nextBase_ && from > *nextBase_;
@@ -71,8 +74,12 @@ void OffsetTally::startIntactPart(Offset from, std::uint64_t pos, TimestampMs fi
     const bool leaps = leapsOverNextSegment(from);
     const TimestampMs timeBefore = parts_.empty() ? kNoBatchTime : parts_.back().lastTime;
 
-    // Offsets between the segment's name and its first batch are an inner gap, so the part begins before them. But a
-    // gap that began in an earlier segment is none.
+    // Say the segment is 100.log, and this batch begins at 120. The new part begins
+    //   - at 120 if corrupt bytes precede the batch. They get a part of their own for the offsets before it.
+    //   - at 100 if the previous segment reached 100. Offsets 100 to 119 are then an inner gap of the part. If that
+    //     segment overlaps this one and reached 110, the part begins at 110.
+    //   - at 120 if the previous segment ended at 80, or if the batch leaps. The offsets before it then lie between two
+    //     parts, where the account explains them as one gap between segments.
     const bool previousSegmentIsComplete = parts_.empty() || parts_.back().offsets.to >= segment_;
     Offset partFrom = from;
     if (followsCorruptBytes) {
@@ -83,6 +90,7 @@ void OffsetTally::startIntactPart(Offset from, std::uint64_t pos, TimestampMs fi
         partFrom = std::min(covered, from);
     }
 
+    // `lastTime` starts as the time of the batch before the part, with which addGap() dates a gap at its beginning.
     parts_.push_back({.kind = SegmentPart::Kind::Intact,
                       .segment = segment_,
                       .offsets = {partFrom, partFrom},
@@ -106,7 +114,9 @@ void OffsetTally::addGap(SegmentPart& part, const BatchHeader& header, OffsetSpa
         ++listedGaps_;
     }
     ++part.gapCount;
-    part.gapOffsets = (Offset{part.gapOffsets} + offsets.size()).value; // an Offset wraps instead of overflowing
+    // Corrupt offsets can make this sum huge, and an Offset wraps instead of overflowing. The account later clamps the
+    // count to the size of its range.
+    part.gapOffsets = (Offset{part.gapOffsets} + offsets.size()).value;
 }
 
 void OffsetTally::addCorruptBytes(OffsetSpan claimed)
@@ -130,6 +140,8 @@ void OffsetTally::endSegment()
 
 void OffsetTally::dropSegment()
 {
+    // Only the parts are taken back. The dropped batches still count for the limit on listed gaps, and as signs of the
+    // cleaner or of transactions. That can only make the account more reserved.
     while (!parts_.empty() && parts_.back().segment == segment_) {
         parts_.pop_back();
     }

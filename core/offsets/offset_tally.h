@@ -47,8 +47,10 @@ class OffsetTally {
 public:
     // A segment that is read is reported by startSegment(), its contents in file order, and endSegment().
     void startSegment(const Segment& segment);
-    /// Adds a valid batch, or a run of them without a gap. `first` is its first offset, which is unknown for a
-    /// compressed message of format 0 or 1 that was not unpacked.
+    /// Adds a valid batch. Callers report one that goes back behind its predecessor as corrupt bytes instead. `first`
+    /// is its first offset, which is unknown for a compressed message of format 0 or 1 that was not unpacked.
+    /// A run of plain batches without a gap can be added at once. `header` is then that of the last batch, with the
+    /// base offset of the first, and `first` and `firstTime` are those of the first.
     void addBatch(const BatchHeader& header, std::optional<Offset> first, TimestampMs firstTime);
     /// Adds bytes that hold no valid batch. `claimed` are the offsets that a header among them names.
     void addCorruptBytes(OffsetSpan claimed = {});

@@ -17,7 +17,9 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kUnknownLogSize = INT32_MAX; // the most that a segment can have
+/// Stands in if the list gives no size. It is the most that a segment can have, so the file is neither taken for empty,
+/// nor for shorter than its indexes say.
+constexpr std::uint64_t kUnknownLogSize = INT32_MAX;
 
 /// A segment whose .log file is only on the broker, with those of its other files that the copy has.
 Segment listedSegment(const PartitionDir& partition, Offset base, std::optional<std::uint64_t> size)
@@ -69,8 +71,9 @@ void markAsNotSent(Account& account, const OffsetSet& unsent)
     }
 }
 
-/// A renamed .log file may have the offsets that seem to be missing, and without its batches nobody can tell. The sign
-/// of such a file is a name that lies among the indexed offsets of the segment before it.
+/// Someone may have renamed a .log file on the broker to another offset. That file may have the offsets that seem to be
+/// missing, and without its batches nobody can tell. The sign of such a file is a name that lies among the indexed
+/// offsets of the segment before it. Its true place can be anywhere in the log, so every loss is withdrawn.
 void withdrawLossesIfRenamed(Account& account, const PartitionDir& whole)
 {
     const auto overlapsNext = [&whole](const Segment& each) {
@@ -91,6 +94,7 @@ void withdrawLossesIfRenamed(Account& account, const PartitionDir& whole)
 std::vector<Segment> unsentSegments(const Case& openedCase, std::size_t logDir, const PartitionDir& partition)
 {
     const PartitionOnBroker* const listed = listedPartition(openedCase, logDir, partition.dir);
+    // The metadata log is never treated as a partial copy. It is judged by the files at hand.
     if (listed == nullptr || partition.dir == kClusterMetadataDir) {
         return {};
     }
@@ -104,10 +108,12 @@ std::vector<Segment> unsentSegments(const Case& openedCase, std::size_t logDir, 
         }
     }
 
-    // A list that lacks files of the copy is older or cut off, and proves the absence of nothing. If the copy leaves
-    // out .log files at all, each index is then taken to have one on the broker.
-    const bool listIsComplete =
-        !listed->hasOddLogs && listed->otherFiles + partition.segments.size() >= partition.files.size();
+    // A list with fewer other files than the copy is older or cut off, and proves the absence of nothing. Nor does a
+    // list with odd names such as 5-old.log or .log.gz, which may hold any segment. If the copy leaves out .log files
+    // at all, each index is then taken to have one on the broker.
+    // (`otherFiles` counts the listed files that are no segment's .log file, whereas `files` includes those.)
+    const bool listsAllOtherFiles = listed->otherFiles + partition.segments.size() >= partition.files.size();
+    const bool listIsComplete = !listed->hasOddLogs && listsAllOtherFiles;
     const bool leavesOutLogs = !unsentSizes.empty() || partition.segments.empty();
     if (!listIsComplete && leavesOutLogs) {
         for (const Witness& index : orphanIndexesOf(partition)) {
@@ -164,6 +170,7 @@ Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bo
         }
 
         // A segment that is not read is taken to have all offsets up to the next one, which can be a lost one.
+        // The active segment reaches as far as the checkpoints say, and is given at least one offset.
         const Offset limit = segment.nextBase.value_or(std::max(checkpointedEnd(whole), segment.base + 1));
         const std::optional<Offset> lostSegment = lostSegmentAfter(whole, segment, limit, lostIndexes);
         const Offset end = lostSegment.value_or(limit);
@@ -174,8 +181,9 @@ Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bo
             unsent.push_back({segment.base, end});
         }
 
-        // An unsent active segment has the end of the log. Even if the list shows it empty, a broker that has not
-        // stopped has written on since.
+        // `notSent` says that the end of the log was not sent, so that checkpoints beyond the last batch show no loss.
+        // Only the active segment can make it true, and that comes last. Even if the list shows it empty, a broker that
+        // has not stopped has written on since.
         const bool hasEndOfLog = segment.isActive() && !lostSegment;
         const bool mayHaveBatches = segment.log.size > 0 || causes.brokerStop != BrokerStop::Clean;
         causes.notSent = !sent && hasEndOfLog && mayHaveBatches;

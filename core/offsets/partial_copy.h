@@ -2,6 +2,7 @@
 // A copy of a partition without some or all of its .log files, as people send it when the segments are too large. A
 // list of the broker's files (core/case/file_list.h) shows which of them exist there. Such a segment is "not sent",
 // which is no loss, whereas one that the list lacks too is missing.
+// "Copy" here means those files at hand, and has nothing to do with --replica.
 
 #include "core/offsets/gap_causes.h"
 

@@ -19,7 +19,8 @@ Offset checkpointedCleanerPoint(const PartitionDir& replica)
 
 ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, const Settings& settings, Tri tiered)
 {
-    // The cleaner's checkpoint is a file of the log dir, so copies of partition dirs alone come without it.
+    // The cleaner's checkpoint is a root file of the log dir, and `root->known` says that those were given. Copies of
+    // partition dirs alone come without it. One replica with root files is enough, and speaks for those without.
     const bool hasCheckpoints =
         std::ranges::any_of(replicas, [](const PartitionDir* each) { return each->root->known; });
 
@@ -29,10 +30,13 @@ ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, con
             continue;
         }
         const CleanupPolicy policy = cleanupPolicyOf(*replica, settings);
+        // `policy.known` is false if cleanup.policy is only inferred from that checkpoint.
         const bool compactionIsUnknown = !hasCheckpoints && !policy.known;
         facts.compacted = facts.compacted || policy.everCompacted || compactionIsUnknown;
 
-        // Without a checkpoint, all that is certain is that the cleaner leaves the active segment alone.
+        // If the topic is compacted and there is no checkpoint, all that is certain is that the cleaner leaves the
+        // active segment alone. If compaction is merely not ruled out, nothing shows that a cleaner has ever run. The
+        // point then stays 0, and only the batches can advance it later.
         const bool progressIsUnknown = !hasCheckpoints && policy.everCompacted;
         const Offset cleanerPoint =
             progressIsUnknown ? replica->segments.back().base : checkpointedCleanerPoint(*replica);
@@ -67,7 +71,9 @@ OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tri tiered)
         return {std::max(checkpointedStart, epochs.front().startOffset), firstLocal};
     }
 
-    // The epochs are lost. A checkpoint cannot be outdated after a clean shutdown, and only a tiered log has one of 0.
+    // There are no usable epochs, so the checkpoint alone must tell. For a log that is not tiered, a broker only writes
+    // an entry above the first base offset, and so never 0. That entry can fall below the first segment later, but a
+    // clean shutdown brings it up to date.
     const bool checkpointShowsTiering =
         replica.logStartCheckpoint && (replica.root->cleanMarker || checkpointedStart == Offset{0});
     return checkpointShowsTiering ? OffsetSpan{checkpointedStart, firstLocal} : OffsetSpan();
@@ -77,6 +83,7 @@ std::vector<AccountRange> explainCorruptOffsets(const PartitionDir& replica, con
                                                 const Settings& settings, RemoteUploads& uploads,
                                                 const RunContext& context)
 {
+    // Only the uploads matter here, and those are found without the cluster metadata.
     GapCauses causes = gapCausesOf(replica, settings, /*cluster=*/nullptr);
     addUploads(causes, replica, uploads, context);
     const OffsetSet uploaded = corrupt.below(causes.uploadedTo.value_or(Offset{}));
@@ -84,6 +91,8 @@ std::vector<AccountRange> explainCorruptOffsets(const PartitionDir& replica, con
         return {};
     }
 
+    // An upload can be of a history that this log has left in an unclean election, and the broker would not serve it.
+    // replaceableBelow() proves by the leader epochs that the uploads are of this log.
     const OffsetSet replaceable = uploaded.below(replaceableBelow(replica, uploads, context));
     std::vector<AccountRange> explained;
     for (const OffsetSpan& span : replaceable.spans()) {
@@ -98,7 +107,8 @@ std::vector<AccountRange> explainMissingOffsets(const PartitionDir& replica, con
 {
     const Account account = accountOf(replica, intact, gapCausesIn(openedCase, replica, context), context);
 
-    // Compaction is not among these states: a survey only calls a gap of a compacted log missing if it is in doubt.
+    // Compacted is left out on purpose. The account calls nearly every gap of a compacted log compacted. The survey has
+    // only passed this gap as missing because something speaks against the cleaner, and that must not be undone here.
     std::vector<AccountRange> explained;
     for (const OffsetState state : {OffsetState::Tiered, OffsetState::GivenUp, OffsetState::NotSent}) {
         const OffsetSet offsets = commonOffsets(missing, offsetsIn(account, state));

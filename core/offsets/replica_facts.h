@@ -46,6 +46,7 @@ ReplicaFacts factsOfReplica(const PartitionDir& replica, ReplicaFacts shared);
 
 /// The offsets from the log start offset to the first local segment, which only tiered storage can have. Empty if the
 /// log starts with its local segments. Unless the topic is known to be tiered, the replica's files must show them.
+/// An empty span can have its `from` above its `to`.
 OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tri tiered);
 
 /// The part of the `corrupt` offsets that tiered storage can serve instead.

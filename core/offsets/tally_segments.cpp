@@ -15,6 +15,7 @@ namespace {
 bool fitsInSegment(const BatchHeader& header, const Segment& segment, Offset reached)
 {
     const bool inOrder = header.baseOffset >= reached && header.lastOffset >= header.baseOffset;
+    // The active segment has no next one to bound it, so only a leap that no log can make is rejected there.
     return inOrder && header.lastOffset < segment.nextBase.value_or(reached + kMostMissingOffsets);
 }
 
@@ -25,13 +26,15 @@ bool isAmongMisdirected(const BatchHeader& header, const std::vector<Misdirected
     });
 }
 
-/// Tallies the segment, and takes the batches in `foreign` for corrupt bytes. Returns the misdirected batches that it
-/// has seen: valid batches of another log that a disk has written into this file.
-std::vector<MisdirectedBatches> tallyWithout(const std::vector<MisdirectedBatches>& foreign, OffsetTally& tally,
-                                             const PartitionDir& partition, const Segment& segment,
-                                             const RunContext& context)
+/// Tallies the segment, and takes the batches in `knownMisdirected` for corrupt bytes. Returns the misdirected batches
+/// that it has seen: valid batches of another log that a disk has written into this file.
+std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBatches>& knownMisdirected,
+                                                 OffsetTally& tally, const PartitionDir& partition,
+                                                 const Segment& segment, const RunContext& context)
 {
     tally.startSegment(segment);
+    // The finder needs to know where the segment should end. For a closed segment it takes the next base offset, so
+    // only the active one needs the end that the checkpoints name.
     MisdirectedFinder misdirected(partition, segment.isActive() ? checkpointedEnd(partition) : Offset{}, context);
     Offset reached = segment.base;
     std::uint64_t talliedBytes = 0; // the position after the last batch that was accepted
@@ -40,7 +43,8 @@ std::vector<MisdirectedBatches> tallyWithout(const std::vector<MisdirectedBatche
         misdirected.take(block);
         for (const WalkedBatch& batch : block.batches) {
             const BatchHeader& header = batch.header;
-            if (!batch.crcValid() || !fitsInSegment(header, segment, reached) || isAmongMisdirected(header, foreign)) {
+            if (!batch.crcValid() || !fitsInSegment(header, segment, reached) ||
+                isAmongMisdirected(header, knownMisdirected)) {
                 continue;
             }
             if (static_cast<std::uint64_t>(header.pos.value) != talliedBytes) {
@@ -60,6 +64,7 @@ std::vector<MisdirectedBatches> tallyWithout(const std::vector<MisdirectedBatche
         walkPartition(partition, std::span(&segment, 1), context.withoutProgress(), takeBlock, wasRead);
 
     // A file that cannot be read says nothing about its offsets, so they must not count as corrupt.
+    // If no batch was accepted, opening the file once more tells an unreadable file from one that is all corrupt.
     if (!walked || (talliedBytes == 0 && !openFile(partition, segment.log.name))) {
         tally.addUnread(segment, segment.nextBase.value_or(reached));
         return {};
@@ -92,10 +97,11 @@ void tallyBatches(OffsetTally& tally, const PartitionDir& partition, const Segme
 {
     // Misdirected batches show only at the end of the segment, when their offsets have displaced the log's own. So such
     // a segment is tallied a second time.
-    const std::vector<MisdirectedBatches> foreign = tallyWithout(/*foreign=*/{}, tally, partition, segment, context);
-    if (!foreign.empty()) {
+    const std::vector<MisdirectedBatches> knownMisdirected =
+        tallySegmentOnce(/*knownMisdirected=*/{}, tally, partition, segment, context);
+    if (!knownMisdirected.empty()) {
         tally.dropSegment();
-        tallyWithout(foreign, tally, partition, segment, context);
+        tallySegmentOnce(knownMisdirected, tally, partition, segment, context);
     }
 }
 

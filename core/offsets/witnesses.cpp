@@ -82,7 +82,8 @@ std::vector<Witness> endWitnessesOf(const PartitionDir& partition)
         ends.push_back({Witness::Kind::HighWatermark, *partition.highWatermark});
     }
 
-    // A broker names a producer snapshot after the log end offset at which it takes it.
+    // A broker names a producer snapshot after the log end offset at which it takes it. Indexes are not listed here,
+    // because the account judges those by their entries.
     for (const NamedFile& file : partition.files) {
         const bool isSnapshot = file.name.kind == FileKind::ProducerSnapshot && isLiveSegmentFile(file.name);
         if (isSnapshot && (partition.segments.empty() || *file.name.base > partition.segments.back().base)) {
@@ -117,6 +118,8 @@ Offset indexedEnd(const PartitionDir& partition, const Segment& segment)
 
 std::optional<Offset> endOfCutLog(const PartitionDir& partition, Offset end)
 {
+    // A running broker has no clean shutdown file either, and its files are changing. If the root files were not given
+    // (`known`), nothing shows a crash, and the indexes are the only witness of the log end that there is.
     const bool crashed = partition.root->known && !partition.root->cleanMarker;
     if (partition.segments.empty() || partition.recoveryPoint || crashed) {
         return std::nullopt;
@@ -143,6 +146,8 @@ std::vector<Witness> orphansOf(const PartitionDir& partition)
     std::vector<Witness> orphans;
     for (const NamedFile& file : partition.files) {
         const std::optional<Witness::Kind> kind = orphanKindOf(file.name.kind);
+        // A witness keeps only the offset, and its file name is made from that again. So the name must be the one that
+        // a broker would write (`canonical`).
         const bool accompaniesLog = kind && isLiveSegmentFile(file.name) && file.name.canonical;
         if (accompaniesLog && partition.segment(*file.name.base) == nullptr) {
             orphans.push_back({*kind, *file.name.base});

@@ -6,7 +6,8 @@
 
 namespace core {
 
-/// No log loses this many offsets at once. A witness that claims more is itself corrupt.
+/// No log loses this many offsets at once. A witness that claims more is itself corrupt. The functions below do not
+/// apply this limit; their callers must.
 inline constexpr std::int64_t kMostMissingOffsets = std::int64_t{1} << 40;
 
 /// The entries of leader-epoch-checkpoint. Empty if the file is missing, or if no broker can have written them.
@@ -24,8 +25,9 @@ Offset checkpointedEnd(const PartitionDir& partition);
 std::optional<Offset> lastTimeIndexOffset(const PartitionDir& partition, const std::string& file, Offset base);
 /// The offset after the last one that the indexes of the segment name, or its base offset if they name none.
 Offset indexedEnd(const PartitionDir& partition, const Segment& segment);
-/// How far the log had reached, if both indexes of the active segment go on after its batches, which end at `end`.
-/// Nothing if a recovery point tells, or after a crash: log recovery then cuts indexes and unflushed records alike.
+/// How far the log had reached, if both indexes of the active segment go on after its batches, which end at `end`. This
+/// is the fallback for a replica without a recovery point, so there is no result if it has one. Nor is there one after
+/// a crash, which can lose unflushed records and keep their index entries. Log recovery repairs that.
 std::optional<Offset> endOfCutLog(const PartitionDir& partition, Offset end);
 
 /// The orphans, which are the indexes and producer snapshots that have no .log file, in the order of their names.

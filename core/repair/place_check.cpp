@@ -58,6 +58,7 @@ bool differsOnlyInContent(const CompareDifference& difference)
     const std::optional<LogSpot>& inOriginal = difference.at[numberOf(kSideOfOriginal)];
     const std::optional<LogSpot>& inCopy = difference.at[numberOf(kSideOfCopy)];
     const auto hasBatch = [](const std::optional<LogSpot>& spot) { return spot && spot->batch; };
+    // RangeState::Records means that the same offsets hold other records.
     if (difference.state != RangeState::Records || !hasBatch(inOriginal) || !hasBatch(inCopy)) {
         return false;
     }
@@ -137,8 +138,9 @@ private:
             }
         }
 
-        // The log dir as a whole can be marked as scrubbed, even if none of its partitions has shown filler. It may
-        // replace only another scrubbed one, where no real records are at stake.
+        // The log dir as a whole can be scrubbed, even if none of its partitions has shown filler. An extended
+        // attribute (markOf()) or its meta.properties shows that. It may replace only another scrubbed one, where no
+        // real records are at stake. The attribute alone is enough to refuse a copy, but not to waive this protection.
         const bool copyIsScrubbed = markOf(copy_.path, kScrubbedMark) || isScrubbedLogDir(*copy_.opened.directory);
         if (copyIsScrubbed && !isScrubbedLogDir(*original_.opened.directory)) {
             return scrubbed();
@@ -172,8 +174,9 @@ private:
 
     Status checkPartitionDir()
     {
-        // `place` moves the copy, which would take a replica away from its broker. A log dir that --output wrote
-        // belongs to no broker, and a scrubbed copy is refused for that reason instead, in checkPartition().
+        // `place` moves the copy. If root files lie beside it (`known`), that would take a replica away from its
+        // broker. There are two exceptions. A log dir that --output wrote from this original belongs to no broker. And
+        // copying a scrubbed partition out would not help, so checkPartition() refuses it with the real reason.
         const bool liesInLogDir = copyRoot_->known && isInService(copy_.opened.partitionDir);
         if (liesInLogDir && !writtenFromOriginal_ && !markOf(copy_.path, kScrubbedMark)) {
             return refusal(CORE_TEXT("core", "%1 is inside a log dir, and place would remove it from there. To replace "
@@ -254,6 +257,8 @@ private:
         sides[numberOf(kSideOfCopy)] = {.partition = &copy, .segments = copy.segments};
 
         // What cannot be read counts as corrupt: lost if it is the copy's, and no loss if it is the original's.
+        // `place` moves the original aside and does not delete it, so a file that was merely unreadable is not
+        // destroyed.
         const auto ignoreUnreadable = [](const Error&) {};
         return compareLogs(sides, context_, ignoreUnreadable);
     }
@@ -265,6 +270,7 @@ private:
         };
         const std::string copyId = topicIdOf(copy);
         const std::string originalId = topicIdOf(original);
+        // A copy without a valid topic ID contradicts nothing. Its batches are still compared.
         if (copyId.empty() || copyId == originalId) {
             return Done{};
         }
@@ -287,6 +293,7 @@ private:
     /// Only other records at the same offsets can show that the logs are unrelated. Missing records cannot.
     Status checkRecords(const Comparison& compared, const std::string& dir) const
     {
+        // RangeState::Records counts the batches whose records differ. With RangeState::Epoch, only the epoch differs.
         if (batchesOfOriginal(compared, RangeState::Records) == 0 || !compared.divergence) {
             return Done{};
         }

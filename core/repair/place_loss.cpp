@@ -13,7 +13,8 @@ namespace core {
 
 namespace {
 
-/// The ways in which the original, which is side A, has intact records that the copy lacks.
+/// The ways in which the original, which is side A, has intact records that the copy lacks. With FewerInBoth, each
+/// batch has records that the other lacks. With Records, the same offsets hold other records.
 constexpr RangeState kLossesOfOriginal[] = {RangeState::OnlyInA, RangeState::FewerInB, RangeState::FewerInBoth,
                                             RangeState::Records, RangeState::DamagedInB};
 
@@ -78,6 +79,8 @@ std::vector<LostRange> offsetsThatCopyLacks(const Comparison& compared, const st
 }
 
 /// Adds the offsets that are missing in `segment` where it has corrupt bytes.
+/// A file that cannot be read adds nothing, and neither do ranges beyond the limit. No intact record goes unannounced
+/// by that. A later check only finds no explanation in the journal, and reports those offsets as missing.
 void addCorruptOffsetsOf(const Segment& segment, const PartitionDir& partition, std::vector<LostRange>& ranges,
                          const RunContext& context)
 {
@@ -135,6 +138,8 @@ void addPlaceLoss(PlaceLoss& loss, const PartitionDir& original, const Compariso
     }
 
     const ComparedCopy& counts = compared.copy(kSideOfOriginal);
+    // `damagedBytes` are in no batch, and `unsound` counts batches with a wrong CRC or magic. The offsets are listed
+    // even if the copy has restored them, because a later check only asks the journal about gaps that it finds.
     const bool isCorrupt = counts.damagedBytes > 0 || counts.unsound > 0;
     if (isCorrupt) {
         std::vector<LostRange> corrupt;

@@ -4,6 +4,13 @@
 //   2. corrects the lost ranges: a marker that is written again is no loss, but it can reveal other lost offsets,
 //   3. inserts the markers into their segments.
 // The other functions write nothing, and only state consequences.
+//
+// A LostMarker describes one transaction whose marker may have been in a gap, from `holeFrom` to `holeTo`:
+//   marker  is set if the outcome is proven, and is then the batch to write
+//   ended   the transaction is proven to have ended in the gap. Otherwise it may have gone on after it
+//   atEnd   the gap is at the end of the log: no batch follows it
+// `work.lose()` announces offsets as lost, `work.regain()` takes one back, and `work.change()` announces that the
+// outcome of a transaction may change. `work.run()` is the RunContext.
 
 #include "core/repair/repair_markers.h"
 
@@ -63,8 +70,10 @@ void loseOffsetsBefore(RepairWork& work, Offset marker, Offset logEnd)
     }
 }
 
-/// A marker whose exact offset is unknown takes a free offset of its gap. That would hide that a record may have had
-/// this offset, so it is recorded as lost.
+/// A marker whose exact offset is unknown takes a free offset of its gap. If the gap is 10 to 12 and the marker is put
+/// at 10, a record may have had that offset, and the marker would hide it. So offset 10 is recorded as lost.
+/// regainedOffsets() gives the markers' offsets that hide nothing: those that are exact, or that fill their gap. It
+/// gets the markers' own gaps here, because the repair may not have recorded those as lost.
 void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const std::vector<LostMarker>& markers)
 {
     std::vector<OffsetSpan> taken;
@@ -73,6 +82,7 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
         if (!lost.marker || lost.atEnd) { // the offsets at the log end are left to loseOffsetsBefore()
             continue;
         }
+        // Below the cleaner point, gaps are normal, so nothing suggests that the offset still had a record.
         const bool gapMayBeFromCompaction = partition.cleanerPoint > lost.marker->offset;
         if (!gapMayBeFromCompaction) {
             taken.push_back({lost.marker->offset, lost.marker->offset + 1});
@@ -91,6 +101,7 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
 /// those records end, so the warning names no producer.
 void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
 {
+    // Tri::Unknown lets the partition's files show whether it is tiered, because the topic's settings may be unknown.
     const OffsetSpan remote = offsetsBeforeLocalSegments(partition, Tri::Unknown);
     const OffsetSet lost = offsetsGivenUpBy(work);
     const bool keepsRemoteRecordsBeforeLoss =
@@ -225,7 +236,7 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
         insertMarkers(work, *partition.segment(base), markers);
         written.insert(base);
     }
-    work.settleMarkers();
+    work.settleMarkers(); // each marker is now written or announced, which whyProducerFilesStay() relies on
     return written;
 }
 
@@ -233,6 +244,8 @@ Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after,
                                                            const std::vector<LostRange>& lost,
                                                            const RunContext& context)
 {
+    // Log recovery is planned without a RepairWork, and this is its only statement about transactions. So every
+    // transaction counts, also one whose marker was inside the log.
     const MarkerSearch search{.givenUp = lost, .beyondEnd = true, .before = partitionBefore(after, partition)};
     const auto found = findLostMarkers(partition, search, context);
     if (!found) {
@@ -246,13 +259,15 @@ Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after,
 
 void stateCutOffTransactionsStep(RepairWork& work)
 {
-    if (!rulesOf(work.settings().release).producerStates) {
+    if (!rulesOf(work.settings().release).producerStates) { // this Kafka version has no transactions
         return;
     }
     const PartitionDir partition = work.partition();
     const MarkerSearch search{
         .givenUp = work.outcome().lost, .beyondEnd = true, .before = partitionBefore(*work.overlay(), partition)};
     for (const LostMarker& lost : orThrow(findLostMarkers(partition, search, work.run()))) {
+        // A truncation only answers for the end that it cuts off. One repair can cut more than once, and must not
+        // announce a transaction twice.
         if (lost.atEnd && !isStated(work, lost)) {
             work.change(changeOf(lost, work.dir()));
         }
@@ -261,7 +276,7 @@ void stateCutOffTransactionsStep(RepairWork& work)
 
 std::optional<Text> whyProducerFilesStay(RepairWork& work)
 {
-    if (work.markersAreSettled()) {
+    if (work.markersAreSettled()) { // restoreMarkersStep() has already used what these files show
         return std::nullopt;
     }
     const std::vector<LostMarker> found = orThrow(findLostMarkers(work.partition(), {.beyondEnd = true}, work.run()));

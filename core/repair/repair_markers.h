@@ -30,9 +30,12 @@ Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after,
 /// Records in `work` the transactions whose markers were in the end that it has cut off its partition.
 void stateCutOffTransactionsStep(RepairWork& work);
 
-/// Returns why the transaction indexes and snapshots must stay, if they are the only trace of a marker inside the log.
-/// Call it before they are replaced. Markers after the log end are recorded as changed transactions instead, because a
-/// follower can fetch them only once their entries are gone.
+/// Call this before the transaction indexes and producer snapshots are replaced. It returns why they must stay, if they
+/// are the only trace of a lost marker inside the log.
+///
+/// Otherwise it changes `work`: transactions whose markers were after the log end are recorded as changed. The files
+/// need not stay for those. The replica can fetch such a marker from its leader again, but only once its own
+/// transaction index and snapshots no longer have entries for offsets beyond its log.
 std::optional<Text> whyProducerFilesStay(RepairWork& work);
 
 } // namespace core

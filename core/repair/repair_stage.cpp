@@ -22,7 +22,7 @@ FileContent contentOrEmpty(const Overlay& overlay, const std::string& file)
 
 RepairStage RepairStage::inPlace(const std::shared_ptr<Overlay>& overlay)
 {
-    RepairStage stage(overlay->baseDirectory());
+    RepairStage stage(overlay->baseDirectory()); // the only constructor makes an overlay, which is not needed here
     stage.overlay_ = overlay;
     return stage;
 }
@@ -76,6 +76,7 @@ bool RepairStage::setCheckpointLine(const std::string& file, const PartitionDirN
     orThrow(overlay_->write(file, std::move(after)));
 
     // With the same line in the root state, the whole cache fits the overlay's new version.
+    // `file` must be one of the four checkpoints. Whoever still holds the result of root() sees the new line too.
     checkpointOf(*cache_->state, parseFileName(file).kind)
         ->set(name.topic, name.partition, parsed.find(name.topic, name.partition));
     cache_->overlayVersion = overlay_->rootVersion();

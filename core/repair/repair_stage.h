@@ -11,7 +11,9 @@
 
 namespace core {
 
-/// What the case knows beyond the log dir that is repaired.
+/// What the case knows beyond the log dir that is repaired. The repairs of a tiered partition look for leader epochs
+/// and uploads in the other log dirs. If the topic settings are unknown, they guess from the files whether it is
+/// tiered.
 struct Surroundings {
     std::vector<std::shared_ptr<const Directory>> logDirs = {}; // the other log dirs of its cluster
     bool knowsTopicSettings = false;                            // from the cluster metadata or a tool's output

@@ -3,6 +3,9 @@
 //   2. in each log dir at hand: in its replica of the partition, and in the uploads that __remote_log_metadata records.
 // A candidate counts only if it joins the local entries to one history. The one that begins earliest wins, and the
 // search ends when that reaches the log start offset.
+//
+// dropUploadedStep(), at the end, is the other repair that relies on uploads. It removes damaged local segments whose
+// records tiered storage has.
 
 #include "core/repair/tiered_epochs.h"
 
@@ -17,10 +20,12 @@ namespace {
 
 using EpochEntries = std::vector<EpochEntry>;
 
-/// Whether the partition is tiered, by its settings or else by its log start offset.
+/// Whether the partition is tiered, by its settings or else by its log start offset. Without settings, a partition
+/// whose files cannot be read or that has no checkpoint entry shows no sign of tiering, and counts as local.
 ///
-/// This cannot be offsetsBeforeLocalSegments(). Without the settings, that rule trusts leader-epoch-checkpoint first,
-/// which is the file under repair here. If it had lost its first entries, a tiered log would pass for a local one.
+/// The usual test for tiering, offsetsBeforeLocalSegments(), cannot be used. Without the settings, it trusts
+/// leader-epoch-checkpoint first, which is the file under repair here. If that had lost its first entries, a tiered log
+/// would pass for a local one.
 bool usesTieredStorage(const RepairWork& work)
 {
     if (isTiered(work.settings())) {
@@ -41,8 +46,8 @@ bool usesTieredStorage(const RepairWork& work)
         return false;
     }
 
-    // A log that is not tiered has a checkpoint below its first segment only if that is outdated. It cannot be outdated
-    // after a clean shutdown, and only a tiered log has one of 0.
+    // For a log that is not tiered, a broker only checkpoints a log start offset above the first base offset, and so
+    // never 0. Such an entry can fall below the first segment later, but a clean shutdown brings it up to date.
     const Offset logStart = *onDisk.value().logStartCheckpoint;
     const bool startsBeforeLocalSegments = logStart < onDisk.value().segments.front().base;
     return startsBeforeLocalSegments && (root.value()->cleanMarker || logStart == Offset{0});
@@ -176,7 +181,9 @@ std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const Partition
         return best;
     }
 
-    // If the log starts in a local segment, only local batches are gone, and no remote segment is at risk.
+    // The local entries begin with the first valid batch, which can be after the first base offset if batches are
+    // corrupt or compacted away. If the log starts in a local segment, only those lack an epoch, and no remote segment
+    // is at risk.
     if (candidates.logStart() >= partition.segments.front().base) {
         return local;
     }

@@ -1,10 +1,19 @@
-// There are three safe ways to restore a compacted log, of which the first that works is taken:
+// The danger: broker 1 still has the value of key K at offset 10, and has lost offsets 50 to 99, where K's tombstone
+// was. Broker 2 has compacted further, and has removed both the value and the tombstone. If broker 1 got offsets 50 to
+// 99 from broker 2, K would be back for good.
+//
+// So a compacted log is restored in the first of these ways that is possible:
 //   1. Fill each hole from a replica in the same state of compaction. Its batches have exactly the size of the corrupt
 //      bytes, or its offset indexes are those that remain of the lost segments.
-//   2. Replace the log by a copy of one replica that has no hole.
+//   2. Replace the log by a copy of one replica that has no hole. This brings no key back, but loses keys if that
+//      replica lacks some. Unless that is ruled out, the copy is "unproven", and the user must add --accept-loss.
 //   3. Splice a log: the beginning of one replica, and after it only ranges from which the cleaner has removed nothing.
 //      Every value and every transaction then still meets its tombstone or marker.
-// A log that the cleaner has never touched passes the first with its fills as they are.
+// A log that the cleaner has never touched passes the first way with its fills as they are.
+//
+// The comparison of the replicas has already proposed fills (`needs().fills`), by offsets and leader epochs alone. It
+// has also found the replicas that missed a tombstone, and so still hold a key that the others have deleted. Compacted
+// batches are never taken from such a replica, because they would pass the key on.
 
 #include "core/repair/restore/compacted_sources.h"
 
@@ -54,6 +63,8 @@ bool CompactedSources::hasIntact(std::size_t source, OffsetSpan offsets) const
         return false;
     }
     const ReplicaState& other = target_.stateOf(source);
+    // A target that has diverged gets the history of the partition only if the restore drops its diverged end
+    // (`dropsTail`). Otherwise the copied batches must fit between its own, so its own leader epochs count.
     const ReplicaState& history =
         target_.needs().mustReplaceDivergedEnd ? target_.stateOf(comparison.reference) : target_.state();
     return intactUntil(other, offsets.from) >= offsets.to &&
@@ -114,20 +125,23 @@ std::optional<std::size_t> CompactedSources::firstSourceThatFits(const SurveyedH
 }
 
 /// Whether the target's own values would be followed by batches from which the cleaner may have removed their
-/// tombstones.
+/// tombstones. That happens to a target that ends at offset 50, if its source has meanwhile compacted up to 100.
 bool CompactedSources::appendsCleanedBatches() const
 {
+    // The target's own records count up to its log end offset, or up to the offset at which it has diverged.
     const Offset ownEnd = target_.keptUntil();
     const auto isCleanedAndAppended = [&](const ReplicaFill& fill) {
         const Offset from = fill.offsets.from;
         return from >= ownEnd && from < cleanedBelow_ && !hasEveryOffsetFrom(fill.source, from);
     };
+    // The proposed fills will do here. The caller's can differ from them only by beginning earlier at the log start.
     const bool keepsRecords = ownEnd > target_.state().start;
     return keepsRecords && std::ranges::any_of(target_.needs().fills, isCleanedAndAppended);
 }
 
 bool CompactedSources::adaptFillsToOwnBatches(std::vector<ReplicaFill>& fills) const
 {
+    // No fill can remove a deleted key that the target still holds, so such a log must be replaced as a whole.
     if (target_.state().holdsKeysOthersDeleted() || appendsCleanedBatches()) {
         return false;
     }
@@ -140,8 +154,8 @@ bool CompactedSources::adaptFillsToOwnBatches(std::vector<ReplicaFill>& fills) c
         const auto isCompactedAway = [&](const ReplicaFill& fill) {
             return isInHole(fill) && locator_.piecesOf(fill).empty();
         };
-        const bool mayBeCompacted = hole.offsets.from < cleanedBelow_ || std::ranges::any_of(fills, isCompactedAway);
-        if (!mayBeCompacted) {
+        const bool isInCompactedPart = hole.offsets.from < cleanedBelow_ || std::ranges::any_of(fills, isCompactedAway);
+        if (!isInCompactedPart) {
             continue;
         }
         if (std::ranges::none_of(fills, isInHole)) { // nothing is copied into this hole, so nothing is mixed
@@ -167,7 +181,9 @@ bool CompactedSources::canReplaceTarget(std::size_t source) const
 {
     const ReplicaState& other = target_.stateOf(source);
 
-    // A whole replica that starts later has deleted its first records. A partial copy may just leave them out.
+    // A whole replica that starts later than the target has deleted its first records by retention or DeleteRecords, so
+    // the target may lose them too. But if the sources are copies from --replica, which may be just a few segments, a
+    // later start proves no deletion.
     const bool startsInTime = other.start <= target_.state().start || !target_.surveyed.partition.copiesMayBePartial;
     const bool isUndamaged = other.holes.empty() && !other.holdsKeysOthersDeleted();
     const Offset cleanedEnd = std::min(cleanedBelow_, target_.surveyed.comparison.end);
@@ -194,8 +210,9 @@ ReplacementLog CompactedSources::chooseReplacement() const
 {
     RecordComparisons records(target_.surveyed, context_);
 
-    // A segment that is missing from a compacted log leaves no hole. So a source is proven complete only if it has
-    // every key of the target, or agrees with a third replica that the others are deleted.
+    // Way 2. A segment that is missing from a compacted log leaves no hole, so a source that looks undamaged can still
+    // lack keys. It is proven complete if it has every key of the target. It is also proven if a third replica has the
+    // same keys as the source: two replicas then agree that the target's extra keys were deleted.
     std::optional<std::size_t> firstUnproven;
     std::optional<ExtraKeys> keysAtRisk;
     for (std::size_t source = 0; source < target_.replicaCount(); ++source) {
@@ -203,6 +220,8 @@ ReplacementLog CompactedSources::chooseReplacement() const
             continue;
         }
         const RecordComparisons::Lack lack = records.lackOf({.lacking = source, .holder = target_.index});
+        // `lack.keys` are the target's keys that the source lacks. If the two logs could not be compared in full,
+        // finding none proves nothing, and the whole source is in doubt.
         const Offset inDoubtFrom = lack.keys ? lack.keys->firstOffset : target_.stateOf(source).start;
         const bool hasEveryKey = lack.isComplete && !lack.keys;
         if (hasEveryKey || records.isSeconded(source, target_.index, inDoubtFrom)) {
@@ -210,28 +229,35 @@ ReplacementLog CompactedSources::chooseReplacement() const
         }
         if (!firstUnproven) {
             firstUnproven = source;
+            // If no lacking key is known, the count stays 0, which stands for "unknown".
             keysAtRisk = lack.keys.value_or(ExtraKeys{.firstOffset = inDoubtFrom, .replicaWithout = source});
         }
     }
+
+    // The caller refuses an unproven copy without --accept-loss, and otherwise announces the keys as lost. So nothing
+    // is lost silently. Splices are only the fallback for a partition in which no replica can be copied as a whole.
+    // That is a known limit: a splice might keep the keys that this copy puts at risk, and is not tried.
     if (firstUnproven) {
         return {.fills = fillsForCopyOf(*firstUnproven), .unproven = keysAtRisk};
     }
 
-    // No replica can be copied as a whole. A splice that begins with the target's own batches loses none of its keys.
+    // Way 3. A splice that begins with the target's own batches loses none of its keys, because all that follows them
+    // is not compacted.
     if (std::optional<std::vector<ReplicaFill>> fills = spliceBeginningWith(target_.index)) {
         return {.fills = std::move(*fills)};
     }
 
-    // The beginning of another replica will do only if it has the target's keys up to the first change of source.
-    for (std::size_t beginner = 0; beginner < target_.replicaCount(); ++beginner) {
-        if (beginner == target_.index) {
+    // The beginning of another replica will do only if it has the target's keys up to the first change of source. Later
+    // keys are not at risk, because the later fills have a record at every offset.
+    for (std::size_t firstSource = 0; firstSource < target_.replicaCount(); ++firstSource) {
+        if (firstSource == target_.index) {
             continue;
         }
-        std::optional<std::vector<ReplicaFill>> fills = spliceBeginningWith(beginner);
+        std::optional<std::vector<ReplicaFill>> fills = spliceBeginningWith(firstSource);
         if (!fills) {
             continue;
         }
-        const RecordComparisons::Lack lack = records.lackOf({.lacking = beginner, .holder = target_.index});
+        const RecordComparisons::Lack lack = records.lackOf({.lacking = firstSource, .holder = target_.index});
         const Offset endOfBeginning = fills->empty() ? Offset{} : fills->front().offsets.to;
         const bool lacksKeysInBeginning = lack.keys && lack.keys->firstOffset < endOfBeginning;
         if (lack.isComplete && !lacksKeysInBeginning) {
@@ -243,9 +269,9 @@ ReplacementLog CompactedSources::chooseReplacement() const
 
 // Splicing several replicas
 
-/// The fill that reaches furthest into `wanted` from its start, or an empty one. Only `beginner` may give compacted
-/// batches.
-ReplicaFill CompactedSources::longestSafeFill(OffsetSpan wanted, std::optional<std::size_t> beginner) const
+/// The fill that reaches furthest into `wanted` from its start, or an empty one. Only `firstSource` may give compacted
+/// batches. It is set only for the first fill of a splice.
+ReplicaFill CompactedSources::longestSafeFill(OffsetSpan wanted, std::optional<std::size_t> firstSource) const
 {
     ReplicaFill longest{.offsets = {wanted.from, wanted.from}};
     for (std::size_t replica = 0; replica < target_.replicaCount(); ++replica) {
@@ -256,8 +282,8 @@ ReplicaFill CompactedSources::longestSafeFill(OffsetSpan wanted, std::optional<s
             offered.to = std::min(offered.to, *target_.needs().divergedAt);
         }
 
-        const bool mayBeCompacted = replica == beginner && !state.holdsKeysOthersDeleted();
-        const bool isSafe = mayBeCompacted || hasEveryOffsetFrom(replica, wanted.from);
+        const bool mayGiveCompactedBatches = replica == firstSource && !state.holdsKeysOthersDeleted();
+        const bool isSafe = mayGiveCompactedBatches || hasEveryOffsetFrom(replica, wanted.from);
         const bool isUsable = isSafe && (isTarget || hasIntact(replica, offered));
         if (isUsable && offered.to > longest.offsets.to) {
             longest = {.offsets = offered, .source = replica};
@@ -266,9 +292,12 @@ ReplicaFill CompactedSources::longestSafeFill(OffsetSpan wanted, std::optional<s
     return longest;
 }
 
-/// The fills of a whole log in which only the first may be compacted, and only if it is from `beginner`. Nothing if
-/// some offset is intact only on replicas that were compacted there.
-std::optional<std::vector<ReplicaFill>> CompactedSources::spliceBeginningWith(std::size_t beginner) const
+/// The fills of a whole log in which only the first may be compacted, and only if it is from `firstSource`. Nothing if
+/// some offset is intact only on replicas that were compacted there. For example:
+///   broker 1: compacted below 80, with a hole from 60 to 69
+///   broker 2: compacted below 40, with a hole from 10 to 19
+/// Offsets 0 to 59 come from broker 1, and the rest from broker 2, which still has every tombstone from 60 on.
+std::optional<std::vector<ReplicaFill>> CompactedSources::spliceBeginningWith(std::size_t firstSource) const
 {
     // A target that keeps its diverged tail cannot be continued with the records of the other history.
     const ReplicaNeeds& needs = target_.needs();
@@ -279,7 +308,8 @@ std::optional<std::vector<ReplicaFill>> CompactedSources::spliceBeginningWith(st
     std::vector<ReplicaFill> fills;
     Offset next = target_.state().start;
     while (next < end) {
-        const ReplicaFill fill = longestSafeFill({next, end}, fills.empty() ? std::optional(beginner) : std::nullopt);
+        const ReplicaFill fill =
+            longestSafeFill({next, end}, fills.empty() ? std::optional(firstSource) : std::nullopt);
         if (!fill.offsets.empty()) {
             fills.push_back(fill);
             next = fill.offsets.to;
@@ -307,7 +337,10 @@ void CompactedSources::requireOneCompactionState(const std::vector<ReplicaFill>&
             continue;
         }
 
-        // The two sources are in the same state if this one fits the hole at which the previous one stopped.
+        // The two sources are in the same state if this one fits the hole at which the previous one stopped. In
+        // practice that takes a hole with corrupt bytes, whose size can be compared. For a missing segment,
+        // fitsExactly() looks for the leftover indexes on the target and not on the previous source, so the restore is
+        // refused.
         const auto isFilledExactly = [&](const SurveyedHole& hole) {
             return hole.offsets.from == fill.offsets.from && fitsExactly(fill.source, hole);
         };
@@ -322,6 +355,8 @@ void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fil
     for (std::size_t replica = 0; replica < target_.replicaCount(); ++replica) {
         // Keys that only the target has are judged by chooseReplacement().
         const std::optional<ExtraKeys>& keys = target_.stateOf(replica).extraKeys;
+        // `keys` are keys that this replica has and the replica `keys->other` lacks. They are `deleted` if the survey
+        // has proven that, which settles the dispute.
         const bool isDisputed = replica != target_.index && keys && !keys->provenDeleted;
         if (!isDisputed) {
             continue;

@@ -11,20 +11,26 @@ namespace core {
 /// The fills of a log that replaces the target's as a whole.
 struct ReplacementLog {
     std::vector<ReplicaFill> fills = {};
-    /// Set if nothing proves that the source is complete. These are the keys that only the target has.
+    /// Set if nothing proves that the source has all keys of the target. These are the keys that only the target has,
+    /// with a count of 0 if they are unknown. The caller must treat them as a loss.
     std::optional<ExtraKeys> unproven = {};
 };
 
 /// Adds the target's own intact batches from the offset `from` on to the fills of a log that replaces it.
 void addOwnBatches(std::vector<ReplicaFill>& fills, const RestoreTarget& target, Offset from);
 
+/// The caller uses this class in one of two ways:
+///   - If the target begins anew, because it is absent, of an earlier topic or too far behind, the fills are its whole
+///     log. They must pass requireOneCompactionState() and requireUndisputedKeys().
+///   - Otherwise adaptFillsToOwnBatches() comes first. If it fails, chooseReplacement() gives other fills, which must
+///     pass requireUndisputedKeys().
 class CompactedSources {
 public:
     /// The survey, the locator and the context must outlive this object.
     CompactedSources(const RestoreTarget& target, const PieceLocator& locator, const RunContext& context);
 
-    /// Whether the target can keep its batches and get only the `fills`. A hole in the compacted part is given to a
-    /// source in the same state of compaction, which changes `fills`. They are of no use if the answer is no.
+    /// Changes `fills` so that the target can keep its own batches: each hole in the compacted part is given to a
+    /// source in the same state of compaction. Returns false if that is impossible, and `fills` are then of no use.
     bool adaptFillsToOwnBatches(std::vector<ReplicaFill>& fills) const;
 
     /// A whole log for a target that cannot keep its batches. Refuses if no safe one can be put together.
@@ -47,8 +53,8 @@ private:
 
     bool canReplaceTarget(std::size_t source) const;
     std::vector<ReplicaFill> fillsForCopyOf(std::size_t source) const;
-    ReplicaFill longestSafeFill(OffsetSpan wanted, std::optional<std::size_t> beginner) const;
-    std::optional<std::vector<ReplicaFill>> spliceBeginningWith(std::size_t beginner) const;
+    ReplicaFill longestSafeFill(OffsetSpan wanted, std::optional<std::size_t> firstSource) const;
+    std::optional<std::vector<ReplicaFill>> spliceBeginningWith(std::size_t firstSource) const;
 
     RestoreTarget target_;
     const PieceLocator& locator_;

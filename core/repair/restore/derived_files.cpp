@@ -4,6 +4,9 @@
 //   2. the transaction indexes and producer snapshots, from the first changed segment on,
 //   3. leader-epoch-checkpoint,
 //   4. the partition's entries in the checkpoints of the log dir.
+//
+// The target is the restored replica. Its log now consists of pieces, each a run of batches from one replica. The
+// functions whose names end in "Step" are parts of other repairs, and change the overlay of `work`.
 
 #include "core/repair/restore/derived_files.h"
 
@@ -22,6 +25,7 @@ namespace {
 void deleteIndexesWithoutSegment(RepairWork& work, const PartitionDir& restored)
 {
     for (const NamedFile& file : restored.files) {
+        // A file with a suffix such as .deleted has no live base offset, and stays.
         const std::optional<Offset> base = liveBase(file.name, file.name.kind);
         if (isIndexKind(file.name.kind) && base && restored.segment(*base) == nullptr) {
             deleteFileOfDroppedSegment(work, file.entry.name);
@@ -46,6 +50,7 @@ void rebuildIndexesAndSnapshots(RepairWork& work, const PartitionDir& restored, 
     // The state of the producers carries over from one segment to the next, so all later ones are replayed too.
     if (rulesOf(work.settings().release).producerStates) {
         const Segment* const firstStale = restored.segmentOf(*stale.begin());
+        // No segment covers the first stale offset if the restore has dropped the first segment.
         const Offset replayFrom = firstStale != nullptr ? firstStale->base : restored.segments.front().base;
         rebuildStep(work, {.kinds = {IndexKind::TxnIndex, IndexKind::Snapshot}, .settings = work.settings()},
                     replayFrom);
@@ -60,7 +65,10 @@ void rebuildIndexesAndSnapshots(RepairWork& work, const PartitionDir& restored, 
 /// The entries of leader-epoch-checkpoint that the restored batches call for. The log must have a piece.
 std::vector<EpochEntry> epochsOfRestoredLog(const RestoreTarget& target, const RestoredLog& log)
 {
-    // The entries up to the first batch stand for the records in tiered storage, and come from that batch's replica.
+    // The entries up to the first batch come from that batch's replica. No batch can show them, and a tiered log needs
+    // them to find its remote segments. The later entries are dropped here, and made from the batches below.
+    // If the first batch has epoch 5 and offset 100, the entry (4, 100) contradicts it, and goes. An entry of epoch 5
+    // stays even if it starts after 100, because a broker moves the first entry up to the log start offset.
     const RestorePiece& first = log.pieces.front();
     std::vector<EpochEntry> epochs = target.stateOf(first.replica).epochs;
     std::erase_if(epochs, [&](const EpochEntry& entry) {
@@ -82,6 +90,7 @@ std::vector<EpochEntry> epochsOfRestoredLog(const RestoreTarget& target, const R
 bool ownEpochFileFits(const RestoreTarget& target, const RestoredLog& log, const PartitionDir& before, Offset logEnd)
 {
     const ReplicaState& own = target.state();
+    // The survey takes the epochs from the batches instead of the file if the file is invalid or contradicts them.
     const bool surveyAgreesWithFile = before.leaderEpochs && before.leaderEpochs->entries == own.epochs;
     if (target.needs().otherTopic || !surveyAgreesWithFile || own.epochs.empty()) {
         return false;
@@ -114,14 +123,18 @@ void updateLeaderEpochs(RepairWork& work, const RestoreTarget& target, const Res
 
 void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const PartitionDir& restored, Offset logEnd)
 {
-    // Unless every replica was read, a checkpoint beyond the log end is the proof that another may have more, and
-    // stays. A checkpoint of an earlier topic or a dropped tail proves nothing about this log, and shows no loss in it.
+    // Suppose the restored log ends at 90 and its high watermark is 100. If an assigned replica was not read, that
+    // replica may still have offsets 90 to 99, and the checkpoint stays as the proof that they are lacking. If all were
+    // read, those offsets are announced as lost and the checkpoint is lowered.
+    // The checkpoints can also be of another history: of an earlier topic of this name, or of diverged records that the
+    // restore has dropped (`dropsTail`). They then say nothing about this log, and are lowered without a loss.
     const bool areOfOtherHistory = target.needs().otherTopic || target.needs().mustReplaceDivergedEnd;
     const bool mayLower = target.surveyed.partition.hasAllReplicas() || areOfOtherHistory;
     if (mayLower) {
         if (!areOfOtherHistory) {
-            nameLostEndStep(work);
+            nameLostEndStep(work); // announces the offsets from the log end to the checkpoints as lost
         }
+        // This corrects the high watermark and the cleaner point. It leaves the recovery point as `restored` has it.
         clampCheckpointsStep(work, logEnd);
     }
 
@@ -140,7 +153,7 @@ void rebuildFilesOfRestoredLog(RepairWork& work, const RestoreTarget& target, co
                                const PartitionDir& before, const std::set<Offset>& stale)
 {
     const PartitionDir restored = work.partition();
-    if (restored.segments.empty()) {
+    if (restored.segments.empty()) { // the target had no segment, and no source had a batch to give it
         return;
     }
     deleteIndexesWithoutSegment(work, restored);

@@ -87,7 +87,7 @@ BatchHeader PieceLocator::batchFrom(const RestorePiece& piece, Offset offset) co
 {
     const FileContent log = openLogOf(surveyed_, piece);
     std::uint64_t pos = searchStartFor(piece, log, offset);
-    PagesBehind pages(log, pos);
+    PagesBehind pages(log, pos); // releases the mapped memory that the search has passed
     while (const std::optional<BatchHeader> header = readBatchHeader(log.bytes(), pos)) {
         if (header->lastOffset >= offset) {
             return *header;

@@ -39,8 +39,10 @@ public:
     /// The base offset of the replica's batch that holds `offset`, or `offset` itself if there is none.
     Offset batchStartOf(std::size_t replica, Offset offset) const;
 
-    /// The source's intact batches at the offsets of the fill, in order. No piece crosses one of the sorted offsets
-    /// `splitAt`. Refuses if a batch would have to be cut in two.
+    /// The source's intact batches at the offsets of the fill, in order. The offsets of a piece are those that were
+    /// asked for, so in a compacted log they can begin before its first batch and end after its last.
+    /// No piece crosses one of the sorted offsets `splitAt`, which are the base offsets of the target's segments. If a
+    /// batch would have to be cut in two, the source is refused as not being the same log.
     std::vector<RestorePiece> piecesOf(const ReplicaFill& fill, std::span<const Offset> splitAt = {}) const;
 
 private:

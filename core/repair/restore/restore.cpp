@@ -1,5 +1,13 @@
 // The order of a restore's steps, which restore.h lists, and what it may lose. A loss is refused as soon as it is
 // certain. Some are known only after the files are written, and makeRepair() then takes all changes back.
+//
+// The comparison of the replicas has found what the target `needs()`. Three things can be lost:
+//   - `needs().lost`: offsets that no replica has intact. They need AllowedLoss::CorruptBytes.
+//   - `needs().dropsTail`: the target has diverged and could be elected, so its own valid records from `divergedAt` on
+//     are replaced. That needs AllowedLoss::Any.
+//   - `log.unproven`: a compacted target is replaced by a copy of one source, and nothing proves that this source has
+//     all of the target's keys. That needs AllowedLoss::Any too.
+// A partition "is complete" if no assigned replica is left that could still have what the surveyed ones lack.
 
 #include "core/repair/restore/restore.h"
 
@@ -58,7 +66,8 @@ std::set<Offset> giveUpLostOffsets(RepairWork& work, const RestoreTarget& target
     const PartitionReplicas& partition = target.surveyed.partition;
     if (!needs.lost.empty() && hasTransactions(partition)) {
         // The rebuild that follows removes the last traces of markers beyond the log end. So they are written now,
-        // unless another replica may still supply them.
+        // unless the target will still get them from another replica: from one that was not read, or, if the target has
+        // diverged, from the history that replaces its end.
         const bool beyondEnd = partition.hasAllReplicas() && !needs.divergedAt;
         stale.merge(restoreMarkersStep(work, witnessesOf(target.surveyed), beyondEnd));
     }
@@ -87,10 +96,12 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
                           const RestoredLog& log)
 {
     const PartitionDir before = work.partition();
+    // The .swap and .cleaned files of an interrupted compaction decide at the next startup which segments count.
     requireNoSwap(before);
 
     const RestoredLayout layout = layOutRestoredLog(target, log, before, request.settings);
     std::set<Offset> stale = writeRestoredSegments(work, target, log, layout, before); // segments with stale indexes
+    // No old segment stays if the target begins anew, drops a diverged end, or was compacted unlike its sources.
     if (log.replaced) {
         deleteProducerFiles(work, before);
     }
@@ -104,7 +115,10 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
         const auto& [activeBase, activePieces] = *layout.rbegin();
         stale.insert(activeBase);
     }
-    if (!stale.empty()) { // patches in place leave all other files right
+
+    // Every segment that was created, rewritten or deleted is stale. So without a stale one, the log was at most
+    // patched in place: it has kept its beginning, and all its other files are still right.
+    if (!stale.empty()) {
         takeBeginningFromSource(work, target, log, before, request.lowersLogStart);
         rebuildFilesOfRestoredLog(work, target, log, before, stale);
     }
@@ -120,8 +134,9 @@ void requireLossAllowed(const std::vector<OffsetSpan>& lost, AllowedLoss allowed
     }
 }
 
-/// The copies that a user names may be just a few segments. Corrupt bytes that they cannot replace are not given up
-/// while another replica may have those offsets.
+/// The copies that a user names with --replica may be just a few segments. Corrupt bytes that they cannot replace are
+/// not given up while another replica may have those offsets. The rule ends once the planner assumes that there are no
+/// other copies, as it does with --accept-loss.
 void requireCopiesCoverCorruptBytes(const RestoreTarget& target)
 {
     const PartitionReplicas& partition = target.surveyed.partition;
@@ -130,6 +145,7 @@ void requireCopiesCoverCorruptBytes(const RestoreTarget& target)
     }
     const std::vector<OffsetSpan>& lost = target.needs().lost;
     for (const SurveyedHole& hole : target.state().holes) {
+        // The lost offsets were worked out hole by hole, so those of this hole begin inside it.
         const auto uncovered =
             std::ranges::find_if(lost, [&](const OffsetSpan& span) { return hole.offsets.contains(span.from); });
         if (hole.isCorrupt() && uncovered != lost.end()) {

@@ -5,6 +5,12 @@
 //   (compacted_sources.h).
 //   3. Each source must be undisputed, and proven to be the same log (same_log_proof.h).
 //   4. The batches of each fill are located in the source's files (piece_locator.h).
+//
+// A piece is a run of whole batches in one segment of one replica. The target gets a new log in three cases:
+//   - It begins anew, with the proposed fills alone. They can come from several sources, so they are checked for a
+//     change of source between different states of compaction, and for keys that the replicas dispute.
+//   - It was compacted unlike its sources. The new fills are chosen to be in one state, so only the keys are checked.
+//   - It drops a diverged end. Its fills were already found to suit its own batches, so nothing more is checked.
 
 #include "core/repair/restore/restore_pieces.h"
 
@@ -31,6 +37,7 @@ public:
 
     RestoredLog run() &&
     {
+        // chooseFills() locates the batches of some fills, and that refuses a fill that begins inside a batch.
         for (ReplicaFill& fill : fills_) {
             extendAtLogStart(fill);
         }
@@ -54,12 +61,19 @@ private:
     void chooseFills()
     {
         const ReplicaNeeds& needs = target_.needs();
+
+        // Suppose the target has diverged at offset 40, which is then keptUntil(), and the others have deleted all
+        // below 60. Their leader epochs no longer show whether the target's offsets 0 to 39 are of their history, so it
+        // keeps nothing, and the fills for its holes down there are useless. keepsNothing() is only true if a later
+        // fill remains. That fill was proposed to continue the target's log, and must now begin a log. In the other
+        // cases below, the comparison has already proposed fills from the sources' log start offset on.
         if (target_.keepsNothing()) {
             std::erase_if(fills_, [this](const ReplicaFill& fill) { return fill.offsets.to <= target_.keptUntil(); });
             extendToSourcesStart(fills_.front());
         }
 
-        // The target has no batch worth keeping, so the fills are the whole log.
+        // The target has no batch worth keeping, so the fills are the whole log. It has no directory, is outdated (it
+        // ends before the other logs start), is of an earlier topic of this name, or keeps nothing as above.
         const bool beginsAnew = target_.state().absent || needs.outdated || needs.otherTopic || target_.keepsNothing();
         if (beginsAnew) {
             log_.replaced = true;
@@ -68,7 +82,8 @@ private:
             return;
         }
 
-        // Its batches must not be mixed with those of the sources, because they were compacted differently.
+        // This call changes the sources in `fills_` to ones that were compacted like the target. If there are none, the
+        // target's batches must not be mixed with copied ones, and the whole log is replaced.
         if (!compacted_.adaptFillsToOwnBatches(fills_)) {
             ReplacementLog replacement = compacted_.chooseReplacement();
             log_.replaced = true;
@@ -78,7 +93,7 @@ private:
             return;
         }
 
-        // Its end is of another history, so only its batches before the divergence go into the new log.
+        // The target's end is of another history, so only its batches before the divergence go into the new log.
         if (needs.mustReplaceDivergedEnd) {
             log_.replaced = true;
             addOwnBatches(fills_, target_, target_.state().start);
@@ -100,13 +115,16 @@ private:
         const ReplicaState& own = target_.state();
         const Offset from = fill.offsets.from;
         const bool precedesOwnSegments = own.segments.empty() || log_.replaced || from < own.segments.front();
+        // Any replica counts: a fill can begin at the target's log start offset, at its source's, or at that of a third
+        // replica, if the comparison took the start of the new log from that one.
         const bool isLogStart = std::ranges::count(target_.surveyed.partition.replicas, from, &ReplicaState::start) > 0;
         if (!precedesOwnSegments || !isLogStart) {
             return;
         }
 
-        // After records in tiered storage, which the target's leader epochs still cover, only the producer snapshot at
-        // the start of the source's segment tells which transactions are open.
+        // If the target's leader epochs cover offsets before the fill, the log goes on below it, in tiered storage. A
+        // transaction can have begun there, and only the producer snapshot at the start of the source's segment tells
+        // which are open. So the fill is extended to that start, where the snapshot can be copied with it.
         const ReplicaState& source = target_.stateOf(fill.source);
         const Segment* const segment = target_.dirOf(fill.source).segmentOf(from);
         const bool needsSnapshot = source.transactional && own.epochAt(from + -1).has_value();
@@ -136,6 +154,7 @@ private:
     {
         requireUndisputedRecords(fill);
         if (!log_.proofs.contains(fill.source)) {
+            // A new log can take batches from the target itself. Its "proof" is only a sentence that says so.
             log_.proofs[fill.source] = proveSameLog(target_, fill.source, locator_);
         }
 

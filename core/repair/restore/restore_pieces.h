@@ -17,7 +17,8 @@ struct RestoredLog {
     std::map<std::size_t, Text> proofs = {};
     /// None of the target's segments stays. Batches of its own can be among the pieces, and are copied like any others.
     bool replaced = false;
-    /// The target is replaced by a copy that nothing proves complete, and these are the keys that only the target has.
+    /// Set if a compacted target is replaced by the log of a source that may lack some of its keys. These are the keys.
+    /// The caller refuses the restore, or with --accept-loss announces them as lost.
     std::optional<ExtraKeys> unproven = {};
 
     /// Whether the piece is the target's own, and stays in the segment that has it.

@@ -1,3 +1,9 @@
+// The restored log consists of pieces, each a run of batches from one replica. If the first piece is copied, the
+// replica that it comes from also gives the files that no batch can rebuild, and the log start offset.
+//
+// `root->known` says whether a replica came with the root files of its log dir, and so with its checkpoints.
+// setCheckpointLine() without an offset removes the partition's line. `work.omit()` puts a warning into the plan.
+
 #include "core/repair/restore/restored_beginning.h"
 
 #include <algorithm>
@@ -12,6 +18,8 @@ namespace core {
 namespace {
 
 /// Copies the topic ID, the snapshots of a metadata log, and the producers' state at the start of the first segment.
+/// The first two hold for the whole log, so the target's own stay, unless they are of an earlier topic of this name.
+/// The producer snapshot must fit the copied segment, so it always comes from the source.
 void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target, const RestorePiece& first)
 {
     const PartitionDir& source = target.dirOf(first.replica);
@@ -19,9 +27,9 @@ void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target,
         const std::string path = work.in(file.entry.name);
         const bool isForWholeLog =
             file.name.kind == FileKind::PartitionMetadata || file.name.kind == FileKind::KraftSnapshot;
-        const bool isLacking = isForWholeLog && (target.needs().otherTopic || !work.exists(path));
+        const bool lacksValidFile = isForWholeLog && (target.needs().otherTopic || !work.exists(path));
         const bool isFirstProducerSnapshot = liveBase(file.name, FileKind::ProducerSnapshot) == first.run.segment;
-        if ((isLacking && file.name.state == FileState::Live) || isFirstProducerSnapshot) {
+        if ((lacksValidFile && file.name.state == FileState::Live) || isFirstProducerSnapshot) {
             work.write(path, orThrow(openFile(source, file.entry.name)),
                        sentence(CORE_TEXT("core", "Copy the file from %1"), {target.nameOf(first.replica)}),
                        sentence(CORE_TEXT("core", "The restored log needs it, and it cannot be rebuilt.")));
@@ -31,6 +39,7 @@ void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target,
 
 /// The copied segments can hold records below the source's log start offset, which must stay deleted. The checkpoint of
 /// an earlier topic of this name says nothing about this log, and is replaced even if it is higher.
+/// If the source has no entry, the target's is removed in that case, and the log starts at its first segment.
 void takeLogStartOffset(RepairWork& work, const RestoreTarget& target, const PartitionDir& source,
                         const PartitionDir& before)
 {
@@ -66,25 +75,31 @@ void warnOfUnknownLogStart(RepairWork& work, const RestoreTarget& target, const 
 } // namespace
 
 void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, const RestoredLog& log,
-                             const PartitionDir& before, bool lowersLogStart)
+                             const PartitionDir& before, bool callerLowersOtherReplicas)
 {
-    if (log.pieces.empty() || log.staysInItsSegment(log.pieces.front())) {
+    const bool beginsWithCopiedPiece = !log.pieces.empty() && !log.staysInItsSegment(log.pieces.front());
+    if (!beginsWithCopiedPiece) {
         return;
     }
     const RestorePiece& first = log.pieces.front();
     copyFilesThatCannotBeRebuilt(work, target, first);
 
-    // With the checkpoint of the replaced log, the cleaner could drop tombstones and keep the values before them.
+    // A replaced log has none of its old segments, and may be less compacted than those. With the old cleaner point,
+    // the cleaner would take it for clean, and could drop tombstones and keep the values before them. A log that keeps
+    // its segments only got batches in its own state of compaction, so its cleaner point stays right.
     if (log.replaced && before.root->known) {
         setCheckpointLine(work, kCleanerPointFile, /*offset=*/std::nullopt,
                           sentence(CORE_TEXT("core", "The restored log may be less compacted.")));
     }
 
-    // If the sources have their log start offset only from the target's loss, it must be lowered on them, not copied.
+    // Suppose someone deleted the target's segments below offset 500 by hand. The target then led, and its followers
+    // adopted 500 as their log start offset, although they still have the older segments. The offset has "spread". If
+    // it were copied back, retention would delete the restored records again. It must be lowered on the followers
+    // instead, either by the caller or, after this warning, by the user.
     const std::optional<SpreadLogStart> spread = spreadLogStart(target.surveyed, target.index);
     if (!spread) {
         takeLogStartOffset(work, target, target.dirOf(first.replica), before);
-    } else if (!lowersLogStart) {
+    } else if (!callerLowersOtherReplicas) {
         work.omit(/*segment=*/std::nullopt, kLogStartFile, howToLower(*spread, work.dir()));
     }
 

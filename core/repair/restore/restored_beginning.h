@@ -9,9 +9,10 @@
 namespace core {
 
 /// Copies the source's partition.metadata and snapshots, and adjusts the cleaner and log start checkpoints. Does
-/// nothing if the target keeps its own beginning. `before` has the target's files as they were before the restore, and
-/// `lowersLogStart` is RestoreRequest::lowersLogStart. Throws Error.
+/// nothing if the target keeps its own beginning. `before` has the target's files as they were before the restore.
+/// `callerLowersOtherReplicas` says that the caller lowers a log start offset that the other replicas have wrongly
+/// adopted from the target. Throws Error.
 void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, const RestoredLog& log,
-                             const PartitionDir& before, bool lowersLogStart);
+                             const PartitionDir& before, bool callerLowersOtherReplicas);
 
 } // namespace core

@@ -1,6 +1,9 @@
 // The target's own batches stay in their segments, so that few files change. A copied piece goes into the segment that
 // covers its offset. After the last own batch of a segment, it may roll a new one instead. In the end, segments that
 // have lost all their batches are dropped, and an empty one is added if the log end offset needs it.
+//
+// The exception is a log that is `replaced`, because the target begins anew, drops a diverged end, or was compacted
+// unlike its sources. No old segment stays then, and even the target's own batches count as copied pieces.
 
 #include "core/repair/restore/restored_layout.h"
 
@@ -18,6 +21,12 @@ bool beginsItsSourceSegment(const RestorePiece& piece)
     return piece.run.pos == 0;
 }
 
+/// Whether the replica has lost nothing from the offset `from` up to and including `last`.
+bool hasNoHoleUpTo(const ReplicaState& replica, Offset from, Offset last)
+{
+    return intactUntil(replica, from) > last;
+}
+
 /// The base offset of a new first segment that begins with this copied piece.
 Offset baseOfFirstSegment(const RestoreTarget& target, const RestorePiece& piece)
 {
@@ -25,10 +34,13 @@ Offset baseOfFirstSegment(const RestoreTarget& target, const RestorePiece& piece
         return piece.run.offsets.from;
     }
 
-    // If the cleaner has emptied the source's first segments, their name is all that keeps the log start offset.
+    // The segment takes the name of the source's, even if compaction has removed the first records, because the first
+    // base offset is the log start offset. For the same reason, if the source has an empty 0.log and its first batch is
+    // in 500.log, the segment is named 0.
     const Offset sourceStart = target.dirOf(piece.replica).segments.front().base;
-    const bool earlierSegmentsAreEmpty = piece.run.segment == target.runsOf(piece.replica).front().segment &&
-                                         intactUntil(target.stateOf(piece.replica), sourceStart) > piece.run.segment;
+    const bool isFirstSegmentWithBatches = piece.run.segment == target.runsOf(piece.replica).front().segment;
+    const bool earlierSegmentsAreEmpty =
+        isFirstSegmentWithBatches && hasNoHoleUpTo(target.stateOf(piece.replica), sourceStart, piece.run.segment);
     const bool offsetsFit = target.surveyed.comparison.end - sourceStart <= kMostRelativeOffset;
     return earlierSegmentsAreEmpty && offsetsFit ? sourceStart : piece.run.segment;
 }
@@ -69,7 +81,10 @@ void distributePieces(RestoredLayout& layout, const RestoreTarget& target, const
             continue;
         }
 
-        // A segment that began between own batches would overlap the one that has them.
+        // A segment that began between own batches would overlap the one that has them. So nothing rolls there, even
+        // beyond segment.bytes: such a piece only takes the place of batches that the segment once had. A rolled
+        // segment is named after the piece's first offset, since only the first name of a log sets its log start
+        // offset.
         const auto& [base, pieces] = *std::prev(nextSegment);
         const bool followsOwnBatches = from >= endOfOwnBatches[base];
         const bool rolls = followsOwnBatches && rollsSegment(piece, base, pieces, settings);
@@ -77,8 +92,9 @@ void distributePieces(RestoredLayout& layout, const RestoreTarget& target, const
     }
 }
 
-/// Drops the segments that had bytes, and have no batch now. The active one stays, because its name keeps the log end
-/// offset.
+/// Drops the segments that had only corrupt bytes, and get no batch. A segment that was empty before is no damage, and
+/// is left alone. The active one stays, because its name keeps the log end offset. If the first segment is dropped, the
+/// log starts at the next one.
 void dropEmptiedSegments(RestoredLayout& layout, const PartitionDir& before)
 {
     std::erase_if(layout, [&](const auto& segment) {

@@ -1,5 +1,6 @@
 #pragma once
-// Decides which segments a restored replica has, and which pieces go into each. Nothing is written here.
+// Decides which segments a restored replica (the target) has, and which pieces go into each. A piece is a run of whole
+// batches in one segment of one replica, which is the target or a source. Nothing is written here.
 
 #include "core/repair/restore/restore_pieces.h"
 #include "core/repair/restore/restore_target.h"

@@ -4,6 +4,9 @@
 //   2. The last batch that both have intact is identical.
 //   3. The source has the same partition name and topic ID, and the same leader epochs as far as they can be compared.
 //   4. The source has the same partition name, and the target has neither a batch nor a topic ID.
+//
+// `target` is a view of the whole survey: state() and needs() are the target's, and stateOf(), runsOf() and dirOf()
+// give any replica by its index.
 
 #include "core/repair/restore/same_log_proof.h"
 
@@ -65,7 +68,9 @@ bool hasExpectedTopicId(const RestoreTarget& target, std::size_t source)
 /// Nothing if the batches decide nothing. Refuses if they prove that the logs differ.
 std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t source, const PieceLocator& locator)
 {
-    if (target.keepsNothing()) { // its batches are in doubt, and none of them stays
+    // The target has diverged or cannot be compared, and all that it could keep lies below the log start offset of the
+    // others. Its whole log is then replaced, so its batches need not match the source's.
+    if (target.keepsNothing()) {
         return std::nullopt;
     }
     const std::optional<CommonBatches> common = lastCommonBatches(target, source, locator);
@@ -100,6 +105,9 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
 bool startsAfterTarget(const RestoreTarget& target, std::size_t source)
 {
     const ReplicaState& other = target.stateOf(source);
+    // The survey makes up epochs from the batches if the file is missing. Those always begin with the log, and show no
+    // deletion, so the file must be there. A broker trims that file to its log start offset when it deletes segments.
+    // If the file began earlier, it could still tell whether the two logs have one history.
     const bool knowsItsEpochs = target.dirOf(source).leaderEpochs && !other.epochs.empty();
     return target.state().end <= other.start && knowsItsEpochs && other.epochs.front().startOffset >= other.start;
 }
@@ -122,6 +130,11 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
     const bool targetIsEmpty = target.runsOf(target.index).empty();
 
     if (hasExpectedTopicId(target, source)) {
+        // The leader epochs need not agree where they cannot be compared:
+        //   - The target has no intact batch.
+        //   - It is outdated: it ends before all sources start, and begins anew as a follower would.
+        //   - It ends before or exactly where this source starts. Unlike an outdated target, it keeps its batches.
+        //   - It keeps nothing, as proofByCommonBatch() explains.
         const bool hasNothingToCompare =
             targetIsEmpty || target.needs().outdated || startsAfterTarget(target, source) || target.keepsNothing();
         if (hasNothingToCompare) {
@@ -147,9 +160,13 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
 
 Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLocator& locator)
 {
-    if (source == target.index) { // a log that replaces the target can have some of its batches
+    // When the target's log is written anew, its own intact batches are copied into it like any others. They need no
+    // proof, but the plan shows a sentence for each source.
+    if (source == target.index) {
         return sentence(CORE_TEXT("core", "The replica keeps these batches of its own."));
     }
+    // Proof 1 needs no test here. A target of another topic ID only gets fills if the cluster metadata names the
+    // current ID, so the assignment is there. And findFills() takes no replica of another topic ID as a source.
     if (target.needs().otherTopic) {
         return sentence(CORE_TEXT("core", "%2 has the current topic ID from the cluster metadata, %1."),
                         {arg::name(target.surveyed.partition.assignment->topicId), target.nameOf(source)});

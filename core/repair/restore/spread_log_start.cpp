@@ -9,8 +9,9 @@ namespace core {
 
 namespace {
 
-/// The entries of an adopter's leader-epoch-checkpoint once its log starts at `spread.former` again. Empty if it has no
-/// entries of its own that those of `spread` could precede.
+/// The entries of an adopter's leader-epoch-checkpoint once its log starts at `spread.former` again. Empty if the file
+/// is to be left alone, because it has no entries from `spread.adopted` on. The old entries alone would give all later
+/// batches the last of the old epochs.
 std::vector<EpochEntry> epochsFromFormerStart(const PartitionDir& adopter, const SpreadLogStart& spread)
 {
     std::vector<EpochEntry> epochs = spread.epochs;
@@ -49,7 +50,8 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
         }
 
         // A later log start offset has not come from this replica. And if this replica is behind, it may have missed a
-        // real deletion that the other has checkpointed.
+        // real deletion that the other has checkpointed. An adopter has a checkpoint entry too, and the two cannot be
+        // told apart. So any lag ends the search, since lowering the offset would bring deleted records back.
         const bool startsLater = other.logStart() > spread.adopted;
         const bool mayHaveMissedDeletion = other.logStartCheckpoint && surveyed.partition.replicas[i].end > own.end;
         if (startsLater || mayHaveMissedDeletion) {
@@ -61,7 +63,8 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
             spread.adopters.push_back(i);
             adopterHasOlderSegments = adopterHasOlderSegments || firstSegment < spread.adopted;
         }
-        // Records below `own.start` were deleted before the segments were lost, and must not return.
+        // `own.start` is where this replica's leader epochs say that it began, which is below its remaining segments.
+        // Records below that were deleted before the segments were lost, and must not return.
         spread.former = std::min(spread.former, std::max(firstSegment, own.start));
     }
     if (!adopterHasOlderSegments || spread.former >= spread.adopted) {

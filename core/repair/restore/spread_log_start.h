@@ -17,8 +17,11 @@ struct SpreadLogStart {
 };
 
 /// Finds out whether the log start offset has spread from `replica`. Nothing unless other replicas start exactly where
-/// its remaining segments do, and still have records below that. Retention and DeleteRecords would also have cut its
-/// leader epochs, unless it has missed them, and then it would be behind.
+/// its remaining segments do, and still have records below that.
+///
+/// Retention or DeleteRecords can leave the same picture. But a replica that took part in such a deletion has cut its
+/// leader epochs too, so they must still begin earlier. A replica that was down during the deletion has not cut them,
+/// but is shorter than the others, so it must not be behind either.
 std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, std::size_t replica);
 
 /// Lowers the log start offset of an adopter, and gives it back the leader epochs that it dropped.

@@ -46,6 +46,7 @@ public:
     bool patchInPlace(const Segment& old, const Pieces& pieces)
     {
         const std::string path = work_.in(old.log.name);
+        // This is empty if no file on disk has the content of the segment.
         const std::string fileOnDisk = work_.fileBehind(path, old.log.size);
 
         std::vector<FilePatch> patches;
@@ -85,6 +86,8 @@ public:
     void rewrite(Offset base, const Segment* old, const Pieces& pieces)
     {
         const std::string path = work_.in(old != nullptr ? old->log.name : segmentFileName(base, ".log"));
+        // The layout has a new segment without pieces if compaction has removed the source's last batches. Only the
+        // name of an empty active segment then keeps the log end offset.
         if (old == nullptr && pieces.empty()) {
             work_.write(path, std::vector<std::byte>(), sentence(CORE_TEXT("core", "Create an empty segment")),
                         sentence(CORE_TEXT("core", "The other replica's log ends at this offset.")));
@@ -105,7 +108,8 @@ private:
         return std::ranges::all_of(pieces, [this](const RestorePiece& piece) { return log_.staysInItsSegment(piece); });
     }
 
-    /// Whether the pieces are in one file, without other bytes between them. There must be at least one.
+    /// Whether the pieces are in one file, without other bytes between them. There must be at least one. Pieces are in
+    /// file order and do not overlap, so any bytes between them push the last one beyond the sum of their sizes.
     static bool areContiguous(const Pieces& pieces)
     {
         const RestorePiece& first = pieces.front();
@@ -190,6 +194,7 @@ private:
                 proofs = proofs ? sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*proofs), arg::text(proof)}) : proof;
             }
 
+            // This keeps the sentence short. The limit counts pieces and not ranges, so it is only approximate.
             if (last > kMostDescribedPieces) {
                 ranges = sentence(CORE_TEXT("core", "%1, and more"), {arg::text(*ranges)});
                 break;
