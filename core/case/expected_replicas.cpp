@@ -3,6 +3,11 @@
 //   2. For an absent one, absenceOfAssigned() decides in which log dir it belongs. That matters, because a replica on
 //      a disk that was not given is not lost, and restoring it elsewhere would give the broker a duplicate.
 //   3. Without metadata, the partitions in the high watermark checkpoints are looked for too.
+//
+// Most decisions rest on `disks_`, which compares the given log dirs with the broker's settings and registration:
+//   - `disks_.unseen` counts the broker's log dirs that were not given. It has no value if nothing lists them.
+//   - `disks_.formatted` has the log dirs that were newly formatted after the broker last ran, as a replaced disk is.
+//   - `disks_.byDirectoryId` finds a given log dir by the directory.id in its meta.properties.
 
 #include "core/case/expected_replicas.h"
 
@@ -96,6 +101,7 @@ public:
                         std::ranges::all_of(broker_.logDirs, [this](std::size_t i) { return isUnused(i); });
 
         forEachAssignment(case_, cluster_, [this](const std::string& dir, const ClusterPartition& state) {
+            // No replica is assigned to -1. So a broker without an ID skips steps 1 and 2, which may rely on the ID.
             if (state.hasReplica(broker_.nodeId.value_or(-1)) && isAbsent(dir)) {
                 addAssigned(dir, state);
             }
@@ -134,17 +140,23 @@ private:
         if (hasHighWatermarks(listed)) {
             return false;
         }
+        // Without metadata, as in ZooKeeper mode, no registration shows whether the disk is new, and the lack of high
+        // watermarks decides. The exception is a metadata log that could not be read: a KRaft node may have run here.
         if (cluster_ == nullptr) {
             return !listed.has(kClusterMetadataDir);
         }
+        // The broker may have run with all its replicas on the disk that was not given.
         if (lacksListedDisks()) {
             return false;
         }
 
-        // A metadata log with segments and nothing else does not count as bare. It may also be a metadata.log.dir, or
-        // all that was collected.
+        // A log dir is bare if it has no directory, or only the __cluster_metadata-0 without segments that formatting
+        // can leave. If that directory has segments, this may be a metadata.log.dir, or all that was collected of a
+        // used log dir.
         const std::size_t dirsAfterFormatting = listed.hasUnusedMetadataDir ? 1 : 0;
         const bool isBare = listed.dirs.size() == dirsAfterFormatting;
+        // A log dir with restored partitions is not bare, and is known by its new ID. A quorum-state file shows that a
+        // node has started on it after all.
         const bool isNewlyFormatted = std::ranges::count(disks_.formatted, logDir) > 0 && !listed.hasQuorumState;
         return isBare || isNewlyFormatted;
     }
@@ -164,8 +176,10 @@ private:
     /// Returns the absence of a replica whose disk a newly formatted log dir has replaced.
     Absence absenceWithReplacedDisk() const
     {
+        // Nothing tells which of several new disks replaces the replica's, so the first is taken.
         const std::size_t logDir = disks_.formatted.empty() ? broker_.logDirs.front() : disks_.formatted.front();
-        // A log dir with high watermarks has been in use, so it is no blank replacement.
+        // A log dir can look newly formatted only because the metadata at hand is older than its registration. If it
+        // has high watermarks, the broker has used it, and the replica is an ordinary missing one.
         const bool wasUsed = hasHighWatermarks(listings_.at(logDir));
         return {.kind = wasUsed ? Kind::Assigned : Kind::WithItsDisk, .logDir = logDir};
     }
@@ -185,14 +199,16 @@ private:
             return Absence{.kind = Kind::Assigned, .logDir = logDir};
         }
 
-        // Either all disks are new, or one is and no other can have had the replica.
+        // The replica went with a replaced disk in two situations. Either the broker has used none of its log dirs. Or
+        // some log dir is new, no log dir is known to be left out, and no checkpoint of the old ones names the replica.
         const bool fitsNoOtherDisk = !lacksListedDisks() && !byCheckpoint;
         if (found_.unused || (!disks_.formatted.empty() && fitsNoOtherDisk)) {
             return absenceWithReplacedDisk();
         }
 
-        // The checkpoint of a disk that a replica has left names it until another one is written there. So it does not
-        // count if the metadata names a disk, and one was not given.
+        // orders-0 was moved from /d1 to /d2, and only /d1 was given. The checkpoint of /d1 names orders-0 until the
+        // broker writes that file again. So a checkpoint does not count if the metadata names another disk for the
+        // replica, and some disk was not given.
         const bool mayHaveMovedAway = lacksListedDisks() && namesOneDisk(directoryId);
         if (byCheckpoint && !mayHaveMovedAway) {
             return byCheckpoint;
@@ -305,12 +321,12 @@ AbsentReplicas absentReplicas(const Case& subject, const Broker& broker, const C
 std::optional<Offset> loggedEndOf(const Case& subject, const Broker& broker, const std::string& dir)
 {
     // The broker may have several log files. Find the last thing that any of them says about the replica.
-    const LogMark* last = nullptr;
+    const PartitionEvent* last = nullptr;
     for (const LogDigest& log : subject.evidence().logs) {
-        if (log.nodeId != broker.nodeId || !log.marks.contains(dir)) {
+        if (log.nodeId != broker.nodeId || !log.partitionEvents.contains(dir)) {
             continue;
         }
-        const auto& ofReplica = log.marks.at(dir);
+        const auto& ofReplica = log.partitionEvents.at(dir);
         if (!ofReplica.empty() && (last == nullptr || last->at < ofReplica.back().at)) {
             last = &ofReplica.back();
         }

@@ -31,7 +31,7 @@ void dropLogsThatCameBack(LogMatch& match, const Case& subject, const Broker& br
     std::erase_if(lost, [&](const LogQuote& quote) {
         const LostLog& log = *quote.values.lostLog;
         const std::optional<PartitionDir> replica =
-            log.canOnlyComeBack ? replicaOn(broker, quote.values.place.dir, subject) : std::nullopt;
+            log.oldEndProvesReturn ? replicaOn(broker, quote.values.place.dir, subject) : std::nullopt;
         return replica && glanceLogEnd(*replica) >= log.endOffset;
     });
     if (lost.empty()) {

@@ -1,6 +1,14 @@
 // No single line marks a start in every Kafka version and mode, and a killed broker logs no end. But the steps of a
 // startup come in a fixed order. So runsOf() goes through the events by time, and begins a new run where an early step
 // appears that the current run has already passed. Every other event is noted in the current run.
+//
+// These are the steps in their order. Any of the first four can be the first line of a run (beginsRun()):
+//
+//   Launched        the first line of the process, which Kafka's tools log too
+//   Starting        it has registered its signal handlers
+//   StartingServer  a broker in ZooKeeper mode starts, or a KRaft controller (ControllerRole)
+//   StartingBroker  a KRaft broker starts
+//   LoadingLogs, LoadedLogs, Ready
 
 #include "core/server_log/broker_run.h"
 
@@ -33,7 +41,7 @@ void noteFailure(BrokerRun& run, const LogDigest::Event& event)
     if (run.signal || (run.ready && saysStartFailed)) {
         return;
     }
-    if (saysStartFailed || (run.booted && !run.ready)) {
+    if (saysStartFailed || (run.startIsLogged && !run.ready)) {
         run.failedInStartup = true;
     }
     keepFirstMoment(run.failed, event.at);
@@ -47,16 +55,17 @@ void noteEvent(BrokerRun& run, const LogDigest::Event& event)
 
     switch (event.kind) {
     case RunEvent::HasLogs:
-        run.hasLogs = true;
+        run.hadPartitions = true;
         break;
     case RunEvent::LoadedLogs:
-        run.loadedLogs = run.hasLogs;
-        run.loadedNone = run.booted && !run.hasLogs; // without its start, the lines about partitions may be cut off
+        run.startedWithPartitions = run.hadPartitions;
+        run.startedWithoutPartitions =
+            run.startIsLogged && !run.hadPartitions; // without its start, the lines about partitions may be cut off
         break;
     case RunEvent::LoadedNothing: // this line takes the place of LoadedLogs
-        run.loadedNone = true;
+        run.startedWithoutPartitions = true;
         reachStep(run, RunEvent::LoadedLogs);
-        keepFirstMoment(run.loadedNothing, event.at);
+        keepFirstMoment(run.zeroLogsLine, event.at);
         break;
     case RunEvent::NewLogDir:
         keepFirstMoment(run.newLogDir, event.at);
@@ -64,8 +73,8 @@ void noteEvent(BrokerRun& run, const LogDigest::Event& event)
     case RunEvent::Joined:
         keepFirstMoment(run.joined, event.at);
         break;
-    case RunEvent::OldCluster:
-        run.oldCluster = true;
+    case RunEvent::LaterControllerEpoch:
+        run.hasLaterControllerEpoch = true;
         break;
     case RunEvent::NewMetadata:
         keepFirstMoment(run.newMetadata, event.at);
@@ -100,7 +109,9 @@ void noteEvent(BrokerRun& run, const LogDigest::Event& event)
     }
 }
 
-/// KRaft starts its controller at the point of a startup where ZooKeeper mode starts its server.
+/// A KRaft node that is only a controller never logs StartingBroker, so "Starting controller" must be able to begin a
+/// run too. A node with both roles logs that line before StartingBroker, so it is given the place of StartingServer,
+/// which no KRaft node logs.
 RunEvent asStartupStep(RunEvent event)
 {
     return event == RunEvent::ControllerRole ? RunEvent::StartingServer : event;
@@ -110,6 +121,7 @@ RunEvent asStartupStep(RunEvent event)
 bool opensNextRun(RunEvent event, const BrokerRun& current)
 {
     // A start can fail before it logs any step. After a run that is complete, such a failure must be a new start.
+    // A known limit: if the broker was killed instead, it still looks ready, and noteFailure() ignores this event.
     if (event == RunEvent::StartFailed) {
         return current.ready && current.shutDown;
     }
@@ -118,12 +130,15 @@ bool opensNextRun(RunEvent event, const BrokerRun& current)
     if (!beginsRun(step)) {
         return false;
     }
-    // In ZooKeeper mode, two lines of one startup stand for StartingServer.
+    // In ZooKeeper mode, two lines of one startup stand for StartingServer: "starting" and "Connecting to zookeeper". A
+    // controller logs its line only once, so `event` is tested and not `step`. After a failure or a signal the process
+    // is on its way out, and the line must be from the next one.
     const bool repeatsStep = event == RunEvent::StartingServer && current.lastStep == RunEvent::StartingServer;
     if (repeatsStep && !current.failed && !current.signal) {
         return false;
     }
-    return !current.booted || !isLaterStartupStep(step, current.lastStep);
+    // The run in which the log begins ends at any start. Any other ends at a step that it has already reached.
+    return !current.startIsLogged || !isLaterStartupStep(step, current.lastStep);
 }
 
 } // namespace
@@ -149,11 +164,13 @@ std::vector<BrokerRun> runsOf(std::vector<LogDigest::Event> events)
         }
 
         if (opensNextRun(event.kind, runs.back())) {
+            // A tool such as kafka-storage is no run. The test of the size is only cautious: Launched always opens a
+            // new run, so the first run is never a tool.
             if (runs.back().isOnlyTool() && runs.size() > 1) {
                 runs.pop_back();
             }
             runs.back().next = event.at;
-            runs.push_back({.start = event.at, .booted = true});
+            runs.push_back({.start = event.at, .startIsLogged = true});
         }
 
         BrokerRun& run = runs.back();

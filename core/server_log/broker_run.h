@@ -12,36 +12,36 @@ struct BrokerRun {
     LogMoment next = kEndOfTime; // the start of the next run
 
     // The startup.
-    bool booted = false;                // the log shows its start; otherwise the log begins in the middle of the run
-    RunEvent lastStep = RunEvent::None; // the furthest step of the startup that it has logged
-    bool controller = false;            // it has the role of a KRaft controller
-    std::optional<LogMoment> joined = {};
-    std::optional<LogMoment> ready = {};
+    bool startIsLogged = false;           // otherwise the log begins in the middle of the run
+    RunEvent lastStep = RunEvent::None;   // the furthest step of the startup that it has logged
+    bool controller = false;              // it has the role of a KRaft controller
+    std::optional<LogMoment> joined = {}; // it registered in ZooKeeper
+    std::optional<LogMoment> ready = {};  // "Kafka Server started"
 
     // What it found on its disks.
-    bool hasLogs = false;                        // it had a partition at some time
-    bool loadedLogs = false;                     // it had partitions when it started
-    bool loadedNone = false;                     // it had none; both are false if the log does not show it
-    std::optional<LogMoment> loadedNothing = {}; // where it said so itself
-    std::optional<LogMoment> newLogDir = {};
+    bool hadPartitions = false;                 // it loaded or created a partition at some time
+    bool startedWithPartitions = false;         // it had loaded some when it finished loading its logs
+    bool startedWithoutPartitions = false;      // it had none; both are false if the log does not show it
+    std::optional<LogMoment> zeroLogsLine = {}; // "Loaded 0 logs", which is surer than the absence of lines
+    std::optional<LogMoment> newLogDir = {};    // it had to create a log directory
 
     // What it found in its cluster.
-    bool oldCluster = false;
-    std::optional<LogMoment> newMetadata = {};
-    std::optional<LogMoment> noVoters = {};
+    bool hasLaterControllerEpoch = false;      // it became controller in ZooKeeper mode, and was not the first
+    std::optional<LogMoment> newMetadata = {}; // the metadata is empty, or the cluster ID has changed
+    std::optional<LogMoment> noVoters = {};    // its controller started with an empty set of voters
 
     // The end.
-    std::optional<LogMoment> signal = {};
-    std::optional<LogMoment> stopping = {};
-    std::optional<LogMoment> stopsWithoutZooKeeper = {};
-    bool shutDown = false; // it finished its shutdown, which it also does after some failures
-    std::optional<LogMoment> dirFailed = {};
-    std::optional<LogMoment> failed = {};
+    std::optional<LogMoment> signal = {};                // it got SIGTERM, SIGINT or SIGHUP
+    std::optional<LogMoment> stopping = {};              // it began to shut down
+    std::optional<LogMoment> stopsWithoutZooKeeper = {}; // ZooKeeper was unreachable during the shutdown
+    bool shutDown = false;                   // it finished its shutdown, which it also does after some failures
+    std::optional<LogMoment> dirFailed = {}; // a log directory went offline, which the process can survive
+    std::optional<LogMoment> failed = {};    // an error ended the process
     bool failedInStartup = false;
 
     bool contains(const LogMoment& at) const { return start <= at && at < next; }
     /// Whether it began a startup that neither succeeded nor failed.
-    bool isStarting() const { return booted && !ready && !failed; }
+    bool isStarting() const { return startIsLogged && !ready && !failed; }
     /// Whether its startup got as far as loading the logs, which includes log recovery, and no further.
     bool isLoadingLogs() const { return lastStep == RunEvent::LoadingLogs; }
     /// Whether this is no run of a broker at all. Kafka's tools log the first line of a start too.

@@ -6,6 +6,20 @@
 // 2. recurrenceOf() measures how often and how long it was logged in that span, and whether it persists.
 // 3. isCurrent() decides by the kind of message. A loss stays, whenever it was logged. A message that healthy clusters
 //    log too must persist. Any other error must be recent, and must not have come only with a failover.
+//
+// The kind of a message is its `impact` and its `runEffect`. These values decide branches here:
+//
+//   impact     Problem      the ordinary error, such as a full disk
+//              Unavailable, Writes, Replication: a partition has no leader, rejects writes, or has a lagging follower
+//              Startup      can keep a broker from becoming ready, and names the cause: ZooKeeper is unreachable
+//              Waiting      can do so too, but names no cause: the broker cannot register with the quorum
+//              Wrapper      says that something failed, but not why: "Error while loading log dir"
+//              Fallback     only the exception is known, such as NoSuchFileException; also every unknown error
+//   runEffect  Transient    healthy clusters log it for a moment, such as NOT_LEADER_OR_FOLLOWER
+//              Lasting      it is logged once and its effect stays, such as "Partition ... marked as failed"
+//
+// delaysStart() means Startup or Waiting, and isCatchAll() means Waiting, Wrapper or Fallback. In a log without
+// timestamps every time is 0, so every line passes the tests for being recent.
 
 #include "core/server_log/current_or_past.h"
 
@@ -101,7 +115,8 @@ CurrentOrPast::CurrentOrPast(const BrokerRun& run, const LogMoment& end, const L
 {
     // The other nodes matter only to a broker that got past its startup, and only times relate their logs to its own.
     const bool gotPastStartup = !run.isStarting() && !run.failedInStartup;
-    if (gotPastStartup && end.time != 0) {
+    const bool hasTimestamps = end.time != 0;
+    if (gotPastStartup && hasTimestamps) {
         findCalmSpan();
         findLastJoin();
     }
@@ -122,7 +137,10 @@ void CurrentOrPast::findCalmSpan()
     // It ends where the cluster is shut down, which is when other nodes stop shortly before this one. If this one runs
     // on, their stop is an outage, and its errors count.
     for (const LogMoment& stop : cluster_.stops) {
+        // A node that has become ready again since its stop was only restarted. The subtraction takes the settling time
+        // off again; if none was added, it only admits stops from 5 seconds earlier.
         const bool isAfterLastReady = stop.time > calm_.from.time - kSettlingMs;
+        // If this broker runs on, running_.to is kEndOfTime, and no stop is part of its shutdown.
         const bool isPartOfShutdown = stop.time >= running_.to.time - kWholeShutdownMs;
         if (isAfterLastReady && isPartOfShutdown) {
             calm_.to = std::min(calm_.to, stop);
@@ -194,6 +212,8 @@ bool CurrentOrPast::isCurrent(const LogMatch& match, const Counted& counted) con
     if (stoppedCleaner(match)) {
         return occursInSpan;
     }
+    // Later lines have shown the end of the trouble: every partition without a leader has got one. Only the message
+    // no-leader can be over, so this test does not compete with the two above.
     if (match.over) {
         return false;
     }
@@ -209,10 +229,12 @@ bool CurrentOrPast::isCurrent(const LogMatch& match, const Counted& counted) con
     if (last < run_.start || last.time + kLastHourMs < end_.time) {
         return false;
     }
+    // A line about waiting for another node gets no such shortcut, even as INFO. Every start logs those before it is
+    // ready, so they must pass the test of the span below.
     if (!delaysStart(message.impact) && isOnlyInformation(match)) {
         return true;
     }
-    return occursInSpan && (!wouldShowRecurrence() || stillRecurs(match, counted));
+    return occursInSpan && (!wouldShowRecurrence() || isStillRelevant(match, counted));
 }
 
 /// Judges a message that healthy clusters log too. Unless it persists, being current makes it only a note.
@@ -220,6 +242,7 @@ bool CurrentOrPast::transientIsCurrent(const LogMatch& match, const Counted& cou
 {
     constexpr std::int64_t kMoreThanUsual = 10;
     constexpr std::int64_t kEpisodeMs = 5'000;
+    // The story names the cause of a failed run. Beside that, what healthy clusters log too would only distract.
     if (run_.failed) {
         return false;
     }
@@ -227,7 +250,9 @@ bool CurrentOrPast::transientIsCurrent(const LogMatch& match, const Counted& cou
         return true;
     }
 
-    // A few lines are enough if they came one by one until the end. That does not hold for leader changes.
+    // A few lines are enough if they came one by one until the end of the span. This is for a Problem such as a commit
+    // that times out. Leader changes and the other impacts, such as a shrinking ISR, are left out: the restart of any
+    // other broker brings a few of those.
     const Recurrence& seen = counted.seen;
     const bool isProblem = match.message->impact == Impact::Problem && match.message != &logMessage("leader-changed");
     const bool cameOneByOne = seen.count > 2 && seen.lastedMs() >= kEpisodeMs;
@@ -237,6 +262,8 @@ bool CurrentOrPast::transientIsCurrent(const LogMatch& match, const Counted& cou
 
     // Otherwise it takes many recent lines of a broker that still runs. A text in which no start finishes may be an
     // excerpt, which was chosen for its lines, so there one is enough.
+    // (`excerpt_` would be narrower, since it also requires a short text.) The broker still runs here, so the lines
+    // must be recent at the end of the log itself.
     const bool areMany = !run_.ready || seen.count >= kMoreThanUsual;
     const bool stillRuns = !run_.orderlyStop() && !run_.dirFailed;
     return areMany && stillRuns && seen.last + kLastTenMinutesMs >= end_.time;
@@ -252,11 +279,13 @@ bool CurrentOrPast::belongsToFailure(const LogMatch& match) const
     }
     const bool endedRun = match.ending && run_.contains(match.ending->at);
     const bool isAftermath = isCatchAll(match.message->impact) && match.last.at >= *failure;
+    // A message about waiting for another node is never a problem of its own here, whenever it was logged. Either it is
+    // then chosen as the cause of the failed start, or the wait was not what ended the run.
     return endedRun || isAftermath || delaysStart(match.message->impact);
 }
 
 /// Whether the message is an INFO or WARN line about waiting for another node, as every start has some. If it persists,
-/// it counts where it names its own cause, or in an excerpt.
+/// it counts where it names its cause (Startup, as opposed to Waiting), or in an excerpt.
 bool CurrentOrPast::isRoutineWaiting(const LogMatch& match) const
 {
     const Impact impact = match.message->impact;
@@ -272,10 +301,13 @@ bool CurrentOrPast::isRoutineWaiting(const LogMatch& match) const
 bool CurrentOrPast::wouldShowRecurrence() const
 {
     const bool isWholeLog = ofBroker_ && !excerpt_;
-    return isWholeLog && end_.time != 0 && !run_.firstFailure();
+    const bool hasTimestamps = end_.time != 0;
+    return isWholeLog && hasTimestamps && !run_.firstFailure();
 }
 
-bool CurrentOrPast::stillRecurs(const LogMatch& match, const Counted& counted) const
+/// Judges an error in a log that would show its recurrence. Recency is measured up to `counted.until`, where the span
+/// ends, because lines after that, such as those of the shutdown, were not counted either.
+bool CurrentOrPast::isStillRelevant(const LogMatch& match, const Counted& counted) const
 {
     constexpr std::int64_t kFewestRepeats = 3;
     constexpr std::int64_t kLongBurstMs = 10'000;

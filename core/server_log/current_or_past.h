@@ -1,5 +1,5 @@
 #pragma once
-// Decides which messages of a run are current, and which are history. Which one ended a run is decided afterwards
+// Decides which messages of a run are current, and which are past. Which one ended a run is decided afterwards
 // (run_failures.h), and what the data files confirm or refute is decided by the check.
 
 #include "core/server_log/broker_run.h"
@@ -45,7 +45,7 @@ private:
     bool belongsToFailure(const LogMatch& match) const;
     bool isRoutineWaiting(const LogMatch& match) const;
     bool wouldShowRecurrence() const;
-    bool stillRecurs(const LogMatch& match, const Counted& counted) const;
+    bool isStillRelevant(const LogMatch& match, const Counted& counted) const;
     bool endedInFailover(const Recurrence& seen) const;
 
     const BrokerRun& run_;

@@ -6,6 +6,12 @@
 // 3. It loaded no partition, although an earlier run had some.
 // 4. It loaded no partition, and at once created those of existing topics.
 // 5. It had to create its log directory, and has no partitions.
+//
+// A run shows in three ways that it has no partitions. Kafka calls a partition a log.
+// - `zeroLogsLine` is where it logged "Loaded 0 logs". That is certain, but older versions do not log the number.
+// - `!startedWithPartitions` says only that no line shows a loaded partition. That proves something only if the log has
+//   the whole startup, from its first line (`startIsLogged`) to "Kafka Server started" (`ready`).
+// - `!hadPartitions` says that it has not created any partition later either.
 
 #include "core/server_log/empty_start.h"
 
@@ -31,12 +37,13 @@ bool gotLaterGeneratedId(const LogStory& story)
     return value == "-1" && story.nodeId && *story.nodeId > kFirstGeneratedId;
 }
 
-/// Returns the current message about a partition without a leader if a new broker ID explains it, and otherwise null.
+/// Sign 1. The partitions are still assigned to the broker's old ID, so they are not served. Returns a current message
+/// that says so about a partition (any with the impact Unavailable), or null if the sign does not apply.
 LogMatch* outageFromNewId(StoryDraft& draft)
 {
     const BrokerRun& run = draft.runs.back();
-    const bool startedWithoutLogs = run.booted && run.ready && !run.loadedLogs;
-    if (!(run.loadedNothing || startedWithoutLogs) || !gotLaterGeneratedId(draft.story)) {
+    const bool startedWithoutLogs = run.startIsLogged && run.ready && !run.startedWithPartitions;
+    if (!(run.zeroLogsLine || startedWithoutLogs) || !gotLaterGeneratedId(draft.story)) {
         return nullptr;
     }
     const auto outage = std::ranges::find_if(draft.story.matches, [](const LogMatch& match) {
@@ -47,20 +54,24 @@ LogMatch* outageFromNewId(StoryDraft& draft)
 }
 
 /// Whether the log shows that a whole partition was deleted on purpose, which can leave a broker empty too.
+/// One such deletion is enough to give up sign 3. That is cautious: the sign knows no names, so it cannot tell whether
+/// the other partitions were deleted too. Sign 2 still finds a loss by name.
 bool showsDeletedPartition(const LogStory& story)
 {
     return std::ranges::any_of(story.matches, [](const LogMatch& match) {
-        // The deletions of only some records have a detail, which names their limit or offset.
+        // Retention, DeleteRecords and a truncation remove only some records. Their rows have a `detail`, which words
+        // their limit or offset, and the row for the deletion of a partition has none.
         const bool deletesWhole = match.message->impact == Impact::Deletion && match.message->detail == nullptr;
         return deletesWhole && !match.last.values.place.dir.empty();
     });
 }
 
-bool lostAllEarlierLogs(const StoryDraft& draft)
+/// Sign 3.
+bool lostAllEarlierPartitions(const StoryDraft& draft)
 {
-    const auto hadLogs = [](const BrokerRun& run) { return run.hasLogs; };
+    const auto hadLogs = [](const BrokerRun& run) { return run.hadPartitions; };
     const bool earlierRunHadLogs = std::any_of(draft.runs.begin(), std::prev(draft.runs.end()), hadLogs);
-    return draft.runs.back().loadedNothing && earlierRunHadLogs && !showsDeletedPartition(draft.story);
+    return draft.runs.back().zeroLogsLine && earlierRunHadLogs && !showsDeletedPartition(draft.story);
 }
 
 } // namespace
@@ -68,24 +79,26 @@ bool lostAllEarlierLogs(const StoryDraft& draft)
 void explainEmptyStart(StoryDraft& draft)
 {
     const BrokerRun& run = draft.runs.back();
-    draft.story.startedEmpty = run.loadedNothing.has_value();
+    draft.story.startedEmpty = run.zeroLogsLine.has_value();
 
     if (LogMatch* const outage = outageFromNewId(draft)) {
+        // The outage and the new ID are one problem. So its match is relabelled, and keeps its quote and partitions.
         outage->message = &kNewBrokerId;
         outage->conclusion = sentence(CORE_TEXT("core", "It loaded no partition and got the ID %1."),
                                       {arg::number(*draft.story.nodeId)});
         return;
     }
 
-    // If the lost partitions have come back, the two signs that name no partition are about a loss that is over.
+    // If lost partitions have come back, signs 3 and 4 are about a loss that is over. Sign 5 needs no such test, since
+    // it requires that the broker has no partition at all. `draft.logs` are the server logs.
     LostLogs lost = lostLogsOf(draft.logs, draft.runs);
-    if (lost.match) {
+    if (lost.match) { // sign 2
         draft.story.matches.push_back(*std::move(lost.match));
-    } else if (!lost.cameBack && lostAllEarlierLogs(draft)) {
-        draft.conclude(kRestartedEmpty, *run.loadedNothing, MessageRole::Current);
-    } else if (!lost.cameBack && lost.createdAtStart) {
+    } else if (!lost.cameBack && lostAllEarlierPartitions(draft)) { // sign 3
+        draft.conclude(kRestartedEmpty, *run.zeroLogsLine, MessageRole::Current);
+    } else if (!lost.cameBack && lost.createdAtStart) { // sign 4
         draft.conclude(kCreatedAtStart, *lost.createdAtStart, MessageRole::Current);
-    } else if (run.newLogDir && run.ready && !run.hasLogs) {
+    } else if (run.newLogDir && run.ready && !run.hadPartitions) { // sign 5
         draft.conclude(kStartedEmpty, *run.newLogDir, MessageRole::Current);
     }
 }
@@ -94,7 +107,7 @@ void explainNewMetadata(StoryDraft& draft)
 {
     // New metadata is normal for a new cluster, whose brokers have no partitions yet.
     const BrokerRun& run = draft.runs.back();
-    if (!run.newMetadata || !run.loadedLogs) {
+    if (!run.newMetadata || !run.startedWithPartitions) {
         return;
     }
 

@@ -7,6 +7,10 @@
 // 3. finish() reduces the counts to what is reported, and masks the secrets in the quotes that are left.
 //
 // Along the way the reader watches the node IDs and the times, to notice lines of another broker or another log.
+//
+// The reader sets `ofBroker` of the digest at any sign that a broker or controller wrote the log: a node ID, a broker's
+// logger, its settings or a start. Without that, the log is taken for a client's, and is not joined with a broker's
+// logs.
 
 #include "core/server_log/entry_reader.h"
 
@@ -82,8 +86,15 @@ bool LogEntryReader::readLine(std::string_view line, AppendedLog appended)
         return true;
     }
 
-    // Within the list of settings, this test must come before the search for a level: the value of
-    // metrics.recording.level looks like one. The first setting, and those of a client, are lines without a level.
+    // A broker prints its settings like this:
+    //
+    //   [2025-03-04 10:00:00,123] INFO KafkaConfig values:
+    //       advertised.listeners = null
+    //       metrics.recording.level = INFO
+    //
+    // The first setting is taken by the second call below, as a line without a level. That ends the entry above it,
+    // which sets inSettings_. From then on the first call takes the settings before a level is searched for, so that
+    // the value INFO is not mistaken for one. A client's settings always take the second call, and are dropped.
     const bool isCausedBy = hasLiteralStart(line, "Caused by");
     const bool isException = isCausedBy || startsWithException(line);
     if (!isException && inSettings_ && takeSetting(line)) {
@@ -150,6 +161,8 @@ void LogEntryReader::takeStackFrame(std::string_view line)
 /// settings that Seglens uses are kept, so no secret is.
 bool LogEntryReader::takeSetting(std::string_view line)
 {
+    // A list of settings follows a line with a level. Before the first such line, as in a pasted exception, "a = b" is
+    // ordinary text that may belong to a message.
     const std::size_t blank = line.find(' ');
     const bool isAssignment = blank != std::string_view::npos && hasLiteralStart(line.substr(blank), " =");
     if (!isAssignment || !digest_.hasLevels) {
@@ -158,7 +171,7 @@ bool LogEntryReader::takeSetting(std::string_view line)
     endEntry(); // if that is "KafkaConfig values:", it sets inSettings_
 
     const std::string_view name = line.substr(0, blank);
-    if (inSettings_ && defaultOfSetting(name) != nullptr) {
+    if (inSettings_ && isUsedSetting(name)) {
         const std::string_view value = withoutBlanks(line.substr(blank + 2, kMaxSettingBytes));
         digest_.printed[std::string(name)] = value;
         if (name.ends_with(".id") && leadingNodeId(value)) { // broker.id or node.id
@@ -178,8 +191,12 @@ bool LogEntryReader::takeAuthor(std::string_view line, const LineHead& head, App
     const std::optional<std::int32_t> id = nodeIdIn(line.substr(head.size));
     const bool isOtherNode = id && digest_.nodeId && id != digest_.nodeId;
 
-    // Logs that were joined with cat go back in time where the next one begins. That line must also name another node
-    // or start a broker, because the time alone goes back in other cases too.
+    // Logs that were joined with cat go back in time where the next one begins. That is not enough, because a clock is
+    // also set back, as at the end of daylight saving time. So the line must also name another node, or start a broker.
+    // - The first lines of a log may name no node. The time has then gone back some lines ago, so a line of another
+    //   node is compared with the latest time of the whole log.
+    // - A start is itself the first line of a log, so the time must go back right here. Otherwise a restart within the
+    //   hour after the clock was set back would split the log.
     if (appended == AppendedLog::Refuse) {
         const bool beginsOtherLog =
             isOtherNode ? liesBefore(digest_.end.time)
@@ -233,7 +250,8 @@ void LogEntryReader::beginCause(std::string_view line)
         entry_.causeStart += std::min(kCausedBy.size(), line.size());
     }
 
-    // An entry with an exception is at least a warning. The JVM prints its OutOfMemoryError behind any line.
+    // An exception after an INFO line makes the entry a warning. An OutOfMemoryError makes any entry an error, because
+    // the JVM prints it after whichever line happens to be the last.
     const bool isOfJvm = hasLiteralStart(line, "java.lang.OutOfMemoryError");
     if (isOfJvm && !isErrorOrFatal(entry_.level)) {
         entry_.level = LogLevel::Error;
@@ -251,6 +269,8 @@ void LogEntryReader::endEntry()
     EntryMatch found = matchEntry(entry_.text, mayBeErrorLevel(entry_.level) ? Fallbacks::Try : Fallbacks::Skip);
 
     // What the entry means for the run.
+    // The creation or loading of a partition is recorded for that partition, and is only HasLogs for the run. Then the
+    // level and the stack trace may overrule the words: a FATAL line ends the run, and an INFO line never does.
     if (isPartitionEvent(found.event)) {
         found.event = runs_.takePartitionEvent(found, entry_, digest_);
     }
@@ -258,6 +278,7 @@ void LogEntryReader::endEntry()
     if (found.event != RunEvent::None) {
         takeEvent(found.event);
     }
+    // This is a second event beside that of the line. It follows from the message, which eventInContext() is not given.
     if (found.message == noZooKeeper && isShuttingDown(digest_)) {
         takeEvent(RunEvent::StopsWithoutZooKeeper);
     }
@@ -270,6 +291,8 @@ void LogEntryReader::endEntry()
         MatchCounter::countUnknown(std::move(found), entry_, runs_, digest_);
     }
 
+    // `level` stays for lines without one. `frames` stays too, but is only read for an entry with an exception, and
+    // readLine() clears it at each exception.
     entry_.text.clear();
     entry_.causeStart = 0;
     entry_.hasException = false;
@@ -279,6 +302,8 @@ void LogEntryReader::endEntry()
 /// Whether the entry is worth reporting although it is no known message.
 bool LogEntryReader::isErrorEntry(RunEvent event) const
 {
+    // The line with which a broker halts is its last word, whatever its level. The other failures must pass the tests
+    // below.
     if (event == RunEvent::Halted) {
         return true;
     }
@@ -286,7 +311,9 @@ bool LogEntryReader::isErrorEntry(RunEvent event) const
     if (isErrorOrFatal(entry_.level)) {
         return entry_.hasOwnLevel() || entry_.hasException || failsRun(event);
     }
-    // A warning with an exception counts only in what may be an excerpt, whose lines someone has chosen.
+    // An exception that was pasted without any line before it has no level, and counts. Healthy brokers log warnings
+    // with exceptions, so those count only in what may be an excerpt. The length of the log is not known yet, so that
+    // is the first 200 lines of any log.
     return entry_.hasException && (entry_.level == LogLevel::None || line_ <= kLongestExcerpt);
 }
 
@@ -334,10 +361,13 @@ void LogEntryReader::takeRelease(const std::optional<Release>& release)
 
 void LogEntryReader::takeTopicSettings()
 {
+    // A broker announces a topic's settings as INFO. At another level, such words report a change that failed, as in
+    // "Error updating topic ... with new configuration".
     if (entry_.level != LogLevel::Info) {
         return;
     }
     std::optional<LoggedTopic> topic = loggedTopicOf(entry_.text);
+    // The limit bounds memory. Further topics are simply treated like those whose settings are not in the log.
     if (topic && (digest_.topics.size() < kMaxTopics || digest_.topics.contains(topic->name))) {
         digest_.topics[topic->name] = std::move(topic->settings);
     }
@@ -346,7 +376,7 @@ void LogEntryReader::takeTopicSettings()
 LogDigest LogEntryReader::finish()
 {
     endEntry();
-    MatchCounter::keepBusiestNames(digest_);
+    MatchCounter::keepOneNamePerMessage(digest_);
 
     // The starts of several brokers would look like the restarts of one, so only their failures are kept.
     if (mixesBrokers_) {

@@ -10,7 +10,8 @@ class LogEntryReader {
 public:
     explicit LogEntryReader(std::string source) { digest_.source = std::move(source); }
 
-    /// Tells the reader where the file stands. The arguments are as in LogMoment.
+    /// Tells the reader the number of the next line, counted in the order of time. If the file has its newest line
+    /// first, `reversedLine` is the number in the file, which the user is shown. Otherwise it is 0.
     void moveTo(std::int64_t line, std::int64_t reversedLine)
     {
         line_ = line;
@@ -19,8 +20,10 @@ public:
     /// Tells the reader which container the next lines come from, for the case that it gets those of several.
     void setContainerOfLines(std::string_view name) { container_ = name; }
 
+    /// Takes any line. This is for a caller that cannot or need not begin another log, as for pasted text.
     void takeLine(std::string_view line);
-    /// Takes the line and returns true, unless it begins another log that was appended to this one.
+    /// Takes the line and returns true, unless it begins another log that was appended to this one with cat. The caller
+    /// must then give that line, and those after it, to a new reader.
     bool takeLineOfSameLog(std::string_view line);
     /// Evaluates the entry that is being read. Otherwise that happens when the next one begins.
     void endEntry();

@@ -5,11 +5,12 @@
 
 namespace core {
 
-/// Turns each general message into history if a more exact one about the same fault is current.
+/// Gives each general message the role Past, which makes it a mere note, if a more exact one about the same fault is
+/// current. This is called for every story, once each match is Current or Past.
 void demoteGeneralMessages(StoryDraft& draft);
 
-/// Returns a more exact match about the same fault as `general`, which then becomes history. If the story has none, it
-/// returns `general`.
+/// `general` has been chosen as the cause of a failed run. If the story has a more exact match about the same fault,
+/// this returns that match and gives `general` the role Past. Otherwise it returns `general`.
 LogMatch& preferExactMatch(StoryDraft& draft, LogMatch& general);
 
 } // namespace core

@@ -31,7 +31,7 @@ std::string ownWordsOf(std::string_view line)
 /// What a line shows about the order of the lines around it.
 struct OrderClues {
     bool beginsEntry = false;
-    bool invitesMoreLines = false; // a warning or error often has a stack trace, and a colon announces a list
+    bool invitesMoreLines = false; // any line but INFO may have a stack trace, and a colon announces a list
     bool isStackFrame = false;
 };
 
@@ -82,6 +82,7 @@ bool areEntriesUpright(const std::vector<OrderClues>& lines)
         }
         first = end + 1;
     }
+    // Without evidence either way, the simpler form is assumed. If every line has a time, both give the same result.
     return votes > 0;
 }
 

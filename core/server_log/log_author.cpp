@@ -27,6 +27,7 @@ Release releaseOfDigits(std::string_view digits)
 }
 
 /// Confluent Platform has its own numbers: 5.x is Kafka 2.x, 6.0 is Kafka 2.6, 7.x is Kafka 3.x and 8.x is Kafka 4.x.
+/// Versions before 5 have no suffix -ccs or -ce, and do not come here. The limit of 99 keeps the sum from overflowing.
 std::optional<Release> releaseOfConfluent(const Release& platform)
 {
     const int major = platform.major <= 6 ? 2 : platform.major - 4;
@@ -96,6 +97,7 @@ bool namesBrokerLogger(std::string_view line)
     static constexpr auto kPackages =
         std::to_array<std::string_view>({"server.", "log.", "utils.", "controller.", "cluster.", "coordinator.",
                                          "storage.", "raft.", "network.", "image.", "zookeeper.", "Kafka$"});
+    // The search is not anchored, so it also finds newer loggers such as org.apache.kafka.storage.internals.
     constexpr std::string_view kRoot = "kafka.";
     for (std::size_t at = line.find(kRoot); at != std::string_view::npos; at = line.find(kRoot, at + 1)) {
         const std::string_view rest = line.substr(at + kRoot.size());
@@ -110,6 +112,7 @@ std::optional<Release> releaseInEntry(std::string_view entry)
 {
     // The entry is "Kafka version: 3.9.0", or a class path with "kafka_2.13-3.9.0.jar". ZooKeeper's client prints the
     // class path early, so it is there even if the start fails.
+    // If the jar's name is missing too, the search for its dash starts at npos and finds nothing.
     const std::size_t words = entry.find("Kafka version");
     const std::size_t separator =
         words != std::string_view::npos ? entry.find(':', words) : entry.find('-', entry.rfind("kafka_2."));
@@ -122,7 +125,8 @@ std::optional<Release> releaseInEntry(std::string_view entry)
 std::optional<Release> releaseInFrame(std::string_view frame)
 {
     // log4j2 ends a frame with its jar, as in "[kafka_2.13-4.0.0.jar:?]".
-    const std::size_t dash = frame.find('-', frame.rfind("[kafka_2."));
+    const std::size_t jar = frame.rfind("[kafka_2.");
+    const std::size_t dash = jar == std::string_view::npos ? jar : frame.find('-', jar);
     if (dash == std::string_view::npos) {
         return std::nullopt;
     }

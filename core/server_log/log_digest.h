@@ -58,7 +58,7 @@ struct LogBurst {
 };
 
 /// One event in the life of a partition on this broker, such as its creation or deletion.
-struct LogMark {
+struct PartitionEvent {
     LogMoment at = {};
     RunEvent kind = RunEvent::None; // one for which isPartitionEvent() holds
     std::int64_t end = 0;           // the log end offset, if the line shows one
@@ -70,9 +70,9 @@ enum class MessageRole : std::uint8_t {
     DelaysStart,     // the last start has not finished because of it
     EndedRun,        // the broker had been running, and stopped because of it
     TookDirOffline,  // the broker runs on without a log directory
-    EndedEarlierRun, // the broker runs again, but it ended a run, and the run before that failed too
+    EndedEarlierRun, // the broker runs again, but it ended the last of several failed runs in a row
     Current,         // it is still a problem (current_or_past.h)
-    Past             // it is history, or only follows from another message
+    Past             // it is over, or only follows from another message
 };
 
 /// Whether the message is the reason why the broker was not running when its log ended.
@@ -140,7 +140,7 @@ struct LogDigest {
     std::vector<LogMatch> errors = {};  // the latest kinds of ERROR and FATAL lines that match nothing
     std::int64_t otherErrors = 0;       // the number of such lines of earlier kinds
     std::deque<Event> events = {};      // the latest
-    std::map<std::string, std::vector<LogMark>> marks = {}; // the latest of each partition
+    std::map<std::string, std::vector<PartitionEvent>> partitionEvents = {}; // the latest of each partition
 
     // What the broker printed about itself.
     std::optional<Release> release = {};

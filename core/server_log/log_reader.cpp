@@ -120,6 +120,8 @@ void MessageScanner::splitIntoLines(std::string_view text)
 {
     while (!text.empty()) {
         const std::size_t end = text.find('\n');
+        // `end` is npos if the block ends within the line. An overlong line is cut at kMaxLineBytes without a notice,
+        // since the words by which a message is known are at its start.
         const bool isWholeLine = partialLine_.empty() && end > 0 && end < kMaxLineBytes;
         if (isWholeLine) {
             ++lineNumber_;
@@ -189,6 +191,9 @@ void MessageScanner::selectContainer(std::string_view name)
 {
     constexpr std::size_t kLongestName = 200;
     container_ = name;
+    // Only the first log can get the lines of several containers: those of pasted text, and those beyond
+    // kMaxLogsInFile. Its reader needs the name to tell the starts of two brokers from a restart. It only compares the
+    // names at a start that it reads itself, so telling it of other logs' containers does no harm.
     logs_.front().setContainerOfLines(name);
     name = name.substr(0, kLongestName);
 
@@ -228,6 +233,7 @@ void MessageScanner::passToReader(std::string_view line)
     }
 }
 
+/// A text without the name of a file is always one log, because its callers use only the first digest.
 bool MessageScanner::canAddLog() const
 {
     return !source_.empty() && logs_.size() < kMaxLogsInFile;
@@ -254,10 +260,14 @@ LogDigest MessageScanner::finish()
     if (!partialLine_.empty()) {
         endPartialLine();
     }
+    // The last entry must be counted before two readings are compared. finishAllLogs() ends those of the other logs.
     readerOf(0).endEntry();
 
-    const bool couldBePasted = isShortText() && lineNumber_ > 1 && logs_.size() == 1;
-    if (couldBePasted && !machineWritten_ && !logs_.front().isInCrashDetails()) {
+    // A short text may have been copied from a mail or a terminal, even if it was then saved as a file. But no one has
+    // wrapped lines with a prefix, or the JVM's crash file (hs_err_pid*.log). In that file, joining lines could also
+    // hide the dashes at which its details begin, and their class names would match messages by chance.
+    const bool couldBeWrapped = isShortText() && lineNumber_ > 1 && logs_.size() == 1;
+    if (couldBeWrapped && !machineWritten_ && !logs_.front().isInCrashDetails()) {
         preferUnwrappedReading();
     }
     return finishAllLogs();
@@ -309,7 +319,9 @@ void MessageScanner::preferUnwrappedReading()
 /// Returns the digest of the first log, with the others in it.
 LogDigest MessageScanner::finishAllLogs()
 {
-    // Without prefixes, the file was split only by its times. If one part mixes brokers, no part has a sure author.
+    // Without prefixes, the file was split only where its time goes back. If one part has lines of brokers 1 and 2 in
+    // turn, the file is a collector's mixture, and the other parts may be mixed too without showing it. All parts then
+    // lose their node ID and their starts, so that no restarts are invented.
     if (container_.empty() && std::ranges::any_of(logs_, &LogEntryReader::mixesBrokers)) {
         std::ranges::for_each(logs_, &LogEntryReader::assumeMixedBrokers);
     }
@@ -321,7 +333,9 @@ LogDigest MessageScanner::finishAllLogs()
         if (other.container.empty()) {
             continue;
         }
-        // Two containers with one ID are still two brokers, and must not be joined into one story.
+        // Logs with one node ID are later joined into one story. Two containers with one ID, as when broker.id was
+        // copied in a compose file, are two processes, and their starts would look like restarts. So the later one
+        // loses its ID. A container that restarts under its name keeps its log, and does not come here twice.
         if (nodeIds.contains(other.nodeId)) {
             other.nodeId.reset();
         } else {

@@ -8,6 +8,8 @@
 namespace core {
 
 /// Call feed() with the bytes of the file, in blocks of any size, and then finish() once.
+/// The scanner deals with bytes and lines. It has one LogEntryReader for each log in the file, which interprets the
+/// lines.
 class MessageScanner {
 public:
     /// `source` is the name of the file. Pasted text has none, and is always read as one log.
@@ -36,8 +38,8 @@ private:
 
     std::string source_;
 
-    // The bytes.
-    std::string head_;           // the first of them; all, up to a limit, if the newest line comes first
+    // The start of the text. If the newest line comes first, it grows to the whole text, up to kMostReversedBytes.
+    std::string head_;
     bool newestFirst_ = false;   // the lines are then only collected, and read at the end
     bool oldestLeftOut_ = false; // such a file was longer than that limit
     bool afterCr_ = false;       // the last block ended with a carriage return
@@ -45,7 +47,7 @@ private:
     // The lines.
     std::string partialLine_; // the start of a line whose end is in a later block
     std::int64_t lineNumber_ = 0;
-    std::int64_t reversedLine_ = 0; // as in LogMoment
+    std::int64_t reversedLine_ = 0; // for a text with the newest line first: the number that the user is shown
     bool machineWritten_ = false;   // some lines had a prefix or were JSON, so none was wrapped
 
     // The logs in the file.

@@ -19,7 +19,8 @@ namespace core {
 
 namespace {
 
-/// One log, of which a file can have several.
+/// One log, of which a file can have several. The digest of a file is that of its first log, and has the rest in
+/// `others`.
 struct LogInFile {
     const LogDigest* log;
     std::string_view container; // empty unless its file has several
@@ -84,8 +85,9 @@ std::map<StoryAuthor, std::vector<const LogDigest*>> groupByAuthor(const std::ve
     return groups;
 }
 
-/// The errors of a database or a web server beside Kafka are not Kafka's. Only current messages with known words stay.
-void dropForeignErrors(LogStory& story)
+/// The errors of a database or a web server beside Kafka are not Kafka's. Only current messages in Kafka's own words
+/// stay. The impact Fallback is that of unknown errors, and of general exceptions that any Java program can log.
+void dropErrorsOfOtherProgram(LogStory& story)
 {
     std::erase_if(story.matches, [](const LogMatch& match) {
         return match.message->impact == Impact::Fallback || match.role == MessageRole::Past;
@@ -111,9 +113,11 @@ std::vector<LogStory> storiesOf(const std::vector<LogDigest>& logs)
         LogStory story = tellStory(std::move(draft), cluster);
         story.container = author.container;
 
+        // `docker compose logs` brings all containers along, wanted or not. A file of its own is not filtered, since it
+        // may be the log of the client that the user asks about.
         const bool isContainerBesideKafka = hasBroker && !story.ofBroker && !story.container.empty();
         if (isContainerBesideKafka) {
-            dropForeignErrors(story);
+            dropErrorsOfOtherProgram(story);
             if (story.matches.empty()) {
                 continue;
             }

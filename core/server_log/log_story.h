@@ -24,8 +24,8 @@ struct LogStory {
     /// Known messages and unknown errors. What ended the last run comes first, then the rest in order of appearance.
     std::vector<LogMatch> matches = {};
     std::optional<Release> release = {};             // nothing if it may have changed since it was printed
-    std::map<std::string, std::string> printed = {}; // the broker's settings, as in LogDigest
-    std::map<std::string, std::map<std::string, std::string>> topics = {}; // as in LogDigest
+    std::map<std::string, std::string> printed = {}; // the settings that the broker last printed, by name
+    std::map<std::string, std::map<std::string, std::string>> topics = {}; // their own settings, by topic and name
     bool usesZooKeeper = false;
     std::vector<LoggedRun> runs = {};
 };
@@ -34,8 +34,9 @@ struct LogStory {
 /// of another container.
 std::vector<LogStory> storiesOf(const std::vector<LogDigest>& logs);
 
-/// Returns the matches in the story of a text. Unknown errors are included only on request, and only beside a known
-/// message.
+/// Returns the matches in the story of a text, which is read as one log even if it is from several containers. Unknown
+/// errors are included only on request, and only beside a known message. An empty result thus tells the caller that
+/// nothing was recognised, and it can try the text as a search of the manual.
 std::vector<LogMatch> scanPastedText(std::string_view text, bool withUnknown = false);
 
 } // namespace core

@@ -1,10 +1,13 @@
 // A broker whose volume is missing logs no error. It creates its partitions again, empty, and runs on. The loss shows
-// only across runs, so this file follows each partition through the lines that the reader kept for it (LogMark):
+// only across runs, so this file follows each partition through the lines that the reader kept for it (PartitionEvent):
 //
 // 1. The partition is lost where it is created although an earlier run had it and logged no deletion.
 // 2. It has come back if a later start loads it with its old log end offset, or if it fetches from a leader while it is
 //    empty and then reaches that offset.
 // 3. The partitions that are still lost at the end become one message.
+//
+// An offset of 0 means that the partition was empty or that no line shows its end. The two cannot be told apart. Such a
+// partition has come back as soon as it fetches from a leader and shows any end.
 
 #include "core/server_log/lost_logs.h"
 
@@ -18,14 +21,14 @@ namespace core {
 
 namespace {
 
-/// A mark with the name of the file that it is from.
-struct SourcedMark {
-    LogMark mark;
+/// An event with the name of the file that it is from.
+struct SourcedEvent {
+    PartitionEvent event;
     const std::string* source;
 };
 
 struct PartitionLoss {
-    SourcedMark creation;       // where the partition was created anew
+    SourcedEvent creation;      // where the partition was created anew
     std::int64_t endBefore = 0; // its log end offset before that; 0 if the log does not show it
     bool wholeLogDir = false;   // that run had loaded no partition at all
     bool refetching = false;    // it began to fetch from a leader while it was empty
@@ -37,12 +40,12 @@ const BrokerRun& runAt(const LogMoment& at, const std::vector<BrokerRun>& runs)
     return *std::prev(nextRun); // the first run starts before every line
 }
 
-/// Follows one partition through the runs. It must get the marks in the order of time.
+/// Follows one partition through the runs. It must get the events in the order of time.
 class PartitionLife {
 public:
-    void take(const SourcedMark& each, const BrokerRun& run)
+    void take(const SourcedEvent& each, const BrokerRun& run)
     {
-        switch (each.mark.kind) {
+        switch (each.event.kind) {
         case RunEvent::RemovesLog: // it was deleted or reassigned, so its records are no longer expected here
             loss_.reset();
             end_ = 0;
@@ -57,7 +60,7 @@ public:
             }
             break;
         default: // LoadsLog and ShowsLogEnd
-            takeLogEnd(each.mark);
+            takeLogEnd(each.event);
             break;
         }
         lastRun_ = &run;
@@ -70,31 +73,35 @@ public:
     bool cameBack() const { return cameBack_; }
 
 private:
-    void takeCreation(const SourcedMark& creation, const BrokerRun& run)
+    void takeCreation(const SourcedEvent& creation, const BrokerRun& run)
     {
         const bool existedInEarlierRun = lastRun_ != nullptr && lastRun_ != &run;
         // A partition that was never seen with records counts only if all others vanished too.
-        const bool counts = end_ > 0 || run.loadedNone;
+        const bool counts = end_ > 0 || run.startedWithoutPartitions;
         // A broker without a volume loses the partition at every start. The largest loss is reported.
         const bool isLargest = !loss_ || end_ > loss_->endBefore;
         if (existedInEarlierRun && counts && isLargest) {
-            loss_ = PartitionLoss{.creation = creation, .endBefore = end_, .wholeLogDir = run.loadedNone};
+            loss_ = PartitionLoss{.creation = creation, .endBefore = end_, .wholeLogDir = run.startedWithoutPartitions};
         }
         end_ = 0;
     }
 
-    void takeLogEnd(const LogMark& mark)
+    void takeLogEnd(const PartitionEvent& event)
     {
         if (loss_) {
-            // The old files are back if a start finds the old end, and the partition had not just grown to that end.
-            const bool restored = mark.kind == RunEvent::LoadsLog && mark.end == loss_->endBefore && end_ != mark.end;
-            const bool caughtUp = loss_->refetching && mark.end >= loss_->endBefore;
+            // Say the partition ended at offset 100 when it was lost. If a later start loads it with exactly 100,
+            // someone has put the old files back, unless the run before had already shown 100: then producers wrote 100
+            // new records. Any other end may be new records too. A follower, however, copies the leader's records, and
+            // the leader may have got more meanwhile, so any end from 100 on counts.
+            const bool restored =
+                event.kind == RunEvent::LoadsLog && event.end == loss_->endBefore && end_ != event.end;
+            const bool caughtUp = loss_->refetching && event.end >= loss_->endBefore;
             if (restored || caughtUp) {
                 loss_.reset();
                 cameBack_ = true;
             }
         }
-        end_ = mark.end;
+        end_ = event.end;
     }
 
     std::optional<PartitionLoss> loss_;
@@ -104,43 +111,50 @@ private:
 };
 
 /// Whether a broker that loaded nothing has created a partition so early that the cluster must have had it before.
-bool isCreatedAtStart(const LogMark& mark, const BrokerRun& run)
+bool isCreatedAtStart(const PartitionEvent& event, const BrokerRun& run)
 {
-    const bool startedEmptyInOldCluster = run.loadedNone && !run.newMetadata;
-    if (mark.kind != RunEvent::CreatesLog || !run.contains(mark.at) || !startedEmptyInOldCluster || !run.ready) {
+    const bool startedEmptyInExistingCluster = run.startedWithoutPartitions && !run.newMetadata;
+    if (event.kind != RunEvent::CreatesLog || !run.contains(event.at) || !startedEmptyInExistingCluster || !run.ready) {
         return false;
     }
-    // A KRaft broker creates what it was assigned before it is ready, and one in ZooKeeper mode right after that.
+    // A KRaft broker creates what it was assigned before it is ready. One in ZooKeeper mode does so just after that,
+    // when a new cluster may be creating its first topics too. So those seconds count only if the broker has logged a
+    // controller epoch above 1, which only ZooKeeper mode does, and which shows that the cluster is not new.
     constexpr std::int64_t kAtOnceMs = 10'000;
-    return mark.at.time < run.ready->time + (run.oldCluster ? kAtOnceMs : 0);
+    return event.at.time < run.ready->time + (run.hasLaterControllerEpoch ? kAtOnceMs : 0);
 }
 
-/// Returns the marks of each partition from all logs, in the order of time.
-std::map<std::string_view, std::vector<SourcedMark>> marksByPartition(const std::vector<const LogDigest*>& logs)
+/// Returns the events of each partition from all logs, in the order of time.
+std::map<std::string_view, std::vector<SourcedEvent>> eventsByPartition(const std::vector<const LogDigest*>& logs)
 {
-    std::map<std::string_view, std::vector<SourcedMark>> partitions;
+    std::map<std::string_view, std::vector<SourcedEvent>> partitions;
     for (const LogDigest* log : logs) {
-        for (const auto& [dir, marks] : log->marks) {
-            for (const LogMark& mark : marks) {
-                partitions[dir].push_back({.mark = mark, .source = &log->source});
+        for (const auto& [dir, events] : log->partitionEvents) {
+            for (const PartitionEvent& event : events) {
+                partitions[dir].push_back({.event = event, .source = &log->source});
             }
         }
     }
-    for (auto& [dir, marks] : partitions) {
-        std::ranges::sort(marks, {}, [](const SourcedMark& each) { return each.mark.at; });
+    for (auto& [dir, events] : partitions) {
+        std::ranges::sort(events, {}, [](const SourcedEvent& each) { return each.event.at; });
     }
     return partitions;
 }
 
 LogQuote quoteOfLoss(std::string_view dir, const PartitionLife& life, const BrokerRun& lastRun)
 {
-    // A clean shutdown logs where each partition ends. If that is below the old end, producers have not written up to
-    // that end, and files that reach it must be the old ones.
+    // The log may end before the partition has come back. The check of the data files (files_on_log.cpp) then withdraws
+    // the loss if the files reach the old end, say offset 100. That is only sound if offsets 0 to 99 cannot be new
+    // records from producers, which is so in two cases:
+    // - The partition was fetching from a leader, so its records are the leader's.
+    // - The broker shut down cleanly, which logs each partition's end, at offset 20. So files that reach 100 were put
+    //   back afterwards.
     const PartitionLoss& loss = *life.loss();
     const bool stoppedBelowOldEnd = lastRun.shutDown && life.end() < loss.endBefore;
-    const LostLog lost{.endOffset = Offset{loss.endBefore}, .canOnlyComeBack = loss.refetching || stoppedBelowOldEnd};
+    const LostLog lost{.endOffset = Offset{loss.endBefore},
+                       .oldEndProvesReturn = loss.refetching || stoppedBelowOldEnd};
     return {.source = *loss.creation.source,
-            .at = loss.creation.mark.at,
+            .at = loss.creation.event.at,
             .values = {.place = {.dir = std::string(dir)}, .lostLog = lost}};
 }
 
@@ -152,7 +166,8 @@ void sortWorstLossFirst(std::vector<LogQuote>& quotes)
         const LostLog& lost = *quote.values.lostLog;
         const bool showedNoRecords = lost.endOffset == Offset{0};
         const bool isInternalTopic = quote.values.place.dir.starts_with("__");
-        return std::tuple(lost.canOnlyComeBack, showedNoRecords, isInternalTopic);
+        // Each flag marks the milder case, and false sorts first.
+        return std::tuple(lost.oldEndProvesReturn, showedNoRecords, isInternalTopic);
     });
 }
 
@@ -179,12 +194,12 @@ LostLogs lostLogsOf(const std::vector<const LogDigest*>& logs, const std::vector
     LostLogs found;
     std::vector<LogQuote> quotes;
     bool wholeLogDir = false;
-    for (const auto& [dir, marks] : marksByPartition(logs)) {
+    for (const auto& [dir, events] : eventsByPartition(logs)) {
         PartitionLife life;
-        for (const SourcedMark& each : marks) {
-            life.take(each, runAt(each.mark.at, runs));
-            if (isCreatedAtStart(each.mark, runs.back())) {
-                found.createdAtStart = std::min(found.createdAtStart.value_or(kEndOfTime), each.mark.at);
+        for (const SourcedEvent& each : events) {
+            life.take(each, runAt(each.event.at, runs));
+            if (isCreatedAtStart(each.event, runs.back())) {
+                found.createdAtStart = std::min(found.createdAtStart.value_or(kEndOfTime), each.event.at);
             }
         }
 

@@ -1,5 +1,6 @@
 #pragma once
 // Finds the partitions that a broker had in one run and created anew in a later one, without a deletion in between.
+// It also gives explainEmptyStart() two facts for the case that no such partition can be named.
 
 #include "core/server_log/broker_run.h"
 

@@ -2,6 +2,15 @@
 // with a count, the times as bursts, the partitions that it names, and two quotes: the last one, and the one that ended
 // a run. Unknown errors are grouped by their first words and counted in the same way. Every list has a limit, so that
 // memory does not grow with the log.
+//
+// Three terms are used here:
+// - A burst is a series of occurrences with less than five seconds between them.
+// - A place (LogPlace) is the partition, file and offset that a line names.
+// - The `kind` of a match tells apart matches of one message. For a known message it is the word that its pattern reads
+//   as {name}, such as a group, and is usually empty. For an unknown error it is kindOfError().
+//
+// In a log without timestamps every time is 0, so only a start, stop or failure separates bursts, and only a start
+// separates failures.
 
 #include "core/server_log/match_counter.h"
 
@@ -30,6 +39,7 @@ LogMatch& matchForMessage(const EntryMatch& found, std::vector<LogMatch>& matche
     }
 
     // Make room by dropping the name of this message that has not occurred for the longest time.
+    // Its count is not kept, since only one name is reported in the end.
     if (std::ranges::count(matches, found.message, &LogMatch::message) == kMaxNamesOfMessage) {
         const auto dropOrder = [&](const LogMatch& each) {
             const bool isOtherMessage = each.message != found.message;
@@ -84,7 +94,8 @@ LogMatch& matchForUnknownError(const LoggedEntry& entry, const RunTracker& runs,
     return errors.emplace_back(LogMatch{.message = &kUnknownError, .kind = std::move(kind)});
 }
 
-/// A burst never spans two phases of a run, because a line of the startup is judged differently from a later one.
+/// A burst also ends where the broker starts, joins its cluster, becomes ready, begins to stop or fails, the last of
+/// which is at phaseBegan(). A line of the startup or shutdown is judged differently from one in between.
 void addToBursts(std::vector<LogBurst>& bursts, const LogMoment& at, const RunTracker& runs)
 {
     constexpr std::int64_t kPauseMs = 5'000;
@@ -106,12 +117,16 @@ void addToBursts(std::vector<LogBurst>& bursts, const LogMoment& at, const RunTr
 bool echoesError(const LoggedEntry& entry, const LogQuote& previous)
 {
     constexpr std::int64_t kEchoMs = 1'000;
-    const bool followsAtOnce = entry.at.time != 0 && entry.at.time - previous.at.time < kEchoMs;
+    // Without timestamps, nothing shows that the two lines belong together.
+    const bool hasTimestamp = entry.at.time != 0;
+    const bool followsAtOnce = hasTimestamp && entry.at.time - previous.at.time < kEchoMs;
     return entry.level == LogLevel::Info && isErrorOrFatal(previous.level) && followsAtOnce;
 }
 
-/// Searching an entry for its partition is slow. A log can consist of INFO lines about groups and connections, whose
-/// answers name no partition, so those are not searched.
+/// Searching an entry for its partition is slow, and a log can consist of INFO lines about rebalances and connections.
+/// This shortcut for speed skips such lines. The tables have no flag for them, so they are recognised by their rows: no
+/// finding about the files can confirm them, and their impact is the unspecific Problem, Wrapper or Waiting. The other
+/// impacts are searched even as INFO, since "Deleting segment" (Deletion) is useless without its partition.
 bool needsPlace(const LogMessage& message, LogLevel level)
 {
     const bool answerNamesNoPartition =
@@ -135,6 +150,8 @@ void quoteEntry(LogMatch& match, EntryMatch found, const LoggedEntry& entry)
     quote.text = entry.message().substr(0, kMaxQuotedBytes);
     quote.cause = entry.cause().substr(0, kMaxQuotedBytes);
     quote.values = std::move(found.values);
+    // If the broker failed to read its own file, and the check finds that file intact now, the file overrules the line.
+    // That does not hold for corrupt bytes that a leader has sent.
     quote.ofOwnRead = match.message->impact == Impact::Reads && isFromReplicaManager(entry);
     if (needsPlace(*match.message, entry.level)) {
         completePlace(quote.values.place, *match.message, entry.text);
@@ -157,8 +174,9 @@ void countOccurrence(LogMatch& match, EntryMatch found, const LoggedEntry& entry
     if (match.count == 1) {
         match.firstLine = entry.at.lineInFile();
     }
-    match.over = false;
+    match.over = false; // trackLeaders() may have declared the outage over, but here it is again
     addToBursts(match.bursts, entry.at, runs);
+    // An echo is counted, and nothing else is taken from it. As an INFO line it cannot have ended the run.
     if (match.count > 1 && echoesError(entry, match.last)) {
         return;
     }
@@ -214,6 +232,8 @@ void MatchCounter::trackLeaders(const EntryMatch& found, LogDigest& digest)
     const LogPlace& place = found.values.place;
     if (found.message == noLeader) {
         // An empty name stands for the partitions beyond the limit. It stays, so the outage never counts as over.
+        // A line that names no partition has the same effect. The patterns of leader-elected all read a partition, so
+        // they never erase the empty name.
         leaderless_.insert(leaderless_.size() < kMaxLeaderless ? place.dir : "");
     } else if (found.message == elected && leaderless_.erase(place.dir) > 0) {
         LogMatch& outage = *std::ranges::find(digest.matches, noLeader, &LogMatch::message);
@@ -222,7 +242,7 @@ void MatchCounter::trackLeaders(const EntryMatch& found, LogDigest& digest)
     }
 }
 
-void MatchCounter::keepBusiestNames(LogDigest& digest)
+void MatchCounter::keepOneNamePerMessage(LogDigest& digest)
 {
     constexpr std::int64_t kJustNowMs = 600'000;
     const auto weightOf = [&](const LogMatch& match) {
@@ -233,6 +253,7 @@ void MatchCounter::keepBusiestNames(LogDigest& digest)
 
     std::vector<LogMatch> kept;
     for (LogMatch& match : digest.matches) {
+        // The story merges matches of different files only if their kinds are equal, and must get one for each message.
         match.kind.clear();
         const auto rival = std::ranges::find(kept, match.message, &LogMatch::message);
         if (rival == kept.end()) {

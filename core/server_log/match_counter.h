@@ -23,8 +23,10 @@ public:
     static void countUnknown(EntryMatch found, const LoggedEntry& entry, const RunTracker& runs, LogDigest& digest);
 
     /// Leaves one match for each message, once the log is read. A message with {name}, such as the rebalance of a
-    /// group, has had one for each name. The name that stays is that with which it lasted longest up to the end.
-    static void keepBusiestNames(LogDigest& digest);
+    /// group, has had one for each name. A name that was logged in the last ten minutes wins, then the one that was
+    /// logged in more different minutes, and then the one with more lines. The counts of the other names are dropped on
+    /// purpose: the answer is about one group that keeps rebalancing, and not about many that each did so once.
+    static void keepOneNamePerMessage(LogDigest& digest);
 
 private:
     void trackLeaders(const EntryMatch& found, LogDigest& digest);

@@ -2,7 +2,11 @@
 // fetch may be an ordinary leader change, and retention may have been misled by timestamps. Each rule here recognises
 // one such situation from the earlier lines, and replaces the message with one that names it.
 //
-// This runs for every entry, so each message is looked up only once.
+// Last, the stack trace can name a more exact message (stack_frames.h): an OutOfMemoryError in the log cleaner's
+// constructor means that its buffer exceeds the heap. The rules above it are for lines whose frames add nothing.
+//
+// This runs for every entry, so the messages that are compared with are looked up only once. A replacement is a row of
+// a table, found by its id, or a constant. The two forms work alike.
 
 #include "core/server_log/message_in_context.h"
 
@@ -38,13 +42,13 @@ std::optional<LogMoment> creationOfPartition(const LogMessage& message, const Lo
 {
     LogPlace place;
     completePlace(place, message, entry.text);
-    const auto partition = digest.marks.find(place.dir);
-    if (partition == digest.marks.end()) {
+    const auto partition = digest.partitionEvents.find(place.dir);
+    if (partition == digest.partitionEvents.end()) {
         return std::nullopt;
     }
-    const auto& [dir, marks] = *partition;
-    const auto created = std::ranges::find(marks.rbegin(), marks.rend(), RunEvent::CreatesLog, &LogMark::kind);
-    return created == marks.rend() ? std::nullopt : std::optional(created->at);
+    const auto& [dir, events] = *partition;
+    const auto created = std::ranges::find(events.rbegin(), events.rend(), RunEvent::CreatesLog, &PartitionEvent::kind);
+    return created == events.rend() ? std::nullopt : std::optional(created->at);
 }
 
 /// Whether retention has deleted records by their age from a partition that is far younger than retention.ms.
@@ -61,10 +65,10 @@ bool deletesNewRecords(const EntryMatch& found, const LoggedEntry& entry, const 
 
 /// Whether the largest timestamp 0 of a deleted segment came from zeros at the end of its time index. A segment takes
 /// its timestamp from the index only at startup. Later, a 0 comes from a producer.
-bool trustedZerosOfIndex(const EntryMatch& found, const LoggedEntry& entry, const LogDigest& digest,
-                         const RunTracker& runs)
+bool zeroTimeCameFromIndex(const EntryMatch& found, const LoggedEntry& entry, const LogDigest& digest,
+                           const RunTracker& runs)
 {
-    constexpr std::int64_t kFirstChecksMs = 900'000;
+    constexpr std::int64_t kFirstChecksMs = 900'000; // three retention checks
     if (found.values.numbers.at(Quantity::LargestTimestamp) != 0) {
         return false;
     }
@@ -72,6 +76,9 @@ bool trustedZerosOfIndex(const EntryMatch& found, const LoggedEntry& entry, cons
     if (created && *created > runs.lastStart()) { // no index of it was loaded
         return false;
     }
+    // Retention deletes such a segment at its first checks. Those follow readiness, which can be long after the start,
+    // so the age is measured from phaseBegan(): where the broker last started, joined, became ready or began to stop.
+    // If the log shows no start, as in a pasted line, nothing rules the index out, and it is assumed.
     const bool startIsUnknown = runs.lastStart().time == 0;
     return startIsUnknown || entry.at.time - runs.phaseBegan().time < kFirstChecksMs;
 }
@@ -96,8 +103,9 @@ const LogMessage* messageInContext(const EntryMatch& found, const LoggedEntry& e
         return wasTopicDeleted(found.values.name, digest) ? &logMessage("topic-came-back") : autoCreated;
     }
 
-    // A follower also marks a partition as failed while it waits for the new leader epoch. That is only a WARN right
+    // A follower also events a partition as failed while it waits for the new leader epoch. That is only a WARN right
     // after a leader change, whereas a real failure also logs an ERROR.
+    // The leader change may be that of any partition. That is imprecise, but such lines often name none.
     if (found.message == fetcherGaveUp && entry.level == LogLevel::Warn) {
         constexpr std::int64_t kAtOnceMs = 10'000;
         const LogMatch* const change = earlierMatchOf(leaderChanged, digest);
@@ -108,7 +116,7 @@ const LogMessage* messageInContext(const EntryMatch& found, const LoggedEntry& e
     if (found.message == deletedByTime && deletesNewRecords(found, entry, digest)) {
         return &kDeletedWhenNew;
     }
-    if (found.message == deletedOnArrival && trustedZerosOfIndex(found, entry, digest, runs)) {
+    if (found.message == deletedOnArrival && zeroTimeCameFromIndex(found, entry, digest, runs)) {
         return &kDeletedForZeroTime;
     }
     return entry.hasException ? refinedByFrames(found.message, entry.frames) : found.message;

@@ -33,8 +33,9 @@ std::string_view withoutLogger(std::string_view text)
         return text;
     }
     const std::string_view tail = text.substr(start);
-    const bool namesLogger =
-        containsText(tail, "kafka.") || containsText(tail, "zookeeper.") || text.ends_with(".logger)");
+    const bool namesLogger = containsText(tail, "kafka.") || containsText(tail, "zookeeper.") ||
+                             text.ends_with(".logger)"); // state.change.logger
+    // No blank comes before the closing bracket; npos counts as later. Any text after the bracket goes with the logger.
     const bool isOneWord = text.find(' ', start + 1) > text.find(')', start);
     return namesLogger && isOneWord ? text.substr(0, start) : text;
 }
@@ -43,6 +44,7 @@ std::string_view withoutLogger(std::string_view text)
 /// partition stays.
 std::string_view withoutContext(std::string_view text)
 {
+    // Layouts write the level as "[ERROR] ", "ERROR: " or "ERROR | ".
     text.remove_prefix(std::min(text.find_first_not_of("]:| "), text.size()));
     const std::size_t end = text.find("] ");
     const bool hasContext = text.starts_with('[') && end != std::string_view::npos;
@@ -66,6 +68,7 @@ void makeQuoteSafe(LogQuote& quote, const LogMessage& message, const std::string
     std::string_view cause = withoutPackage(quote.cause);
 
     // Kafka logs some exceptions without any words of its own. The exception is then the text.
+    // withoutLogger() has missed such a logger, because the blank before it was trimmed.
     const bool isOnlyLogger = text.starts_with("(kafka.") && text.ends_with(')');
     if (!cause.empty() && (text.empty() || isOnlyLogger)) {
         text = std::exchange(cause, {});
@@ -79,7 +82,8 @@ void makeQuoteSafe(LogQuote& quote, const LogMessage& message, const std::string
 Text positionOfQuote(const LogQuote& quote)
 {
     constexpr std::size_t kUpToSeconds = 19; // of "2025-03-04 10:00:00"
-    return sentence(quote.at.time == 0 ? CORE_TEXT("core", "%1, line %2") : CORE_TEXT("core", "%1, line %2 (%3)"),
+    const bool hasTimestamp = quote.at.time != 0;
+    return sentence(hasTimestamp ? CORE_TEXT("core", "%1, line %2 (%3)") : CORE_TEXT("core", "%1, line %2"),
                     {arg::path(quote.source), arg::number(quote.at.lineInFile()),
                      arg::name(englishTime(quote.at.time).substr(0, kUpToSeconds))});
 }
@@ -87,8 +91,8 @@ Text positionOfQuote(const LogQuote& quote)
 /// If the line and its cause are too long together, a long cause says enough by itself.
 bool quotesOnlyCause(const LogQuote& quote)
 {
-    constexpr std::size_t kMostQuotedChars = 170;
-    return quote.text.size() + quote.cause.size() > kMostQuotedChars && quote.cause.size() > kMostQuotedChars / 3;
+    constexpr std::size_t kMostQuotedBytes = 170; // about two rows of a terminal
+    return quote.text.size() + quote.cause.size() > kMostQuotedBytes && quote.cause.size() > kMostQuotedBytes / 3;
 }
 
 } // namespace
@@ -107,7 +111,7 @@ void makeQuotesSafe(LogMatch& match, const std::string& source)
 Text sentenceOf(const LogQuote& quote)
 {
     const TextArg position = arg::text(positionOfQuote(quote));
-    if (quote.text.empty()) { // a concluded message has a position, but no words
+    if (quote.text.empty()) { // Seglens inferred the message, such as a kill, so there are no words to quote
         return sentence(CORE_TEXT("core", "See %1."), {position});
     }
     if (quote.cause.empty() || quotesOnlyCause(quote)) {

@@ -14,8 +14,8 @@ Text sentenceOf(const LogQuote& quote);
 /// Returns the words of a log that sentenceOf() has put into this text or into one within it.
 std::vector<std::string> quotesIn(const Text& text);
 
-/// Returns what the values of one occurrence and the conclusion of the story add to the meaning of a message. The text
-/// may be empty.
+/// Returns what is said after the meaning of a message: what follows from the values of one occurrence, and the match's
+/// `conclusion`, such as "The last 3 runs all failed." The text may be empty.
 Text detailOf(const LogMatch& match, const LogQuote& quote);
 
 } // namespace core

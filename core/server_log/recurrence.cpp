@@ -1,5 +1,8 @@
 // The reader keeps no time for each occurrence of a message, but only bursts: a first time, a last time and a count.
 // The figures here are estimated from those. They tell a message that was logged for a moment from one that goes on.
+//
+// In a log without timestamps all times are 0. A span still selects bursts by their line numbers, but they make one
+// episode of one minute that lasts no time.
 
 #include "core/server_log/recurrence.h"
 
@@ -30,6 +33,7 @@ bool Recurrence::goesOnAt(std::int64_t time) const
 {
     // The message has stopped once it has been silent for twice its usual interval, and some slack.
     constexpr std::int64_t kSlackMs = 30'000;
+    // The interval is taken between minutes and not between lines, since hundreds of lines can come at one instant.
     const std::int64_t intervals = std::max<std::int64_t>(minutes - 1, 1);
     const std::int64_t longestSilenceMs = 2 * lastedMs() / intervals + kSlackMs;
     return count > 0 && time - last <= longestSilenceMs;
@@ -76,6 +80,7 @@ void mergeBursts(std::vector<LogBurst>& all, const std::vector<LogBurst>& more)
     all.clear();
     for (const LogBurst& burst : sorted) {
         const bool overlaps = !all.empty() && burst.first.time <= all.back().last.time;
+        // If they overlap only in part, the larger count is too low. That is safer than counting lines twice.
         if (overlaps) {
             all.back().last = std::max(all.back().last, burst.last);
             all.back().count = std::max(all.back().count, burst.count);

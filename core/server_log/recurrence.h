@@ -17,10 +17,10 @@ inline constexpr LogSpan kWholeLog = {};
 
 /// The latest episode of a message: its occurrences since the last pause of a quarter of an hour.
 struct Recurrence {
-    std::int64_t first = 0; // the time of the first occurrence, as in LogMoment
-    std::int64_t last = 0;  // and that of the last
-    std::int64_t count = 0; // 0 if the message was not logged within the span
-    std::int64_t bursts = 0;
+    std::int64_t first = 0;   // the time of the first occurrence, as in LogMoment
+    std::int64_t last = 0;    // and that of the last
+    std::int64_t count = 0;   // 0 if the message was not logged within the span
+    std::int64_t bursts = 0;  // series of lines; a pause of five seconds, a start or a stop ends one
     std::int64_t minutes = 0; // the number of different minutes of the clock in which it was logged
 
     std::int64_t lastedMs() const { return last - first; }

@@ -1,5 +1,13 @@
 // A broker that systemd or Kubernetes restarts looks healthy in its last run, however often it dies. The trouble then
-// shows only in the sequence of runs. What happened once is reported as history, and what repeats as a problem.
+// shows only in the sequence of runs. What happened once is reported as a note, and what repeats as a problem.
+//
+// The role of a match sets that: Past makes it a note, even if it still goes on, and Current makes it a problem.
+// EndedEarlierRun makes it the problem "the broker keeps being restarted", and is only for failures that repeat.
+//
+// Of a run, `startIsLogged` is false if the log begins in its middle, so that its `start` is unknown. `ready`,
+// `signal`, `stopping`, `failed` and `stopsWithoutZooKeeper` are optional moments: where it logged that it was ready,
+// got SIGTERM or SIGINT, began to shut down, failed, and could not reach ZooKeeper while shutting down. `next` is the
+// first line of the next run, and `shutDown` says that it finished its shutdown.
 
 #include "core/server_log/restarts.h"
 
@@ -29,6 +37,7 @@ std::optional<std::size_t> previousServingRun(const std::vector<BrokerRun>& runs
 {
     for (std::size_t next = runs.size() - 1; next > 0; --next) {
         const BrokerRun& run = runs[next - 1];
+        // The second case is a run in whose middle the log begins, so that its readiness is not in the log.
         if (run.ready || (run.failed && !run.failedInStartup)) {
             return next - 1;
         }
@@ -42,6 +51,9 @@ void explainEarlierFailure(StoryDraft& draft, std::size_t index)
     if (cause == nullptr) {
         return;
     }
+    // A crash loop is at least two runs in a row that became ready and then failed. This is cautious, and does not
+    // count a run whose readiness is not in the log. A single failure keeps its role, usually Past, and only gets a
+    // sentence.
     const auto failedWhileServing = [](const BrokerRun& run) { return run.ready && run.failed; };
     if (draft.streakUpTo(index, failedWhileServing) > 1) {
         cause->role = MessageRole::EndedEarlierRun;
@@ -65,24 +77,29 @@ const char* sentenceOfKill(const BrokerRun& killed)
 
 void explainEarlierKill(StoryDraft& draft, const BrokerRun& killed)
 {
-    // The last run is left out, because it may still be running.
+    // The last run is left out, because it may still be running. Unlike failures, kills need not be in a row or recent:
+    // any two in the logs make a problem, provided that the previous run is one of them. The sentence gives their
+    // number.
     const std::int64_t kills = std::count_if(draft.runs.begin(), std::prev(draft.runs.end()), wasKilled);
     const MessageRole role = currentIf(kills > 1);
     if (killed.stopsWithoutZooKeeper) {
         draft.conclude(kShutdownWithoutZooKeeper, *killed.stopsWithoutZooKeeper, role,
                        sentence(CORE_TEXT("core", "The previous run never finished its shutdown.")));
     } else {
+        // A kill leaves no line, so the message points at the start that follows it.
         draft.conclude(kKilledWhileRunning, killed.next, role, sentence(sentenceOfKill(killed), {arg::count(kills)}));
     }
 }
 
-/// Returns how long a run lasted until its signal, if it became ready, got one after at least half a minute, and was
-/// over within an hour.
+/// Returns how long a run lasted until its signal, if it looks like one that a liveness probe stopped. Both limits are
+/// rules of thumb. A probe must fail several times, so a signal within half a minute is taken for a person's or a
+/// script's. And the next start or the end of the log must come within an hour of the start, because whatever runs a
+/// probe also restarts the broker at once.
 std::optional<std::int64_t> msUntilEarlyStop(const BrokerRun& run, const StoryDraft& draft)
 {
     constexpr std::int64_t kShortestMs = 30'000;
     constexpr std::int64_t kLongestMs = 3'600'000;
-    if (!run.booted || !run.ready || !run.signal) {
+    if (!run.startIsLogged || !run.ready || !run.signal) {
         return std::nullopt;
     }
     const std::int64_t untilSignalMs = run.signal->time - run.start.time;
@@ -111,7 +128,8 @@ void explainEarlierRuns(StoryDraft& draft)
 
 void noteRepeatedStops(StoryDraft& draft)
 {
-    constexpr std::int64_t kFewestStops = 3;
+    constexpr std::int64_t kFewestStops = 3; // for a note
+    constexpr std::int64_t kFewestStopsOfProblem = 4;
 
     // The last run may not have got its signal yet. The series then ends with the run before it.
     std::size_t last = draft.runs.size() - 1;
@@ -133,7 +151,9 @@ void noteRepeatedStops(StoryDraft& draft)
 
     // A person restarts a broker a few times too, but not after the same time in each run, as a probe does.
     const LogMoment lastSignal = *draft.runs[last].signal;
-    const bool isRegular = stops > kFewestStops && 2 * longestMs <= 3 * shortestMs;
+    const bool lastedAlike = 2 * longestMs <= 3 * shortestMs; // the longest is at most 1.5 times the shortest
+    const bool isRegular = stops >= kFewestStopsOfProblem && lastedAlike;
+    // The series is over once the log has gone on without a signal for twice as long as any of these runs.
     const bool goesOn = draft.end.time - lastSignal.time <= 2 * longestMs;
     draft.conclude(
         kStoppedRepeatedly, lastSignal, currentIf(isRegular && goesOn),

@@ -3,6 +3,21 @@
 //
 // A start that does not finish logs no failure at all. Either it keeps repeating a message about what it is waiting
 // for, or something outside ended the process, which shows only in a signal or in the next start.
+//
+// A match has two quotes: `last` is its last line, and `ending` its line that ended a run or took a log directory
+// offline, if it has one. A failure usually has several such lines, of different matches. The firstFailure() of a run
+// is the moment of its failed log directory, or else of its first fatal line.
+//
+// These values of a message's `impact` and `runEffect` decide branches here:
+//
+//   Problem    an ordinary error, such as a full disk
+//   Startup    can keep a broker from becoming ready, and names the cause: ZooKeeper is unreachable
+//   Waiting    can do so too, but names no cause: the broker cannot register with the quorum
+//   Wrapper    says that something failed, but not why: "Error while loading log dir"
+//   Transient  healthy clusters log it for a moment, as when another broker cannot be reached
+//
+// delaysStart() means Startup or Waiting, and leavesCauseOpen() means Waiting or Wrapper. In a log without timestamps
+// every time is 0.
 
 #include "core/server_log/run_failures.h"
 
@@ -51,7 +66,9 @@ CauseRank rankOfEnding(const LogMatch& match, const BrokerRun& run, const LogSto
     if (match.message != &kUnknownError) {
         return leavesCauseOpen(match.message->impact) ? CauseRank::WrapperEnding : CauseRank::KnownEnding;
     }
-    // Startup reports a cancelled wait as an exception of its own, so the earlier, known failure counts.
+    // Say a KRaft broker logs "Shutting down because we were unable to register with the controller quorum". That
+    // cancels what its startup waits for, so "Fatal error during broker startup" follows with a CancellationException.
+    // The second line has an exception, but the first is the cause.
     const LogQuote& ending = *match.ending;
     const bool followsKnownFailure = ending.at > *run.firstFailure() && hasKnownEndingBefore(ending.at, run, story);
     return ending.cause.empty() || followsKnownFailure ? CauseRank::BareEnding : CauseRank::UnknownEnding;
@@ -86,7 +103,8 @@ std::optional<CauseCandidate> asCauseCandidate(const LogMatch& match, const Brok
 bool holdsUpStart(const LogMatch& match, const BrokerRun& run, std::int64_t endTime)
 {
     constexpr std::int64_t kRepeats = 5;
-    constexpr std::int64_t kStillMs = 30'000;
+    constexpr std::int64_t kStillMs = 30'000; // a longer silence means that the message has stopped
+    constexpr std::int64_t kLongerThanTransientMs = 30'000;
     constexpr std::int64_t kUsualStartMs = 10'000; // in which the nodes of a cluster find each other
 
     const LogMessage& message = *match.message;
@@ -95,12 +113,16 @@ bool holdsUpStart(const LogMatch& match, const BrokerRun& run, std::int64_t endT
     if (!delaysStart(message.impact) || !repeatsUpToEnd) {
         return false;
     }
+    // Healthy starts fail to reach other brokers for a while too, so only the duration tells. Without timestamps there
+    // is none, and such a message never counts.
     if (message.runEffect == RunEffect::Transient) {
-        return recurrenceOf(match.bursts, {.from = run.start}).lastedMs() >= kStillMs;
+        return recurrenceOf(match.bursts, {.from = run.start}).lastedMs() >= kLongerThanTransientMs;
     }
+    // Every KRaft start waits a few seconds for the quorum. Without timestamps, the repeats must do.
     if (message.impact == Impact::Waiting) {
         return last.time == 0 || last.time >= run.start.time + kUsualStartMs;
     }
+    // The rest names a fault, such as a rejected cluster ID, which a healthy start does not repeat.
     return true;
 }
 
@@ -120,12 +142,15 @@ void concludeVotersMissing(StoryDraft& draft, const BrokerRun& run, MessageRole 
 /// Whether the line says only that the start failed, as when it was pasted without its stack trace.
 bool givesNoReason(const LogQuote& quote)
 {
+    // The text is without its time and level, so a colon probably introduces a reason. In doubt, the line stays an
+    // unknown error and is quoted as such.
     const bool namesReason = containsText(quote.text, ":") || containsText(quote.text, "Exception");
     return quote.event == RunEvent::StartFailed && quote.cause.empty() && !namesReason;
 }
 
 MessageRole roleOfCause(const BrokerRun& run)
 {
+    // The run has a firstFailure(), so if the process has not failed, a log directory has.
     if (!run.failed) {
         return MessageRole::TookDirOffline;
     }
@@ -159,7 +184,8 @@ LogMatch* obstacleToStart(StoryDraft& draft, const BrokerRun& run)
         return nullptr;
     }
 
-    // Of several such messages, the most specific wins.
+    // Of several such messages, the one that comes first in the tables of messages (rankOfMessage()) wins, since those
+    // have the specific rows before the general ones.
     const std::int64_t endTime = run.signal.value_or(draft.endOfLog(run)).time;
     LogMatch* obstacle = nullptr;
     for (LogMatch& match : draft.story.matches) {
@@ -182,6 +208,7 @@ void explainFailure(StoryDraft& draft, std::size_t index)
     }
     LogMatch& cause = preferExactMatch(draft, *chosen);
     if (waitsForLackOfVoters(run, cause)) {
+        // The symptom needs no demotion here: in a failed run, every message about waiting is already Past.
         concludeVotersMissing(draft, run, MessageRole::EndedStart);
         return;
     }
@@ -207,6 +234,7 @@ void explainUnfinishedStart(StoryDraft& draft, std::size_t index)
     const BrokerRun& run = draft.runs[index];
     if (LogMatch* const obstacle = obstacleToStart(draft, run)) {
         if (waitsForLackOfVoters(run, *obstacle)) {
+            // This run has not failed, so the symptom may be Current, and would be a second problem.
             obstacle->role = MessageRole::Past;
             concludeVotersMissing(draft, run, MessageRole::DelaysStart);
         } else {

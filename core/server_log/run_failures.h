@@ -10,12 +10,15 @@ namespace core {
 LogMatch* chooseCauseOfFailure(StoryDraft& draft, const BrokerRun& run);
 
 /// Returns what a start was still waiting for when its log ended, or null if the log shows nothing of the kind.
+/// An example is a quorum that cannot be reached. The draft is not changed; only the result lets the caller change it.
 LogMatch* obstacleToStart(StoryDraft& draft, const BrokerRun& run);
 
 /// Gives the cause of a failed run its role.
 void explainFailure(StoryDraft& draft, std::size_t index);
 
-/// Says why a start neither succeeded nor failed: it is waiting for something, or it was stopped or killed.
+/// Says why a start neither succeeded nor failed: it is waiting for something, or it was stopped or killed. The run
+/// must have an obstacleToStart(), a signal or a next run, since otherwise it may simply be going on. After a single
+/// signal outside log recovery it adds nothing, and the signal's own line stays in the story as a note.
 void explainUnfinishedStart(StoryDraft& draft, std::size_t index);
 
 } // namespace core

@@ -1,6 +1,9 @@
 // The events are only collected here. They are split into runs later (broker_run.h), when the events of all files of
 // the broker can be merged. Two kinds are taken back once a later line disproves them: a refusal to format after which
 // the broker starts anyway, and a foreign cluster ID after which the old one returns.
+//
+// The limits below bound memory. The oldest events are dropped, since the last runs matter most. Partitions beyond the
+// limit are not followed, so a loss of one of them is not reported by its name.
 
 #include "core/server_log/run_tracker.h"
 
@@ -11,10 +14,12 @@ namespace core {
 namespace {
 
 constexpr std::size_t kMaxEvents = 1'024;
-constexpr std::size_t kMaxMarkedPartitions = 5'000;
-constexpr std::size_t kMaxMarksOfPartition = 16;
+constexpr std::size_t kMaxFollowedPartitions = 5'000;
+constexpr std::size_t kMaxEventsOfPartition = 16;
 
-/// Whether the lines after this event are judged differently from those before it.
+/// Whether the lines after this event are judged differently from those before it (current_or_past.h). That is so once
+/// a broker has registered in ZooKeeper (Joined), is ready, has got a signal, is shutting down, or has ended with an
+/// error in its startup (StartFailed) or later (Halted).
 bool beginsPhase(RunEvent event)
 {
     switch (event) {
@@ -33,6 +38,8 @@ bool beginsPhase(RunEvent event)
 }
 
 /// The JVM prints 'Exception in thread "main"' for a client or a tool just as for a broker.
+/// A broker throws the exceptions of kafka.common.errors too, but an uncaught one then has the broker's main() in its
+/// trace.
 bool isUncaughtInClient(const LoggedEntry& entry)
 {
     if (!entry.text.starts_with("Exception in thread") || entry.inBrokerMain) {
@@ -62,10 +69,12 @@ void forgetNewMetadata(std::deque<LogDigest::Event>& events)
 }
 
 /// Whether the line tells something about the partition's own log.
-bool isWorthKeeping(const LogMark& mark, const LoggedEntry& entry)
+bool isWorthKeeping(const PartitionEvent& event, const LoggedEntry& entry)
 {
-    if (mark.kind == RunEvent::LoadsLog || mark.kind == RunEvent::ShowsLogEnd) {
-        return mark.end > 0; // up to Kafka 2.5, a log that was just created is "loaded" too
+    // An end that the line does not show is 0 too. These two kinds are not tested for "-future", so a future copy that
+    // is loaded counts as the partition's own log. That is a known imprecision.
+    if (event.kind == RunEvent::LoadsLog || event.kind == RunEvent::ShowsLogEnd) {
+        return event.end > 0; // up to Kafka 2.5, a log that was just created is "loaded" too
     }
     return !containsText(entry.text, "-future"); // a move between disks creates and removes such a copy
 }
@@ -127,6 +136,7 @@ RunEvent RunTracker::takeClusterId(const LoggedEntry& entry, LogDigest& digest)
 {
     constexpr std::string_view kLead = "Cluster ID = ";
     constexpr std::size_t kIdSize = 22;
+    // The event's pattern is kLead, so it is found. The IDs are only compared, so the words can stay in front.
     clusterId_ = entry.text.substr(entry.text.find(kLead), kLead.size() + kIdSize);
 
     // The old cluster is back, so the starts since then only had a wrong address, and no metadata was lost.
@@ -139,28 +149,29 @@ RunEvent RunTracker::takeClusterId(const LoggedEntry& entry, LogDigest& digest)
 
 RunEvent RunTracker::takePartitionEvent(const EntryMatch& found, const LoggedEntry& entry, LogDigest& digest) const
 {
+    // The run must know whether it had any partition, even one that is not followed, to recognise an empty start.
     const bool opensLog = found.event == RunEvent::CreatesLog || found.event == RunEvent::LoadsLog;
     const RunEvent eventOfRun = opensLog ? RunEvent::HasLogs : RunEvent::None;
 
     const std::string& dir = found.eventValues.place.dir;
-    const LogMark mark{
+    const PartitionEvent event{
         .at = entry.at, .kind = found.event, .end = found.eventValues.numbers.find(Quantity::LogEndOffset).value_or(0)};
-    if (dir.empty() || !isWorthKeeping(mark, entry)) {
+    if (dir.empty() || !isWorthKeeping(event, entry)) {
         return eventOfRun;
     }
-    if (digest.marks.size() == kMaxMarkedPartitions && !digest.marks.contains(dir)) {
+    if (digest.partitionEvents.size() == kMaxFollowedPartitions && !digest.partitionEvents.contains(dir)) {
         return eventOfRun;
     }
 
     // A partition shows its end at every roll. Within one run, the latest of such repeats replaces the others.
-    std::vector<LogMark>& marks = digest.marks[dir];
-    const bool repeatsInRun = !marks.empty() && marks.back().kind == mark.kind && marks.back().at > lastStart_;
+    std::vector<PartitionEvent>& events = digest.partitionEvents[dir];
+    const bool repeatsInRun = !events.empty() && events.back().kind == event.kind && events.back().at > lastStart_;
     if (repeatsInRun) {
-        marks.pop_back();
-    } else if (marks.size() == kMaxMarksOfPartition) {
-        marks.erase(marks.begin());
+        events.pop_back();
+    } else if (events.size() == kMaxEventsOfPartition) {
+        events.erase(events.begin());
     }
-    marks.push_back(mark);
+    events.push_back(event);
     return eventOfRun;
 }
 

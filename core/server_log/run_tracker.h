@@ -10,7 +10,7 @@ namespace core {
 /// overrule those words.
 RunEvent eventInContext(RunEvent matched, const LoggedEntry& entry, const LogDigest& digest);
 
-/// Fills `events` and `marks` of a digest, and knows where the current run stands.
+/// Fills `events` and `partitionEvents` of a digest, and knows where the current run stands.
 class RunTracker {
 public:
     /// Records an event of the run.

@@ -17,6 +17,7 @@ namespace {
 void mergeMatch(LogMatch& all, const LogMatch& more)
 {
     // If the message last occurs at the same millisecond in both files, one is a copy of the other.
+    // A known limit: files that overlap but end at different occurrences are added up, so the count is too high.
     const bool sameLines = all.last.at.time == more.last.at.time && all.last.at.time != 0;
     all.count = sameLines ? std::max(all.count, more.count) : all.count + more.count;
     mergeBursts(all.bursts, more.bursts);
@@ -29,6 +30,8 @@ void mergeMatch(LogMatch& all, const LogMatch& more)
         all.ending = more.ending;
     }
 
+    // `byPartition` has one quote for each of `places`, or is empty if the message keeps none. The file that ends later
+    // wins, without a comparison of times.
     for (std::size_t i = 0; i < more.places.size(); ++i) {
         const std::optional<std::size_t> index = addPlaceTo(all, more.places[i]);
         if (index && !more.byPartition.empty()) {
@@ -50,7 +53,8 @@ void addMatch(StoryDraft& draft, const LogMatch& match)
         return;
     }
 
-    // The known messages are a fixed number, but each file can bring new kinds of unknown errors. The oldest goes.
+    // The known messages are a fixed number, but each file can bring new kinds of unknown errors. The kind that
+    // appeared first goes. It may have recurred or ended a run since, which is accepted in a story with 200 kinds.
     const auto oldestUnknown = std::ranges::find(all, &kUnknownError, &LogMatch::message);
     if (all.size() >= kMostMatchesOfStory && oldestUnknown != all.end()) {
         draft.unlistedErrors += oldestUnknown->count;
@@ -71,6 +75,7 @@ void addLog(StoryDraft& draft, const LogDigest& log)
     }
 
     // The last start decides the mode, since a migration begins with ZooKeeper and ends with KRaft.
+    // StartingServer is logged by KafkaServer, which uses ZooKeeper, and StartingBroker by KRaft's BrokerServer.
     for (const LogDigest::Event& event : log.events) {
         if (event.kind == RunEvent::StartingServer) {
             story.usesZooKeeper = true;
@@ -89,6 +94,7 @@ void addLog(StoryDraft& draft, const LogDigest& log)
     }
 }
 
+/// `printed` has the list after "KafkaConfig values:". Only a broker logs that, so `ofBroker` need not be tested.
 void takeLatestSettings(StoryDraft& draft)
 {
     LogMoment printedAt;
@@ -140,6 +146,7 @@ StoryDraft draftOfLogs(std::vector<const LogDigest*> logs)
 void StoryDraft::conclude(const LogMessage& message, const LogMoment& at, MessageRole role, Text conclusion)
 {
     // A moment does not say which file it is from, so that is found by its event.
+    // Callers pass the moments of events, so the newest log is only a cautious default.
     const auto hasEvent = [&](const LogDigest* log) {
         return std::ranges::count(log->events, at, &LogDigest::Event::at) > 0;
     };

@@ -16,7 +16,7 @@ struct StoryDraft {
     /// Adds a message that no line states, and points it at the event `at`. Pointers to matches become invalid.
     void conclude(const LogMessage& message, const LogMoment& at, MessageRole role, Text conclusion = {});
 
-    /// Turns the current matches of a message into history, because another message names their cause.
+    /// Gives the current matches of a message the role Past, a mere note, because another message names their cause.
     void demote(const LogMessage& message);
 
     /// Returns where the log of a run ends: at the next start, or at the last line.

@@ -1,11 +1,17 @@
 // The order in which a story is judged. Each step may overrule the steps before it:
 //
 // 1. One run is chosen for judging, usually the last.
-// 2. Each message is current or past, by its place in that run (current_or_past.h).
+// 2. Each message is current or past, by its place in that run (current_or_past.h). Of two current messages about one
+//    fault, such as an expired certificate and a failed TLS handshake, the vaguer becomes past (exact_messages.h).
 // 3. If that run failed or never became ready, one message is named as the cause (run_failures.h). Otherwise the runs
-//    before it may show kills or repeated stops (restarts.h).
+//    before it may show kills or repeated stops, and the run itself a long recovery or a hanging shutdown
+//    (restarts.h).
 // 4. The last start may have found its partitions or the cluster's metadata gone (empty_start.h).
 // 5. The matches are put in order, the failures first, and the runs are listed for the timeline.
+//
+// The role of a match is the outcome: Current is a problem, Past is a note, and the other roles name a match as the
+// cause of a failure. A run isStarting() if it logged its start, and then neither readiness nor a failure.
+// obstacleToStart() only looks up what such a run keeps waiting for, such as the quorum, and changes nothing.
 
 #include "core/server_log/tell_story.h"
 
@@ -33,6 +39,7 @@ std::size_t indexOfRunToJudge(StoryDraft& draft)
     const BrokerRun& before = draft.runs[lastIndex - 1];
     const bool isUndisturbedStart = last.isStarting() && !last.signal && !last.dirFailed;
     const bool hasOnlyBegun = isUndisturbedStart && obstacleToStart(draft, last) == nullptr;
+    // A failed log directory does not count here or in kindOfRunEnd(), because the process survives it.
     const bool wentWrongBefore = before.failed || before.isStarting();
     return hasOnlyBegun && wentWrongBefore ? lastIndex - 1 : lastIndex;
 }
@@ -65,6 +72,8 @@ void judgeMatches(StoryDraft& draft, const ClusterTimeline& cluster)
     }
     demoteGeneralMessages(draft);
 
+    // The process or one of its log directories has failed. That is then what the user needs to know, and the runs
+    // before it are only searched if the broker has no such trouble now.
     if (run.firstFailure()) {
         explainFailure(draft, index);
     } else if (isStartCutShortOrStuck(draft, index)) {
@@ -80,7 +89,8 @@ void judgeMatches(StoryDraft& draft, const ClusterTimeline& cluster)
     explainNewMetadata(draft);
 }
 
-/// Returns the earliest time among the quotes. It stands in for the start of a run that began before the log does.
+/// Returns a stand-in for the start of a run that began before the log does. The time of the log's first line is not
+/// kept. The timeline shows each match at its last line, so the earliest of those is early enough to include them all.
 std::int64_t earliestQuotedTime(const StoryDraft& draft)
 {
     std::int64_t earliest = draft.end.time;
@@ -100,7 +110,7 @@ LoggedRun::End kindOfRunEnd(const BrokerRun& run, bool hasNextRun)
     if (run.shutDown) {
         return LoggedRun::End::ShutDown;
     }
-    return run.booted && hasNextRun ? LoggedRun::End::Killed : LoggedRun::End::Unknown;
+    return run.startIsLogged && hasNextRun ? LoggedRun::End::Killed : LoggedRun::End::Unknown;
 }
 
 std::vector<LoggedRun> runsForTimeline(const StoryDraft& draft)
@@ -109,21 +119,27 @@ std::vector<LoggedRun> runsForTimeline(const StoryDraft& draft)
     std::vector<LoggedRun> listed;
     for (const BrokerRun& run : draft.runs) {
         const bool hasNextRun = &run != &draft.runs.back();
+        // A run is drawn up to its failure, or else its signal, or else the next start or the last line of the logs.
         const LogMoment stopped = run.signal.value_or(draft.endOfLog(run));
         const std::int64_t to = run.failed.value_or(stopped).time;
-        const std::int64_t from = run.booted ? run.start.time : std::min(earliest, to);
+        const std::int64_t from = run.startIsLogged ? run.start.time : std::min(earliest, to);
 
-        // If the log begins with a start, the first run stands only for the time before it, and shows nothing.
-        const bool showsNothing = !run.booted && hasNextRun && from >= to && !run.signal;
+        // The first run always stands for the time before the first logged start. If no match lies in that time, `from`
+        // equals `to`. Unless a signal shows that a broker was running then, there is nothing to draw.
+        const bool showsNothing = !run.startIsLogged && hasNextRun && from >= to && !run.signal;
         const bool hasTimes = from > 0 && from <= to;
+        // A log without timestamps has the time 0. A tool such as kafka-storage logs the first line of a start too.
         if (hasTimes && !showsNothing && !run.isOnlyTool()) {
-            listed.push_back({.from = from, .to = to, .started = run.booted, .end = kindOfRunEnd(run, hasNextRun)});
+            listed.push_back(
+                {.from = from, .to = to, .started = run.startIsLogged, .end = kindOfRunEnd(run, hasNextRun)});
         }
     }
     return listed;
 }
 
 /// The errors that had no room among the matches are mentioned with the first unknown error that has no conclusion.
+/// A conclusion is the sentence that is shown after the meaning of a match, and a match has room for one. Errors are
+/// only dropped if many kinds are listed, so there is practically always such a match. If not, the number is left out.
 void mentionUnlistedErrors(StoryDraft& draft)
 {
     std::vector<LogMatch>& matches = draft.story.matches;
@@ -145,7 +161,8 @@ void dropOrdinarySignal(std::vector<LogMatch>& matches)
     });
 }
 
-/// Current and past matches stay mixed, in the order of their appearance.
+/// Sorts by the order of MessageRole: what ended the start, delays it, ended the run, took a log directory offline, and
+/// ended an earlier run. Current and past matches follow, mixed, in the order of their appearance.
 void sortFailuresFirst(std::vector<LogMatch>& matches)
 {
     std::ranges::stable_sort(matches, {}, [](const LogMatch& match) {

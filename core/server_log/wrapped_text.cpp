@@ -17,6 +17,7 @@ namespace core {
 namespace {
 
 /// A log level, a timestamp or a part of a stack trace never continues a wrapped line.
+/// Nor does an empty line. unwrapLines() relies on that to end the last line, after which it passes an empty one.
 bool startsLogLine(std::string_view line)
 {
     constexpr std::array kStarts = {"Caused by", "FATAL ", "ERROR ", "WARN ", "INFO ", "DEBUG ", "TRACE "};
@@ -43,6 +44,8 @@ std::vector<std::string_view> linesWithoutQuoteMarks(std::string_view text, Wrap
 
 /// A mail program cannot break a single word, such as a long path, so such a line says nothing about the width. Stack
 /// frames are left out too.
+/// No pattern is matched against frames, so they are never joined, and a long one that was left whole must not set the
+/// width.
 std::size_t widthOfWrapping(const std::vector<std::string_view>& lines, Wrapping wrapping)
 {
     constexpr std::size_t kNarrowestWrap = 30;
@@ -58,10 +61,12 @@ std::size_t widthOfWrapping(const std::vector<std::string_view>& lines, Wrapping
 }
 
 /// How exact one match is. A line break can only cut a location short, so a longer one is better.
+/// The members are compared in their order. A wrong join can lengthen a location too, by gluing the next word to it.
+/// That is accepted, since only lines that fill the width are joined.
 struct Exactness {
-    std::ptrdiff_t ofMessage = 0; // greater for a more specific message
+    std::ptrdiff_t ofMessage = 0; // greater for a more specific message, which has a lower rank in the tables
     std::ptrdiff_t longestPlace = 0;
-    std::ptrdiff_t placesWithFile = 0; // their lengths together
+    std::ptrdiff_t placesWithFile = 0; // their lengths together, which shows a gain in any but the longest
     // NOLINTNEXTLINE(modernize-use-nullptr)
     friend auto operator<=>(const Exactness&, const Exactness&) = default;
 };
@@ -120,6 +125,8 @@ std::vector<UnwrappedLine> unwrapLines(std::string_view text, Wrapping wrapping)
         joined.text += insideWords ? line : withoutBlanks(line);
 
         // If the start of the next line would still have fitted into this one, the break is a real one.
+        // A terminal breaks anywhere, so no word has to fit. The 1 is a space: before the next word, or at the end of a
+        // terminal's line, from which copying trims it.
         const std::string_view next = i + 1 < lines.size() ? withoutBlanks(lines[i + 1]) : "";
         const std::size_t nextWord = insideWords ? 0 : std::min(next.find(' '), next.size());
         const bool hasRoomLeft = line.size() + 1 + nextWord < width;
@@ -143,6 +150,7 @@ bool isBetterReading(const std::vector<LogMatch>& joined, const std::vector<LogM
 {
     const std::vector<Exactness> ofJoined = exactnessOf(joined);
     const std::vector<Exactness> ofBefore = exactnessOf(before);
+    // The lists are compared from their best matches on. If those are all equal, the reading with more matches wins.
     if (ofJoined != ofBefore) {
         return ofJoined > ofBefore;
     }

@@ -1,6 +1,6 @@
 // A broker starts without an error if a name in its server.properties means nothing to it, and the default then stays
 // in force. Such a name is recognised in two ways: by a table of common mistakes, and by being the name of a used
-// setting except for its case, its separators, or an "s" or "d" at the end of a word.
+// setting except for its case, its separators, or the letters "s" and "d" at the end of a word.
 
 #include "core/settings/broker_settings.h"
 
@@ -19,6 +19,7 @@ struct UsedSetting {
     const char* printedDefault;
 };
 
+/// The defaults are those of current Kafka versions, as a broker prints them. A few were different in old versions.
 constexpr auto kUsedSettings = std::to_array<UsedSetting>({
     {"advertised.listeners", "null"},
     {"broker.id", "-1"},
@@ -82,6 +83,7 @@ constexpr auto kMistakenNames = std::to_array<MistakenName>({
 });
 
 /// Returns the same for "delete.topic.enable" and "DELETE_TOPICS_ENABLED".
+/// Every "s" and "d" at the end of a word goes, so "ms" becomes "m". That is harmless, as both sides are treated alike.
 std::string stemsOf(std::string_view name)
 {
     const std::string dotted = dottedSettingName(name);
@@ -96,6 +98,7 @@ std::map<std::string, std::string_view> usedSettingsByStems()
 {
     std::map<std::string, std::string_view> names;
     for (const UsedSetting& each : kUsedSettings) {
+        // log.dir and log.dirs have the same stems. The later row wins, so log.dirs is suggested.
         names[stemsOf(each.name)] = each.name;
     }
     return names;
@@ -124,7 +127,7 @@ std::string_view bareValue(std::string_view value)
 
 std::string_view settingMeantBy(std::string_view name)
 {
-    constexpr std::size_t kLongestName = 64;
+    constexpr std::size_t kLongestName = 64; // well above every used name; it only saves work on long lines
     if (name.size() > kLongestName || isUsedSetting(name)) {
         return {};
     }

@@ -1,6 +1,6 @@
 #pragma once
-// The settings of a broker that Seglens uses, and the wrong names under which people write them down. No other setting
-// is kept, so no secret is.
+// The settings of a broker that Seglens uses, and the wrong names under which people write them down. The readers of
+// logs and settings files drop the other settings, and with them all secrets.
 
 #include <string>
 #include <string_view>

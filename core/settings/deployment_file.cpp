@@ -69,6 +69,8 @@ DeploymentLine splitDeploymentLine(std::string_view line)
 
 /// Returns the name of the setting that a key stands for. The result is empty unless Seglens uses that setting, or the
 /// name is a mistaken one of such a setting.
+/// A mistaken name such as KAFKA_LOG_RETENTION_DAYS is kept so that the check can report it. That needs the prefix:
+/// without one, a key such as retention.ms may rightly configure a topic.
 std::string settingOfKey(std::string_view key)
 {
     for (const std::string_view prefix : {"KAFKA_CFG_", "KAFKA_"}) {
@@ -82,10 +84,12 @@ std::string settingOfKey(std::string_view key)
     return isUsedSetting(key) && hasDot ? std::string(key) : "";
 }
 
-/// Notes the value of a setting. It becomes empty for good once another line gives a different one, or a placeholder.
+/// Notes the value of a setting. An empty value means that the setting is left out. It becomes empty for good once
+/// another line gives a different value, or a placeholder.
 void noteValue(std::map<std::string, std::string_view>& values, const std::string& name, std::string_view value)
 {
     const bool contradicts = values.contains(name) && values.at(name) != value;
+    // Either character is enough, as in $NAME and {{ name }}.
     const bool hasPlaceholder = value.find_first_of("${") != std::string_view::npos;
     values[name] = contradicts || hasPlaceholder ? std::string_view() : value;
 }

@@ -24,7 +24,7 @@ namespace {
 
 constexpr std::size_t kMostDescribedPartitions = 500'000; // and as many topics
 
-/// Removes colours, odd spaces, the name of a container and the marks of a quotation in a mail.
+/// Removes colours, odd spaces, a prefix such as "kafka-1 | " and the marks of a quotation in a mail.
 std::string bareToolLine(std::string_view line)
 {
     const std::string plain = plainText(line);
@@ -45,6 +45,7 @@ std::string bareToolOutput(std::string_view text)
 bool isLineOfDescribe(std::string_view rawLine)
 {
     // Every line of every sampled file comes here, so most are ruled out before they are cleaned.
+    // "onfigs" covers both "Configs" and "configs".
     if (rawLine.find("Topic") == std::string_view::npos && rawLine.find("onfigs") == std::string_view::npos) {
         return false;
     }
@@ -65,6 +66,8 @@ std::optional<std::int32_t> numberAtStart(std::string_view text)
 }
 
 /// Returns the word after a label such as "Leader:", or nothing if the line lacks the label.
+/// The first occurrence counts. The tool prints "Replicas:" before "Adding Replicas:", and "Elr:" before
+/// "LastKnownElr:".
 std::optional<std::string_view> valueAfterLabel(std::string_view line, std::string_view label)
 {
     const std::size_t at = line.find(label);
@@ -80,7 +83,7 @@ std::optional<std::string_view> valueAfterLabel(std::string_view line, std::stri
 
 std::vector<std::int32_t> nodesAfterLabel(std::string_view line, std::string_view label)
 {
-    constexpr std::size_t kLongestList = 1'024;
+    constexpr std::size_t kLongestList = 1'024; // bytes, enough for far more replicas than a partition has
     const std::string_view list = valueAfterLabel(line, label).value_or("").substr(0, kLongestList);
 
     std::vector<std::int32_t> nodes;
@@ -97,7 +100,8 @@ struct DescribedPartition {
     ClusterPartition state;
 };
 
-/// Returns nothing unless the line has all that the tool prints for a partition, which a line that was cut off has not.
+/// Returns nothing if the line was cut off before "Isr:". A cut within that list cannot be noticed, and gives a shorter
+/// ISR.
 std::optional<DescribedPartition> partitionInLine(std::string_view line, std::string_view topic)
 {
     const std::optional<std::string_view> number = valueAfterLabel(line, "Partition:");
@@ -130,6 +134,7 @@ bool readTopicsAndPartitions(SettingsEvidence& evidence, std::string_view text)
         }
 
         const std::optional<std::string_view> id = valueAfterLabel(line->text, "TopicId:");
+        // Each topic has a partition, so in real output the limit on partitions is reached first, and is reported.
         if (id && isTopicId(*id) && evidence.topicIds.size() < kMostDescribedPartitions) {
             evidence.topicIds[std::string(*topic)] = *id;
         }
@@ -167,6 +172,7 @@ std::vector<Error> addDescribeOutput(SettingsEvidence& evidence, SettingsFile fi
     file.text = bareToolOutput(file.text);
 
     // The settings are applied to each broker later. They are tried here, so that a bad line is reported once.
+    // readConfigFile() goes on after a bad line, and returns only the first error.
     std::vector<Error> unread;
     Settings tried;
     if (const Result<std::size_t> read = readConfigFile(tried, file.text); !read) {

@@ -21,7 +21,8 @@ constexpr std::string_view kCreatedLog = "Created log for partition ";
 constexpr auto kWordsBeforeTopic =
     std::to_array<std::string_view>({kCreatedLog, "Updating topic ", "Creating topic ", "entityPath: topics/"});
 
-constexpr auto kUsedOfTopic = std::to_array<std::string_view>(
+/// The settings of a topic that the checks ask for. One that is missing here is never taken from a log.
+constexpr auto kUsedTopicSettings = std::to_array<std::string_view>(
     {"cleanup.policy", "delete.retention.ms", "max.compaction.lag.ms", "max.message.bytes", "min.cleanable.dirty.ratio",
      "min.compaction.lag.ms", "min.insync.replicas", "retention.bytes", "retention.ms", "segment.bytes", "segment.ms"});
 
@@ -29,7 +30,7 @@ constexpr auto kUsedOfTopic = std::to_array<std::string_view>(
 /// only cleanup.policy has a list of words.
 bool addWordToValue(std::string& value, std::string_view word)
 {
-    constexpr std::size_t kLongestValue = 24;
+    constexpr std::size_t kLongestValue = 24; // any 64-bit number fits; it bounds what a garbled line leaves in memory
     const bool isPolicy = word == "compact" || word == "delete";
     if (value.empty()) {
         value = word.substr(0, kLongestValue);
@@ -49,7 +50,7 @@ std::map<std::string, std::string> topicSettingsIn(std::string_view list)
         if (word.empty() || word == "->") {
             continue;
         }
-        if (std::ranges::count(kUsedOfTopic, word) > 0) {
+        if (std::ranges::count(kUsedTopicSettings, word) > 0) {
             openValue = &settings[std::string(word)];
             openValue->clear();
         } else if (openValue != nullptr && !addWordToValue(*openValue, word)) {
@@ -71,8 +72,9 @@ std::string topicOfPartitionAt(std::string_view text)
     return partition.substr(0, partition.rfind('-'));
 }
 
-/// Up to Kafka 2.8, the line about a new log lists the broker's defaults too, with arrows. Its retention may have
-/// changed since, but that does not matter to a compacted topic. So the list is only used for such a topic.
+/// Up to Kafka 2.8, the line about a new log lists the broker's defaults too, with arrows. A default would be taken for
+/// the topic's own setting, although the broker's retention may have changed since. So such a list is only used if the
+/// policy is "compact", to which retention does not matter. The comma and blank exclude "compact,delete".
 bool isUsableListOfNewLog(std::string_view list)
 {
     const bool hasDefaults = list.find(" -> ") != std::string_view::npos;
@@ -92,6 +94,7 @@ std::optional<LoggedTopic> loggedTopicOf(std::string_view line)
         }
         const std::size_t nameAt = leadAt + lead.size();
         const std::size_t listAt = line.find(" with ", leadAt);
+        // The list begins before the name only if the name is missing, as in "Creating topic with ...".
         if (listAt == std::string_view::npos || listAt < nameAt) {
             continue;
         }

@@ -1,7 +1,8 @@
 // A server.properties is read in three steps:
 //   1. The values are judged as Kafka would read them. An invalid one stops the broker, and so is a finding. A
 //      placeholder instead shows that the file is a template, which no broker reads.
-//   2. The settings that Seglens uses are collected, and so are the names that the broker ignores.
+//   2. The settings that Seglens uses are collected, and so are the names that the broker ignores although they
+//      resemble one of those, such as log.retention.days (`mistaken`).
 //   3. The lines with unusable values and ignored names are blanked, so that readConfigFile() can apply the rest.
 
 #include "core/settings/properties_file.h"
@@ -22,7 +23,10 @@ namespace core {
 namespace {
 
 constexpr std::size_t kMostPropertyLines = 500'000;
-constexpr std::size_t kMostMistakes = 20; // of invalid values, and of ignored names
+/// At most so many invalid values, and as many ignored names, are recognised as such. A further one is neither reported
+/// nor blanked, and is treated like a correct line: readConfigFile() skips it if it cannot use the value, but may apply
+/// a topic's setting such as retention.ms. That is a known limit for a file with so many mistakes.
+constexpr std::size_t kMostMistakes = 20;
 
 /// A template has ${NAME}, {{ name }}, <name>, %NAME% or @NAME@ where its tool puts the value. A mark after a "#" is
 /// part of what was meant as a comment.
@@ -57,7 +61,8 @@ ValueVerdicts judgeValues(const std::string& text)
         }
 
         const Text expected = expectedInsteadOf(name, value);
-        if (expected.empty()) {
+        const bool isValid = expected.empty();
+        if (isValid) {
             continue;
         }
         if (isPlaceholder(value)) {
@@ -87,6 +92,7 @@ std::set<std::string> collectProperties(SettingsFile& file)
         // The marks of a placeholder also occur in valid text, such as a password.
         const bool isUnfilled = isPlaceholder(value) && !expectedInsteadOf(name, value).empty();
 
+        // Of controller.quorum.*, the checks also ask whether bootstrap.servers is set.
         if (file.invalid.contains(name) || isUnfilled) {
             unusable.insert(name);
         } else if (isUsedSetting(name) || name.starts_with("controller.quorum.")) {
@@ -99,6 +105,10 @@ std::set<std::string> collectProperties(SettingsFile& file)
 }
 
 /// Step 3. Returns the text with an empty line for each of these settings, so that the other lines keep their numbers.
+/// Steps 1 and 2 use the full parser of Java properties, which does not say on which line a setting was. So the name is
+/// found here in a simpler way, as the text before "=" or ":". A setting with only a blank after its name is not
+/// blanked, nor are the continuation lines of a value. That is accepted, since readConfigFile() skips what it cannot
+/// use.
 std::string withoutSettings(const std::string& text, const std::set<std::string>& names)
 {
     std::string kept;
@@ -110,7 +120,8 @@ std::string withoutSettings(const std::string& text, const std::set<std::string>
         }
         kept += '\n';
     }
-    // A last line without a newline has got one, but the text must not grow beyond the limit that it has passed.
+    // A last line without a newline has got one. That byte must not push a text of the greatest allowed size over the
+    // limit of readConfigFile().
     kept.resize(std::min(kept.size(), text.size()));
     return kept;
 }
@@ -118,7 +129,9 @@ std::string withoutSettings(const std::string& text, const std::set<std::string>
 std::optional<std::int32_t> nodeIdInProperties(const std::string& text)
 {
     Settings settings;
-    static_cast<void>(readConfigFile(settings, text)); // what is still invalid is replaced by a later line
+    // An error can remain: a name occurs twice and only its first value is bad, or the file has more than
+    // kMostMistakes. readConfigFile() reads all other lines nevertheless, so the error is ignored.
+    static_cast<void>(readConfigFile(settings, text));
     return configuredNodeId(settings);
 }
 
@@ -139,7 +152,9 @@ std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile fi
     ValueVerdicts verdicts = judgeValues(file.text);
     file.invalid = std::move(verdicts.invalid);
 
-    // No broker reads a template, or a backup such as server.properties.bak, that merely lies in the folder.
+    // No broker reads a template, or a backup such as server.properties.bak, so their values are no reason for an alarm
+    // unless the user has named the file. A backup without invalid values raises none, and is added like any other
+    // file.
     const bool isTemplate = !verdicts.settingWithPlaceholder.empty();
     const bool isInvalidBackup = !file.invalid.empty() && file.source.find(".properties.") != std::string::npos;
     if (!file.named && (isTemplate || isInvalidBackup)) {

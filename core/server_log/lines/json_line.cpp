@@ -6,6 +6,10 @@
 //
 // so that the rest of the reader needs to know only one layout. No JSON parser is used, because a record that was cut
 // off must still be read. The scan only tells keys from string values, and whether it is inside the exception's object.
+//
+// Only string values are read. A numeric time or an array of frames is skipped, so such a record has no time or no
+// stack trace. Members of nested objects other than the exception count as the record's own, as "log": {"level": ...}
+// must.
 
 #include "core/server_log/lines/json_line.h"
 
@@ -23,7 +27,7 @@ void appendEscaped(std::string& text, std::string_view json, std::size_t& at)
     at += 2;
 
     if (letter == 'u') {
-        // Kafka's messages are ASCII, so no other character is needed to recognise one.
+        // Nearly all patterns are ASCII. The few in Chinese do not match if a layout escapes them, which is accepted.
         const std::string_view hex = json.substr(at, 4);
         unsigned code = 0;
         std::from_chars(hex.data(), hex.data() + hex.size(), code, 16);
@@ -88,6 +92,8 @@ struct JsonLogRecord {
 
     void take(std::string_view key, std::string value, bool inException)
     {
+        // "log" and "time" are Docker's names, "MESSAGE" is journald's, those with a dot are from ECS, those with an
+        // underscore mostly from Logstash, and those in camel case from log4j's layouts.
         if (isOneOf(key, {"stack_trace", "stacktrace", "stackTrace", "error.stack_trace", "exception", "throwable"})) {
             stackTrace += '\n' + value;
         } else if (inException) { // its "message" must not replace that of the record
@@ -179,6 +185,7 @@ JsonLogRecord recordIn(std::string_view line)
         } else if (c == '}') {
             nesting.close();
         }
+        // After a value, the comma or brace that follows it clears the flag.
         afterColon = c == ':' || (afterColon && c == ' ');
         ++at;
     }
@@ -190,6 +197,7 @@ JsonLogRecord recordIn(std::string_view line)
 std::optional<std::string> linesOfJsonRecord(std::string_view line)
 {
     // Every line of a log comes here, and its first character rules out nearly all.
+    // That test is there only for speed.
     const bool startsWithKey = line.starts_with('{') && (line.starts_with("{\"") || line.starts_with("{ \""));
     if (!startsWithKey) {
         return std::nullopt;

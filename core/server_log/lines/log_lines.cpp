@@ -175,6 +175,7 @@ BareLine withoutViewerPrefix(std::string_view line)
         }
     }
 
+    // A name with a digit in front is not taken, so that a layout such as "2025-03-04 | INFO" keeps its time.
     if (!line.empty() && isLetter(line.front())) {
         return withoutComposePrefix(line);
     }
@@ -215,12 +216,14 @@ std::string_view withoutRuntimeTime(std::string_view line)
     const std::string_view rest = line.substr(restAt);
 
     // In the files of containerd and CRI-O, the stream and a tag follow.
+    // The tag P marks a part of a long line. Such parts are not joined, and are read as lines of their own.
     constexpr std::size_t kStreamAndTag = std::string_view("stdout F ").size();
     if (rest.starts_with("stdout ") || rest.starts_with("stderr ")) {
         return rest.substr(std::min(kStreamAndTag, rest.size()));
     }
 
-    // The time is the broker's own if the level follows without another time, or even without a blank.
+    // The time is the broker's own in "10:00:00 INFO ..." and in "10:00:00|INFO|...". Otherwise the runtime has added
+    // it, as docker logs -t does, in front of the broker's time or of a line of a stack trace.
     const LineHead headOfRest = headOf(rest);
     const bool isOnlyTimeOfEntry = headOfRest.level != LogLevel::None && headOfRest.time == 0;
     if (isOnlyTimeOfEntry || hasLevel(line.substr(0, restAt))) {
@@ -252,7 +255,7 @@ std::string_view withoutCollectorPrefix(std::string_view line)
 
 LineHead headOf(std::string_view line)
 {
-    constexpr std::size_t kLongestHead = 120;
+    constexpr std::size_t kLongestHead = 120; // a level further right is taken for a word of the message
 
     std::int64_t time = 0;
     for (std::size_t at = 0; at < std::min(line.size(), kLongestHead); ++at) {

@@ -44,8 +44,10 @@ void maskCredentials(std::string& text)
         R"([\w.-]*(?:passw(?:or)?d|pwd|passphrase|secret|token|credentials?|jaas\.config|)"
         R"(user\.info|authorization|\bsalt\b|(?:api|access|account|private|keystore|stored|server)[._-]?key)[\w.-]*)";
     // A value in double or single quotes, whose closing one may be cut off, or else the rest of the line.
+    // A password can contain blanks, so without quotes nothing shows where it ends.
     static const std::string value = R"re((?:\\?"(?:\\.|[^"])*"?|'[^']*'?|[^\n]+))re";
 
+    // Each row sees what the rows above have left. A new row goes at the end, where it cannot hide a name from them.
     static const QuoteMask masks[] = {
         // An entry of a config as the admin client prints it: name=ssl.key.password, value=VALUE
         {"(name='?" + secret + R"(\b.*?\bvalue=))" + value, R"(\1***)"},
@@ -105,7 +107,10 @@ void maskCredentials(std::string& text)
 void maskRecordContent(std::string& text)
 {
     static const QuoteMask masks[] = {
-        // key=..., value: ..., payload=..., headers=... But a value after a quoted name is that of a setting.
+        // key=..., value: ..., payload=..., headers=...
+        // "key" must not be the end of a longer name such as ssl.key. The other three words must follow the start, a
+        // sign such as "(", or a blank that does not have a quote two characters before it. So "Record(topic=a,
+        // value=x)" is masked, and "name='retention.ms', value=1", which is a setting, is not.
         {R"re(((?:(?:^|[^\w.-])keys?|(?:^|[^']. |[^\w. -])(?:values?|payload|headers))\\?["']?\s*[=:]\s*).+)re",
          R"(\1***)"},
         // The wordings that put no "=" or ":" before the content.
@@ -143,6 +148,7 @@ std::string withoutHosts(std::string quote)
         // An IPv4 or IPv6 address, with the name that Java prints before it: kafka-1/10.0.0.1
         RE2(R"(()[\w.-]*/?(?:\b\d{1,3}(?:\.\d{1,3}){3}\b|\[[0-9a-fA-F]*:[0-9a-fA-F:%]*:[0-9a-fA-F%]*\]))", RE2::Latin1),
         // A name that only the words before it show to be a host: host=HOST
+        // Java can repeat the name, as in "UnknownHostException: kafka-1: kafka-1: Name or service not known".
         RE2(R"((UnknownHostException: |No subject alternative DNS name matching |\bhost(?:name)? ?[=:] ?'?)[\w.-]+(?:: [\w.-]+:)?)",
             RE2::Latin1),
     };

@@ -12,6 +12,7 @@ namespace core {
 std::string safeQuote(std::string_view text, std::string_view decisive = {});
 
 /// Replaces host names and IP addresses by HOST, and masks the names of users.
+/// safeQuote() leaves those in, because the operator needs them. A report that is meant for others applies this too.
 std::string withoutHosts(std::string quote);
 
 } // namespace core

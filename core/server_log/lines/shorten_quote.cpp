@@ -77,6 +77,9 @@ void shortenLaterPaths(std::string& quote)
     constexpr std::string_view kBeforePath = " /";
 
     const std::size_t firstPath = quote.find(kBeforePath);
+    if (firstPath == kNotFound) {
+        return;
+    }
     for (std::size_t blank = quote.rfind(kBeforePath); isTooLong(quote) && blank > firstPath;
          blank = quote.rfind(kBeforePath, blank - 1)) {
         const std::size_t start = blank + 1;
@@ -103,8 +106,9 @@ void dropMiddle(std::string& quote, std::string_view decisive)
         return;
     }
 
-    // Some bytes stay on each side of the words, and a part is only left out if that saves more than as many. The end
-    // goes first, so that the position of the words still holds for the start.
+    // The result is "[the first 60 bytes] ... [50 bytes][the words][50 bytes] ...", and at least the first 190 bytes
+    // are spared by the cut at the end. A cut is only made if it saves over 50 bytes. The end goes first, so that the
+    // position of the words still holds for the start.
     constexpr std::size_t kAround = 50;
     const std::size_t keptEnd = std::max(words + decisive.size() + kAround, kLongestQuote - kAround);
     if (keptEnd + kAround < quote.size()) {

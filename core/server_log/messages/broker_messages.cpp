@@ -1,11 +1,29 @@
 // The log messages about a broker's settings and its part in the cluster, and at the end the most general I/O errors.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
-// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
+// without its braces, for lines from which the value cannot be read. A labelled number such as {n:tookMs} is what the
+// functions below get as a Quantity.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`. A function in `onlyIf` must accept the
+// values of a line for the row to match.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Startup      it can keep a node from becoming ready if it repeats, and is harmless once it has stopped
+//   Fallback     a Problem of which only the exception is known; it matches no INFO or WARN line
+//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
+//   Waiting      like Startup, but its cause may be another message
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
+//   Lasting      it is logged once, perhaps in a startup that succeeds, and counts without recurring
+//   EndsStart    the line alone proves a failed start, even if no "Fatal error" or "Exiting Kafka" comes with it
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -49,6 +67,8 @@ const LogMessage kBrokerMessages[] = {
                       "others, only if it holds no data."),
      .impact = Impact::Startup},
 
+    // ZooKeeper's client has the session ID 0x0 until it has connected. "for se" covers "server" and its misspelling
+    // "sever".
     {.id = "zookeeper-unreachable",
      .patterns = {"ZooKeeperClientTimeoutException", "ZkTimeoutException",
                   "Timed out waiting for connection while in state", "Unable to connect to zookeeper server",
@@ -66,6 +86,8 @@ const LogMessage kBrokerMessages[] = {
 
     // --- Listeners, security and other settings ---
 
+    // This row must come before port-in-use, which takes any failure to bind. The Chinese pattern is "Cannot assign
+    // requested address" on a host with that language.
     {.id = "address-not-local",
      .patterns = {"Socket server failed to bind*Cannot assign requested address",
                   "BindException: Cannot assign requested address", "Socket server failed to bind*Unresolved address",
@@ -185,6 +207,7 @@ const LogMessage kBrokerMessages[] = {
      .fix = CORE_TEXT("core", "To keep this ID, set broker.id.generation.enable=false."),
      .impact = Impact::Problem},
 
+    // This row, like the others about one setting, must come before invalid-setting, which takes any ConfigException.
     {.id = "plug-in-setting",
      .patterns = {"ConfigException: *\"bootstrap.servers\"", "ConfigException: Invalid url in bootstrap.servers"},
      .versions = "0.9+",
@@ -261,6 +284,7 @@ const LogMessage kBrokerMessages[] = {
                       "that the broker may read those files."),
      .impact = Impact::Problem},
 
+    // Error code 31 is CLUSTER_AUTHORIZATION_FAILED.
     {.id = "node-not-authorized",
      .patterns = {"ClusterAuthorizationException", "CLUSTER_AUTHORIZATION_FAILED", "AuthorizerNotReadyException",
                   "KeeperErrorCode = NoAuth", "KeeperException$NoAuthException", "Cluster authorization failed",
@@ -276,6 +300,7 @@ const LogMessage kBrokerMessages[] = {
 
     // --- Missing topics, leader changes and slow loading ---
 
+    // This row must come before leader-changed, which takes any UNKNOWN_TOPIC_OR_PARTITION.
     {.id = "topic-missing",
      .patterns = {"Error while fetching metadata*=UNKNOWN_TOPIC_OR_PARTITION",
                   "reported a recoverable issue*=UNKNOWN_TOPIC_OR_PARTITION", "Subscribed topic not available"},
@@ -394,6 +419,7 @@ const LogMessage kBrokerMessages[] = {
                       "another. Do not delete the metadata log."),
      .impact = Impact::Problem},
 
+    // The findings with the trait HealedByQuorum are those about damage to the metadata log.
     {.id = "raft-failed",
      .patterns = {"Unexpected error in raft IO thread"},
      .versions = "3.4+ (KRaft)",
@@ -437,6 +463,7 @@ const LogMessage kBrokerMessages[] = {
 
     // --- I/O errors of which only the exception is known ---
 
+    // This row must come before file-missing, which takes any NoSuchFileException.
     {.id = "segment-closed",
      .patterns = {"Error while flushing log for*ClosedChannelException", "Error while *in dir *ClosedChannelException",
                   "Error while *in dir *ClosedByInterruptException",

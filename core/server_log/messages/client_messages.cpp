@@ -1,10 +1,27 @@
 // The log messages about consumers, groups and transactions, and about clients that wait in vain.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
+// without its braces, for lines from which the value cannot be read. {name} is a word, and lines with different words
+// are counted apart.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Writes       writes to a partition are rejected
+//   Reads        a consumer or follower cannot read past a point in a partition
+//   Note         no problem by itself
+//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
+//   Waiting      like Startup, but its cause may be another message
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -108,6 +125,7 @@ const LogMessage kClientMessages[] = {
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
+    // request-timed-out matches such lines too, but as a Waiting row it is tried later.
     {.id = "commit-timed-out",
      .patterns = {"Offset commit failed on partition *timed out", "Offset commit failed*REQUEST_TIMED_OUT",
                   "expired before successfully committing offsets"},
@@ -248,6 +266,7 @@ const LogMessage kClientMessages[] = {
      .impact = Impact::Waiting,
      .runEffect = RunEffect::Transient},
 
+    // A rebalance is a Wrapper because its cause is another message, such as poll-too-slow.
     {.id = "group-rebalances",
      .patterns = {"Preparing to rebalance group {name}", "REBALANCE_IN_PROGRESS", "RebalanceInProgress",
                   "group is rebalancing", "group is already rebalancing", "Group rebalance in progress"},

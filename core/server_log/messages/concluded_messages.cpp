@@ -4,6 +4,10 @@
 // Each is a LogMessage like a row of the other tables; log_messages.h explains every field. `title`, `meaning` and
 // `fix` are shown to the user, `impact` decides how serious it is, and `findings` are the findings about the data files
 // that confirm it. A new one is declared in message_rows.h and listed in logMessages().
+//
+// Two of them also have patterns, for the rare line that says so outright. Those are tried after all other rows. The
+// impact Loss means that records are gone, Note is no problem, and Wrapper and Fallback are as serious as a Problem but
+// name no cause, so they give way to a message that does. A `file` of ".log" says that a segment is concerned.
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -13,6 +17,7 @@ namespace {
 
 Text endOfLostLog(const LogValues& values)
 {
+    // The offset is 0 if no line showed where the partition ended.
     if (!values.lostLog || values.lostLog->endOffset == Offset{0}) {
         return {};
     }
@@ -101,6 +106,7 @@ const LogMessage kStillRecovering = {.id = "still-recovering",
                                      .impact = Impact::Problem};
 
 // Concluded in lost_logs.cpp, or in empty_start.cpp if the log names no partition that was lost.
+// An earlier run had partitions, and a later one loaded none, so the loss is certain.
 const LogMessage kRestartedEmpty = {
     .id = "restarted-empty",
     .versions = "0.8+",
@@ -125,6 +131,7 @@ const LogMessage kCreatedAnew = {
     .detail = endOfLostLog};
 
 // Concluded in empty_start.cpp.
+// The broker loaded nothing, and at once created partitions of existing topics. No earlier run proves a loss.
 const LogMessage kCreatedAtStart = {
     .id = "created-at-start",
     .versions = "0.8+",
@@ -140,6 +147,7 @@ const LogMessage kCreatedAtStart = {
     .impact = Impact::Note};
 
 // Concluded in empty_start.cpp.
+// The broker had to create its log directory and has no partitions, as is also true of a new broker.
 const LogMessage kStartedEmpty = {
     .id = "started-empty",
     .versions = "0.8+",

@@ -1,11 +1,29 @@
 // The log messages about log directories: the file system below them, checkpoints, meta.properties and the other small
-// files in them, and the errors that take a directory offline.
+// files in them, and the errors that take a directory offline. The last section also has log compaction, log recovery
+// and the general errors about corrupt records, which must follow the exact ones of segment_messages.cpp.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
+// without its braces, for lines from which the value cannot be read.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`. `file` is the name or suffix of the file
+// concerned; without it, that is whichever file the line names.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Writes       writes to a partition are rejected
+//   Reads        a consumer or follower cannot read past a point in a partition
+//   Compaction   log compaction has stopped
+//   Note         no problem by itself
+//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Lasting      it is logged once, perhaps in a startup that succeeds, and counts without recurring
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -17,6 +35,7 @@ const LogMessage kDirectoryMessages[] = {
     // --- The file system and the limits of the process ---
 
     // This row must come before disk-full, which matches the same words.
+    // In its texts, LOG_DIR is Kafka's variable for the folder of server.log, and no log directory.
     {.id = "own-log-disk-full",
      .patterns = {"log4j:ERROR*No space left on device", "Unable to write to stream*No space left on device"},
      .versions = "0.8+",
@@ -66,6 +85,7 @@ const LogMessage kDirectoryMessages[] = {
          CORE_TEXT("core", "Raise vm.max_map_count and use a 64-bit JVM. Check for a low segment.ms or segment.bytes."),
      .impact = Impact::Problem},
 
+    // This row and the next must come before permission-denied. The colon and backslash follow a Windows drive letter.
     {.id = "file-in-use",
      .patterns = {"FileSystemException: *:\\", "AccessDeniedException: *:\\* -> ", "FileAlreadyExistsException: *:\\",
                   "with a user-mapped section open", "AccessDeniedException: *:\\*.deleted",
@@ -107,6 +127,7 @@ const LogMessage kDirectoryMessages[] = {
                       "later shorten the name."),
      .impact = Impact::Problem},
 
+    // "writable] FAILED" is from the start script of Confluent's Docker image.
     {.id = "permission-denied",
      .patterns = {"java.nio.file.AccessDeniedException", "FileNotFoundException*(Permission denied)",
                   "IOException: Could not read file", "IOException: Permission denied", ": Operation not permitted",
@@ -224,6 +245,7 @@ const LogMessage kDirectoryMessages[] = {
 
     // --- The IDs of the cluster, the node and the topics ---
 
+    // This row and the next must come before identity-mismatch.
     {.id = "zookeeper-cluster-changed",
      .patterns = {"doesn't match stored clusterId *zookeeper.connect",
                   "during KafkaServer startup*Invalid cluster.id in"},
@@ -270,6 +292,7 @@ const LogMessage kDirectoryMessages[] = {
                       "meta.properties: a broker can delete partitions that its cluster does not know."),
      .impact = Impact::Problem},
 
+    // This row must come before malformed-meta-properties.
     {.id = "not-formatted",
      .patterns = {"No readable meta.properties files found", "No `meta.properties` found in",
                   "Failed to read meta.properties file under dir *(No such file"},
@@ -423,6 +446,7 @@ const LogMessage kDirectoryMessages[] = {
          "Find the cause with seglens check --depth decode and in log-cleaner.log. Fix it and restart the broker."),
      .impact = Impact::Compaction},
 
+    // This row must come before corrupt-record.
     {.id = "produced-corrupt",
      .patterns = {"Got error produce response*CORRUPT_MESSAGE",
                   "Failed to send*This message has failed its CRC checksum",
@@ -472,6 +496,7 @@ const LogMessage kDirectoryMessages[] = {
      .fix = kFixRecovery,
      .impact = Impact::Note},
 
+    // "LogDirFailureChannel)" is the logger at the end of a line, which an exception follows.
     {.id = "log-directory-offline",
      .patterns = {"Shutdown broker because all log dirs",
                   "Stopping serving logs in dir",

@@ -13,6 +13,8 @@ namespace {
 
 const EventRow kEventRows[] = {
     // Failures come first, so that they win over anything else in their line.
+    // "writable] FAILED" here and "===> Launching" below are from the start script of Confluent's Docker image.
+    // LogDirFailureChannel is the logger that reports a failed log directory.
     {.event = RunEvent::StartFailed,
      .patterns = {"Fatal error during Kafka", "Fatal error during broker startup",
                   "Fatal error during controller startup", "Exiting Kafka", "Exception in thread \"main\"",
@@ -24,6 +26,8 @@ const EventRow kEventRows[] = {
     {.event = RunEvent::DirFailed,
      .patterns = {"Stopping serving logs in dir", "Stopping serving replicas in dir", "LogDirFailureChannel"}},
     {.event = RunEvent::CleanerFailed, .patterns = {") as uncleanable", "kafka-log-cleaner-thread-*Error due to"}},
+
+    // The startup. From here on, the order of the rows matters only where a comment says so.
     {.event = RunEvent::Launched,
      .patterns = {"Registered kafka:type=kafka.Log4jController", "===> Launching kafka ..."}},
     {.event = RunEvent::Starting, .patterns = {"Registered signal handlers for"}},
@@ -32,6 +36,8 @@ const EventRow kEventRows[] = {
     {.event = RunEvent::ControllerRole, .patterns = {"] Starting controller"}},
     {.event = RunEvent::StartingBroker, .patterns = {"] Starting broker"}},
     {.event = RunEvent::LoadingLogs, .patterns = {"Loading logs"}},
+
+    // Single partitions.
     {.event = RunEvent::CreatesLog, .patterns = {"Created log for partition {dir}"}},
     {.event = RunEvent::LoadsLog,
      .patterns = {"Completed load of Log(dir={dir}*logEndOffset={n:logEnd}",
@@ -43,12 +49,15 @@ const EventRow kEventRows[] = {
      .patterns = {"partition={dir}] Writing producer snapshot at offset {n:logEnd}",
                   "partition={dir}] Wrote producer snapshot at offset {n:logEnd}",
                   "partition={dir}*Rolled new log segment at offset {n:logEnd}"}},
+    // A follower truncates its log before it fetches. If it truncates to offset 0, it will fetch everything.
     {.event = RunEvent::FetchesFromStart,
      .patterns = {"partition={dir}*Truncating to 0 has no effect", "Truncating log {dir} to offset 0",
                   "Truncating {dir} to 0 has no"}},
     {.event = RunEvent::RemovesLog,
      .patterns = {"Log for partition {dir} is renamed to", "Log for partition {dir} is marked stray",
                   "Deleted log for partition {dir} in "}},
+
+    // The rest of the startup, and the shutdown.
     {.event = RunEvent::Joined, .patterns = {"Registered broker {n} at path"}},
     {.event = RunEvent::NewLogDir, .patterns = {" not found, creating it"}},
     // This row must come before the next, which takes any number.
@@ -61,13 +70,18 @@ const EventRow kEventRows[] = {
      .patterns = {"[KafkaServer id={n}] shutting down", "[Kafka Server {n}], shutting down",
                   "[BrokerServer id={n}] shutting down"}},
     {.event = RunEvent::ShutDown, .patterns = {"shut down completed", "App info kafka.server for"}},
+
+    // The state of the cluster. A controller without voters can never elect a leader.
     // A pattern cannot contain an opening brace, so matchEntry() checks that the set is empty.
     {.event = RunEvent::NoVoters, .patterns = {"Starting voters are VoterSet(voters=*}) "}},
     // The first controller epoch, no topics, or an empty metadata log. The next row takes any later epoch.
+    // An old cluster without topics logs this too. That is harmless, as only a broker with partitions is reported.
     {.event = RunEvent::NewMetadata,
      .patterns = {"Epoch incremented to 1 ", "incremented epoch to 1 ", "list of topics in the cluster: Set()",
                   "list of topics in the cluster: HashSet()", "The metadata log appears to be empty"}},
-    {.event = RunEvent::OldCluster, .patterns = {"Epoch incremented to {n} ", "incremented epoch to {n} "}},
+    {.event = RunEvent::LaterControllerEpoch, .patterns = {"Epoch incremented to {n} ", "incremented epoch to {n} "}},
+
+    // Facts that the broker prints.
     {.event = RunEvent::PrintsClusterId, .patterns = {"Cluster ID = "}},
     {.event = RunEvent::PrintsSettings, .patterns = {"KafkaConfig values:"}},
     {.event = RunEvent::PrintsTopic,

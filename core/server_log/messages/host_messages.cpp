@@ -1,10 +1,23 @@
-// The log messages about the broker's host: its disks, its files and its memory.
+// The log messages about the broker's host: its disks, its files and its memory. Reads that run past the end of a file
+// are here too, and so are all forms of OutOfMemoryError, including that of a client.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h).
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Reads        a consumer or follower cannot read past a point in a partition
+//   Fallback     a Problem of which only the exception is known; it matches no INFO or WARN line
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Lasting      it is logged once, perhaps in a startup that succeeds, and counts without recurring
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -15,6 +28,8 @@ namespace {
 const LogMessage kHostMessages[] = {
     // --- Disks and files ---
 
+    // "/0000" is the start of a segment's name. Only the exception is known, so this is a Fallback like file-missing,
+    // and any row that knows what failed wins. It precedes file-missing because this table precedes the broker's.
     {.id = "removed-below-tmp",
      .patterns = {"NoSuchFileException: /tmp/*/0000", "NoSuchFileException: /tmp/*-checkpoint",
                   "NoSuchFileException: /var/tmp/*/0000", "FileNotFoundException: /tmp/*/0000*(No such file",
@@ -68,6 +83,7 @@ const LogMessage kHostMessages[] = {
          "Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it before the broker starts."),
      .impact = Impact::Problem},
 
+    // "214748" are the first digits of a position just below 2^31. This row must come before short-segment.
     {.id = "segment-position-overflow",
      .patterns = {"Failed to read `*from position 214748"},
      .versions = "0.10.2–2.0",
@@ -94,7 +110,7 @@ const LogMessage kHostMessages[] = {
 
     // --- Memory ---
 
-    // No pattern: refinedByFrames() in stack_frames.cpp chooses this row by the stack trace.
+    // No pattern: out-of-memory becomes this row if the trace has NetworkReceive.readFrom below NetworkClient.poll.
     {.id = "response-exhausts-memory",
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A client runs out of memory for a response"),
@@ -106,7 +122,7 @@ const LogMessage kHostMessages[] = {
                       "If they agree, lower fetch.max.bytes or raise its heap."),
      .impact = Impact::Problem},
 
-    // No pattern: refinedByFrames() in stack_frames.cpp chooses this row by the stack trace.
+    // No pattern: out-of-memory becomes this row if the trace has NetworkReceive.readFrom below the broker's Processor.
     {.id = "request-exhausts-memory",
      .versions = "0.9+",
      .title = CORE_TEXT("core", "The broker runs out of memory for incoming requests"),
@@ -129,7 +145,9 @@ const LogMessage kHostMessages[] = {
                               "request sizes. Then restart the process."),
      .impact = Impact::Problem},
 
-    // No pattern: refinedByFrames() in stack_frames.cpp chooses this row by the stack trace.
+    // No pattern: out-of-memory becomes this row if the trace has the constructor of SkimpyOffsetMap. The rules for
+    // these three rows are in stack_frames.cpp. The cleaner allocates its buffer once, during the startup, so this is
+    // Lasting.
     {.id = "cleaner-buffer-exceeds-heap",
      .versions = "0.8.1+",
      .title = CORE_TEXT("core", "The heap is too small for the log cleaner's buffer"),
@@ -141,6 +159,9 @@ const LogMessage kHostMessages[] = {
      .impact = Impact::Problem,
      .runEffect = RunEffect::Lasting},
 
+    // This is Lasting because the error can have killed any thread, which stays dead without another line. The three
+    // rows above that are not Lasting are about the buffer for one request, and are logged again while the cause
+    // remains.
     {.id = "out-of-memory",
      .patterns = {"OutOfMemoryError"},
      .versions = "0.8+",

@@ -1,11 +1,28 @@
 // The log messages about leaders, their election, and the reassignment of partitions.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
-// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
+// without its braces, for lines from which the value cannot be read. A labelled number such as {n:leaderEnd} is what
+// the functions below get as a Quantity.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`. A function in `onlyIf` must accept the
+// values of a line for the row to match. A function in `detail` words the values for the user.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Loss         records are gone; the gravest value, which neither time nor a restart ends
+//   Unavailable  a partition or topic is not served
+//   Replication  a follower does not keep up with its leader
+//   Note         no problem by itself
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
+//   Lasting      it is logged once, perhaps in a startup that succeeds, and counts without recurring
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -72,7 +89,7 @@ const LogMessage kLeaderMessages[] = {
          "Compare Replicas and Isr in kafka-topics --describe, and read the log of the broker that is missing."),
      .impact = Impact::Note},
 
-    // MatchCounter ends the next message, no-leader, for each partition that this one names.
+    // For each partition that this message names, MatchCounter takes back the message of the next row, no-leader.
     {.id = "leader-elected",
      .patterns = {"Changed partition {dir} from OfflinePartition to OnlinePartition",
                   "changed partition {dir} from OfflinePartition to OnlinePartition"},
@@ -115,12 +132,16 @@ const LogMessage kLeaderMessages[] = {
 
     // Kafka logs three kinds of elections as UNCLEAN. This row and the next take the two harmless kinds, and leave the
     // rest to unclean-election.
+    // Each {n:added} or {n:eligible} reads one more AddedReplica or EligibleReplica. A pattern cannot repeat a part, so
+    // lists of up to three replicas are spelled out, and of one for lastKnownElr. A known limit: an election with a
+    // longer list is reported as unclean.
     {.id = "reassignment-completed",
      .patterns =
-         {"UNCLEAN partition change for {dir}*addingReplicas: [{n:added}] -> []*leader: {n:old} -> {n:new}",
-          "UNCLEAN partition change for {dir}*addingReplicas: [{n:added}, {n:added}] -> []*leader: {n:old} -> {n:new}",
-          "UNCLEAN partition change for {dir}*addingReplicas: [{n:added}, {n:added}, {n:added}] -> []*leader: {n:old} "
-          "-> {n:new}"},
+         {"UNCLEAN partition change for {dir}*addingReplicas: [{n:added}] -> []*leader: {n:oldLeader} -> {n:newLeader}",
+          "UNCLEAN partition change for {dir}*addingReplicas: [{n:added}, {n:added}] -> []*leader: {n:oldLeader} -> "
+          "{n:newLeader}",
+          "UNCLEAN partition change for {dir}*addingReplicas: [{n:added}, {n:added}, {n:added}] -> []*leader: "
+          "{n:oldLeader} -> {n:newLeader}"},
      .versions = "3.3+ (KRaft)",
      .title = CORE_TEXT("core", "A reassignment has moved the leader"),
      .meaning = CORE_TEXT(
@@ -131,10 +152,10 @@ const LogMessage kLeaderMessages[] = {
      .onlyIf = electsAddedReplica},
 
     {.id = "last-leader-elected",
-     .patterns = {"UNCLEAN partition change for {dir}*leader: *-> {n:new}*, lastKnownElr: [{n:eligible}] ->",
-                  "UNCLEAN partition change for {dir}*leader: *-> {n:new}*, elr: [{n:eligible}] ->",
-                  "UNCLEAN partition change for {dir}*leader: *-> {n:new}*, elr: [{n:eligible}, {n:eligible}] ->",
-                  "UNCLEAN partition change for {dir}*leader: *-> {n:new}*, elr: [{n:eligible}, {n:eligible}, "
+     .patterns = {"UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}*, lastKnownElr: [{n:eligible}] ->",
+                  "UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}*, elr: [{n:eligible}] ->",
+                  "UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}*, elr: [{n:eligible}, {n:eligible}] ->",
+                  "UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}*, elr: [{n:eligible}, {n:eligible}, "
                   "{n:eligible}] ->"},
      .versions = "4.0+",
      .title = CORE_TEXT("core", "The last known leader, or an eligible replica, was elected"),

@@ -56,6 +56,7 @@ void LiteralIndex::finish()
         for (std::size_t alignment = 0; alignment < kStride; ++alignment) {
             std::size_t rarest = alignment;
             for (std::size_t at = alignment; at + pieceBytes_ <= literal.text.size(); at += kStride) {
+                // Of equally rare pieces the last wins. Any of them would do.
                 if (countAt(literal, at) <= countAt(literal, rarest)) {
                     rarest = at;
                 }
@@ -84,7 +85,7 @@ void LiteralIndex::find(std::string_view text, std::vector<Hit>& hits) const
         }
     };
 
-    const std::uint64_t mask = pieceMask_;
+    const std::uint64_t mask = pieceMask_; // a local can stay in a register across the calls of confirm()
     std::size_t at = 0;
 #pragma GCC unroll 4
     for (std::uint64_t word = 0; at + sizeof word <= text.size(); at += kStride) {
@@ -93,6 +94,7 @@ void LiteralIndex::find(std::string_view text, std::vector<Hit>& hits) const
     }
 
     // Fewer than eight bytes are left, but a shorter piece may still fit.
+    // A piece has at least kStride bytes, so a second one cannot.
     if (at + pieceBytes_ <= text.size()) {
         look(at, pieceAt(text, at));
     }

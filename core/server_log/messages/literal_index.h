@@ -12,7 +12,7 @@ namespace core {
 /// Add all literals, call finish(), and then find(). The literals are not copied.
 class LiteralIndex {
 public:
-    /// One occurrence of a literal. Occurrences sort by the id, and then by the position.
+    /// One occurrence of a literal. find() does not sort them; a caller that does gets them by id, then by position.
     struct Hit {
         std::uint16_t id = 0;
         std::size_t at = 0; // where the literal starts in the text
@@ -20,11 +20,12 @@ public:
         friend auto operator<=>(const Hit&, const Hit&) = default;
     };
 
-    /// The index recognises a literal by pieces of `pieceBytes`, at most 8. Longer pieces give fewer false alarms.
+    /// The index recognises a literal by pieces of `pieceBytes`, from 4 to 8. Longer pieces give fewer false alarms.
     explicit LiteralIndex(std::size_t pieceBytes);
 
     /// Whether the literal is long enough for this index.
     bool takes(std::string_view literal) const { return literal.size() >= pieceBytes_ + kStride - 1; }
+    /// The caller must have tested takes(). Pieces are numbered in 16 bits, so there is room for about 16,000 literals.
     void add(std::string_view literal, std::uint16_t id) { literals_.push_back({literal, id}); }
     void finish();
 

@@ -30,6 +30,8 @@ int tierOf(const LogMessage* message)
 std::vector<const LogMessage*> joinTables()
 {
     std::vector<const LogMessage*> joined;
+    // The tables about a broker's files come first, and those about connections and clients last, because a line about
+    // a lost request often quotes the fault behind it. A new table goes before those whose words its lines can contain.
     for (const std::span<const LogMessage> table :
          {segmentMessages(), directoryMessages(), launchMessages(), writeMessages(), retentionMessages(),
           hostMessages(), leaderMessages(), brokerMessages(), networkMessages(), clientMessages()}) {
@@ -39,7 +41,8 @@ std::vector<const LogMessage*> joinTables()
     }
     std::ranges::stable_sort(joined, {}, tierOf);
 
-    // The concluded messages are in no table, and come last.
+    // The messages that are constants of their own come last, after all tiers. A new one must be added here. Otherwise
+    // its patterns are never tried, logMessage() does not find it, and the manual does not list it.
     joined.insert(joined.end(),
                   {&kKilledInRecovery, &kKilledInStartup, &kKilledWhileRunning, &kShutdownWithoutZooKeeper,
                    &kStoppedRepeatedly, &kStillRecovering, &kRestartedEmpty, &kCreatedAnew, &kCreatedAtStart,

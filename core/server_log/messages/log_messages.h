@@ -26,10 +26,10 @@ enum class Impact : std::uint8_t {
     Deletion,    // intended, but it answers where records went
     Note,        // no problem by itself
 
-    // These match only if no other message does, and in this order.
+    // These match only if no other message does, and in this order. A current one is as serious as a Problem.
     Fallback, // only its exception is known; it does not match INFO and WARN lines
-    Wrapper,  // its cause is another message
-    Waiting   // like Startup, but its cause may be another message
+    Wrapper,  // its cause is another message, as with "Error while loading log dir"
+    Waiting   // like Startup, but its cause may be another message, as with an unreachable quorum
 };
 
 /// Whether such a message tells that something failed, but leaves the cause to another message.
@@ -50,13 +50,13 @@ constexpr bool delaysStart(Impact impact)
     return impact == Impact::Startup || impact == Impact::Waiting;
 }
 
-/// How long the effect of a message lasts within the run in which it is logged.
+/// What one occurrence of a message says about the rest of the run in which it is logged.
 enum class RunEffect : std::uint8_t {
     Plain,     // it is a problem for as long as it is logged
     Transient, // healthy clusters log it for a moment, so it is a problem only if it persists
     Lasting,   // it is logged once, also during a startup that succeeds, and its effect stays
-    EndsStart, // the process ends before it is ready, without a word from Kafka
-    EndsRun    // the process ends at any time, without a word from Kafka
+    EndsStart, // the process ends before it is ready, even if no line such as "Fatal error" follows
+    EndsRun    // the process ends at any time, even if no such line follows
 };
 
 /// One row of the tables of messages.

@@ -92,8 +92,9 @@ private:
 struct LostLog {
     /// The log end offset before the loss; 0 if the log does not show it.
     Offset endOffset = {};
-    /// If the partition reaches `endOffset` again, it has the old records, and not new ones in their place.
-    bool canOnlyComeBack = false;
+    /// Whether data files that reach `endOffset` prove that the old records are back. Otherwise producers may have
+    /// written new records at the same offsets.
+    bool oldEndProvesReturn = false;
 };
 
 /// The values of one occurrence of a message.

@@ -18,6 +18,7 @@ namespace {
 void skipTopicId(std::string_view& text)
 {
     constexpr std::size_t kIdSize = 22;
+    // The ID has no blank, and none follows its colon. That rules out words which happen to have a colon there.
     if (text.size() > kIdSize + 1 && text[kIdSize] == ':' &&
         text.substr(0, kIdSize + 2).find(' ') == std::string_view::npos) {
         text.remove_prefix(kIdSize + 1);
@@ -70,6 +71,7 @@ bool takePath(LogPlace& place, std::string_view word)
     if (path.file.empty()) {
         return false;
     }
+    // A path is the surest source, so what it names replaces what the pattern has read.
     place.file = path.file;
     if (path.segment) {
         place.segment = path.segment;
@@ -94,6 +96,8 @@ void searchWords(LogPlace& place, std::string_view entry)
             skipTopicId(rest);
         }
         if (afterPartition && place.dir.empty() && rest.starts_with('[')) {
+            // "[orders,0]" is not one word. It is read from a copy, so that the walk through the words goes on as
+            // usual.
             std::string_view bracketed = rest;
             place.dir = takePartition(bracketed);
         }
@@ -165,11 +169,13 @@ std::string_view takeLastName(std::string_view& path)
 
 } // namespace
 
+/// This can run for every line of a log, so its helpers are inlined.
 [[gnu::flatten]] void completePlace(LogPlace& place, const LogMessage& message, std::string_view entry)
 {
     searchWords(place, entry);
 
-    // Consumers put the offset in front of the cause, where the pattern does not reach it.
+    // The messages about corrupt batches have the file ".log". A consumer logs "Record batch for partition orders-0 at
+    // offset 5 is invalid, cause: ...", where the pattern matches only the cause. This offset is that of the batch.
     if (LogValues named; message.file == ".log" && matchPattern("* at offset {offset} is invalid", entry, named)) {
         place.offset = named.place.offset;
     }
@@ -179,7 +185,8 @@ std::string_view takeLastName(std::string_view& path)
     if (!place.file.empty() && isRootFile(parseFileName(place.file).kind)) {
         place.dir.clear();
     }
-    // The files that a deletion names are gone.
+    // The files that a deletion names are gone, so the user is not pointed at them. All deletions in a partition are
+    // then one place.
     if (message.impact == Impact::Deletion) {
         place = {.dir = place.dir};
     }

@@ -35,6 +35,7 @@ struct RankedPattern {
     bool matches(std::string_view entry, LogValues& values) const
     {
         // A "*" reads to the end of the entry, which would take quadratic time if it were tried everywhere.
+        // So a match at a fifth occurrence of the start is missed, which is accepted. The start is never empty.
         constexpr int kMostAttempts = 4;
         const bool skipsAtOnce = text.substr(start.size()).starts_with('*');
         const int attempts = skipsAtOnce ? 1 : kMostAttempts;
@@ -120,6 +121,8 @@ private:
     }
 
     std::vector<RankedPattern> patterns_; // by rank
+    // The arguments are the sizes of the pieces. The first index takes literals of 11 bytes or more, and the second of
+    // 8.
     LiteralIndex longLiterals_{8};
     LiteralIndex shortLiterals_{5}; // only what the other cannot take, since such short pieces are often found
 };
@@ -131,12 +134,14 @@ EntryMatch matchEntry(std::string_view entry, Fallbacks fallbacks)
     static const PatternIndex index;
     EntryMatch match = index.match(entry, fallbacks);
 
-    // A pattern cannot contain an opening brace, so that of NoVoters matches any set of voters.
+    // The line is "Starting voters are VoterSet(voters={...})". A pattern cannot contain an opening brace, so it
+    // matches any set of voters. That line stands for no other event, so nothing is lost by having stopped at it.
     if (match.event == RunEvent::NoVoters && !containsText(entry, "(voters={})")) {
         match.event = RunEvent::None;
     }
 
     // Kafka logs no end of its own if the JVM or a script fails, so the message itself stands for that event.
+    // `eventValues` may be left from another event, but only the events of partitions read them.
     const RunEffect effect = match.message != nullptr ? match.message->runEffect : RunEffect::Plain;
     if (effect == RunEffect::EndsStart) {
         match.event = RunEvent::StartFailed;

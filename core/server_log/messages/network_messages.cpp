@@ -1,11 +1,27 @@
 // The log messages about connections and sessions, from brokers and from their clients.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
-// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). A labelled number such as {n:requestSize} is what
+// the functions below get as a Quantity. {name} is a word, and lines with different words are counted apart.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A function in `onlyIf` must accept the values of
+// a line for the row to match.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Startup      it can keep a node from becoming ready if it repeats, and is harmless once it has stopped
+//   Unavailable  a partition or topic is not served
+//   Writes       writes to a partition are rejected
+//   Replication  a follower does not keep up with its leader
+//   Note         no problem by itself
+//   Waiting      like Startup, but its cause may be another message
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -21,7 +37,7 @@ bool connectsToItself(const LogValues& values)
 /// Java 9 and later print a pause in milliseconds, and Java 8 prints it in seconds.
 bool pausesLong(const LogValues& values)
 {
-    constexpr std::int64_t kLongSeconds = 3;
+    constexpr std::int64_t kLongSeconds = 3; // a rule of thumb; healthy brokers log shorter pauses too
     if (const std::optional<std::int64_t> ms = values.numbers.find(Quantity::PauseMs)) {
         return *ms >= kLongSeconds * 1'000;
     }
@@ -29,6 +45,7 @@ bool pausesLong(const LogValues& values)
 }
 
 /// The broker reads the first four bytes of a request as its size. Text and TLS records give sizes above 200 million.
+/// Kafka accepts requests of up to about 100 million bytes by default, and the limit here lies between the two.
 bool isPlausibleSize(const LogValues& values)
 {
     constexpr std::int64_t kSmallestMisread = 150'000'000;
@@ -39,6 +56,8 @@ bool isPlausibleSize(const LogValues& values)
 const LogMessage kNetworkMessages[] = {
     // --- Host names, authentication and authorization ---
 
+    // For its own host, Java repeats the name: "UnknownHostException: kafka-1: kafka-1: Name or service not known".
+    // This row must come before host-unknown.
     {.id = "own-host-unknown",
      .patterns = {"UnknownHostException: {name}: {same}: ", "Local host name unknown"},
      .versions = "0.8+",
@@ -62,6 +81,9 @@ const LogMessage kNetworkMessages[] = {
                       "publishNotReadyAddresses."),
      .impact = Impact::Startup},
 
+    // This row and the next two must come before tls-handshake-failed and authentication-failed. Those two and
+    // host-unknown have the impact Startup because they can keep a node from reaching its controller. On a running
+    // broker they count if they are errors or persist.
     {.id = "certificate-expired",
      .patterns = {"CertificateExpiredException", "CertPathValidatorException: validity check failed",
                   "alert: certificate_expired", "certificate has expired"},

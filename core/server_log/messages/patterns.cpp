@@ -39,8 +39,8 @@ constexpr auto kLabelledNumbers = std::to_array<LabelledNumber>({
     {"{n:pauseSeconds}", Quantity::PauseSeconds},
     {"{n:controller}", Quantity::ControllerId},
     {"{n:target}", Quantity::TargetBrokerId},
-    {"{n:old}", Quantity::OldLeader},
-    {"{n:new}", Quantity::NewLeader},
+    {"{n:oldLeader}", Quantity::OldLeader},
+    {"{n:newLeader}", Quantity::NewLeader},
     {"{n:added}", Quantity::AddedReplica},
     {"{n:eligible}", Quantity::EligibleReplica},
     {"{n:storedCrc}", Quantity::StoredCrc},
@@ -177,6 +177,8 @@ std::string_view decisiveWords(const LogMessage& message, std::string_view text)
 {
     std::string_view longest;
     for (const std::string_view pattern : message.patterns) {
+        // The names of placeholders, such as "offset", become parts too. They are short, so they only win if the text
+        // has no longer part, and then merely steer where a quote is cut. A label can be long, so it is reduced to "n".
         for (std::string_view part : piecesOf(pattern, "*{}")) {
             if (part.starts_with("n:")) { // a label is not one of Kafka's words
                 part = "n";

@@ -5,7 +5,7 @@
 //   {dir}      reads a partition
 //   {segment}  reads a base offset
 //   {offset}   reads an offset
-//   {n}        skips any number
+//   {n}        skips one number, whatever its value
 //   {n:label}  reads a number as the Quantity with that label, as in {n:retentionMs}
 //   {count}    reads a number above zero as Quantity::Count
 //   {name}     reads a word. Occurrences with different words are counted apart, and only one word is reported.
@@ -13,6 +13,10 @@
 //   {end}      requires the end of the text
 //
 // A pattern must start with literal text, and have eight literal bytes in a row, by which matchEntry() finds it.
+//
+// Patterns are trusted, and their syntax is not checked. Every "{" needs its "}", and a literal "{" or "*" cannot be
+// written. A "*" must be followed by literal text: directly before a placeholder it skips nothing. {name} keeps 255
+// bytes, so {same} fails for a longer word.
 
 #include <string>
 #include <string_view>

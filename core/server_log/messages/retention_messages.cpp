@@ -1,11 +1,28 @@
 // The log messages about what removes records, and about retention and log compaction that have stopped.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
-// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
+// without its braces, for lines from which the value cannot be read. A labelled number such as {n:modified} is what the
+// functions below get as a Quantity. {name} is a word, and lines with different words are counted apart. {count}
+// matches only a number above zero.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`. A function in `onlyIf` must accept the
+// values of a line for the row to match. A function in `detail` words the values for the user.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Loss         records are gone; the gravest value, which neither time nor a restart ends
+//   Compaction   log compaction has stopped
+//   Deletion     records were removed as configured; it answers where they went
+//   Note         no problem by itself
+//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -44,7 +61,7 @@ Text newLogEnd(const LogValues& values)
 }
 
 /// Whether the records of a deleted segment had long expired when they were written. A new replica also writes records
-/// that are about to expire, so they must be older than twice retention.ms and an hour.
+/// that are about to expire, so their age must exceed 2 * retention.ms + 1 hour.
 bool expiredOnArrival(const LogValues& values)
 {
     constexpr std::int64_t kHourMs = 3'600'000;
@@ -56,9 +73,10 @@ bool expiredOnArrival(const LogValues& values)
     }
 
     // Older Kafka versions do not log retention.ms in this line.
+    // With ten years in its place, only an age of over twenty years counts, as for a timestamp of 0 or one in seconds.
     const std::int64_t retentionMs = values.numbers.find(Quantity::RetentionMs).value_or(10 * kYearMs);
     const std::int64_t ageMs = written - newest;
-    return (ageMs - kHourMs) / 2 > retentionMs;
+    return (ageMs - kHourMs) / 2 > retentionMs; // doubling retention.ms could overflow
 }
 
 Text ageOnArrival(const LogValues& values)
@@ -176,6 +194,7 @@ const LogMessage kRetentionMessages[] = {
      .impact = Impact::Loss},
 
     // Lines whose timestamps are not unusually old fall through to the rows below.
+    // The third pattern is for older versions, whose line need not give the reason. The extreme age must do there.
     {.id = "deleted-on-arrival",
      .patterns =
          {"lastModifiedTime={n:modified}, largestRecordTimestamp=Some({n:largest})) due to *retention time "
@@ -296,6 +315,7 @@ const LogMessage kRetentionMessages[] = {
 
     // --- Background tasks that fail ---
 
+    // These rows are Wrappers, so that a row for the exception in the same entry, such as a full disk, wins.
     {.id = "cleaner-stopped",
      .patterns = {"kafka-log-cleaner-thread-*Error due to"},
      .versions = "0.8.1+",
@@ -336,6 +356,8 @@ const LogMessage kRetentionMessages[] = {
 } // namespace
 
 // message_in_context.cpp puts this in the place of deleted-by-time if the partition is far younger than retention.ms.
+// Unlike deleted-on-arrival it is no Loss, since the line does not show the timestamps, and the records may really be
+// old. A constant works like a row without patterns, such as topic-came-back.
 const LogMessage kDeletedWhenNew = {
     .id = "deleted-when-new",
     .versions = "1.0+",

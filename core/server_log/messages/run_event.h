@@ -31,14 +31,14 @@ enum class RunEvent : std::uint8_t {
     CleanerFailed,
 
     // What the node finds out about itself and its cluster.
-    HasLogs,        // it has loaded or created a partition
-    Joined,         // it has registered in ZooKeeper
-    OldCluster,     // the cluster has had a controller before
-    LoadedNothing,  // it says that it has loaded 0 logs
-    NewLogDir,      // it had to create its log directory
-    ControllerRole, // it starts a KRaft controller
-    NoVoters,       // with an empty set of voters
-    NewMetadata,    // the cluster's metadata is empty, or has another cluster ID than in the run before
+    HasLogs,              // it has loaded or created a partition
+    Joined,               // it has registered in ZooKeeper
+    LaterControllerEpoch, // in ZooKeeper mode, it became controller with an epoch above 1
+    LoadedNothing,        // it says that it has loaded 0 logs
+    NewLogDir,            // it had to create its log directory
+    ControllerRole,       // it starts a KRaft controller
+    NoVoters,             // with an empty set of voters
+    NewMetadata,          // the cluster's metadata is empty, or has another cluster ID than in the run before
 
     // Facts that the broker prints.
     PrintsClusterId,

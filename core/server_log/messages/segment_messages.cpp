@@ -1,12 +1,32 @@
 // The log messages about segments, their indexes and producer state, about offsets that are not in a log, and those of
 // kafka-dump-log. At the end are the actions of a broker that can explain a finding about the data files.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
-// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
+// without its braces, for lines from which the value cannot be read. A labelled number such as {n:storedCrc} is what
+// the functions below get as a Quantity. {name} is a word, and lines with different words are counted apart. {end}
+// requires the end of the text.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`. `file` is the name or suffix of the file
+// concerned; without it, that is whichever file the line names. A function in `onlyIf` must accept the values of a line
+// for the row to match. A function in `detail` words the values for the user.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Loss         records are gone; the gravest value, which neither time nor a restart ends
+//   Writes       writes to a partition are rejected
+//   Reads        a consumer or follower cannot read past a point in a partition
+//   Replication  a follower does not keep up with its leader
+//   Note         no problem by itself
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
+//   Lasting      it is logged once, perhaps in a startup that succeeds, and counts without recurring
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -17,6 +37,7 @@ namespace {
 /// A follower also resets its offset forwards, when the leader has deleted what it needs. That loses nothing.
 bool movedBack(const LogValues& values)
 {
+    // Kafka writes -1 for an offset that it does not know.
     const std::int64_t after = values.numbers.at(Quantity::OffsetAfterReset);
     return after >= 0 && values.numbers.at(Quantity::OffsetBeforeReset) > after;
 }
@@ -30,6 +51,7 @@ Text discardedByFollower(const LogValues& values)
 
 Text removedBelowHighWatermark(const LogValues& values)
 {
+    // The row's second pattern reads no numbers, so they may be missing.
     const std::optional<std::int64_t> logEnd = values.numbers.find(Quantity::TruncatedTo);
     const std::optional<std::int64_t> highWatermark = values.numbers.find(Quantity::HighWatermark);
     if (!logEnd || !highWatermark || *logEnd < 0 || *logEnd >= *highWatermark) {
@@ -169,6 +191,10 @@ const LogMessage kSegmentMessages[] = {
 
     // --- Log recovery, and batches that cannot be read ---
 
+    // The next three rows are about log recovery, and are rated by how sure a loss is. This line also appears for mere
+    // zeros at the end of a segment, so it is a Note. A truncation usually costs only an incomplete last batch, but may
+    // cost more, so it is a Problem, and Lasting because it is logged once during the startup. An emptied segment is a
+    // Loss.
     {.id = "invalid-messages",
      .patterns = {"Found invalid messages in log segment"},
      .versions = "0.8+",
@@ -418,7 +444,9 @@ const LogMessage kSegmentMessages[] = {
 
     // --- Offsets that followers and consumers do not find ---
 
-    // A reset to a higher offset falls through to the rows below.
+    // A reset to a higher offset falls through: to follower-too-slow if it goes to the leader's start offset, to
+    // offset-out-of-range for "Current offset ... out of range", and to high-watermark-went-back for "Reset fetch
+    // offset ... to current leader's latest offset".
     {.id = "follower-reset",
      .patterns =
          {"ReplicaFetcher*Current offset {n:offsetBefore} for partition *out of range*offset to {n:offsetAfter}",
@@ -437,6 +465,8 @@ const LogMessage kSegmentMessages[] = {
      .detail = discardedByFollower,
      .onlyIf = movedBack},
 
+    // The partition is read as {name}, so that each is counted apart. One reset for each of many partitions is normal
+    // for a new replica. Only the same partition again and again shows a follower that cannot catch up.
     {.id = "follower-too-slow",
      .patterns = {"its fetch offset *start offset", "Truncate fully and reset fetch offset for partition {name}",
                   "Reset fetch offset for partition {name}*leader's start offset"},
@@ -593,6 +623,8 @@ std::span<const LogMessage> segmentMessages()
     return kSegmentMessages;
 }
 
+/// If the log has one of the `messages` (ids from any table) at the position of a finding that is among `leaves`, then
+/// `cause` becomes the cause of that finding, with the name of the server log as %1. The first act that fits wins.
 std::span<const BrokerAct> brokerActs()
 {
     static constexpr FindingSet kTracesOfTruncation{.traits = Trait::DanglingEntry | Trait::BeyondLogEnd,

@@ -32,6 +32,7 @@ constexpr auto kFrameRules = std::to_array<FrameRule>({
      .caller = "kafka.network.Processor",
      .exact = "request-exhausts-memory"},
     {.general = "invalid-setting", .frame = "getLogConfigs", .exact = "topic-setting-invalid"},
+    // A flush misses its directory if the partition was deleted or moved meanwhile, which is the race that this names.
     {.general = "file-missing", .frame = "Utils.flushDir", .exact = "segment-closed"},
     {.general = "file-missing", .frame = "Utils.loadProps", .exact = "properties-unreadable"},
 });
@@ -49,6 +50,7 @@ constexpr auto kPartsOfKafka = std::to_array<PartOfKafka>({
     {.frame = "kafka.security.auth.ResourceType", .message = "authorizer-failed"},
     {.frame = "Authorizer.loadCache", .message = "authorizer-failed"},
     {.frame = "kafka.common.security.", .message = "security-setting"},
+    // "at " restricts this to the top-level package kafka.log.
     {.frame = "at kafka.log.", .message = "log-loading-failed"},
     {.frame = "kafka.storage.internals.", .message = "log-loading-failed"},
     {.frame = "kafka.raft.", .message = "raft-failed"},
@@ -62,6 +64,8 @@ bool isMethodOfPlugIn(std::string_view word)
     if (bracket == std::string_view::npos) {
         return false;
     }
+    // The package may be anywhere in the name, since a frame can begin with a module, as in "java.base/" or "app//". So
+    // a plug-in such as com.acme.kafka.Reporter is missed, which is a known limit.
     return std::ranges::none_of(kOwnPackages, [&](std::string_view package) { return word.find(package) < bracket; });
 }
 
@@ -70,6 +74,7 @@ bool isMethodOfPlugIn(std::string_view word)
 const LogMessage* refinedByFrames(const LogMessage* message, std::string_view frames)
 {
     for (const FrameRule& rule : kFrameRules) {
+        // `message` is never null. Every text contains an empty `caller`.
         if (rule.general == message->id && containsText(frames, rule.frame) && containsText(frames, rule.caller)) {
             return &logMessage(rule.exact);
         }

@@ -1,11 +1,28 @@
 // The log messages about writes and topics that a broker refuses, in the words of the broker and of its clients.
+// The limits on the size of a fetch, and on the settings of a client's topics, are here too.
 //
-// Each row is a LogMessage; log_messages.h explains every field. A line of a log gets the first row of which it
-// contains one of the `patterns`, so a specific row must stand before a general one. Rows with the `impact` Fallback,
-// Wrapper or Waiting are tried only after the other rows of all tables. In a pattern, "*" skips text and braces read a
-// value (patterns.h). `title`, `meaning` and `fix` are shown to the user, `impact` and `runEffect` decide how serious
-// the line is, and `findings` are the findings about the data files that confirm it.
-// A function in `onlyIf` must accept the values of a line for the row to match, and one in `detail` words them.
+// Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
+// specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
+// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
+// then Waiting.
+//
+// In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
+// without its braces, for lines from which the value cannot be read. A labelled number such as {n:minIsr} is what the
+// functions below get as a Quantity.
+//
+// `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
+// message if it has one of the `traits` or one of the `ids` in `findings`. A function in `detail` words the values for
+// the user.
+//
+// `impact` says what the message means for the users of the cluster:
+//   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
+//   Unavailable  a partition or topic is not served
+//   Writes       writes to a partition are rejected
+//   Reads        a consumer or follower cannot read past a point in a partition
+//   Wrapper      a Problem whose cause is another message, often the exception in the same entry
+// `runEffect` says what one line means for the rest of the run:
+//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+//   Transient    healthy clusters log it for a moment, so it is a problem only if it persists
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -37,6 +54,7 @@ const LogMessage kWriteMessages[] = {
      .impact = Impact::Writes,
      .detail = requiredReplicas},
 
+    // This row must come before group-not-stored and record-too-large, whose words are in the same entry.
     {.id = "group-too-large",
      .patterns = {"Appending metadata message for group*RecordTooLarge",
                   "Appending metadata message for group*RecordBatchTooLarge"},
@@ -64,6 +82,7 @@ const LogMessage kWriteMessages[] = {
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
+    // This row must come before replication-factor-too-high, which takes any number of brokers.
     {.id = "no-broker-alive",
      .patterns = {"Number of alive brokers '0'", "larger than available brokers: 0",
                   "All brokers are currently fenced"},
@@ -106,6 +125,7 @@ const LogMessage kWriteMessages[] = {
                            "topic's max.message.bytes."),
      .impact = Impact::Reads},
 
+    // This row must come before record-too-large.
     {.id = "batch-exceeds-segment",
      .patterns = {"RecordBatchTooLargeException", "RECORD_LIST_TOO_LARGE", "larger than the configured segment size",
                   "larger than configured server segment size", "exceeds the maximum configured segment size"},
@@ -131,6 +151,7 @@ const LogMessage kWriteMessages[] = {
                       "producer's max.request.size."),
      .impact = Impact::Writes},
 
+    // This row must come before record-invalid, which is the general rejection.
     {.id = "record-without-key",
      .patterns = {"Compacted topic cannot accept message without key"},
      .versions = "0.9+",
@@ -141,6 +162,7 @@ const LogMessage kWriteMessages[] = {
                            "deletes its old records."),
      .impact = Impact::Writes},
 
+    // This row is only about timestamps, despite its id, which users see and which therefore stays.
     {.id = "record-rejected",
      .patterns = {"is out of range. The timestamp should be within", "InvalidTimestampException", "INVALID_TIMESTAMP",
                   "timestamp of the message is out of acceptable range", "Broker: Invalid timestamp"},
