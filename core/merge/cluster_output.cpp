@@ -98,6 +98,7 @@ void writeOptionalText(JsonWriter& json, std::string_view key, const Text& text)
 }
 
 /// Writes what one host has of a cause. `ownFindings` are the indexes of its findings, and the first is the example.
+/// "dirs" has at most kMostPlaces directories, while "count" covers all findings.
 void writeCauseOnHost(JsonWriter& json, const ClusterReport& report, std::size_t host,
                       std::span<const std::size_t> ownFindings)
 {
@@ -121,6 +122,8 @@ void writeCauseOnHost(JsonWriter& json, const ClusterReport& report, std::size_t
     json.endObject();
 }
 
+/// A "cause" of the JSON is an incident. Its "title" names the kind of finding, and its "consequence" is the incident's
+/// own title.
 void writeCause(JsonWriter& json, const ClusterReport& report, const CaseIncident& incident)
 {
     const std::vector<Finding>& findings = report.assessment.findings;
@@ -186,10 +189,12 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
 void writeClusterText(DocumentWriter& document, const ClusterReport& report, std::size_t columns, const RowWording& say)
 {
     const Assessment& assessment = report.assessment;
+    // In a merge, Finding::input is the host.
     const auto originOf = [&report](const Finding& finding) {
         return FindingOrigin{report.hosts[finding.input].name, finding.dir};
     };
-    // There is no limit on the problems that are listed, because a fetch must not be left out before its repair.
+    // All problems are listed. A limit would hide the steps of the later problems, and so could hide a fetch whose copy
+    // a listed check needs.
     const AnswerLayout layout{.originOf = originOf,
                               .read = {say(assessment.summary)},
                               .columns = columns,
@@ -237,6 +242,7 @@ void writeClusterReport(DocumentWriter& document, const ClusterReport& report, s
         document.object([&](JsonWriter& json) { writeHost(json, host); });
     }
 
+    // member() ends the open rows.
     document.member("cluster", [&](JsonWriter& json) { writeClusterSummary(json, report); });
     document.member("steps", [&](JsonWriter& json) { writeSteps(json, report.assessment.steps); });
 }

@@ -58,7 +58,8 @@ void addSteps(FrontPage& page, const Assessment& assessment)
     // What must come before a start is therefore tied to no incident, which keeps it listed (Step::isListed).
     page.steps = assessment.steps;
     for (Step& step : page.steps) {
-        if (step.kind != StepSpec::Own) {
+        const bool isPlainAdvice = step.kind == StepSpec::Own;
+        if (!isPlainAdvice) {
             step.incidents.clear();
         }
     }

@@ -45,8 +45,8 @@ struct ClusterReport {
     std::vector<FindingSource> sources = {}; // one for each of assessment.findings
     std::vector<HostSummary> hosts = {};     // in the order of the result files
     ReplicaCounts counts = {};
-    RunningLag largestRunningLag = {};
-    /// By partition, a row for each replica, for some of the partitions whose replicas differ.
+    RunningLag largestRunningLag = {}; // 0 offsets if no running replica lags
+    /// By partition, a row for each replica, for the first 1,000 partitions in which the comparison finds a problem.
     std::map<std::string, std::vector<TimelineRow>> timelines = {};
 
     /// Returns the indexes of an incident's findings, by host.

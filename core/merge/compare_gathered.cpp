@@ -18,14 +18,16 @@ Offset shareCleanerPoint(GatheredPartition& partition)
     for (ReplicaState& replica : partition.replicas) {
         replica.facts.furthestCleanerPoint = cleanedOnAny;
 
-        // Three kinds of holes are not the cleaner's work, and stay:
+        // A hole that begins where only another replica has been cleaned is taken for a copied gap, even if it reaches
+        // further. Three kinds of holes are not the cleaner's work, and stay:
         // - one with corrupt bytes;
         // - one before the first segment, because compaction keeps the first base offset;
-        // - one below the replica's own cleaner point, which its host lists only if an index shows it.
+        // - one below the replica's own cleaner point. The host has already allowed for compaction there, and lists a
+        //   hole only if an index shows that records were lost.
         const Offset firstBase = replica.segments.empty() ? replica.start : replica.segments.front();
-        const Offset doubtfulFrom = std::max(firstBase, replica.facts.ownCleanerPoint);
+        const Offset mayBeCopiedFrom = std::max(firstBase, replica.facts.ownCleanerPoint);
         std::erase_if(replica.holes, [&](const SurveyedHole& hole) {
-            return !hole.isCorrupt() && hole.offsets.from >= doubtfulFrom && hole.offsets.from < cleanedOnAny;
+            return !hole.isCorrupt() && hole.offsets.from >= mayBeCopiedFrom && hole.offsets.from < cleanedOnAny;
         });
     }
     return cleanedOnAny;
@@ -50,6 +52,7 @@ void countLimits(const GatheredPartition& partition, const ReplicaComparison& co
     if (std::ranges::any_of(partition.replicas, isBehindCleaner)) {
         ++counts.behindCleaner;
     }
+    // A replica is not `comparable` if there are no leader epochs for the offsets that it shares with the others.
     if (!std::ranges::all_of(comparison.needs, &ReplicaNeeds::comparable)) {
         ++counts.withoutEpochs;
     }
@@ -81,6 +84,8 @@ std::optional<ReplicaComparison> compareGathered(GatheredPartition& partition, c
     ReplicaCounts& counts = report.counts;
     const bool hasNothingToCompare = partition.replicas.size() < 2;
     ++counts.partitions;
+    // A replica is left out if its host could not read it, for example. The report says so, and the rest are still
+    // compared.
     if (partition.hasLeftOutReplica) {
         ++counts.unusable;
     } else if (hasNothingToCompare) {
@@ -90,6 +95,8 @@ std::optional<ReplicaComparison> compareGathered(GatheredPartition& partition, c
         return std::nullopt;
     }
 
+    // A running replica whose leader epochs begin before its first segment gets a hole there, if another replica still
+    // has those records and retention would keep them.
     confirmBeginnings(partition.replicas);
     const Offset cleanedOnAny = shareCleanerPoint(partition);
     ReplicaComparison comparison = compareReplicas(partition);

@@ -33,11 +33,18 @@ bool provesCheckpointFile(const ResultReplica& replica)
     return state.highWatermark || (!state.segments.empty() && replica.logStart > state.segments.front());
 }
 
-/// In a compacted log, the same given-up gap shows as a hole on one replica and not on another, which would then seem
-/// to have the records. So the gap becomes a hole on all replicas while one of them still lacks offsets in it, and
-/// otherwise on none.
+/// Makes all replicas agree on a gap that an earlier repair gave up.
+///
+/// Say that offsets 100 to 199 of a compacted log were given up on brokers 1 and 2. Each host decides by its own files
+/// whether a gap is damage. On broker 1 the gap lies above the cleaner point and ends where a segment begins, so it is
+/// listed as a hole. Broker 2 has cleaned up to 300, and takes the same gap for the cleaner's work. Broker 2 would then
+/// seem to have the records, and the report would ask to restore broker 1 from it.
+///
+/// So the gap becomes a hole on no replica. The exception is a broker 3 that has corrupt bytes there, or whose log does
+/// not reach that far. Then brokers 1 and 2 both get the hole, so that neither seems able to supply those offsets.
 void alignGivenUpGap(std::vector<ReplicaState>& replicas, const OffsetSpan& gap)
 {
+    // First the holes that only show this gap are removed. Corrupt bytes are damage of their own, and stay.
     const auto isPartOfGap = [&gap](const SurveyedHole& hole) {
         return !hole.isCorrupt() && hole.offsets.from >= gap.from && hole.offsets.to <= gap.to;
     };
@@ -45,7 +52,7 @@ void alignGivenUpGap(std::vector<ReplicaState>& replicas, const OffsetSpan& gap)
         std::erase_if(replica.holes, isPartOfGap);
     }
 
-    // A replica that still does not span the gap has corrupt bytes there, or does not reach that far.
+    // A replica spans the gap if its log runs from before the gap to behind it, with no remaining hole in between.
     const auto spansGap = [&gap](const ReplicaState& replica) { return intactUntil(replica, gap.from) >= gap.to; };
     if (std::ranges::all_of(replicas, spansGap)) {
         return;
@@ -124,7 +131,10 @@ private:
             if (provesCheckpointFile(replica)) {
                 logDir.hasCheckpoints = true;
             }
-            if (replica.assignment && logDir.info.metadata.progress >= progressOfAssignment) {
+            // Equal progress must pass, or the first assignment would be ignored if its progress is unknown. Two hosts
+            // with the same known progress have read the same metadata, so either will do, and the later one wins.
+            const bool isAtLeastAsNew = logDir.info.metadata.progress >= progressOfAssignment;
+            if (replica.assignment && isAtLeastAsNew) {
                 partition.assignment = std::move(replica.assignment);
                 progressOfAssignment = logDir.info.metadata.progress;
             }
@@ -133,6 +143,8 @@ private:
                 partition.hasLeftOutReplica = true;
                 continue;
             }
+            // A duplicate does not set hasLeftOutReplica. That flag warns of a replica that could not be compared,
+            // whereas this broker already takes part with its first directory.
             if (hasReplicaOfBroker(partition, logDir)) {
                 continue;
             }
@@ -161,10 +173,14 @@ private:
     bool hasReplicaOfBroker(const GatheredPartition& partition, const HostedLogDir& logDir) const
     {
         return std::ranges::any_of(partition.replicas, [&](const ReplicaState& replica) {
-            return logDirs_.of(replica).host == logDir.firstHost && replica.node == logDir.info.broker.node;
+            // The gathered replica is from the first result that has this node, because the results come in order. The
+            // node ID is compared too, because one result can cover several brokers.
+            const bool isFromFirstResultOfNode = logDirs_.of(replica).host == logDir.firstHostOfSameNode;
+            return isFromFirstResultOfNode && replica.node == logDir.info.broker.node;
         });
     }
 
+    /// Withdraws what a host has concluded from outdated metadata. A superseded incident is left out of the report.
     void withdrawWhatAssignmentRefutes(GatheredPartition& partition, const Assignment& assignment)
     {
         const auto isWronglyMissed = [&assignment](const ReplicaState& replica) {
@@ -174,12 +190,16 @@ private:
             const std::span<const ReplicaState> onlyThisReplica(&replica, 1);
             const bool isOfCurrentTopic = !replica.topicId.empty() && replica.topicId == assignment.topicId;
             if (isWronglyMissed(replica)) {
-                // The host misses a replica that is no longer assigned to it.
+                // The host reports its replica as absent, but the partition has since been moved to other brokers. That
+                // report is one of the findings about replicas (absent, behind, diverged, incomplete), which all have
+                // Trait::Replicas.
                 localIncidents_.supersede(partition.name, onlyThisReplica, {Trait::Replicas});
             } else if (isOfCurrentTopic && isAssigned(replica, assignment)) {
-                // The directory belongs here, even if its host took it for a stray or for that of a deleted topic.
+                // The directory belongs here. A host whose metadata does not know that yet has reported it as a stray,
+                // or as having a foreign topic ID; kNotAssignedHere selects those two findings. For a foreign topic ID,
+                // the directory was also listed as that of a deleted topic, which the steps treat as absent.
                 localIncidents_.supersede(partition.name, onlyThisReplica, kNotAssignedHere);
-                logDirs_.all[replica.logDir].ofEarlierTopics.erase(partition.name);
+                logDirs_.all[replica.logDir].dirsOfDeletedTopics.erase(partition.name);
             }
         }
         std::erase_if(partition.replicas, isWronglyMissed);
@@ -196,6 +216,7 @@ private:
             if (std::ranges::count(partition.replicas, std::optional(node), &ReplicaState::node) > 0) {
                 continue;
             }
+            // No result has this node, so nothing is known about its replica.
             if (!cluster_.logDirOfNode.contains(node)) {
                 if (!isMetadataLog) { // a controller may have no log dir
                     ++cluster_.replicasOfUnseenNodes[node];
@@ -203,10 +224,14 @@ private:
                 continue;
             }
 
+            // The node has a result, but no replica was gathered from it. Only a newly formatted disk proves that the
+            // replica is absent. Otherwise it may be unusable, or in a directory that the host did not check, so
+            // nothing is added.
             const std::size_t logDir = cluster_.logDirOfNode.at(node);
             const LogDirInfo& info = logDirs_.all[logDir].info;
-            const bool isAbsent = isMetadataLog ? expectsMetadataLog : info.unused;
+            const bool isAbsent = isMetadataLog ? expectsMetadataLog : info.isNewDisk;
             if (isAbsent) {
+                // `info.broker` is a ReplicaState with only the broker's members set, such as the node ID.
                 ReplicaState& absent = partition.replicas.emplace_back(info.broker);
                 absent.logDir = logDir;
                 absent.absent = true;

@@ -9,7 +9,8 @@ namespace core {
 
 /// A partition with the replicas that the results list. ReplicaState::logDir is an index into HostedLogDirs::all.
 struct GatheredPartition : PartitionReplicas {
-    /// A replica is not among `replicas`, because it is unusable or there are too many.
+    /// A replica is not among `replicas`, because its host could not read it, it has too many holes, or the partition
+    /// has too many replicas. A second directory of the same broker is skipped without setting this.
     bool hasLeftOutReplica = false;
     /// The offsets of the transaction markers that some host lacks and can write again.
     std::set<Offset> provenMarkers = {};
@@ -19,7 +20,7 @@ struct GatheredPartition : PartitionReplicas {
 /// On the way it
 /// - counts the replicas in `counts`, and those of nodes without a result in `cluster`,
 /// - supersedes the local incidents that the newest metadata refutes,
-/// - updates HostedLogDir::hasCheckpoints and ofEarlierTopics.
+/// - updates HostedLogDir::hasCheckpoints and dirsOfDeletedTopics.
 void gatherPartitions(HostedCluster& cluster, HostedLogDirs& logDirs, LocalIncidents& localIncidents,
                       ReplicaCounts& counts, const std::function<void(GatheredPartition&)>& visit);
 

@@ -62,12 +62,15 @@ public:
         addOwnPaths();
         HostProcedure steps = fetchSteps();
         const bool hasCopies = !steps.empty();
+        // Only a check of the host's own partition directories alone gets the metadata log added. Whole log dirs
+        // include it anyway. As a known limit, a check with copies has only a metadata log that lies beside one of its
+        // paths.
         if (!hasCopies && !checksWholeLogDirs_) {
             addOwnMetadataLog();
         }
 
-        // A stopped broker must stay so from the beginning. A running one is down for a shorter time if the copies
-        // are there first.
+        // A stopped broker must stay so from the beginning. A running one is down for a shorter time if the copies are
+        // there first. In a merge, Step::brokers holds hosts.
         const Step stop{.kind = StepSpec::Stop, .brokers = {host_}};
         if (!isRunning()) {
             steps.insert(steps.begin(), stop);
@@ -77,6 +80,9 @@ public:
 
         // The mark Repair puts the check behind the fetches of all hosts. All copies are then taken before any repair,
         // so that each host's check sees the same files and decides alike.
+        //
+        // The check is a Hold, so that no step starts a broker before the repairs that the check prints are done. The
+        // last mark becomes the step that says to merge the results again.
         steps.push_back({.kind = StepSpec::Repair});
         steps.push_back({.text = onHost(hosts_[host_].name, checkText(hasCopies)),
                          .command = checkCommand(),
@@ -94,14 +100,20 @@ private:
     /// Whether the log dir is of another broker in the same cluster. Of two results with one node ID, the first counts.
     bool isOfPeer(const HostedLogDir& other) const
     {
-        const bool isFirstOfItsNode = other.host == other.firstHost;
-        return isFirstOfItsNode && std::ranges::any_of(ownLogDirs_, [&other](const HostedLogDir* own) {
-                   return own->firstHost != other.host && own->info.clusterId == other.info.clusterId;
-               });
+        const bool isFirstOfItsNode = other.host == other.firstHostOfSameNode;
+        const auto isOtherNodeOfSameCluster = [&other](const HostedLogDir* own) {
+            // A node is identified by the host of its first result, which for `other` is its own host.
+            const bool isOtherNode = own->firstHostOfSameNode != other.host;
+            return isOtherNode && own->info.clusterId == other.info.clusterId;
+        };
+        return isFirstOfItsNode && std::ranges::any_of(ownLogDirs_, isOtherNodeOfSameCluster);
     }
 
-    /// Looks up partitions in a log dir. Each replica that is found also goes into stateHash_, so the order of the
-    /// calls decides the names of the folders.
+    /// Looks up partitions in a log dir, and mixes each replica that it finds into stateHash_.
+    ///
+    /// The hash only serves folderFor(). It takes the corrupt tail, the number of holes and the log end, because a
+    /// repair or new records change those. Its value has no meaning, and nothing reads a folder's name back, so
+    /// reordering the lookups only changes the names that are printed.
     ListedDirs lookUp(const HostedLogDir& logDir, const PartitionNames& wanted)
     {
         ListedDirs listed;
@@ -117,7 +129,9 @@ private:
             stateHash_ = hashOf(stateHash_ + state.tail.bytes.size + state.holes.size(),
                                 static_cast<std::uint64_t>(state.end.value));
 
-            if (state.absent || logDir.ofEarlierTopics.contains(dir)) {
+            // A directory that is left from a deleted topic of the same name is no replica of this partition. A repair
+            // moves it away, so no command may name it.
+            if (state.absent || logDir.dirsOfDeletedTopics.contains(dir)) {
                 listed.absent.emplace_back(dir);
             } else {
                 listed.present.emplace_back(dir);
@@ -164,7 +178,9 @@ private:
 
     HostProcedure fetchSteps()
     {
-        // Beside a whole log dir, a partition that was not fetched would seem to be absent from its other brokers.
+        // Normally only the partitions are fetched whose repair depends on other replicas. But a check of a whole log
+        // dir would report a partition that was not fetched as absent from the other brokers. So it gets the copies of
+        // all partitions that have a problem on this host. Healthy partitions are never fetched for their own sake.
         const PartitionNames& wanted = checksWholeLogDirs_ ? trouble_.partitions : trouble_.needingOtherReplicas;
 
         HostProcedure steps;
@@ -173,7 +189,9 @@ private:
                 continue;
             }
             const ListedDirs listed = lookUp(logDirs_[source], wanted);
-            // Of a broker that only lacks replicas, the check can learn just that, and only by its node ID.
+            // A broker that lacks the replicas still gets a folder, so that the check knows that they are not there.
+            // Only its meta.properties tells the check whose folder that is. Without a node ID there is no such file to
+            // fetch.
             const bool showsAbsence = !listed.absent.empty() && logDirs_[source].info.broker.node;
             if (!listed.present.empty() || showsAbsence) {
                 steps.push_back(fetchStep(source, listed));
@@ -273,7 +291,9 @@ private:
         if (ownLogDirs_.empty()) {
             return command + " LOG_DIR";
         }
-        return command + ownLogDirs_.front()->info.checkedWith;
+        // The server logs and settings of the host's first check are passed again. Each begins with a space.
+        const std::string& furtherArguments = ownLogDirs_.front()->info.checkedWith;
+        return command + furtherArguments;
     }
 
     Text checkText(bool hasCopies) const

@@ -14,12 +14,14 @@ namespace {
 
 void addCatalogueStep(HostProcedure& steps, const StepSpec& spec, const Finding& finding, const HostedLogDir& logDir)
 {
-    // These two only mark a stage, and orderSteps() words them.
+    // These two are marks without words, which orderSteps() fills in.
     if (spec.kind == StepSpec::Stop || spec.kind == StepSpec::Check) {
         steps.push_back({.kind = spec.kind, .brokers = {logDir.host}});
         return;
     }
 
+    // There is no step if the finding lacks a fact that the text names, or for a Repair mark, since a merge has no
+    // repair commands.
     std::optional<Step> step = stepOfRow(spec, finding, RowPaths{logDir.commandPath()});
     if (!step) {
         return;
@@ -85,6 +87,7 @@ Text onHost(const std::string& hostName, const Text& text)
 HostProcedure adviceFor(const Finding& finding, const HostedLogDir& logDir)
 {
     HostProcedure steps;
+    // `confirmFrom` and `stepsFrom` point to the texts in the catalogue that have the confirmation and the steps.
     if (finding.confirmFrom != nullptr) {
         addCatalogueStep(steps, finding.confirmFrom->confirm, finding, logDir);
     }

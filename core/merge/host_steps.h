@@ -8,7 +8,7 @@
 namespace core {
 
 /// The steps for one host, as orderSteps() takes them: a step of the kind Stop, Repair or Check has no text, and only
-/// marks the stage of the steps around it. Step::brokers are hosts.
+/// marks a position among the other steps. Step::brokers are hosts.
 using HostProcedure = std::vector<Step>;
 
 /// Puts "On HOST: " before the text.

@@ -12,12 +12,12 @@ std::string HostedLogDir::commandPath() const
 HostedLogDir& HostedLogDirs::add(PackedLogDir logDir, std::size_t host, const std::string& hostName)
 {
     // An empty folder has no meta.properties, so it belongs to no cluster or node.
-    std::size_t firstHost = host;
-    if (!logDir.info.empty) {
+    std::size_t firstHostOfSameNode = host;
+    if (!logDir.info.isUnformatted) {
         addToCluster(logDir.info, all.size());
-        firstHost = firstHostOfNode(logDir.info, host);
+        firstHostOfSameNode = firstHostOfNode(logDir.info, host);
     }
-    all.push_back({std::move(logDir), host, firstHost, hostName});
+    all.push_back({std::move(logDir), host, firstHostOfSameNode, hostName});
     return all.back();
 }
 
@@ -34,12 +34,14 @@ void HostedLogDirs::addToCluster(const LogDirInfo& info, std::size_t index)
 {
     HostedCluster& cluster = clusters[info.clusterId];
     cluster.logDirs.push_back(static_cast<std::uint32_t>(index));
+    // Progress is the leader epoch and then the offset that a copy of the metadata log has reached.
     if (info.metadata.progress > cluster.newestMetadata.progress) {
         cluster.newestMetadata = info.metadata;
     }
 
+    // The replicas that a node lacks belong on its newly formatted disk if it has one, and else in its first log dir.
     const std::optional<std::int32_t> node = info.broker.node;
-    if (node && (info.unused || !cluster.logDirOfNode.contains(*node))) {
+    if (node && (info.isNewDisk || !cluster.logDirOfNode.contains(*node))) {
         cluster.logDirOfNode[*node] = index;
     }
 }

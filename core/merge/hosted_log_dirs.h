@@ -14,14 +14,16 @@ using PartitionNames = std::set<std::string, std::less<>>;
 /// A log dir, and the host in whose result it is.
 struct HostedLogDir : PackedLogDir {
     std::size_t host = 0;
-    /// The first host with the same node ID. That is `host` itself, unless two results describe one broker.
-    std::size_t firstHost = 0;
+    /// The host of the first result that has this log dir's node ID. That is `host` itself, unless two results describe
+    /// one broker.
+    std::size_t firstHostOfSameNode = 0;
     std::string hostName = {}; // escaped
-    /// Whether a replica has shown that there are offset checkpoint files. Set while the replicas are gathered.
+    /// Whether a replica has shown that there are offset checkpoint files. The printed scp command names those files
+    /// only then, because it fails on a missing one. Set while the replicas are gathered.
     bool hasCheckpoints = false;
-    /// The partitions whose directory on this host belongs to a deleted topic of the same name. A repair moves such a
-    /// directory away, so a check that names it could not be run again.
-    PartitionNames ofEarlierTopics = {};
+    /// The partitions whose directory on this host belongs to a deleted topic of the same name. The printed `seglens
+    /// check` must not name such a directory: the repair moves it away, and the same check is run again afterwards.
+    PartitionNames dirsOfDeletedTopics = {};
 
     /// Returns the unescaped path for a command line, or a placeholder if the result has none.
     std::string commandPath() const;
@@ -45,7 +47,8 @@ public:
 
     /// Returns the log dir of a replica that was gathered from these.
     const HostedLogDir& of(const ReplicaState& replica) const { return all[replica.logDir]; }
-    /// Returns the hosts that are the first to have a formatted log dir of some node.
+    /// Returns one host for each broker that has a formatted log dir. Of two results with one node ID, the first
+    /// counts.
     std::set<std::size_t> hostsWithNode() const;
 
     std::vector<HostedLogDir> all;                 // in the order of the results

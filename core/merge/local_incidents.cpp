@@ -1,4 +1,4 @@
-// A local incident that the comparison has left standing is reported as its host described it. Its steps are one of:
+// A local incident that the comparison has left standing is reported as its host described it. Its steps can be:
 //
 //   - a new check on that host, if the host's steps would repair something. The host chose that repair without the
 //     other replicas, so the merge does not repeat it;
@@ -17,8 +17,12 @@ namespace core {
 
 namespace {
 
-/// The advice for one cause is printed for this many hosts. The next merge has the steps for the others.
+/// The advice for one cause is printed for this many hosts. Once those are fixed, the next merge has it for the others.
 constexpr std::size_t kMostAdvisedHosts = 5;
+
+/// Stands for the host of advice that is the same on all hosts. Whether it is depends on the kind of finding, which the
+/// repeats of a cause share, so it does no harm that 0 is also a real host.
+constexpr std::size_t kAllHosts = 0;
 
 /// By cause, the hosts for which its advice was already given.
 using AdvisedHosts = std::map<const MergedCause*, std::set<std::size_t>>;
@@ -64,6 +68,7 @@ void reportLocalIncident(LocalIncident incident, const std::string& hostName, Me
     const std::size_t host = incident.host();
     const bool getsCheck = isProblem(incident.cause()) && incident.need != HostIncident::Need::Nothing;
     if (getsCheck) {
+        // This says what the check on the host must cover, and whether it needs copies and a stopped broker.
         causes.noteTrouble(host, lastName(incident.cause().partition()),
                            {.otherReplicas = std::ranges::any_of(incident.findings, concernsOtherReplicas),
                             .stoppedBroker = incident.need == HostIncident::Need::StopAndCheck});
@@ -72,8 +77,8 @@ void reportLocalIncident(LocalIncident incident, const std::string& hostName, Me
     incident.findings.resize(1); // only the cause is reported
     fillInMissingTexts(incident);
     HostProcedure advice = takeAdvice(incident, getsCheck);
-    // Advice that is the same everywhere is booked on host 0, so it is given once.
-    const std::size_t advisedAs = isSameOnAllHosts(incident.cause()) ? 0 : host;
+    // Advice that is the same everywhere is given once, under the name of the first host that has it.
+    const std::size_t advisedAs = isSameOnAllHosts(incident.cause()) ? kAllHosts : host;
     std::set<std::size_t> otherHostsToCheck = std::move(incident.otherHostsToCheck);
 
     MergedCause& cause = causes.addLocal(std::move(incident));
@@ -86,6 +91,7 @@ void reportLocalIncident(LocalIncident incident, const std::string& hostName, Me
         return;
     }
     advised[&cause].insert(advisedAs);
+    // Beyond the limit, reserveAdvice() gives a problem one step that says to merge again for the rest.
     if (causes.reserveAdvice(cause, kMostAdvisedHosts)) {
         for (Step& step : advice) {
             step.text = onHost(hostName, step.text);
@@ -133,8 +139,9 @@ void LocalIncidents::supersede(const std::string& partition, std::span<const Rep
 
 void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary> hosts) &&
 {
-    // A host reports what its metadata says about brokers that are down. It cannot see that they are stopped like all
-    // the others, in which case there is nothing to do about them.
+    // A host reports what its metadata says about brokers that are down, such as unavailable partitions
+    // (kWaitsForBrokers). It cannot see that they are stopped like all the others, in which case there is nothing to do
+    // about them.
     const bool clusterIsStopped = areAllBrokersSeenStopped();
 
     AdvisedHosts advised;

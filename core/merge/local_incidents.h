@@ -11,7 +11,8 @@ namespace core {
 struct LocalIncident : HostIncident {
     /// The incident is not reported, because all replicas together refute it or explain it better.
     bool superseded = false;
-    /// The hosts of the partition that get a check too if this incident leads to one on its own host.
+    /// The hosts of the partition that get a check too if this incident leads to one on its own host. A repair reaches
+    /// only its own host, so if two replicas have the same corrupt batch, for example, both hosts need one.
     std::set<std::size_t> otherHostsToCheck = {};
 
     std::size_t host() const { return cause().input; }

@@ -2,6 +2,10 @@
 // survey of real files guarantees, such as segments, epochs and holes in order. A result may be corrupt or forged, so
 // those guarantees are established again here, and lists are cut off at their limits. An incomplete last record of a
 // flat array is ignored.
+//
+// Holes, markers and epochs have the limits that the writer keeps too, so a genuine result is never cut: a replica with
+// more holes is written as unusable. Segments and broker epochs are limited only by the size of a line. A result that
+// breaks the format may be misread, and only has to be harmless.
 
 #include "core/merge/log_dirs_reader.h"
 
@@ -78,6 +82,8 @@ std::vector<Offset> readSegmentBases(const JsonNode& array)
 
 std::vector<EpochEntry> readNewestEpochs(const JsonNode& array)
 {
+    // The newest epochs are the last. An array that is too long and also has an odd length is read with swapped
+    // columns, which is accepted because no genuine result has one.
     const std::vector<JsonNode> all = elementsOf(array);
     const std::span<const JsonNode> numbers =
         std::span(all).last(std::min(all.size(), EpochColumns::kCount * kMaxListedEpochs));
@@ -118,6 +124,8 @@ Assignment readAssignment(const JsonNode& json, const std::string& ownTopicId)
 void readDamage(const JsonNode& damage, ResultReplica& replica)
 {
     ReplicaState& state = replica.state;
+    // Only a damaged replica says whether it has transactions, because only it can have lost a marker. True is the
+    // cautious default, which at worst leads to a check on one more host.
     state.transactional = untrusted::valueOr(damage["transactional"], true); // Seglens 0.2 does not say
     replica.provenMarkers = readMarkers(damage["markers"]);
     state.formerEnd = std::max(state.end, offsetOf(damage["formerEnd"]).value_or(Offset{}));
@@ -130,6 +138,7 @@ void readDamage(const JsonNode& damage, ResultReplica& replica)
     if (!state.holes.empty()) {
         state.start = std::min(state.start, state.holes.front().offsets.from);
     }
+    // The tail is written like a list of holes, and has exactly one.
     if (const std::vector<SurveyedHole> tail = readHoles(damage["tail"]); !tail.empty()) {
         state.tail = tail.back();
     }
@@ -137,6 +146,7 @@ void readDamage(const JsonNode& damage, ResultReplica& replica)
 
 ResultReplica readReplica(const JsonNode& json)
 {
+    // A replica that has no log end and is not absent is one that its host could not read, or that has too many holes.
     const std::optional<Offset> logEnd = offsetOf(json["logEnd"]);
     const bool absent = !logEnd && isTrue(json["absent"]);
     ResultReplica replica{
@@ -187,8 +197,8 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
 {
     LogDirInfo info{.clusterId = textOf(json["clusterId"]),
                     .path = textOf(json["path"]),
-                    .unused = isTrue(json["unused"]),
-                    .empty = isTrue(json["empty"])};
+                    .isNewDisk = isTrue(json["unused"]),
+                    .isUnformatted = isTrue(json["empty"])};
     if (const std::int32_t node = int32Of(json["nodeId"]); node >= 0) {
         info.broker.node = node;
     }
@@ -207,7 +217,8 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
     return info;
 }
 
-/// The name of a partition goes into the paths of printed commands, so it must not lead into another directory.
+/// The name of a partition goes into the paths of printed commands, so a replica whose name has a slash is dropped. No
+/// genuine result has one. The names ".." and "" are not caught here.
 bool hasPlainDirName(const JsonNode& replica)
 {
     std::string_view dir;

@@ -33,6 +33,8 @@ void writeOffsets(JsonWriter& json, std::string_view key, std::span<const Offset
     json.endArray();
 }
 
+/// Older epochs are left out to keep the result small. Replicas that share only older offsets are then compared by
+/// their log ends alone, and the report counts such partitions.
 void writeNewestEpochs(JsonWriter& json, std::span<const EpochEntry> epochs)
 {
     json.key("epochs").beginArray();
@@ -45,6 +47,7 @@ void writeNewestEpochs(JsonWriter& json, std::span<const EpochEntry> epochs)
     json.endArray();
 }
 
+/// The column has room for one value. Misplaced batches win, because they may be the replica's own records.
 std::int64_t contentOf(const SurveyedHole& hole)
 {
     if (hole.bytes.hasMisplacedBatches) {
@@ -118,7 +121,8 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     json.member("dir", replica.partition);
     json.member("topicId", unlessEmpty(state.topicId));
 
-    // A log end of null tells the reader that the replica is absent or unusable.
+    // A log end of null tells the reader that the replica is absent or unusable. An unknown log start is written as 0,
+    // which the reader cannot tell from a real 0.
     const bool present = replica.usable && !state.absent;
     json.member("logStart", present ? std::optional(replica.logStart.value_or(Offset{}).value) : std::nullopt);
     json.member("logEnd", present ? std::optional(state.end.value) : std::nullopt);
@@ -126,6 +130,8 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);
     }
+    // From these two, the merge tells whether a running replica has lost its first segments: where its leader epochs
+    // say that the log began, and whether retention would keep its first segment.
     if (state.possibleEarlierStart) {
         json.member("claimedStart", state.possibleEarlierStart->value);
     }
@@ -141,7 +147,7 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     }
 
     const bool hasGaps = !state.holes.empty() || !replica.givenUp.empty();
-    const bool endsEarly = state.lostItsEnd() || state.indexAhead;
+    const bool endsEarly = state.lostItsEnd() || state.indexAhead; // includes a corrupt tail on a stopped broker
     if (present && (hasGaps || endsEarly)) {
         writeDamage(json, replica);
     }
@@ -182,9 +188,9 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
     json.member("running", info.broker.running);
     json.member("path", unlessEmpty(info.path));
     json.member("cleanShutdown", info.broker.cleanShutdown);
-    if (info.empty) {
+    if (info.isUnformatted) {
         json.member("empty", true);
-    } else if (info.unused) {
+    } else if (info.isNewDisk) {
         json.member("unused", true);
     }
     if (!info.checkedWith.empty()) {

@@ -65,7 +65,7 @@ std::vector<std::string> hostNamesOf(const std::vector<std::string>& files)
 }
 
 /// Returns the partitions whose directory, by the host's own metadata, belongs to a deleted topic of the same name.
-PartitionNames partitionsOfEarlierTopics(std::span<const HostIncident> incidents)
+PartitionNames partitionsOfDeletedTopics(std::span<const HostIncident> incidents)
 {
     PartitionNames partitions;
     for (const HostIncident& incident : incidents) {
@@ -79,6 +79,8 @@ PartitionNames partitionsOfEarlierTopics(std::span<const HostIncident> incidents
 }
 
 /// Returns the headline for a report without a problem.
+/// A host is `unsettled` if it has read everything but a question stays open, such as whether replicas are lost or were
+/// only not copied.
 const char* allClearTitle(std::span<const HostSummary> hosts, bool allChecked)
 {
     if (allChecked && std::ranges::none_of(hosts, &HostSummary::unsettled)) {
@@ -123,10 +125,11 @@ void addVerdict(ClusterReport& report)
     Verdict& verdict = assessment.verdict;
     const auto checkedHosts = std::ranges::count(report.hosts, HostSummary::Status::Checked, &HostSummary::status);
     verdict.complete = checkedHosts == std::ssize(report.hosts);
+    // The title is only shown if there is no problem. Otherwise the worst incident gives the headline.
     verdict.problem.title = sentence(allClearTitle(report.hosts, verdict.complete));
     verdict.notChecked = limitsOf(report.hosts);
 
-    // The verdict has a severity only if some incident is worse than information.
+    // The verdict has a severity only if some incident is worse than information. The worse severity is the lesser.
     for (const CaseIncident& incident : assessment.incidents) {
         if (incident.first.severity < verdict.problem.severity.value_or(Severity::Info)) {
             verdict.problem.severity = incident.first.severity;
@@ -147,16 +150,18 @@ public:
         const std::size_t host = report_.hosts.size();
         HostSummary& summary = report_.hosts.emplace_back(std::move(result.summary));
 
-        const PartitionNames ofEarlierTopics = partitionsOfEarlierTopics(result.incidents);
+        const PartitionNames dirsOfDeletedTopics = partitionsOfDeletedTopics(result.incidents);
         for (HostIncident& incident : result.incidents) {
             localIncidents_.add(std::move(incident), host);
         }
 
         for (PackedLogDir& packed : result.logDirs) {
             HostedLogDir& logDir = logDirs_.add(std::move(packed), host, summary.name);
-            logDir.ofEarlierTopics = ofEarlierTopics;
-            if (logDir.firstHost != host) {
-                summary.notes.push_back("It has the same node ID as " + report_.hosts[logDir.firstHost].name +
+            // A broker has each partition in only one log dir, so all its log dirs can share the names.
+            logDir.dirsOfDeletedTopics = dirsOfDeletedTopics;
+            if (logDir.firstHostOfSameNode != host) {
+                // The notes of a host are kept in English, like those that come from its result.
+                summary.notes.push_back("It has the same node ID as " + report_.hosts[logDir.firstHostOfSameNode].name +
                                         ", so their replicas were not compared with each other.");
             }
         }

@@ -37,7 +37,7 @@ HostProcedure mergeAgainProcedure(Severity severity)
 /// The order of causes in the report. The members are compared one after the other, and the lesser rank comes first.
 struct CauseRank {
     bool isNote = false;
-    bool canWait = false;  // its finding lacks Trait::ComesFirst
+    bool canWait = false;  // false for a cause that the others must wait for, such as an interrupted repair
     bool inferred = false; // what the files prove comes before what they suggest
     Severity severity = Severity::Info;
     std::ptrdiff_t minusHosts = 0; // negated, so that the cause on more hosts comes first
@@ -59,6 +59,7 @@ CauseRank rankOf(const MergedCause& cause, std::span<const Finding> findings)
 MergedCause newCause(const HostIncident& incident, std::size_t causeIndex, bool fromComparison)
 {
     const auto kind = incident.severity == Severity::Info ? Incident::Kind::Notice : Incident::Kind::Problem;
+    // An incident of the report is titled by its consequence. HostIncident::title only names the kind of finding.
     return {.incident = {.title = incident.consequence,
                          .inferred = incident.cause().inferred,
                          .first = {.kind = kind, .severity = incident.severity, .cause = causeIndex, .fix = causeIndex},
@@ -140,6 +141,8 @@ bool MergedCauses::reserveAdvice(MergedCause& cause, std::size_t limit)
 
     cause.adviceIsCutOff = true;
     const Incident& first = cause.incident.first;
+    // Beyond the second limit, a cause gets no step at all. The hundreds of reminders before it already say to merge
+    // again.
     if (first.kind == Incident::Kind::Problem && procedureCount_ < kMostProceduresWithReminders) {
         addProcedure(cause, mergeAgainProcedure(first.severity));
     }
@@ -151,7 +154,7 @@ void MergedCauses::addProcedure(MergedCause& cause, HostProcedure steps)
     ++procedureCount_;
     for (const Step& step : steps) {
         if (step.kind == StepSpec::Stop) {
-            stoppedHosts_.insert(step.brokers.front());
+            stoppedHosts_.insert(step.brokers.front()); // a procedure is for one host
         }
     }
     cause.procedures.push_back(std::move(steps));
@@ -228,6 +231,7 @@ void MergedCauses::describeRepeats(MergedCause& cause) const
     }
 
     // The findings of the comparison have all their facts, so the title can cover all repeats, as in a check of files.
+    // Repeats beyond kMostKeptRepeats are not among them, so the title can count too few.
     std::vector occurrences{incident.first};
     for (const std::size_t repeat : incident.repeats) {
         occurrences.push_back({.cause = repeat, .fix = repeat});

@@ -16,8 +16,17 @@ namespace core {
 
 namespace {
 
-/// Calls `visit` with each member of a struct that is packed. Packing and unpacking both use this list, so they agree
-/// on the order. A member that is added to a result must be added here too, or the merge sees only its default.
+/// Calls `visit` with each member of a struct that is packed. Packing and unpacking both use these lists, so they agree
+/// on the order.
+///
+/// The lists have exactly what log_dirs_reader.cpp reads for one replica. A member that is added there must be added
+/// here too, or the merge sees only its default. The other members are left out on purpose:
+/// - ResultReplica::partition is packed in front, so that it can be read without the rest.
+/// - `node`, `running` and `cleanShutdown` are the same for all replicas of a log dir. unpack() gets them from its
+///   caller.
+/// - `logDir` and `facts.furthestCleanerPoint` are worked out by the merge after unpacking.
+/// - A result does not have the rest, such as `extraKeys`, the other `facts`, the leader epoch of an assignment, and
+///   the other members of a hole's `bytes`.
 template <class Struct, class Visitor>
 void eachPackedMember(Struct& value, Visitor& visit)
 {

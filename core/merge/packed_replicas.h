@@ -15,7 +15,8 @@ public:
     std::size_t size() const { return starts_.size(); }
     /// Returns the name of a replica's partition, without unpacking the rest. It is valid until the next change.
     std::string_view partition(std::size_t index) const;
-    /// Returns a replica without the name of its partition. The members that are not kept are taken from `broker`.
+    /// Returns a replica without the name of its partition. `broker` is LogDirInfo::broker, which supplies `node`,
+    /// `running` and `cleanShutdown`. A caller that needs none of the three can omit it.
     ResultReplica unpack(std::size_t index, const ReplicaState& broker = {}) const;
 
 private:

@@ -5,7 +5,7 @@
 //   2. Local incidents that the comparison makes obsolete are superseded.
 //   3. The findings of the others are appended and rated again. Corrupt bytes are no loss if another replica has the
 //      records.
-//   4. The hosts are chosen on which a new check must decide about a repair. The merge has no files, and chooses none.
+//   4. The hosts are chosen on which a new check must decide about a repair, which takes the files.
 //   5. incidentsOf() groups all findings. An incident whose cause comes from the comparison is reported, and supersedes
 //      the local incidents that it explains. The other local incidents are reported later (local_incidents.h).
 
@@ -26,7 +26,8 @@ constexpr std::size_t kMostAdvisedPartitions = 20;
 constexpr std::size_t kMaxTimelines = 1000;
 
 /// Whether a replica may need a repair although its offsets look right. Offsets do not show what a compacted replica
-/// lacks, nor where a lost transaction marker must be written again. This is only followed up if no broker runs.
+/// lacks, nor where a lost transaction marker must be written again. The answer is no as soon as one broker runs, so in
+/// a running cluster only the replicas that visibly differ get a check.
 bool mayDifferInContent(const GatheredPartition& partition)
 {
     const auto isCompactedOrTransactional = [](const ReplicaState& replica) {
@@ -79,6 +80,8 @@ private:
         // A replica is named as scp would name it: "host:orders-0".
         ReplicaDetails words{
             .path = [this](std::size_t replica) { return logDirOfReplica(replica).hostName + ":" + partition_.name; }};
+        // ReplicaWords also takes the markers that a repair can write again. Their offsets are then not reported as
+        // lost records.
         for (const Offset marker : partition_.provenMarkers) {
             words.markers.push_back({.marker = TxnMarker{marker}});
         }
@@ -111,7 +114,9 @@ private:
             }
         }
 
-        // What a host has said about the replicas of the partition, it said without knowing which can be elected.
+        // A host's own findings about replicas (Trait::Replicas), such as that one is absent, were made without knowing
+        // which can be elected. The findings of the comparison replace them. If the comparison has none, the host's
+        // findings stay, so that a problem never vanishes without another finding in its place.
         if (comparedCount_ > 0) {
             localIncidents_.supersede(partition_.name, partition_.replicas, {Trait::Replicas});
         }
@@ -129,23 +134,28 @@ private:
             }
         }
 
+        // on() skips the incidents that were superseded before.
         for (const auto& [incident, replica] : localIncidents_.on(partition_.name, partition_.replicas)) {
             const std::size_t logDir = replica->logDir;
             const ReplicaOutcome* const outcome =
                 outcomeByLogDir.contains(logDir) ? &outcomeByLogDir.at(logDir) : nullptr;
-            localByCause_[findings_.size()] = incident;
+            localByCause_[findings_.size()] = incident; // the cause is the first of the findings appended below
 
             Severity worst = Severity::Info;
             for (Finding finding : incident->findings) {
                 finding.logDir = static_cast<std::uint32_t>(logDir);
-                // cap() asks whether the finding makes startup discard records. A result only says whether log
-                // recovery truncates the replica, so that is put down to each finding of corrupt bytes.
+                // cap() lowers a finding's severity to that of the outcome, for example from a loss to a degraded
+                // replica if another replica has the records. But the loss stands if startup discards records that the
+                // replica does not fetch again, which cap() tells by `cost.records` being above 0. A result has no such
+                // number, and only says whether log recovery truncates the replica. So 1 stands for "some" in each
+                // finding of corrupt bytes. These copies of the findings only serve to rate and group, and are not
+                // listed in the report.
                 const bool discardsRecords = replica->recoveryCut && finding.has(Trait::CorruptLog);
                 finding.cost.records = discardsRecords ? 1 : 0;
                 if (outcome != nullptr && outcome->explains(finding)) {
                     outcome->cap(finding);
                 }
-                worst = std::min(worst, finding.severity);
+                worst = std::min(worst, finding.severity); // the worse severity is the lesser
                 findings_.push_back(std::move(finding));
             }
             incident->severity = worst;
@@ -162,8 +172,9 @@ private:
             }
         }
         for (const auto& [cause, incident] : localByCause_) {
-            if (incident->need != HostIncident::Need::Nothing &&
-                std::ranges::any_of(incident->findings, concernsOtherReplicas)) {
+            // Corrupt batches or a wrong topic ID concern the other replicas. A missing index does not.
+            const bool hostWouldRepair = incident->need != HostIncident::Need::Nothing;
+            if (hostWouldRepair && std::ranges::any_of(incident->findings, concernsOtherReplicas)) {
                 hostsToCheck_.insert(incident->host());
             }
         }
@@ -180,7 +191,10 @@ private:
                 hostsToCheck_.insert(host);
             }
 
-            // A host that is not checked for this partition may be checked for another, and then covers both.
+            // noteTrouble() causes no check. It only says what a check on this host must cover, if the host gets one. A
+            // host that is checked for this partition needs copies of the other replicas and a stopped broker. A host
+            // whose replica only differs needs neither, but a check that it gets for another partition then names this
+            // one too.
             const bool isChecked = hostsToCheck_.contains(host);
             if (differs || isChecked) {
                 causes_.noteTrouble(host, partition_.name, {.otherReplicas = isChecked, .stoppedBroker = isChecked});
@@ -206,10 +220,15 @@ private:
                 }
             }
         }
+        // A routine incident is information that is common in healthy clusters, and is never reported. The local
+        // incidents that it explains are no more worth reporting, which is why they were superseded first.
         if (incident.kind == Incident::Kind::Routine) {
             return;
         }
 
+        // The steps are either the checks on the hosts, or the catalogue's advice. reserveAdvice() counts this
+        // partition against the limit. Beyond the limit, it gives a problem one step that says to merge again for the
+        // rest.
         MergedCause& cause = causes_.addCompared(findings_, incident, comparedCount_);
         if (!isNote && isCheckDue) {
             cause.hostsToCheck.insert(hostsToCheck_.begin(), hostsToCheck_.end());

@@ -28,7 +28,9 @@ bool mayShowLostBatches(const Finding& finding)
 {
     constexpr Traits kOfBatches = Trait::CorruptLog | Trait::CorruptHeader | Trait::LeaderEpochs | Trait::OffsetGap |
                                   Trait::MissingRecords | Trait::BeyondLogEnd | Trait::DanglingEntry;
-    // In a compacted log, only the time index shows that a segment has lost its end.
+    // The time index of a closed segment ends with the segment's newest record. If the .log file has lost its end, a
+    // compacted log shows that nowhere else, because gaps are normal there. An index that is missing or only
+    // preallocated says nothing. Compaction is not tested, because a needless survey only costs time.
     const bool cutOff = finding.has(Trait::TimeIndex) && !finding.has(Trait::Preallocated | Trait::MissingIndex);
     return finding.has(kOfBatches) || cutOff || finding.severity == Severity::Loss;
 }
@@ -38,7 +40,8 @@ bool mayShowLostBatches(const Finding& finding)
 /// replica was cleaned, and can judge better.
 bool hasGapAboveCleaned(PartitionDir partition)
 {
-    // Without its last segment, the copy of the partition should end at that segment's base offset.
+    // glanceLogEnd() only reads the end of a log. So the segments are dropped from the local list one by one, and each
+    // time the rest must end where the dropped segment began.
     const Offset cleanerPoint = partition.cleanerPoint.value_or(Offset{});
     while (partition.segments.size() > 1 && partition.segments.back().base > cleanerPoint) {
         const Offset nextBase = partition.segments.back().base;
@@ -68,6 +71,8 @@ bool mayLackSegments(const PartitionDir& partition, const ReplicaState& state, c
 std::vector<Offset> findProvenMarkers(const PartitionDir& partition, const ReplicaState& state,
                                       const RunContext& context)
 {
+    // The search is meant for a repair, so it calls the offsets to look in `givenUp`. Here they are all that the
+    // replica lacks, whether or not anyone has given them up.
     MarkerSearch search;
     for (const SurveyedHole& hole : state.holes) {
         search.givenUp.push_back({hole.offsets.from, hole.offsets.to});
@@ -102,6 +107,9 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
     ReplicaFiles& files = onlyReplica.front();
 
     const std::optional<ReplicaState> surveyed = surveyReplica(files, options, context);
+    // A shortened list of holes would make the replica seem to have records that it lacks, so a replica with too many
+    // is not compared at all. The lists of markers and given-up gaps are simply cut at the same limit. The merge can
+    // then overstate a loss or ask for a needless check, and the check on the host corrects that.
     replica.usable = surveyed && surveyed->holes.size() <= kMaxListedHoles;
     replica.state = surveyed.value_or(replica.state);
 
@@ -163,6 +171,8 @@ void ReplicaCollector::add(const PartitionChecked& checked)
                           .usable = checked.coverage.unreadable.empty(),
                           .state = glanceReplica(partition),
                           .logStart = partition.logStart()};
+    // An index that points beyond the log helps the merge to tell a log that was cut short from one that only lags. The
+    // index is read for this only after a crash, when unflushed records can be gone.
     replica.state.indexAhead = replica.state.hasCrashed() && isIndexAhead(partition, replica.state.end);
     const ClusterState* const cluster = case_.brokerOf(checked.logDir).cluster.get();
     replica.assignment = assignmentIn(case_, cluster, partition.dir, checked.settings);
@@ -175,12 +185,14 @@ void ReplicaCollector::add(const PartitionChecked& checked)
         surveyAgain(replica, checked, givenUp, context_.withoutProgress());
     }
 
-    // On a running broker the leader epochs can lag behind retention. Whether the log has lost its beginning is left
-    // to the merge (confirmBeginnings).
+    // Leader epochs that begin before the first segment hint at lost segments. For a stopped broker, the survey above
+    // has made a hole of that. On a running broker the epochs can just lag behind retention, so only the merge can
+    // decide, by whether another replica still has those records. addRetentionFacts() notes what it needs: where the
+    // epochs say that the log began, and whether retention would keep the first segment at the time `now`.
     if (replica.state.running) {
         const bool topicKnown = replica.assignment.has_value();
         const TimestampMs now = case_.given().now.value_or(context_.clock());
-        addBeginning(replica.state, partition, checked.settings, topicKnown, now);
+        addRetentionFacts(replica.state, partition, checked.settings, topicKnown, now);
     }
     entryOf(checked.logDir, *partition.root).replicas.push_back(std::move(replica));
 }
@@ -188,12 +200,14 @@ void ReplicaCollector::add(const PartitionChecked& checked)
 std::vector<ResultLogDir> ReplicaCollector::finish() &&
 {
     for (const Broker& broker : case_.brokers()) {
-        // Only a check of whole log dirs can tell what a broker lacks.
+        // Only a check of whole log dirs can tell what a broker lacks. onlyDirs() is set if the user named single
+        // partition directories. The broker's first log dir is taken to speak for all of them.
         if (!broker.inView || case_.logDirs()[broker.logDirs.front()].onlyDirs()) {
             continue;
         }
         const AbsentReplicas absent = absentReplicas(case_, broker, broker.cluster.get());
-        markNewDisks(broker, absent.unused);
+        const bool allDisksAreNew = absent.unused; // all its log dirs are as formatting leaves them
+        markNewDisks(broker, allDisksAreNew);
         for (const auto& [dir, logDir] : absent.logDirs) {
             addAbsentReplica(broker, dir, logDir);
         }
@@ -207,7 +221,7 @@ std::vector<ResultLogDir> ReplicaCollector::finish() &&
     // An empty folder may be the wiped log dir of a broker that the other hosts miss.
     for (const Unread& unread : case_.unread()) {
         if (unread.kind == Unread::Kind::EmptyFolder) {
-            all.push_back({.info = {.path = escapeName(unread.path), .empty = true}});
+            all.push_back({.info = {.path = escapeName(unread.path), .isUnformatted = true}});
         }
     }
     return all;
@@ -215,6 +229,7 @@ std::vector<ResultLogDir> ReplicaCollector::finish() &&
 
 bool ReplicaCollector::hasSuspectFinding(const PartitionChecked& checked) const
 {
+    // `checked.name` is the directory as the input names it, and so is Finding::partition().
     return suspectPartitions_.contains(checked.logDir) && suspectPartitions_.at(checked.logDir).contains(checked.name);
 }
 
@@ -259,7 +274,7 @@ void ReplicaCollector::markNewDisks(const Broker& broker, bool allDisksAreNew)
         allDisksAreNew ? broker.logDirs : disksOf(case_, broker, broker.cluster.get()).formatted;
     for (const std::size_t logDir : newDisks) {
         if (ResultLogDir* const entry = readEntryOf(logDir)) {
-            entry->info.unused = true;
+            entry->info.isNewDisk = true;
         }
     }
 }

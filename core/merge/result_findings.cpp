@@ -23,6 +23,7 @@ using untrusted::naturalOf;
 using untrusted::storedTextOf;
 using untrusted::textOf;
 
+/// These bound what a hostile result can put into the report. What exceeds them is dropped without a word.
 constexpr std::size_t kMaxReasonsOfIncident = 20;
 constexpr std::size_t kMaxAdviceOfIncident = 20;
 
@@ -57,6 +58,8 @@ void takeSteps(HostIncident& incident, std::span<const JsonNode> steps)
         const std::string kind = textOf(step["kind"]);
         const bool needsCluster = isTrue(step["needsCluster"]); // such a step comes after the brokers have started
         const bool isAdvice = kind == "advice" || needsCluster;
+        // Advice goes into the merged report as it is. A command that was cut could do something else, so an overlong
+        // one is left to a new check on the host, like every kind of step that is not advice.
         const bool canTakeOver = isAdvice && !untrusted::isOverlongCommand(step["command"]);
 
         if (canTakeOver) {
@@ -113,7 +116,8 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.repair.how = storedTextOf(json["repair"]["how"]);
     finding.variantTraits = traitsOfVariant(finding.id, title);
 
-    if (finding.has(Trait::Replicas) && finding.has(Trait::LimitsCoverage)) {
+    const bool saysReplicasWereNotSeen = finding.has(Trait::Replicas) && finding.has(Trait::LimitsCoverage);
+    if (saysReplicasWereNotSeen) {
         sentenceOnUnseenReplicas_ = textOf(json["sentence"]);
     }
 
@@ -138,6 +142,8 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     findings_[cause].inferred = textOf(incident["certainty"]) == "inferred";
 
     HostIncident& described = incidentOfCause_[cause];
+    // The "title" of an incident says what follows from it, whereas that of a finding names its kind. The repeats in
+    // other partitions get no texts, because the report takes those of the first.
     described.consequence = storedTextOf(incident["title"]);
     for (const JsonNode& reason : elementsOf(incident["why"])) {
         if (described.why.size() < kMaxReasonsOfIncident) {

@@ -55,8 +55,8 @@ struct LogDirInfo {
     /// What all its replicas have in common: the node ID, whether the broker runs, and the clean shutdown file.
     ReplicaState broker = {};
     HostMetadata metadata = {};
-    bool unused = false; // a newly formatted disk, to which the replicas that its broker lacks belong
-    bool empty = false;  // a folder that is not even formatted, so only `path` is known
+    bool isNewDisk = false;     // a newly formatted disk, to which the replicas that its broker lacks belong
+    bool isUnformatted = false; // a folder that is not even formatted, so only `path` is known
     /// The server logs, tool output and settings that the check was given, as the end of a command line.
     std::string checkedWith = {};
 };

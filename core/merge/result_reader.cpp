@@ -120,8 +120,9 @@ public:
 private:
     void reject(std::string reason) { rejection_ = std::move(reason); }
 
-    /// Normal states and settings are most of a result, and are not worth parsing. A quote inside a JSON string is
-    /// escaped, so no name can imitate these patterns. Returns false for all other lines.
+    /// Harmless findings and the settings are most of a result, and are not worth parsing. A skipped finding is still
+    /// counted, because incidents refer to findings by position. A quote inside a JSON string is escaped, so no name
+    /// can imitate these patterns. Returns false for all other lines.
     bool readWithoutParsing(const ResultLine& line)
     {
         const bool looksWhole = line.terminated && line.text.ends_with('}');
@@ -247,7 +248,8 @@ private:
     void rateWholeResult()
     {
         HostSummary& summary = result_.summary;
-        // An open question makes a verdict incomplete although every file was read.
+        // An open question, such as whether replicas are lost or were only not copied, makes a verdict incomplete. The
+        // host writes `unsettled` only if it has read every file.
         const bool readEverything = verdictIsComplete_ || summary.unsettled;
         if (readEverything && hostError_.empty()) {
             summary.status = HostSummary::Status::Checked;

@@ -19,14 +19,18 @@ Text stopWarningOf(const std::string& clusterId, std::int32_t node, std::span<co
         if (logDir.info.clusterId != clusterId || !broker.node) {
             continue;
         }
-        cluster.quorum.brokers.try_emplace(*broker.node); // the only broker of a cluster gets no warning
+        // stopWarning() counts the brokers, because it gives no warning for the only one of a cluster.
+        cluster.quorum.brokers.try_emplace(*broker.node);
 
-        // The steps start the stopped brokers that they deal with before they stop a running one.
+        // A broker that is down already and that the steps work on is started again before any running one is stopped.
+        // Only one that the steps do not touch stays down.
         const bool staysDown = !broker.running && !stoppedBySteps.contains(logDir.host);
         if (staysDown) {
             nodesDown.insert(*broker.node);
         }
         if (broker.node == node) {
+            // This fills `cluster` with the node's partitions, and returns min.insync.replicas for each of their
+            // topics.
             minIsr.merge(addAssignments(cluster, logDir));
         }
     }
@@ -51,6 +55,7 @@ std::vector<StepBroker> stepBrokersOf(std::span<const HostSummary> hosts, std::s
         }
 
         // A warning unpacks all replicas of the node, so it is made only where it is printed, and once for a host.
+        // `broker.node` is set along with the warning, so a host with two brokers gets only that of the first.
         const bool willBeStopped = broker.running && stoppedBySteps.contains(logDir.host);
         if (willBeStopped && !broker.node && logDir.info.broker.node) {
             broker.node = logDir.info.broker.node;

@@ -30,6 +30,7 @@ std::vector<JsonNode> elementsOf(const JsonNode& node)
 
 std::string textOf(const JsonNode& node, std::size_t maxBytes)
 {
+    // The cut comes first and may split a character, whose bytes are then escaped. Escaping can exceed `maxBytes`.
     std::string_view rest = valueOr(node, std::string_view()).substr(0, maxBytes);
     const auto isPrintableAscii = [](char c) { return c >= ' ' && c <= '~'; };
     if (std::ranges::all_of(rest, isPrintableAscii)) {
@@ -50,6 +51,8 @@ std::string textOf(const JsonNode& node, std::size_t maxBytes)
 Text storedTextOf(const JsonNode& node)
 {
     std::string text = textOf(node);
+    // A stored sentence is finished English, which is translated if the catalogue has its words. It is an argument and
+    // no pattern, so a "%1" in it is safe.
     return text.empty() ? Text() : storedSentence(std::move(text));
 }
 
@@ -72,6 +75,7 @@ std::optional<Offset> offsetOf(const JsonNode& node)
 
 std::int32_t int32Of(const JsonNode& node)
 {
+    // No genuine result has a larger number. The limit only keeps the conversion from wrapping around.
     return static_cast<std::int32_t>(std::min<std::int64_t>(naturalOf(node).value_or(-1), INT32_MAX));
 }
 

@@ -1,6 +1,7 @@
 // An empty folder does not say whose log dir it was, and the other hosts only know that some node has no result. As in
 // a check of the files, the two are matched by counting: if exactly as many nodes are missing as hosts have nothing but
-// empty folders, those folders are theirs. In any other situation nothing is reported.
+// empty folders, those folders are theirs. Of several, each host must also have its node ID at the end of its
+// name, or it is skipped. Two names that end alike get the same node. In any other situation nothing is reported.
 
 #include "core/merge/wiped_hosts.h"
 
@@ -16,12 +17,12 @@ namespace {
 /// Returns the first empty folder of each host that has no formatted log dir, in the order of the hosts.
 std::vector<const HostedLogDir*> foldersOfWipedHosts(const HostedLogDirs& logDirs)
 {
-    std::set<std::size_t> passedHosts = logDirs.hostsWithNode();
+    std::set<std::size_t> hostsToSkip = logDirs.hostsWithNode();
     std::vector<const HostedLogDir*> folders;
     for (const HostedLogDir& logDir : logDirs.all) {
-        if (logDir.info.empty && !passedHosts.contains(logDir.host)) {
+        if (logDir.info.isUnformatted && !hostsToSkip.contains(logDir.host)) {
             folders.push_back(&logDir);
-            passedHosts.insert(logDir.host);
+            hostsToSkip.insert(logDir.host);
         }
     }
     return folders;
@@ -79,11 +80,14 @@ void reportWipedHosts(const HostedLogDirs& logDirs, MergedCauses& causes)
         }
         const std::int64_t replicas = cluster.replicasOfUnseenNodes.at(*node);
         Finding finding = emptyLogDirFinding(*node, folder->info.path, idToFormatWith, replicas);
+        // The assignments tell how the log dir must be formatted, and which topics a start with it empty would erase.
         finding = withEmptyStart(std::move(finding), *node, &assignments);
-        finding.input = static_cast<std::uint32_t>(folder->host);
+        finding.input = static_cast<std::uint32_t>(folder->host); // in a merge, the input is the host
 
+        // The merge has made this finding itself, so it is added like one of the comparison.
         const std::vector findings{finding};
-        MergedCause& cause = causes.addCompared(findings, incidentsOf(findings).front(), findings.size());
+        MergedCause& cause =
+            causes.addCompared(findings, incidentsOf(findings).front(), /*comparedCount=*/findings.size());
         causes.addProcedure(cause, adviceFor(finding, *folder));
     }
 }

@@ -5,6 +5,9 @@
 //   3. The rules give each incident its own list of steps.
 //   4. The lists of all problems and the commands become one procedure (step_order.h). A note needs no action, so its
 //      list stays apart.
+//
+// Two lists are called incidents. `verdict.incidents` has each occurrence, such as a corrupt batch in orders-0 and one
+// in orders-1. `Assessment::incidents` has one entry for all like occurrences, and gets the steps.
 
 #include "core/steps/advise.h"
 
@@ -24,8 +27,10 @@ namespace core {
 
 namespace {
 
-/// Where no replica has the missing records, the removal of the corrupt bytes becomes the incident's fix. Returns the
-/// occurrences that were changed in this way.
+/// Say that a log has corrupt bytes, and no replica has the records that were there. The incident's cause is the
+/// corruption, and its fix is the finding about the missing records, which nothing can repair. The cause then becomes
+/// the fix, because its repair at least removes the corrupt bytes. Returns the occurrences that were changed in this
+/// way.
 std::set<const Incident*> settleForRemovingCorruption(const Case& subject, Assessment& assessment)
 {
     std::set<const Incident*> unrecoverable;
@@ -53,6 +58,8 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
         for (const Incident* const occurrence : incident.occurrences()) {
             RepairCandidate candidate{.incident = i, .occurrence = occurrence, .hasNoOwnRepair = !hasOwnRepair};
             if (hasOwnRepair) {
+                // `mayLose` permits a repair that loses records. `mustLose` says that no other can help, and gets such
+                // a repair tried even without that permission.
                 candidate.mayLose = !isLossBarred(OccurrenceFacts(facts, candidate));
                 candidate.mustLose = unrecoverable.contains(occurrence);
             }
@@ -62,8 +69,9 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
     return candidates;
 }
 
-/// Whether this check can be repeated after the contents of the fix's log directory have moved into a subdirectory.
-/// The path of a partition in the log directory ceases to exist, and an archive does not change.
+/// A broker does not start if its log directory also holds foreign directories, as at a mount point. One fix moves
+/// Kafka's data into a new subdirectory. Returns whether this check can be repeated after that move. The path of a
+/// partition in the log directory ceases to exist, and an archive does not change.
 bool inputsSurviveMove(const Case& subject, const Finding& fix)
 {
     const auto logDir = subject.logDirs()[fix.logDir].directory->diskPath();
@@ -80,10 +88,14 @@ std::string closingCheck(const CaseFacts& facts)
     constexpr std::string_view kCheckVerb = "seglens check ";
     std::set<std::string> newDirectories;
     for (const Finding* const fix : facts.logDirReplacements()) {
+        // This is "seglens check NEW_DIRECTORY" for a move into a subdirectory. Other fixes, such as formatting, keep
+        // the path and have none.
         const std::optional<std::string> checkOfNewDirectory = checkOfNewLogDir(*fix);
         if (!checkOfNewDirectory) {
             continue;
         }
+        // The old command would fail, so only the first such new directory is checked. That is a known limit if there
+        // are several.
         if (!inputsSurviveMove(facts.subject(), *fix)) {
             return *checkOfNewDirectory;
         }
@@ -104,7 +116,7 @@ std::set<std::int32_t> nodesRestartedFirst(const Case& subject, std::span<const 
 {
     std::set<std::int32_t> nodes;
     for (const std::vector<Step>& steps : ofProblems) {
-        const auto stop = std::ranges::find(steps, StepSpec::Stop, &Step::kind);
+        const auto stop = std::ranges::find(steps, StepSpec::Stop, &Step::kind); // orderSteps() uses only the first
         if (stop == steps.end()) {
             continue;
         }
@@ -131,6 +143,7 @@ Text warningBeforeStop(const Broker& broker, const std::set<std::int32_t>& resta
             stillDown.insert(node);
         }
     }
+    // assignmentOf() is asked only for what it reads from the settings, so it needs no real partition.
     const auto minIsrOf = [&broker](const std::string& topic) {
         return assignmentOf(ClusterPartition(), broker.settingsOf(topic)).minIsr;
     };
@@ -142,6 +155,7 @@ std::vector<StepBroker> stepBrokersOf(const Case& subject, std::span<const std::
     const std::set<std::int32_t> restartedFirst = nodesRestartedFirst(subject, ofProblems);
     std::vector<StepBroker> brokers;
     for (const Broker& broker : subject.brokers()) {
+        // `hasPeers` only affects the words: a lone broker is "the broker", and one of several is named by its node ID.
         brokers.push_back({.node = broker.nodeId,
                            .running = broker.running,
                            .hasPeers = !broker.peerLogDirs.empty(),
@@ -196,7 +210,8 @@ void suggestFurtherCheck(Assessment& assessment, const Case& subject, const Case
 
 void advise(const Case& subject, const AssessOptions& options, Assessment& assessment, const RunContext& context)
 {
-    // The occurrences are grouped before any fix changes, so that the groups are those of Assessment::incidents.
+    // Grouping depends on the fixes. So it is done before any fix changes, to get the same groups as
+    // Assessment::incidents.
     std::vector<Repeats> incidents = repeatsOf(assessment.verdict.incidents, assessment.findings);
     const std::set<const Incident*> unrecoverable = settleForRemovingCorruption(subject, assessment);
     const CaseFacts facts(subject, options, assessment, std::move(incidents));

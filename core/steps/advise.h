@@ -6,6 +6,7 @@
 namespace core {
 
 /// Fills in the steps of the assessment and of its incidents. `options` are those that it was made with.
+/// Where records are lost for good, it also changes which finding is the fix of an incident in the verdict.
 void advise(const Case& subject, const AssessOptions& options, Assessment& assessment, const RunContext& context);
 
 /// Calls assess(), and then advise() on its result.

@@ -13,7 +13,8 @@ namespace core {
 
 namespace {
 
-/// The path that stands for standard input. A later command cannot read the same input again.
+/// The path that stands for standard input. A later command cannot read the same input again, so repairs leave it out.
+/// A repeated check keeps it, and the user must pipe that input in again.
 constexpr std::string_view kStandardInputPath = "-";
 
 std::string wordsOfPaths(const std::vector<std::string>& paths)
@@ -196,6 +197,8 @@ std::string CaseCommands::check() const
 {
     const StartOptions& given = case_.given();
     const std::string now = given.now ? std::to_string(given.now->value) : "";
+    // checkingWords() writes --depth and --start. `given.kind` is the kind of startup that the user has asked to
+    // assume.
     return "seglens check " + wordsOfPaths(paths()) + checkingWords(request().depth, given.kind) +
            optionWords("now", now) + settingWords(given.settings) + backupWords();
 }

@@ -14,12 +14,12 @@ struct RowPaths {
     std::string check = {};  // the command that checks the case again, for a Recheck
 };
 
-/// Fills in the placeholders of a step from the catalogue. Returns nothing if the step has no text of its own, or if
-/// the finding lacks a fact that it names.
+/// Fills in the placeholders of a step from the catalogue. Returns nothing for a mark (Stop, Repair or Check), which
+/// has no text, or if the finding lacks a fact that the step names.
 std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, const RowPaths& paths);
 
-/// Adds `--lang language` if the whole of `command` is one of Seglens, so that it answers in the same language when it
-/// is pasted.
+/// Adds `--lang language` after the verb if `command` begins with `seglens` and has arguments, so that it answers in
+/// the same language when it is pasted.
 std::string withLanguageOption(std::string command, std::string_view language);
 
 /// Reverses escapeName(). A finding has names as they are shown, and a command needs them as they are on disk.

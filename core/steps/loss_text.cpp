@@ -9,7 +9,8 @@ namespace core {
 
 namespace {
 
-/// So many losses are named, and so many transactions. The plan lists the others.
+/// So many losses are named, followed by the number of the others, and so many transactions, without such a number. The
+/// plan lists them all.
 constexpr std::size_t kMostNamedLosses = 20;
 
 /// What all replicas of one partition lose, by the four kinds of LostRange.
@@ -25,7 +26,11 @@ struct PartitionLoss {
 
     void add(const LostRange& range)
     {
-        // A range counts its records only where its offsets do not tell their number.
+        // A range does not name its kind. It counts its records only where its offsets do not tell their number:
+        //   records and bytes    a salvage removes valid batches that repeat earlier offsets
+        //   records only         a restore replaces the intact end of a replica
+        //   offsets only         those offsets lose their records
+        //   none of these        bytes without a whole batch are removed
         const bool countsRecords = range.records > 0;
         if (countsRecords && range.bytes > 0) {
             misplacedRecords += range.records;
@@ -60,7 +65,8 @@ void appendLossPhrases(std::vector<Text>& phrases, const std::string& partition,
                            static_cast<std::int64_t>(loss.misplacedRecords)});
     }
 
-    // Bytes are only worth naming if no offset can be named.
+    // Bytes are only worth naming if no offset can be named, because offsets tell the user more. Misplaced records name
+    // no offsets.
     const bool namesOffsets = !loss.offsets.empty() || !loss.replacedRecords.empty();
     if (!namesOffsets && loss.bytesWithoutBatch > 0) {
         phrases.push_back(sentence(CORE_TEXT("core", "%2 of %1 without a complete batch"),

@@ -41,6 +41,7 @@ std::vector<const Finding*> OpenProblems::of(const RepairCandidate& candidate) c
         }
     };
 
+    // `related` has all findings of the occurrence except the cause. So each is seen once, and the fix is one of them.
     addIfOpen(candidate.occurrence->cause);
     for (const std::size_t index : candidate.occurrence->related) {
         addIfOpen(index);

@@ -1,5 +1,8 @@
 #pragma once
 // Keeps track of which problems of an assessment remain while one repair command after another is tried.
+//
+// A candidate (RepairCandidate) is one occurrence of an incident, such as the corruption in one partition, for which a
+// repair may be tried. Its problems are its cause and the findings that follow from it.
 
 #include <map>
 #include <set>
@@ -18,6 +21,8 @@ struct ProblemLocation {
 };
 
 /// Recognises a problem among the new findings that are made after a repair.
+/// Positions and counts can change in a repair, so they are not part of the key. Two findings with one id in one
+/// segment count as one problem, which remains until both are gone.
 struct ProblemKey {
     ProblemLocation location;
     std::string id;
@@ -36,7 +41,9 @@ public:
     const Finding& fixOf(const RepairCandidate& candidate) const;
     /// Returns the candidate's problems that remain and that Seglens can repair, starting with the cause.
     std::vector<const Finding*> of(const RepairCandidate& candidate) const;
-    /// Counts those of them that must go for the incident to be over. The others follow from these.
+    /// Counts those of them that must go for the incident to be over: the fix, and each problem of the batches
+    /// themselves. The others only follow from these. A corrupt log is decisive, for example, and the index that points
+    /// into it is not, because rebuilding the index alone would end nothing.
     std::size_t countDecisive(const RepairCandidate& candidate) const;
 
     /// Returns all problems that remain, including any that a repair has brought to light.
@@ -50,7 +57,10 @@ public:
     /// Returns to an earlier result of remaining(), because a command is not offered after all.
     void revertTo(std::set<ProblemKey> earlier) { remaining_ = std::move(earlier); }
 
-    /// Gives each problem whose repair has become automatic in `findings` that new repair. Returns whether any has one.
+    /// An earlier command can make a repair automatic that was not, such as one that needed intact leader epochs. Such
+    /// a repair is called eased. This gives each problem the eased repair that it has in `findings`. Returns whether
+    /// any problem has one, from this call or an earlier one. revertTo() does not undo it, so pass only the findings
+    /// after commands that are kept.
     bool takeEasedRepairs(std::span<const Finding> findings);
 
 private:

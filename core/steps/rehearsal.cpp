@@ -33,6 +33,7 @@ RepairExtent extentOfRepairs(const Case& subject, const Assessment& assessment,
     const OpenProblems problems(assessment.findings);
     RepairExtent extent;
     for (const RepairCandidate& candidate : candidates) {
+        // Such a candidate is only there because the repair of another problem may end it.
         if (candidate.hasNoOwnRepair) {
             continue;
         }
@@ -102,6 +103,10 @@ RehearsalDecision decideOnRehearsal(const Case& subject, const Assessment& asses
         return {.rehearses = isPossible &&
                              bytesToReassess(subject, assessment, extent.partitions) <= kMostRehearsedRebuildBytes};
     }
+
+    // A rehearsal promises what a command will do. The files of a running broker change before the command runs, and
+    // after an incomplete check the command may find more than the rehearsal knows. One command covers all partitions,
+    // so either reason rules out the whole rehearsal.
     if (extent.hasRunningBroker) {
         return {.whyNot = sentence(CORE_TEXT("core", "the broker is running"))};
     }
@@ -137,6 +142,7 @@ ChosenRepairs rehearseRepairs(const Case& subject, const Assessment& assessment,
         }
     }
 
+    // Without a rehearsal, the same attempts choose the commands by what the catalogue says about each repair.
     RepairTrials trials(subject, assessment, options, std::move(candidates));
     trials.skipRehearsal(std::move(decision.whyNot));
     attemptRepairs(trials);

@@ -4,6 +4,14 @@
 // Each attempt picks the candidates that its command can help, writes the request, and offers it. An attempt without
 // candidates does nothing, and a command that achieves nothing gives no step. The rules in step_rules.cpp have already
 // decided which problems are candidates, and which of them may lose records.
+//
+// A candidate is one occurrence of an incident. `trials.problems().of(candidate)` are those of its findings that the
+// commands so far have left. In a finding's `repair`, `loses` is the catalogue's sentence on what the repair costs, and
+// is empty if it costs nothing.
+//
+// Normally each command is rehearsed, which shows what it really does. There is no rehearsal if a broker runs, if not
+// everything was checked, for a large index rebuild, or after a rehearsal has failed. A command is then taken to work,
+// so it is only offered where the finding itself promises that.
 
 #include "core/steps/repair_attempts.h"
 
@@ -50,7 +58,10 @@ void limitToGroup(RepairRequest& request, const RepairTrials& trials, const Cand
         // Only problems are followed through the earlier steps, so a note is taken to be still there.
         return !isProblem(finding) || trials.problems().remains(finding);
     });
-    const bool hasRootFile = ownPartitions.contains(""); // --partition cannot name it
+
+    // --partition cannot name a root file, so a group with one keeps the unlimited request. As a known limit, that can
+    // reach partitions for which it was not chosen. A rehearsed step still names all that its command loses.
+    const bool hasRootFile = ownPartitions.contains("");
     if (reachesOthers && !hasRootFile) {
         request.partitions = std::move(ownPartitions);
     }
@@ -63,9 +74,10 @@ void limitToGroup(RepairRequest& request, const RepairTrials& trials, const Cand
 bool needsBitsRestored(const RepairTrials& trials, const Finding& finding)
 {
     if (trials.isRehearsed()) {
+        // The first test asks for CRC mismatches that would otherwise be removed, however many there are.
         return mayHaveFlippedBits(finding) && isFirstCrcMismatchOneBit(finding);
     }
-    return hasOneFlippedBit(finding);
+    return hasOneFlippedBit(finding); // there is only one mismatch, and one bit explains it
 }
 
 /// Whether a repair that is not automatic may still lose nothing. A rehearsal finds that out, so it tries every restore
@@ -89,6 +101,8 @@ bool fitsLosslessRepair(const RepairTrials& trials, const RepairCandidate& candi
     }
 
     // The repair of another finding of the incident may save the batches, but only a rehearsal can show that.
+    // A patched header is tested here and not in mayBeLossless(), which also decides which ids the request names. A
+    // patch that loses nothing is automatic, and gets its id named for that reason.
     const auto maySaveBatches = [&trials](const Finding& problem) {
         return mayBeLossless(trials, problem) || problem.repair.verb == RepairVerb::PatchHeader;
     };
@@ -104,7 +118,8 @@ bool mayOmitFindingIds(const RepairTrials& trials, const RepairRequest& request)
         return false;
     }
 
-    // A repair that restores no replica also acts on notes, unless it is given the ids.
+    // Without ids, the command also repairs the notes in each log directory that it changes. So the ids stay if there
+    // is such a note, unless the request restores from other replicas, which always gets the short form.
     const auto isRepairableNote = [](const Finding& finding) {
         return !isProblem(finding) && !finding.harmless && finding.repair.automatic;
     };
@@ -160,7 +175,9 @@ void attemptBitsInsteadOfCopies(RepairTrials& trials)
     }
 }
 
-/// The steps so far can make a lossless repair possible, as new leader epochs do for segments in tiered storage.
+/// The steps so far can make a repair automatic that was not, which is called easing it. For example, a repair that
+/// relies on segments in tiered storage may be possible only after an earlier step has written new leader epochs.
+/// findEasedRepairs() gives such problems their new repair, so the same attempt now picks them.
 void attemptEasedRepairs(RepairTrials& trials)
 {
     if (trials.findEasedRepairs()) {
@@ -265,7 +282,8 @@ void attemptNamedWithLoss(RepairTrials& trials)
 
 using RepairAttempt = void (*)(RepairTrials&);
 
-/// Each is made once, in this order, on what the earlier ones have left.
+/// They are made in this order, each on what the earlier ones have left. Only the last one goes back: if it adds a step
+/// while a refusal stands, it repeats the lossless attempt and the one with --accept-loss.
 constexpr RepairAttempt kRepairAttempts[] = {
     attemptLossless,            // --lossless: corrections, rebuilds and copies from other replicas
     attemptBitsInsteadOfCopies, // --lossless --restore-bits, where a copy was refused

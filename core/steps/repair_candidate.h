@@ -14,7 +14,8 @@ struct RepairCandidate {
     std::size_t incident = 0;             // the index in Assessment::incidents
     const Incident* occurrence = nullptr; // its findings
 
-    // What may be tried.
+    // What may be tried. `mayLose` is a permission and `mustLose` a fact. With `mustLose`, no lossless repair is tried,
+    // and --accept-loss is tried whatever `mayLose` says.
     bool mayLose = true;         // a repair that gives up records may be offered
     bool mustLose = false;       // its corrupt bytes were acknowledged records, and no replica has them
     bool hasNoOwnRepair = false; // nothing is tried for it, but the repair of another problem may end it

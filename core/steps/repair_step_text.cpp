@@ -11,8 +11,9 @@ namespace core {
 
 namespace {
 
-/// Returns what the command does about one problem. The catalogue's fix was written before any trial, so it is only
-/// used where the command does just that.
+/// Returns what the command does about one problem. `fix` is the finding whose repair comes first, and `repair.how` is
+/// the catalogue's sentence on that repair. The sentence was written before any trial, so it is only used where the
+/// command does just that.
 Text actionForProblem(const HelpedProblem& problem, const RepairRequest& request, const RepairEffect& effect)
 {
     const Finding& fix = *problem.fix;
@@ -22,20 +23,25 @@ Text actionForProblem(const HelpedProblem& problem, const RepairRequest& request
     if (request.restoreBits && std::ranges::any_of(open, isOneBit)) {
         return sentence(CORE_TEXT("core", "Restore the flipped bit that explains the CRC mismatch."));
     }
-    // The fix is a restore, but nothing had to be copied.
+    // The catalogue expects a restore from other replicas, but nothing had to be copied.
     if (effect.onlyCorrectedLogs && fix.repair.verb == RepairVerb::Restore) {
         return sentence(CORE_TEXT("core", "Correct the log from the partition's own files."));
     }
+    // A salvage gives up records, with two exceptions that a lossless command is tried for: a flipped bit, which is
+    // handled above, and a lost transaction marker that other files prove.
     if (fix.repair.verb == RepairVerb::Salvage) {
         return sentence(request.lossless
                             ? CORE_TEXT("core", "Write the lost transaction marker again.")
                             : CORE_TEXT("core", "Remove the corrupt data, and keep the batches after it."));
     }
+    // The usual case is that the command repairs `fix` itself. The test for an empty list only protects front() below.
     if (open.empty() || std::ranges::count(open, &fix) > 0) {
         return fix.repair.how;
     }
 
-    // The fix itself is no longer open, so this command is for what an earlier one has left of the incident.
+    // An earlier command has ended `fix`, so this one is for what is left of the incident. A restore may have copied
+    // what other replicas have, for example, and left the rest. The list begins with the cause, or else with the worst
+    // finding, so its first problem speaks for all.
     if (request.acceptLoss) {
         return sentence(CORE_TEXT("core", "Give up the records that no replica has."));
     }
@@ -75,6 +81,8 @@ Text actionOfCommand(const RepairRequest& request, const RepairEffect& effect)
 Text withAssurance(const Text& action, const Step& step, const RepairEffect& effect)
 {
     if (!step.rehearsed) {
+        // The reason is left empty only for an index rebuild. Every other caller must give one, or it gets this
+        // promise.
         const bool onlyRebuildsIndexes = effect.whyNotRehearsed.empty();
         if (onlyRebuildsIndexes) {
             return sentence(CORE_TEXT("core", "%1 No log is changed, and it can be undone."), {arg::text(action)});
@@ -89,6 +97,7 @@ Text withAssurance(const Text& action, const Step& step, const RepairEffect& eff
     if (!step.loses.empty()) {
         return sentence(CORE_TEXT("core", "%1 This can be undone."), {arg::text(action)});
     }
+    // A finding has a last uploaded offset only if its repair removes local segments that tiered storage is to serve.
     const auto reliesOnTieredStorage = [](const HelpedProblem& problem) {
         return lastUploadedOffset(*problem.fix).has_value();
     };
@@ -106,10 +115,13 @@ void describeRepairStep(Step& step, const RepairEffect& effect)
 {
     const Finding& firstFix = *effect.helped.front().fix;
 
-    // A command that is not lossless but loses no records costs something else, which the catalogue names.
+    // So far `loses` has the records that the command gives up. A command that is not lossless but loses no records
+    // costs something else, which the catalogue names: recreating a checkpoint file loses the offsets in it, for
+    // example. Such a command is made for one kind of problem, so the first speaks for all.
     if (!step.repair->lossless && step.loses.empty()) {
         step.loses = firstFix.repair.loses;
     }
+    // Only a command for one problem on one broker is tied to a partition. The partition is a path on that broker.
     if (effect.helped.size() == 1 && step.brokers.size() == 1) {
         step.partition = firstFix.partition();
     }

@@ -12,7 +12,7 @@ struct HelpedProblem {
     std::vector<const Finding*> openBefore = {}; // the occurrence's repairable problems before the command
 };
 
-/// What the trial of a command has shown.
+/// What the trial of a command has shown. A trial is a rehearsal if one is possible, and otherwise assumes success.
 struct RepairEffect {
     std::vector<HelpedProblem> helped = {}; // at least one
     bool onlyCorrectedLogs = false;         // the command corrected logs from their own files, and copied no batch

@@ -30,7 +30,8 @@ Text lossOfRequest(const RepairRequest& request, const CaseRepair& before, const
 
         for (const LostRange& range : now.lost) {
             const bool isNew = std::ranges::count(earlier.lost, range) == 0;
-            // A lossless repair may still remove bytes that hold no whole batch.
+            // A range without offsets stands for bytes that hold no whole batch. A lossless repair removes those only
+            // where they cost nothing, as in a torn write. Any other repair may be giving up records in them.
             const bool isNoLoss = request.lossless && range.from == range.to;
             if (isNew && !isNoLoss) {
                 lost.push_back(range);
@@ -87,6 +88,8 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
     }
     const std::set<ProblemKey> before = problems_.remaining();
 
+    // There are three cases: the rehearsal gives a new state, the planner refuses, or there is no rehearsal. Behind
+    // this block, `after` is set exactly if the command was rehearsed.
     std::optional<CaseRepair> after = isRehearsed() ? rehearse(request, group) : std::nullopt;
     Text loss;
     if (after) {
@@ -129,6 +132,8 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
 
 /// Returns the state after the request, or nothing if the planner refuses all of it. Tells each candidate whether and
 /// why the planner has refused its part.
+/// That replaces the result of an earlier trial, and stays even if this command is not offered, because the steps quote
+/// the last refusal.
 std::optional<CaseRepair> RepairTrials::rehearse(const RepairRequest& request, const CandidateGroup& group) const
 {
     CaseRepair after = *repaired_;
@@ -183,7 +188,8 @@ bool RepairTrials::wasHelped(const Member& member) const
     return decisive == 0 && problems_.of(*member.candidate).size() < member.openBefore.size();
 }
 
-/// Returns the brokers that must be stopped for the command.
+/// Returns the brokers that must be stopped for the command. The members that it has not helped count too, because the
+/// command may still change their files.
 std::vector<std::size_t> RepairTrials::brokersOf(std::span<const Member> members) const
 {
     std::set<std::size_t> brokers;
@@ -222,8 +228,9 @@ bool RepairTrials::findEasedRepairs()
     return isRehearsed() && !steps_.empty() && problems_.takeEasedRepairs(repaired_->findings());
 }
 
-/// Tells the resolved candidates what a start would still lose in their replicas.
-void RepairTrials::rehearseStart()
+/// Tells the resolved candidates what a start would still lose in their replicas, by the findings after the last
+/// command. A new loss in any other replica gets no step here, and shows only in the check after the repairs.
+void RepairTrials::noteLossesAtStart()
 {
     // A loss that the assessment already had, and that no command has ended, gets its advice from its own incident.
     std::set<ProblemLocation> alreadyAdvised;
@@ -252,10 +259,13 @@ void RepairTrials::rehearseStart()
 ChosenRepairs RepairTrials::finish() &&
 {
     for (RepairCandidate* const candidate : repairable_) {
+        // A candidate with a repair of its own is resolved if no decisive problem remains, whatever
+        // creditEndedCandidates() has set. That function's `resolved` lasts only for the candidates without a repair of
+        // their own.
         candidate->resolved = problems_.countDecisive(*candidate) == 0;
     }
     if (isRehearsed() && !steps_.empty()) {
-        rehearseStart();
+        noteLossesAtStart();
     }
     return {.steps = std::move(steps_), .candidates = std::move(candidates_)};
 }

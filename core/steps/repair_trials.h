@@ -8,7 +8,9 @@
 
 namespace core {
 
-/// The candidates that one command is meant for.
+/// The candidates that one command is meant for. A candidate is one occurrence of an incident, such as the corruption
+/// in one partition. One without a repair of its own is in no group, but is watched, because the repair of another
+/// problem may end it.
 using CandidateGroup = std::vector<RepairCandidate*>;
 
 class RepairTrials {
@@ -21,8 +23,8 @@ public:
 
     /// Has each command planned on an overlay. Both arguments must outlive this object.
     void beginRehearsal(const RunContext& context, const RepairEvents& events);
-    /// Has each command taken to repair what it is meant for. The steps give `whyNot` as the reason; it is empty if
-    /// only indexes are rebuilt.
+    /// Has each command taken to repair what it is meant for. The steps give `whyNot` as the reason. It is empty if
+    /// only indexes are rebuilt, which cannot lose records and so needs no excuse.
     void skipRehearsal(Text whyNot) { whyNotRehearsed_ = std::move(whyNot); }
     bool isRehearsed() const { return repaired_.has_value(); }
 
@@ -39,7 +41,8 @@ public:
     /// the rehearsal fails for another reason than a refusal.
     void offer(const RepairRequest& request, const CandidateGroup& group);
 
-    /// Looks for problems whose repair the rehearsed steps have made automatic. Returns whether there are any.
+    /// Gives each problem whose repair the rehearsed steps have made automatic that new repair in problems(). New
+    /// leader epochs can do that for a log in tiered storage. Returns whether there is such a problem.
     bool findEasedRepairs();
 
     /// Sets the results of the candidates, and returns them with the steps.
@@ -54,7 +57,7 @@ private:
     bool wasHelped(const Member& member) const;
     std::vector<std::size_t> brokersOf(std::span<const Member> members) const;
     void creditEndedCandidates(const std::set<ProblemKey>& before, std::set<std::size_t>& incidents);
-    void rehearseStart();
+    void noteLossesAtStart();
 
     const Case& case_;
     const Assessment& assessment_;

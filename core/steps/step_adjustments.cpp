@@ -1,3 +1,7 @@
+// Three things about a Step matter here. The kind Own is plain advice. A Check is the closing check of the procedure,
+// whereas a Recheck is a step with words of its own, such as "start the broker and check its new log". `needsCluster`
+// moves a step behind the start of the brokers.
+
 #include "core/steps/step_adjustments.h"
 
 #include <algorithm>
@@ -25,7 +29,8 @@ bool dealsWithLossAtStartup(const Step& step)
 {
     const bool savesRecords = step.kind == StepSpec::Export;
     const bool controlsStart = step.kind == StepSpec::Hold || step.kind == StepSpec::Start;
-    const bool namesLoss = !step.loses.empty() && !step.command.empty(); // see sentenceOf()
+    // The user is shown `loses` only for a step that has a command.
+    const bool namesLoss = !step.loses.empty() && !step.command.empty();
     return savesRecords || controlsStart || namesLoss;
 }
 
@@ -39,7 +44,8 @@ void appendVerification(const IncidentFacts& incident, std::vector<Step>& steps)
 
     std::vector<Step> verification;
     appendCatalogueStep(verification, checkRow(incident.fix().id).verify, incident.fix(), incident);
-    // The broker writes a new server log only after the start that follows the repairs.
+    // A problem from a server log is verified in the broker's new log. If the case has repairs, that log is written
+    // only after the start that follows them.
     if (incident.isLoggedBesideRepairs()) {
         markAsNeedingCluster(verification);
     }
@@ -107,6 +113,8 @@ void turnAdviceIntoHold(const IncidentFacts& /*incident*/, std::vector<Step>& st
     }
 
     // No new sentence is needed, because the advice itself says what must happen before the start.
+    // One Hold anywhere forbids the start, and the last piece of advice is the nearest to it. A list without advice
+    // stays as it is, and then nothing in it holds the start.
     const auto isAdviceBeforeStart = [](const Step& step) { return step.kind == StepSpec::Own && !step.needsCluster; };
     const auto lastAdvice = std::find_if(steps.rbegin(), steps.rend(), isAdviceBeforeStart);
     if (lastAdvice != steps.rend()) {
@@ -121,7 +129,9 @@ void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps
         return;
     }
 
-    // Work on the files of other brokers waits too, because one repair command covers all brokers.
+    // On the broker whose log directory is replaced, the steps were worked out for files that will be gone or
+    // elsewhere. Work on the files of other brokers waits too, because one repair command covers all brokers. A list
+    // works on files if it stops a broker.
     const bool worksOnFiles = stopsBroker(steps);
     if (worksOnFiles || incident.isOnBrokerWithReplacedLogDir()) {
         const Text text = sentence(CORE_TEXT("core", "Do not start a broker yet. A log directory must be moved or "

@@ -11,27 +11,34 @@ void appendVerification(const IncidentFacts& incident, std::vector<Step>& steps)
 
 /// Turns "start the broker and check its new log" into a check after the common start, because the procedure starts
 /// each broker only once, after its repairs.
+/// Only for a problem from a server log, in a case that has repair commands.
 void recheckAfterStart(const IncidentFacts& incident, std::vector<Step>& steps);
 
 /// Puts the step that confirms an inferred cause before all others.
+/// Only for a cause whose row in the catalogue has such a step (`confirmFrom`).
 void prependConfirmation(const IncidentFacts& incident, std::vector<Step>& steps);
 
-/// Leaves all steps until the brokers run, unless one of them stops a broker.
+/// Only for a fix that is made with Kafka's tools, such as aborting a transaction. Leaves all steps until the brokers
+/// run. A list that stops a broker works on files after all, and keeps its order.
 void moveToRunningCluster(const IncidentFacts& incident, std::vector<Step>& steps);
 
 /// Appends the steps for the group or topic that the incident affects. They wait until the brokers run.
+/// Only for an incident that has an affectedClient(), which always has steps in the catalogue (`stepsFrom`).
 void appendStepsForClient(const IncidentFacts& incident, std::vector<Step>& steps);
 
 /// Gives the incident's partition to each step that has none of its own.
 void namePartition(const IncidentFacts& incident, std::vector<Step>& steps);
 
 /// Forbids the start that would follow the check, and says what that start lost in the rehearsal.
+/// Only for an incident with such a loss.
 void holdBeforeCheck(const IncidentFacts& incident, std::vector<Step>& steps);
 
 /// Makes the last piece of advice a condition of the start, unless a step already deals with what the start loses.
+/// Only for a problem that no repair ends, and that loses records when the broker starts.
 void turnAdviceIntoHold(const IncidentFacts& incident, std::vector<Step>& steps);
 
-/// Leaves the problem to the next check if its steps were worked out for files that are about to be moved or replaced.
+/// Only for a case in which the steps of another problem move or format a log directory. Leaves this problem to the
+/// check after that, if it is on the same broker or if its steps work on the files of any broker.
 void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps);
 
 } // namespace core::adjust

@@ -51,6 +51,7 @@ FindingFacts::FindingFacts(const Case& subject, const Assessment& assessment, co
 
 bool FindingFacts::givesUpRecords() const
 {
+    // `cost.acknowledged` says that log recovery would remove records that were acknowledged to producers.
     return finding_.repair.verb == RepairVerb::Salvage || finding_.cost.acknowledged;
 }
 
@@ -72,12 +73,15 @@ bool FindingFacts::isLostForGood() const
         return false;
     }
 
+    // There are no needs if the replica was not compared with another. All replicas are in the case and were read, so
+    // that is taken to mean that no other has anything to give.
     const ReplicaNeeds* const needs = needsAmongPeers(finding_, assessment_.replicas);
     return needs == nullptr || needs->fills.empty();
 }
 
 bool FindingFacts::isLossProven() const
 {
+    // This is only asked about findings of missing records, so one that the files prove is a proven loss.
     if (!finding_.inferred) {
         return true;
     }
@@ -114,6 +118,7 @@ bool FindingFacts::waitsForReplicas() const
 /// If nothing proves the outcome, a repair cannot write the marker again. It would only rebuild the snapshots and the
 /// transaction index without it, so the transaction would hang, whereas the broker still serves its outcome now. That
 /// price is only worth paying if corrupt bytes must go.
+/// Corruption in any replica of the partition counts, because --accept-loss acts on a partition on all its brokers.
 bool FindingFacts::isBetterLeft() const
 {
     const auto isCorruptionOfSamePartition = [this](const Finding& other) {
@@ -131,6 +136,8 @@ bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, con
         return false;
     }
 
+    // The fix is the finding that asks for the missing records. Those of the metadata log come back from the other
+    // voters (Trait::HealedByQuorum).
     const Finding& fix = assessment.findings[incident.fix];
     const bool hasOtherCure = hasRepair(fix) || fix.has(Trait::HealedByQuorum);
     return !hasOtherCure && FindingFacts(subject, assessment, fix).isLostForGood();
@@ -225,7 +232,8 @@ bool IncidentFacts::asksForRepair() const
 
 bool IncidentFacts::isFixedOnCluster() const
 {
-    // Trait::Topic is also set for logged errors and wrong settings, whose steps do not wait for the start.
+    // has() asks for any of the traits. Trait::Topic is also set for errors from a server log and for wrong settings.
+    // Their fixes may be needed before a broker can start, so they must not be put off until the cluster runs.
     return fix().has(Trait::Topic | Trait::OpenTransaction) && !fix().has(Trait::Logged | Trait::DependsOnSettings);
 }
 
@@ -261,6 +269,7 @@ bool IncidentFacts::isRepairedByStartup() const
 
 bool IncidentFacts::waitsForHeldBroker() const
 {
+    // These are the findings about unavailable partitions and open reassignments.
     return kWaitsForBrokers.contains(fix().id) && ofCase_.hasStepsThatControlStart();
 }
 
@@ -299,6 +308,7 @@ std::vector<const RepairCandidate*> IncidentFacts::unresolved() const
 
 bool IncidentFacts::isEndedByOtherRepairs() const
 {
+    // An incident whose repairs are barred has no candidates, so all_of() would wrongly be true for it.
     const auto isEndedByOthers = [](const RepairCandidate* each) { return each->hasNoOwnRepair && each->resolved; };
     const bool areAllEnded = std::ranges::count_if(candidates_, isEndedByOthers) == std::ssize(occurrences());
 

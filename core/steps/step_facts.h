@@ -18,7 +18,8 @@ public:
     /// All three must outlive this object.
     FindingFacts(const Case& subject, const Assessment& assessment, const Finding& finding);
 
-    /// Whether the finding's repair would make final a loss that another replica may undo.
+    /// Whether the finding's repair removes corrupt bytes or acknowledged records. That makes final a loss which
+    /// another replica, if there is one, could undo.
     bool givesUpRecords() const;
     /// Whether the case shows which brokers have the partition.
     bool isAssignmentKnown() const;
@@ -61,10 +62,12 @@ public:
 
     bool isReadOnly() const { return isReadOnly_; }
     bool hasUnreadFiles() const { return hasUnreadFiles_; }
+    /// Whether all other problems must wait for one, such as an interrupted repair or lost cluster metadata.
     bool hasProblemThatComesFirst() const;
     /// Whether the catalogue's steps for some incident forbid a start, or say how to start.
     bool hasStepsThatControlStart() const;
-    /// Returns the fixes of the problems whose steps move or format a log directory.
+    /// Returns the fixes of the problems whose steps move or format a log directory. Empty if a problem comes first,
+    /// because the others then wait for the next check anyway.
     const std::vector<const Finding*>& logDirReplacements() const { return logDirReplacements_; }
 
 private:
@@ -101,11 +104,12 @@ public:
     bool needsConfirmation() const { return cause().confirmFrom != nullptr; }
     /// The catalogue lists steps for the fix, and the finding has the facts for at least one of them.
     bool hasCatalogueSteps() const;
-    /// The fix changes no file.
+    /// The catalogue's remedy for fix() changes no file. The incident then gets only advice, and no check after it.
     bool hasNoFixInFiles() const { return fix().repair.verb == RepairVerb::None; }
-    /// `seglens repair` cannot carry out the fix.
+    /// `seglens repair` cannot carry out the remedy, so the user gets advice. Also true if hasNoFixInFiles().
     bool hasOnlyManualFix() const { return !hasRepair(fix()); }
-    /// `seglens repair` can carry out the fix, and the catalogue's steps, if there are any, include that.
+    /// `seglens repair` can carry out the remedy, and the catalogue's steps, if there are any, include that. Only then
+    /// are commands tried for the incident.
     bool asksForRepair() const;
     /// The fix is about topics, groups or open transactions, and so is made with Kafka's tools on a running cluster.
     bool isFixedOnCluster() const;
@@ -129,7 +133,7 @@ public:
     bool waitsForFirstProblem() const { return ofCase_.hasProblemThatComesFirst(); }
     /// The verdict leaves the repairs to the next startup, and this is one that it makes.
     bool isRepairedByStartup() const;
-    /// The incident may only result from brokers being down, and another incident decides when they may start.
+    /// The incident may only result from brokers being down, and the steps of some incident decide when they may start.
     bool waitsForHeldBroker() const;
     /// The steps of some problem, perhaps of this one, move or format a log directory.
     bool isAnyLogDirReplaced() const { return !ofCase_.logDirReplacements().empty(); }

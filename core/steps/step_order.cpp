@@ -6,6 +6,10 @@
 //   3. The procedure is written: what must be confirmed; for each turn the stop, preparations, repairs, manual fixes
 //      and start; and what needs the running cluster. The start of the last turn follows the closing check.
 // While any step forbids a start, no other step asks for one without a condition.
+//
+// A step of the kind Own is advice, perhaps with a command. Stop, Repair and Check are marks without words. A list is
+// expected to have at most one Stop, and a Check or Start after it. A second Stop would be printed as an empty step,
+// and without any Check or Start no step starts the brokers of the last turn.
 
 #include "core/steps/step_order.h"
 
@@ -73,8 +77,10 @@ Stage stageOf(const std::vector<Step>& steps, std::size_t index)
         return Stage::Prepare;
     }
 
-    // Plain advice, such as making room on the disk, comes before the repairs. A command comes after them, with all
-    // that follows it, because it could change the files on which they were rehearsed.
+    // What remains is neither before a Stop nor before a Repair. In a list with a Stop, it is work on the files of a
+    // stopped broker, and follows the repairs. In a list without one, plain advice such as making room on the disk
+    // comes before the repairs, even if it stands behind a Repair mark. A command comes after them, with all that
+    // follows it, because it could change the files on which they were rehearsed.
     const auto hasCommand = [](const Step& each) { return !each.command.empty(); };
     const bool isPlainAdvice =
         !indexOfKind(steps, StepSpec::Stop) && std::ranges::none_of(std::span(steps).first(index + 1), hasCommand);
@@ -98,7 +104,9 @@ bool isSameWork(const Step& a, const Step& b)
         return false;
     }
 
-    // The words may name what a command is for, but running it once on a broker serves all.
+    // Two incidents can ask for the same command on the same broker, each in words that name its own partition. Running
+    // it once serves both. Any other step may say more than its command does, such as what to look for in the output or
+    // on which host to run it, so its words must be equal too.
     const bool runsOnBroker = a.kind == StepSpec::Own && !a.brokers.empty();
     return runsOnBroker || a.text == b.text;
 }
@@ -181,7 +189,7 @@ public:
         }
 
         appendClosingCheck(turns.back());
-        appendOwnStarts();
+        appendStartsOfIncidents();
         appendWorkOnRunningCluster();
         return std::move(procedure_);
     }
@@ -231,7 +239,8 @@ private:
                 continue;
             }
 
-            // A command for brokers of several turns is run in each of them.
+            // A step for brokers of several turns is repeated in each. A repair command covers the whole case, and
+            // would seem to do all its work the first time, so it gets a note. Other steps are repeated unchanged.
             if (stage == Stage::Repair && inThisTurn < inAnyTurn) {
                 step.text = sentence(CORE_TEXT("core", "For %1 only, since a repair skips running brokers: %2"),
                                      {arg::text(namesOf(turn)), arg::text(step.text)});
@@ -249,6 +258,8 @@ private:
         }
 
         // The same step starts the last turn's brokers, unless an incident forbids that or has its own words for it.
+        // Such words stand for the start of all these brokers, and follow this check whichever turn their own broker
+        // was in.
         const bool startsBrokers = !lastTurn.empty() && !isStartForbidden_ && stages_[Stage::Start].empty();
         if (startsBrokers && isClusterDown(lastTurn)) {
             check_.text = sentence(CORE_TEXT("core", "Check again, then start the brokers."));
@@ -265,11 +276,13 @@ private:
         procedure_.push_back(std::move(check_));
     }
 
-    void appendOwnStarts()
+    void appendStartsOfIncidents()
     {
         for (Step& step : stages_[Stage::Start]) {
-            step.text = unlessForbidden(step.text);
-            step.kind = StepSpec::Own; // the step belongs to its incident, and a Start would count as shared
+            step.text = withStartCondition(step.text);
+            // Step::isShared() takes a Start for part of the whole procedure, and shows it even where its incident is
+            // left out. This one is the advice of its incident.
+            step.kind = StepSpec::Own;
             procedure_.push_back(std::move(step));
         }
     }
@@ -309,13 +322,14 @@ private:
     {
         const Text text = sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partition."),
                                    {arg::text(namesOf(turn))});
-        return {.text = unlessForbidden(text),
+        return {.text = withStartCondition(text),
                 .command = kAwaitIsr,
                 .kind = StepSpec::Start,
                 .incidents = incidentsOfTurn(turn)};
     }
 
-    Text unlessForbidden(const Text& start) const
+    /// Puts a condition before the words of a start, if some step forbids starting a broker.
+    Text withStartCondition(const Text& start) const
     {
         if (!isStartForbidden_) {
             return start;
@@ -335,6 +349,7 @@ private:
     }
 
     /// Whether the case has several brokers of the cluster, and none runs. The steps then speak of them all.
+    /// The turn only says which cluster is meant, so its first broker is enough.
     bool isClusterDown(const Turn& turn) const
     {
         return brokers_[turn.front()].hasPeers && std::ranges::none_of(brokers_, &StepBroker::running);

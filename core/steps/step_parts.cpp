@@ -1,3 +1,10 @@
+// What the members of a new Step cause:
+// - `kind`: the default, Own, is plain advice. A Hold forbids starting any broker. A Start replaces the usual words for
+//   the start. A Fetch is ordered like advice, and only tells the output that the step brings a copy.
+// - `needsCluster` moves the step behind the start of the brokers.
+// - `takesCopy` makes the window offer a button that adds a replica.
+// - `command` is printed to be run, and `loses` is shown only with a command.
+
 #include "core/steps/step_parts.h"
 
 #include <set>
@@ -79,6 +86,8 @@ std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
 {
     const Finding& fix = incident.fix();
     std::vector<Step> steps;
+    // `stepsFrom` is the row or variant of the catalogue that has the steps. The rule for this part has tested that it
+    // is set.
     for (const StepSpec& spec : fix.stepsFrom->steps) {
         appendCatalogueStep(steps, spec, fix, incident);
     }
@@ -87,6 +96,8 @@ std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
 
 std::vector<Step> give::acceptLoss(const IncidentFacts& /*incident*/)
 {
+    // The first sentence says that no other replica has the records. The step has no command to paste, because the user
+    // must look for a backup first.
     const Text text =
         sentence(CORE_TEXT("core", "%1 If there is no backup, repair with --accept-loss records the loss, "
                                    "and later checks no longer count it as a problem."),
@@ -105,6 +116,8 @@ std::vector<Step> give::hintAtOtherReplica(const IncidentFacts& incident)
         return {};
     }
 
+    // Unlike in fetchCopyStep(), there may be no other replica. So the command is only mentioned, and is not one to
+    // run.
     const std::string restore = incident.ofCase().commands().restoreFromCopy(incident.fix());
     const Text text = sentence(CORE_TEXT("core", "If the partition has a replica on another broker, copy that "
                                                  "here and run %1 instead."),
@@ -167,6 +180,7 @@ Step instead::fetchCopy(const OccurrenceFacts& occurrence)
 
 Step instead::advice(const OccurrenceFacts& occurrence)
 {
+    // Unlike give::advice(), this is for a repair that is withheld, so there is no command and nothing is lost by one.
     return {.text = occurrence.fix().repair.how};
 }
 
@@ -191,7 +205,8 @@ Step instead::fixByHand(const OccurrenceFacts& occurrence)
     const Text text =
         sentence(CORE_TEXT("core", "In a rehearsal, this problem remained after all repairs: %1 To fix it by hand: %2"),
                  {arg::text(fix.sentence), arg::text(fix.repair.how)});
-    return {.text = text, .kind = fix.severity <= Severity::Loss ? StepSpec::Hold : StepSpec::Own};
+    const bool isLossOrWorse = fix.severity <= Severity::Loss;
+    return {.text = text, .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
 }
 
 void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,
@@ -205,7 +220,8 @@ void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const F
         steps.push_back(give::check(incident).front());
         break;
     case StepSpec::Repair:
-        // The catalogue's list says itself where to stop and where to check.
+        // The catalogue's list says itself where to stop and where to check. stepsOfFix() uses only rules that never
+        // give the catalogue's steps, so it does not come back here.
         for (Step& step : stepsOfFix(incident)) {
             if (step.kind != StepSpec::Stop && step.kind != StepSpec::Check) {
                 steps.push_back(std::move(step));

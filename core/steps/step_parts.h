@@ -6,7 +6,8 @@
 
 namespace core {
 
-/// The parts of an incident's list. Each returns no, one or several steps.
+/// The parts of the list of a whole incident. Each returns no, one or several steps. The namespace `instead` below is
+/// for a single occurrence that the repairs leave.
 namespace give {
 
 // These four only mark a position in the list. orderSteps() merges the marks of all incidents, and words them.
@@ -38,11 +39,11 @@ std::vector<Step> adviceForUnrepaired(const IncidentFacts& incident);
 std::vector<Step> extractFirst(const IncidentFacts& incident);
 /// Start no broker, and make all files readable.
 std::vector<Step> grantAccess(const IncidentFacts& incident);
-/// Fix the first problem, and check again.
+/// Fix the problem that leads the answer, such as an interrupted repair, and check again.
 std::vector<Step> fixFirstProblem(const IncidentFacts& incident);
 /// Start the broker, whose log recovery repairs the problem.
 std::vector<Step> startToRepair(const IncidentFacts& incident);
-/// Look again when all brokers run. Advice to start them would contradict the step that forbids it.
+/// Look again when all brokers run. Advice to start them would contradict another incident that forbids the start.
 std::vector<Step> checkOnceBrokersRun(const IncidentFacts& incident);
 
 } // namespace give
@@ -64,7 +65,8 @@ Step fixByHand(const OccurrenceFacts& occurrence);
 } // namespace instead
 
 /// Appends what one step of the catalogue comes to: nothing if `finding` lacks a fact that it names, and several steps
-/// for a kRepairStep. `finding` is the one whose row has `spec`, and belongs to `incident`.
+/// for the kind Repair. `finding` is the one whose row has `spec`: the incident's fix, its cause for a confirmation, or
+/// an affected client. The kinds Stop, Repair and Check always concern the incident as a whole, and ignore `finding`.
 void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const Finding& finding,
                          const IncidentFacts& incident);
 

@@ -2,7 +2,11 @@
 //   1. The first rule of kCaseRules that applies gives the list. If none does, the first of kFixRules does.
 //   2. Each of kAdditions that applies completes that list, unless the rule is final.
 //   3. For a problem, each of kSafeguards that applies keeps the user from a start or a repair that loses records.
-// The same rows say which repairs the rehearsal may try, so that a repair is never withheld without a step saying why.
+// The same rows say which repairs the rehearsal may try, so the reason for withholding a repair stands beside the steps
+// that replace it. If an earlier rule wins, the repair is still withheld, and the user gets that rule's steps.
+//
+// give::stop, give::repair and give::check are marks without words. They tie the incident to the common stop, the
+// repair commands of the whole case, and the closing check.
 //
 // A new rule is one row. Its condition is a fact from step_facts.h, and its steps come from step_parts.h. The
 // adjustments are in step_adjustments.h.
@@ -63,25 +67,39 @@ constexpr UnrepairedRule::Effects kBarsLoss{.barsLoss = true};
 
 /// The catalogue's advice suits any deployment. The rules before it replace it where the case shows something better.
 const StepRule kCaseRules[] = {
+    // The incident goes with the repair of another, so it only shares those steps. The rule is final, because the
+    // additions would confirm and verify a fix that nobody has to make.
     {"ended by other repairs", &If::isEndedByOtherRepairs, {give::stop, give::repair, give::check}, kFinal},
+    // A partition is unavailable, say, because a broker is down that another incident forbids to start. The catalogue
+    // would say to start it.
     {"behind a held broker", &If::waitsForHeldBroker, {give::checkOnceBrokersRun}, kFinal},
+    // Records are missing, and no repair restores them. The catalogue says to look for another replica, but the case
+    // shows that there is none, or which one to fetch.
     {"lost for good", &If::lacksRecordsForGood, {give::acceptLoss}},
     {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
     {"listed in the catalogue", &If::hasCatalogueSteps, {give::catalogueSteps}},
 };
 
-/// These follow from the fix. They also fill in the kRepairStep in a list of the catalogue.
+/// These follow from the fix. Where a list of the catalogue has the placeholder kRepairStep, they also give what stands
+/// in its place, through stepsOfFix().
+///
+/// The rows are in three groups: incidents that need no command, obstacles to a command, and the repair. A new obstacle
+/// goes into the second group, before those that the user can only deal with after it.
 const StepRule kFixRules[] = {
-    // The first two end without a check, which would only find the same again.
+    // No command is needed, so no obstacle matters. The first two end without a check, which would only find the same
+    // again. A note may have a repair, which must be barred. The other two have none to bar.
     {"note", &If::isNote, {give::advice}, kBarsRepair},
     {"no fix in the files", &If::hasNoFixInFiles, {give::advice}},
     {"manual fix", &If::hasOnlyManualFix, {give::advice, give::check}},
+    // The obstacles.
     {"read-only copy", &If::isCaseReadOnly, {give::advice, give::extractFirst}, kBarsRepair},
     {"unread files", &If::hasUnreadFiles, {give::grantAccess, give::check}, kBarsRepair},
+    // Such as an interrupted repair, which must be finished or undone before anything else is changed.
     {"another problem first", &If::waitsForFirstProblem, {give::fixFirstProblem}, kBarsRepair},
     {"left to startup", &If::isRepairedByStartup, {give::startToRepair, give::check}, kBarsRepair},
-    // No rehearsal covers a move or a format, so only the check after it can tell what the files need. The marks
-    // here stand for no command, and kSafeguards postpones the list unless it is the one that replaces the directory.
+    // Some step will have the user move or format a log directory. No rehearsal covers that, so only the check after it
+    // can tell what the files need, and the marks here stand for no command. The incident whose own step does the move
+    // keeps this list. For the others, the last row of kSafeguards replaces it.
     {"log directory replaced", &If::isAnyLogDirReplaced, {give::stop, give::repair, give::check}, kBarsRepair},
     {"repair", kAlways, {give::stop, give::hintAtOtherReplica, give::repair, give::adviceForUnrepaired, give::check}},
 };
@@ -89,6 +107,7 @@ const StepRule kFixRules[] = {
 /// What give::adviceForUnrepaired says about an occurrence that the repairs leave. The first that applies wins.
 const UnrepairedRule kUnrepairedRules[] = {
     {"on an unseen replica", &IfLeft::needsCopyOfUnseenReplica, instead::fetchCopy},
+    // A transaction marker is lost and nothing proves its outcome, so a repair would make the transaction hang.
     {"better left as it is", &IfLeft::isBetterLeft, instead::advice, kBarsLoss},
     {"replicas not read", &IfLeft::waitsForReplicas, instead::runFullCheck, kBarsLoss},
     {"refused by the planner", &IfLeft::wasRefused, instead::holdAfterRefusal},
@@ -98,6 +117,7 @@ const UnrepairedRule kUnrepairedRules[] = {
 /// All that apply are made, in this order.
 const StepAdjustment kAdditions[] = {
     {"verification last", &If::fixesProblem, adjust::appendVerification},
+    // A problem from a server log, in a case with repairs: the broker's new log exists only after those and the start.
     {"new server log after the start", &If::isLoggedBesideRepairs, adjust::recheckAfterStart},
     {"confirmation first", &If::needsConfirmation, adjust::prependConfirmation},
     {"needs the running cluster", &If::isFixedOnCluster, adjust::moveToRunningCluster},

@@ -42,7 +42,8 @@ Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, co
     for (const auto& [id, topic] : cluster.topics) {
         const std::int64_t minIsr = minIsrOf(topic.name);
         for (const auto& [number, partition] : topic.partitions) {
-            // A partition cannot have more replicas in sync than it has replicas.
+            // min.insync.replicas is capped at the replication factor, or a partition with fewer replicas would always
+            // be listed.
             const std::int64_t neededInSync = std::min<std::int64_t>(minIsr, std::ssize(partition.replicas));
             const std::int64_t leftInSync = std::ranges::count_if(partition.isr, keepsRunning);
             const bool isNodeInSync = std::ranges::count(partition.isr, stop.node) > 0;
@@ -67,6 +68,8 @@ Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, co
 Text worstOutage(const ClusterState& cluster, const PlannedStop& stop, const MinIsrOfTopic& minIsrOf)
 {
     // Whoever stops the only broker knows that everything goes offline.
+    // `quorum.brokers` are the registered brokers, without pure controllers. With one broker, no stop gets a warning,
+    // not even that of a separate controller.
     if (cluster.quorum.brokers.size() < 2) {
         return {};
     }
@@ -89,7 +92,7 @@ Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<
         return outage;
     }
 
-    // With those nodes back, the stop may cause no outage at all.
+    // The outage may be due to the nodes that are down already. With those back, the stop may cause none at all.
     return sentence(
         CORE_TEXT("core", "%1 The cluster is already running without %2, so bring that back first if you can."),
         {arg::text(outage), arg::text(nodesPhrase(othersDown))});
