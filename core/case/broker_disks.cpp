@@ -5,6 +5,7 @@
 //   - one that the broker registered, or its metadata.log.dir,
 //   - newly formatted: it has an ID that was not registered, or, without a registration, no checkpoint yet,
 //   - or unidentified, and then may be any of the registered ones.
+// A log dir of a running broker is never taken for newly formatted. The broker uses it, so it counts as unidentified.
 
 #include "core/case/broker_disks.h"
 
@@ -28,6 +29,7 @@ bool hasQuorumStateIn(const Directory& logDir)
 /// lists each of the given ones, which a sample file does not.
 std::optional<std::size_t> unseenBySettings(const Case& subject, const Broker& broker)
 {
+    // If the case has only this broker, a single server.properties is taken for its own even without a node ID.
     const SettingsFile* const file =
         subject.evidence().propertiesOf(broker.nodeId, /*alone=*/subject.brokers().size() == 1);
     if (file == nullptr) {
@@ -59,7 +61,8 @@ bool looksNewlyFormatted(const StartIdentity& identity, bool brokerRegisteredIds
         return !identity.directoryId.empty();
     }
     // Formatting writes meta.properties, and only a running broker writes checkpoints.
-    return identity.kraft && !identity.recoveryPoints;
+    const bool hasRecoveryPointFile = identity.recoveryPoints;
+    return identity.kraft && !hasRecoveryPointFile;
 }
 
 } // namespace
@@ -67,7 +70,7 @@ bool looksNewlyFormatted(const StartIdentity& identity, bool brokerRegisteredIds
 BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterState* cluster)
 {
     std::set<std::string> idsNotFound = registeredDirectoryIds(broker, cluster);
-    const bool registeredIds = !idsNotFound.empty();
+    const bool brokerRegisteredIds = !idsNotFound.empty();
 
     BrokerDisks disks;
     std::size_t unidentified = 0;
@@ -75,20 +78,21 @@ BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterStat
     for (const std::size_t i : broker.logDirs) {
         const Directory& logDir = *subject.logDirs()[i].directory;
         const StartIdentity identity = identityOf(logDir, broker.settings.release);
-        anyHasCheckpoints = anyHasCheckpoints || identity.recoveryPoints;
+        const bool hasRecoveryPointFile = identity.recoveryPoints;
+        anyHasCheckpoints = anyHasCheckpoints || hasRecoveryPointFile;
         if (!identity.directoryId.empty()) {
             disks.byDirectoryId.emplace(identity.directoryId, i);
         }
 
         // A metadata.log.dir has no checkpoints, and the broker does not register it.
-        const bool isForMetadata = !identity.recoveryPoints && hasQuorumStateIn(logDir);
+        const bool isForMetadata = !hasRecoveryPointFile && hasQuorumStateIn(logDir);
         const bool isRegistered = idsNotFound.erase(identity.directoryId) > 0;
         if (isRegistered || isForMetadata) {
             continue;
         }
 
         // Nothing can have been formatted after the last run of a broker that is running now.
-        if (looksNewlyFormatted(identity, registeredIds) && !broker.running) {
+        if (looksNewlyFormatted(identity, brokerRegisteredIds) && !broker.running) {
             disks.formatted.push_back(i);
         } else {
             ++unidentified;
@@ -96,12 +100,12 @@ BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterStat
     }
 
     // Absent checkpoints only count beside a log dir that has some, since a copy of a few root files lacks them too.
-    if (!registeredIds && !anyHasCheckpoints) {
+    if (!brokerRegisteredIds && !anyHasCheckpoints) {
         disks.formatted.clear();
     }
 
     disks.unseen = unseenBySettings(subject, broker);
-    if (!disks.unseen && registeredIds) {
+    if (!disks.unseen && brokerRegisteredIds) {
         // Each formatted or unidentified log dir accounts for one of the registered IDs that were not found.
         const std::size_t accountedFor = disks.formatted.size() + unidentified;
         disks.unseen = idsNotFound.size() - std::min(idsNotFound.size(), accountedFor);
@@ -111,6 +115,8 @@ BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterStat
 
 std::multiset<std::string> logDirNamesIn(const std::map<std::string, std::string>& settings)
 {
+    // log.dir and metadata.log.dir are not read. If a given log dir is named only there, unseenBySettings() returns
+    // nothing, and the broker's registration gives the count.
     std::multiset<std::string> names;
     if (settings.contains("log.dirs")) {
         for (const std::string_view path : piecesOf(settings.at("log.dirs"), ",")) {

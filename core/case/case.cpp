@@ -1,7 +1,9 @@
 // Opens a case, and answers simple questions about it. The constructor only calls the steps:
 //   1. case_inputs.cpp gathers the evidence, takes the inputs apart into log dirs, and lists what was not read.
-//   2. case_brokers.cpp groups the log dirs into brokers by their meta.properties.
+//   2. case_brokers.cpp groups the log dirs into brokers by their meta.properties. Disks that the caller states
+//      beside the inputs (StartOptions::otherLogDirs) then join the first broker, for whose log dir they were stated.
 //   3. Each broker in view gets its clock, then from case_metadata.cpp its cluster metadata and its Kafka version.
+//      When all are read, each learns what the newer metadata of its peers assigns to it.
 //   4. case_brokers.cpp merges what the user has stated with what the evidence and the files say.
 //   5. empty_disks.cpp gives each empty folder to the broker that lacks a disk.
 // The changed copies of a case are made in case_variants.cpp, and the journals are read in case_changes.cpp.
@@ -102,9 +104,10 @@ std::size_t Case::indexOf(const Directory* directory) const
         });
     }
 
+    // The caller has no directory, or one that is no log dir of the case. Nothing is in view only in a case without log
+    // dirs, or in a copy from viewing() that names none.
     if (found == logDirs_.end()) {
-        const auto isInView = [](const CaseLogDir& each) { return !each.views.empty(); };
-        found = std::ranges::find_if(logDirs_, isInView);
+        found = std::ranges::find_if(logDirs_, &CaseLogDir::isInView);
     }
     return found == logDirs_.end() ? 0 : static_cast<std::size_t>(found - logDirs_.begin());
 }
@@ -119,6 +122,7 @@ std::vector<std::shared_ptr<const Directory>> Case::directoriesOf(const std::vec
 
 StartOptions Case::contextOf(std::size_t logDir) const
 {
+    // A case has no log dir if none of the given paths could be used.
     StartOptions options = given_;
     if (logDirs_.empty()) {
         return options;

@@ -49,7 +49,8 @@ struct CaseLogDir {
     std::vector<KnownChange> changes = {}; // that Seglens has made here, oldest first
     std::shared_ptr<const ReplicaCopies> copies = {};
 
-    /// Returns the partition dirs in view, or nothing if all are.
+    bool isInView() const { return !views.empty(); }
+    /// Returns the partition dirs in view, or nothing if all are. The list is empty if the log dir is only context.
     std::optional<std::vector<std::string>> onlyDirs() const;
     /// Returns the first view that has this partition dir, or null if there is none.
     const CaseView* viewOf(const std::string& dir) const;
@@ -129,9 +130,11 @@ public:
     /// A line for the user that says how several inputs were grouped into brokers; empty for one input.
     const Text& takenAs() const { return takenAs_; }
 
-    /// Returns the index of a log dir. If `directory` is none of the case's, as a set of log dirs is not, it returns
-    /// that of the first log dir in view.
+    /// Returns the index of a log dir. A directory on disk is also recognised by its path. For any other directory,
+    /// such as a folder of several log dirs, it returns firstLogDirInView().
     std::size_t indexOf(const Directory* directory = nullptr) const;
+    /// For commands that work on one log dir. Returns 0 if no log dir is in view.
+    std::size_t firstLogDirInView() const { return indexOf(nullptr); }
     const Broker& brokerOf(std::size_t logDir) const { return brokers_[logDirs_[logDir].broker]; }
     const Broker& brokerOf(const PartitionDir& partition) const { return brokerOf(indexOf(partition.directory.get())); }
     std::vector<std::shared_ptr<const Directory>> directoriesOf(const std::vector<std::size_t>& logDirs) const;

@@ -5,6 +5,11 @@
 //
 // A setting is taken from the user's options, or else from a settings file, or else from the server log. The Kafka
 // version is taken from the user's options, or else from the server log, or else from the files.
+// A broker that is only context is not checked, so it gets no settings from the evidence.
+//
+// A group of log dirs has a "successor" if its broker has begun anew in another log dir, as when a new container has
+// created /kafka/kafka-logs-NEW_ID beside /kafka/kafka-logs-OLD_ID. The old files then still have the IDs of the node
+// and the cluster, but no broker will start on them again.
 
 #include <algorithm>
 #include <charconv>
@@ -38,7 +43,8 @@ void joinByLogDirsSetting(std::vector<BrokerDirs>& groups, const std::vector<Cas
     // A name that is listed twice, as in /disk1/data and /disk2/data, does not tell which log dir is meant.
     const auto isListedOnce = [&](std::size_t i) { return listedNames.count(nameOf(i)) == 1; };
     const auto isOfThisFile = [&](const BrokerDirs& group) {
-        const bool isThisNode = group.nodeId == std::to_string(*file.nodeId) && !group.successor;
+        const bool wasLeftBehind = group.successor.has_value();
+        const bool isThisNode = group.nodeId == std::to_string(*file.nodeId) && !wasLeftBehind;
         return isThisNode && std::ranges::all_of(group.logDirs, isListedOnce);
     };
 
@@ -47,7 +53,9 @@ void joinByLogDirsSetting(std::vector<BrokerDirs>& groups, const std::vector<Cas
         return;
     }
 
-    // A log dir with the same name in the copy of another cluster is no second disk.
+    // The first group uses up its names, so that isOfThisFile() from now on rejects another group with one of them.
+    // With log.dirs=/var/data, the copies prod/data and staging/data of node 1 are two brokers, and not two disks of
+    // one.
     for (const std::size_t i : first->logDirs) {
         listedNames.erase(nameOf(i));
     }
@@ -90,6 +98,8 @@ std::optional<TimestampMs> newestRootFileTime(const Directory& logDir)
 /// Chooses the Kafka version that wrote the files, or else the newest, unless the user or a server log has named one.
 void chooseKafkaVersion(Settings& settings, const std::optional<WriterVersion>& writer)
 {
+    // The version shares the enum of all settings. For the version, BrokerFile means a server log (no server.properties
+    // states one), and ClusterMetadata means that the broker's files show it, in ZooKeeper mode too.
     const bool isFromServerLog = settings.releaseSource == SettingSource::BrokerFile;
     if (settings.isReleaseGiven() || isFromServerLog) {
         return;
@@ -115,12 +125,14 @@ void Case::groupBrokers()
     for (const SettingsFile& file : evidence_->settings) {
         joinByLogDirsSetting(groups, logDirs_, file);
     }
-    // A single input has its own line about its brokers, which was written without the settings.
+    // `takenAs` is a line for the user, such as "Reading 2 log dirs as the disks of broker 1." A single input got its
+    // line when it was opened, before the settings were known, so that line is wrong once groups were joined.
     if (groups.size() < groupsByIds && inputs_.size() == 1) {
         inputs_.front().opened.takenAs = describeBrokers(groups);
     }
 
     for (const BrokerDirs& group : groups) {
+        // Log dirs that were left behind lose their cluster ID, so that nothing takes them for a member of the cluster.
         Broker broker{.logDirs = group.logDirs,
                       .peerLogDirs = peerLogDirs(groups, group),
                       .clusterId = group.successor ? "" : group.clusterId,
@@ -131,12 +143,13 @@ void Case::groupBrokers()
         for (const std::size_t i : group.logDirs) {
             logDirs_[i].broker = brokers_.size();
             broker.rootFiles = broker.rootFiles || logDirs_[i].directory->hasRootFiles();
-            broker.inView = broker.inView || !logDirs_[i].views.empty();
+            broker.inView = broker.inView || logDirs_[i].isInView();
         }
         brokers_.push_back(std::move(broker));
     }
 
-    // Without any root files there were no IDs to group by, and so there is nothing to tell.
+    // Several inputs get one such line for the whole case. Without any root files there were no IDs to group by, and so
+    // there is nothing to tell.
     if (inputs_.size() > 1 && logDirs_.size() > 1 && std::ranges::any_of(brokers_, &Broker::rootFiles)) {
         takenAs_ = describeBrokers(groups);
     }

@@ -1,6 +1,9 @@
 // Tells each log dir of a case which changes Seglens has made to it. Every change leaves a journal in the backup
 // folder, which names its log dir by the real path. The checks need these to report an interrupted change, and to stay
 // silent about a loss that the user has accepted.
+//
+// readChanges() takes the changes from the journals on disk. assumeChanges() serves the check of a repair that is only
+// planned: it adds the plans as if they had been executed, so that what they give up is not reported as damage.
 
 #include <algorithm>
 
@@ -11,8 +14,9 @@ namespace core {
 
 namespace {
 
-/// Returns the path by which a journal would name this log dir. An overlay has the path of what it lies on. A log dir
-/// in memory or in an archive has none.
+/// Returns the path by which a journal would name this log dir. An overlay has the path of what it lies on. The result
+/// is empty for a log dir in memory or in an archive, or one whose path cannot be resolved. No journal names such a log
+/// dir, because changes are only made on disk.
 std::string pathInJournals(const CaseLogDir& logDir)
 {
     const std::string path = logDir.directory->displayPath("");
@@ -24,7 +28,8 @@ bool concernsLogDir(const KnownChange& change, const CaseLogDir& logDir, const s
     if (change.logDir != path) {
         return false;
     }
-    // Without root files, the other folders beside a partition have nothing to do with it.
+    // If the user gave the copy /tmp/orders-0, the "log dir" is /tmp, which has no root files. A change to /tmp/other-0
+    // names the same log dir, but has nothing to do with this case.
     const auto isInView = [&logDir](const std::string& dir) { return logDir.viewOf(dir) != nullptr; };
     return logDir.directory->hasRootFiles() || std::ranges::any_of(change.dirs, isInView);
 }

@@ -35,11 +35,14 @@ void addPrintedSettings(Settings& stated, const LogStory& story)
     for (const auto& [name, value] : story.printed) {
         // A printed default says nothing about a topic, whose own settings may be unknown.
         const bool isDefault = value == defaultOfSetting(name);
+        // The printed node.id or broker.id has already served to match the log to its broker.
         const bool isNodeId = name.ends_with(".id");
         if (isDefault || isNodeId || !isSettingName(name)) {
             continue;
         }
         if (stated.sourceOf(name) == SettingSource::Default) {
+            // An invalid value is ignored, and the default stays. BrokerFile is the source for both a server.properties
+            // and a server log.
             static_cast<void>(setSetting(stated, name, std::string(bareValue(value)), SettingSource::BrokerFile));
         }
     }
@@ -82,11 +85,13 @@ const SettingsFile* CaseEvidence::propertiesOf(std::optional<std::int32_t> nodeI
         }
     }
 
-    // A single file that the user names, and that has no node ID, is meant for all brokers.
+    // A single file without a node ID is meant for all brokers, if the user has named it. One that was only found in a
+    // folder is not.
     const bool isForAllBrokers = candidates.size() == 1 && candidates.front()->named && !candidates.front()->nodeId;
     const SettingsFile* const file = itemOfNode(candidates, nodeId, alone || isForAllBrokers);
 
     // Container images come with a sample file that the broker does not use. The log then shows another node ID.
+    // The file's ID is not compared with `nodeId`: without a log, the only broker gets the only file, whatever its ID.
     const LogStory* const story = storyOf(nodeId, alone);
     if (file != nullptr && story != nullptr && areDifferentNodes(file->nodeId, story->nodeId)) {
         return nullptr;

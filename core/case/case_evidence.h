@@ -30,6 +30,7 @@ struct CaseEvidence : SettingsEvidence {
     std::map<std::string, std::int64_t> modifiedMs = {}; // of the logs that are plain files, by source
     std::uint64_t bytes = 0;                             // of all texts that were taken as evidence
 
+    /// Tells whether there is nothing to report on without data. A file list only describes data, so it does not count.
     bool empty() const { return logs.empty() && settings.empty() && unread.empty(); }
 
     // `alone` says that the case has no other broker. A single log or file is then this broker's, even without its ID.

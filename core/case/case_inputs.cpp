@@ -3,6 +3,21 @@
 //   2. Each input is taken apart into log dirs. A log dir that several inputs lead to is added once, with a view for
 //      each of them. The other log dirs of the same folder or archive are added without a view, as context.
 //   3. The empty folders, and all that could not be read, are listed, so that nothing is skipped without a word.
+//
+// Case is declared in case.h, and addEvidenceAround() in open_case.h. Each input is an `Opened`, the result of opening
+// one path. Its `directory` is a log dir, or a LogDirSet, which presents several log dirs (its members) as one
+// directory. With the log dirs /a/b1 and /a/b2, there are three forms:
+//   - One log dir. For the path /a/b1, `directory` is b1 and `logDirs` is null. The same holds for /a/b1/orders-0, with
+//     "orders-0" in `partitionDir`, and for a file in it, with its name in `file`.
+//   - A whole set. For the path /a, `directory` is the set of b1 and b2. Both are in view.
+//   - One member of a set, as when the window shows b1 of /a. `directory` is b1, and `logDirs` is the set. b2 is
+//     context.
+// Below, `top` is the outermost directory of an input: the set if there is one, and else the one log dir.
+// `surroundings` is the folder or archive in which the data was searched, here /a. `match` says where the data was
+// found: at the path, below it (Below), or not at all (Nothing).
+//
+// Several paths can also have been joined into one set. A member is then `partial` if the user named only some of its
+// partitions, which are in `partitions`.
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -32,17 +47,20 @@ std::string identityOfLogDir(const Directory& directory, const std::string& part
         return fmt::format("{}", static_cast<const void*>(&directory));
     }
 
-    // A partition in a folder without root files hides its siblings, so it is a log dir of its own.
+    // For the copy /tmp/orders-0, the "log dir" is /tmp without root files, and its Directory lists only orders-0. If
+    // /tmp/orders-1 is given too and got the same key, its Directory would be dropped, and that partition never be
+    // read.
     return realPath(*path).value_or(*path) + '\0' + (directory.hasRootFiles() ? "" : partitionDir);
 }
 
 /// Returns the partition dir by which the input has reached this log dir; empty if it has reached all of it.
 std::string partitionAskedFor(const LogDirSet::Member& member, const Opened& opened, const Directory& top)
 {
-    const bool isOnlyLogDir = member.directory.get() == &top;
-    if (isOnlyLogDir) {
+    const bool inputHasNoSet = member.directory.get() == &top;
+    if (inputHasNoSet) {
         return opened.partitionDir;
     }
+    // The result only serves identityOfLogDir() to tell members without root files apart, for which one name is enough.
     return member.partial && !member.partitions.empty() ? member.partitions.front() : "";
 }
 
@@ -50,13 +68,14 @@ std::string partitionAskedFor(const LogDirSet::Member& member, const Opened& ope
 std::optional<CaseView> viewOfMember(const LogDirSet::Member& member, std::size_t input, const Opened& opened,
                                      const Directory& top)
 {
+    // The input is one log dir, or this member of a set. `view.dirs` stays unset if all its partitions are in view.
     const bool inputIsThisLogDir = member.directory == opened.directory;
     if (inputIsThisLogDir) {
         CaseView view{.input = input, .file = opened.file};
         if (!opened.partitionDir.empty()) {
             view.dirs = {opened.partitionDir};
         } else if (opened.what == Opened::What::File) {
-            view.dirs.emplace(); // a root file, such as a checkpoint, puts no partition in view
+            view.dirs = std::vector<std::string>(); // a root file, such as a checkpoint, puts no partition in view
         }
         return view;
     }
@@ -69,7 +88,7 @@ std::optional<CaseView> viewOfMember(const LogDirSet::Member& member, std::size_
         }
         return view;
     }
-    return std::nullopt;
+    return std::nullopt; // the input is another member of the set
 }
 
 /// Returns the set of log dirs that an input is, or is a member of; null for an input with a single log dir.
@@ -78,7 +97,10 @@ const LogDirSet* logDirSetOf(const Opened& opened)
     return opened.logDirs != nullptr ? opened.logDirs.get() : dynamic_cast<const LogDirSet*>(opened.directory.get());
 }
 
-/// Returns the empty folders beside the only log dir that was found below a given folder.
+/// Returns the empty folders beside the only log dir that was found below a given folder. The user gave /disks, where
+/// data1 is a log dir and data2 is empty: data2 may be a disk that was wiped or is not mounted. Nothing is returned if
+/// the user named data1 itself, and so did not ask about its neighbours, or if data1 has no root files, and so may be
+/// just a folder of copied partitions.
 std::vector<std::string> emptyDirsBeside(const Opened& opened)
 {
     const std::optional<std::string> path = opened.directory->diskPath();
@@ -130,6 +152,9 @@ void Case::addLogDirsOf(std::size_t input, LogDirsByIdentity& added)
     const Opened& opened = inputs_[input].opened;
     const std::shared_ptr<const Directory> top = opened.logDirs != nullptr ? opened.logDirs : opened.directory;
 
+    // Log dirs are either listed by the user one by one, or found by searching a folder. groupBrokers() needs to know:
+    // listed ones probably belong together, so a contradiction among them is more likely a wrong disk than another
+    // broker.
     const auto* const set = dynamic_cast<const LogDirSet*>(top.get());
     if (set != nullptr && set->origin() == LogDirOrigin::Found) {
         origin_ = LogDirOrigin::Found;
@@ -160,6 +185,8 @@ void Case::addOtherDisksOfFirstBroker(LogDirsByIdentity& added)
     }
 }
 
+/// Fills emptyDirs_, which users see in findings. A folder within a set is named by its path in the set, like the set's
+/// log dirs, and any other by its full path. empty_disks.cpp handles both forms. `realPaths` only finds duplicates.
 void Case::listEmptyDirs()
 {
     std::set<std::string> realPaths;
@@ -203,7 +230,8 @@ void Case::listUnread()
     }
 
     for (const GivenPath& given : evidence_->given) {
-        if (given.why) {
+        const bool couldNotBeUsed = given.why.has_value();
+        if (couldNotBeUsed) {
             const bool isEmpty = given.role == GivenPath::Role::EmptyFolder;
             unread_.push_back({isEmpty ? Unread::Kind::EmptyFolder : Unread::Kind::Data, *given.why, given.path});
         }
@@ -222,8 +250,8 @@ std::vector<std::string> Case::paths() const
 {
     std::vector<std::string> paths;
 
-    // The list that sortPaths() made has the user's order. It no longer fits once showing() has replaced the inputs by
-    // one without a path.
+    // `evidence_->given` has all paths in the order in which the user typed them. It no longer fits when the window
+    // shows one log dir or partition of the case: that part is then the only input, and has no typed path.
     const auto hasNoPath = [](const CaseInput& input) { return input.paths.empty(); };
     if (!evidence_->given.empty() && std::ranges::none_of(inputs_, hasNoPath)) {
         std::ranges::transform(evidence_->given, std::back_inserter(paths), &GivenPath::path);

@@ -5,6 +5,14 @@
 //   2. A broker without a copy borrows the first intact one of a peer.
 //   3. An empty copy is filled from a peer that the broker could fetch from.
 //   4. When all brokers are read, each learns of the replicas that it was assigned after its copy ends.
+//
+// Steps 2 and 3 differ on purpose. Where the metadata log is absent, it may only not have been collected, so any peer's
+// copy is the best guess at it. Where it is there and empty, the node really has nothing, and will only get what Raft
+// lets it fetch.
+//
+// Case and Broker are declared in case.h. A ClusterState is what one copy of the metadata log says, and Broker::cluster
+// is the one chosen here. Its `asOf` is the offset up to which the log was read, and `lastEpoch` the quorum's epoch
+// there.
 
 #include <algorithm>
 
@@ -24,7 +32,9 @@ bool hasMetadataRecords(const ClusterState& metadata)
 
 bool isIntactMetadata(const ClusterState& metadata)
 {
-    return !metadata.lacksRecords() && !metadata.quorum.gap && hasMetadataRecords(metadata);
+    const bool hasCorruptRecords = metadata.lacksRecords();
+    const bool skipsOffsets = metadata.quorum.gap.has_value(); // as when a segment is gone
+    return !hasCorruptRecords && !skipsOffsets && hasMetadataRecords(metadata);
 }
 
 /// An intact copy beats a corrupt one. After that, the rule of Raft decides: the later epoch, then the longer log.
@@ -41,6 +51,7 @@ std::optional<ClusterState> readableMetadataIn(const CaseLogDir& logDir, const R
 }
 
 /// Makes the metadata log in this log dir, if there is one, the broker's, and tells whether there was one.
+/// The first read error is kept in Broker::clusterError. In step 2 that can be the error of a peer's log.
 bool takeMetadataFrom(const CaseLogDir& logDir, Broker& broker, const RunContext& context)
 {
     Result<std::optional<ClusterState>> read = readClusterState(*logDir.directory, context);
@@ -67,7 +78,9 @@ void borrowMetadata(const std::vector<CaseLogDir>& logDirs, Broker& broker, cons
     }
 }
 
-/// The copy of a node that does not vote may be all that is left, and a voter never fetches from that.
+/// Tells whether `fetcher` could get the peer's copy from the quorum. If the disks of all controllers (the voters) were
+/// wiped, only a broker still has the old log. A controller never fetches from a broker, so it stays empty, and filling
+/// it here would hide that loss.
 bool canFetchMetadata(const Broker& fetcher, const Broker& peer, const ClusterState& copyOfPeer)
 {
     const auto isVoter = [&copyOfPeer](const Broker& node) {
@@ -76,15 +89,16 @@ bool canFetchMetadata(const Broker& fetcher, const Broker& peer, const ClusterSt
     return isIntactMetadata(copyOfPeer) && (isVoter(peer) || !isVoter(fetcher));
 }
 
-/// Returns what a node with an `empty` metadata log has after fetching. What is known about its own files is kept,
-/// because those can still stop it.
+/// Returns what a node with an `empty` metadata log has after fetching. All that the records say comes from the peer. A
+/// member that describes the node's own files or process must be kept here, because fetching does not change those, and
+/// they can still stop the node.
 ClusterState asFetchedInto(const ClusterState& empty, ClusterState fetched)
 {
-    fetched.quorum.bootstrapLevel = empty.quorum.bootstrapLevel;
+    fetched.quorum.bootstrapLevel = empty.quorum.bootstrapLevel; // from its bootstrap.checkpoint
     fetched.quorum.corruptSnapshot = empty.quorum.corruptSnapshot;
     fetched.quorum.corruptQuorumState = empty.quorum.corruptQuorumState;
-    fetched.quorum.topicId = empty.quorum.topicId;
-    fetched.liveAsOf = empty.liveAsOf;
+    fetched.quorum.topicId = empty.quorum.topicId; // from the partition.metadata of its metadata log
+    fetched.liveAsOf = empty.liveAsOf;             // a time that is set only if the node is running
     return fetched;
 }
 
@@ -105,7 +119,8 @@ void fillEmptyMetadata(const Case& subject, Broker& broker, const RunContext& co
 SharedMetadata withLaterReplicas(const SharedMetadata& own, const ClusterState& newest, std::int32_t node)
 {
     // A copy that is still empty after step 3 has no voter that could fill it.
-    if (newest.asOf <= own->asOf || own->asOf == Offset{0}) {
+    const bool ownCopyIsEmpty = own->asOf == Offset{0};
+    if (newest.asOf <= own->asOf || ownCopyIsEmpty) {
         return own;
     }
 
@@ -187,6 +202,8 @@ void Case::catchUpWithPeers(const RunContext& context)
         if (newest == nullptr) {
             newest = newestMetadata(broker, context);
         }
+        // `newest` is not null, because the broker's own metadata is among the candidates. Only a broker with a
+        // successor is left out of them, and that has no peers.
         broker.cluster = withLaterReplicas(broker.cluster, *newest, *broker.nodeId);
     }
 }
@@ -195,6 +212,7 @@ std::shared_ptr<const ClusterState> Case::newestMetadata(const Broker& broker, c
 {
     SharedMetadata newest;
     for (const Broker& node : brokers_) {
+        // A node with a successor has begun anew in another log dir, and its old metadata log no longer counts.
         const bool isOfSameCluster = node.clusterId == broker.clusterId && !node.successor;
         if (!isOfSameCluster) {
             continue;

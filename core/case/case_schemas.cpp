@@ -51,7 +51,7 @@ void decodeSampleRecords(const SchemaDecoder& decoder, const PartitionDir& parti
 } // namespace
 
 CaseSchemas::CaseSchemas(const Case& of, const std::shared_ptr<const SchemaFiles>& given)
-    : firstInView_(of.logDirs().empty() ? 0 : of.indexOf())
+    : firstInView_(of.logDirs().empty() ? 0 : of.firstLogDirInView())
 {
     std::map<std::string, std::shared_ptr<const SchemaSet>> byCluster;
     for (std::size_t i = 0; i < of.logDirs().size(); ++i) {
@@ -65,7 +65,9 @@ CaseSchemas::CaseSchemas(const Case& of, const std::shared_ptr<const SchemaFiles
     }
 }
 
-/// Compares paths, because the partition may have been opened apart from the case, or through a set of log dirs.
+/// Compares paths, because the partition may have been opened apart from the case, or as "broker-1/orders-0" of a
+/// folder with several log dirs. A partition in none of the log dirs gets the first one in view. That is only a guess,
+/// which can be wrong in a case with several clusters.
 std::size_t CaseSchemas::logDirOf(const PartitionDir& partition) const
 {
     const std::string path = partition.directory->displayPath(partition.dir);

@@ -14,8 +14,9 @@ public:
 
     /// Returns a decoder that reads the registry's topic when a record first needs it. `stop` cancels that.
     SchemaDecoder decoderFor(const PartitionDir& partition, const std::stop_token& stop = {}) const;
-    /// Returns a decoder that outlives the job that makes it. This job reads the registry's topic, if the first or last
-    /// records need it. The only error is that it was cancelled.
+    /// For a background job that prepares a decoder for later use. The job reads the registry's topic now, if the first
+    /// or last records need it, and `context` can cancel that; there is no other error. If only a record in between
+    /// needs a schema, the topic is read when that record is decoded, which cannot be cancelled.
     Result<SchemaDecoder> loadedDecoderFor(const PartitionDir& partition, const RunContext& context) const;
 
 private:

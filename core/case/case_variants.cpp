@@ -1,6 +1,15 @@
 // Changed copies of a case: with less in view, with other statements of the user, or with the files as a repair would
 // leave them. A copy keeps the brokers as they were recognised, so it costs far less than opening a case, and what
 // leaves the view stays as context.
+//
+// These are members of Case (case.h). Each log dir of a case has a CaseView for each input that asks about it, and none
+// if it is only context. A view's `dirs` are the partition dirs in view: all if `dirs` is unset, and none if it is an
+// empty list. Its `file` is set if the user asked about a single file.
+//
+// Three functions change the view, for different callers:
+//   - narrowedTo() takes partitions as the user sees them ("broker-1/orders-0"), as for a report on a selection.
+//   - viewing() takes log dirs by index, for the planner, which checks again only what a repair touches.
+//   - showing() replaces the inputs too, for the window, when the user opens one part of a larger case.
 
 #include <algorithm>
 
@@ -18,7 +27,8 @@ std::vector<std::string> wantedDirsIn(const CaseView& view, const std::vector<st
     for (const std::string& path : wanted) {
         const std::string name = lastName(path);
         const bool isOfThisLogDir = joinPath(view.prefix, name) == path;
-        if (isOfThisLogDir && (!view.dirs || std::ranges::count(*view.dirs, name) > 0)) {
+        const bool viewHasAllDirs = !view.dirs.has_value();
+        if (isOfThisLogDir && (viewHasAllDirs || std::ranges::count(*view.dirs, name) > 0)) {
             kept.push_back(name);
         }
     }
@@ -27,9 +37,11 @@ std::vector<std::string> wantedDirsIn(const CaseView& view, const std::vector<st
 
 } // namespace
 
+/// Applies other settings, another Kafka version or another time, as when the user changes them in the window.
 Case Case::assuming(StartOptions given) const
 {
-    // The disks and the metadata that were given have gone into the brokers, which are not recognised again.
+    // The caller's `otherLogDirs` and `cluster` are ignored. The brokers were built from the original ones, and to
+    // change those, the case must be opened again.
     given.otherLogDirs = given_.otherLogDirs;
     given.cluster = given_.cluster;
 
@@ -39,18 +51,22 @@ Case Case::assuming(StartOptions given) const
     return copy;
 }
 
+/// Only chooses among partitions. Every log dir keeps its views, even with no partition left in them, so the same
+/// brokers stay in view.
 Case Case::narrowedTo(const std::vector<std::string>& dirs) const
 {
     Case copy = *this;
     for (CaseLogDir& logDir : copy.logDirs_) {
         for (CaseView& view : logDir.views) {
             view.dirs = wantedDirsIn(view, dirs);
-            view.file.clear();
+            view.file.clear(); // the caller asks about whole partitions, so a single file widens to its partition
         }
     }
     return copy;
 }
 
+/// Keeps only these log dirs in view, each with the listed partition dirs, or with its present views if it has no list.
+/// The other log dirs become context, and so does a broker that has none left in view.
 Case Case::viewing(const std::map<std::size_t, std::optional<std::vector<std::string>>>& logDirs) const
 {
     Case copy = *this;
@@ -64,18 +80,21 @@ Case Case::viewing(const std::map<std::size_t, std::optional<std::vector<std::st
             logDir.views.clear();
         } else if (const std::optional<std::vector<std::string>>& partitionDirs = logDirs.at(i)) {
             // The first view is reused, so that the partitions keep the names that they have in its input.
+            // A log dir that was only context gets a new view, without a prefix.
             logDir.views.resize(1);
             logDir.views.front().dirs = partitionDirs;
-            logDir.views.front().file.clear();
+            logDir.views.front().file.clear(); // whole partitions, as in narrowedTo()
         }
 
-        if (!logDir.views.empty()) {
+        if (logDir.isInView()) {
             copy.brokers_[logDir.broker].inView = true;
         }
     }
     return copy;
 }
 
+/// Returns what opening `part` alone would give, but with the rest of this case as context. `part` is a log dir in
+/// view, or one of its partition dirs.
 Case Case::showing(CaseInput part) const
 {
     const std::size_t logDir = indexOf(part.opened.directory.get());
@@ -92,6 +111,7 @@ Case Case::showing(CaseInput part) const
     return copy;
 }
 
+/// Attaches the copies that the user named with --replica.
 Case Case::withCopies(std::size_t logDir, ReplicaCopies copies) const
 {
     Case copy = *this;
@@ -99,6 +119,8 @@ Case Case::withCopies(std::size_t logDir, ReplicaCopies copies) const
     return copy;
 }
 
+/// Replaces log dirs by what they would be after a repair, usually overlays. The view stays as it is. Reading the
+/// metadata is slow, so a caller that knows it to be unchanged passes false for `metadataChanged`.
 Case Case::afterChanges(const std::map<std::size_t, std::shared_ptr<const Directory>>& changed, bool metadataChanged,
                         const RunContext& context) const
 {
@@ -120,10 +142,13 @@ Case Case::afterChanges(const std::map<std::size_t, std::shared_ptr<const Direct
     return copy;
 }
 
+/// The form of afterChanges() for a command that works on one log dir, which is the first in view. It also narrows that
+/// log dir's view to `dirs`; an empty `dirs` means all partitions here. The caller does not say what has changed, so
+/// the metadata is read again to be safe.
 Case Case::afterChange(std::shared_ptr<const Directory> changed, const std::vector<std::string>& dirs,
                        const RunContext& context) const
 {
-    const std::size_t logDirInView = indexOf();
+    const std::size_t logDirInView = firstLogDirInView();
     Case copy = afterChanges({{logDirInView, std::move(changed)}}, /*metadataChanged=*/true, context);
 
     CaseView view;

@@ -18,7 +18,8 @@ namespace {
 /// Tells whether a broker has a known ID and is seen with all its partitions, so that an absent one means something.
 bool isSeenWhole(const Case& subject, const Broker& broker)
 {
-    return broker.rootFiles && broker.nodeId && !subject.logDirs()[broker.logDirs.front()].onlyDirs();
+    // onlyDirs() has a value if the user asked about some partitions only. The first log dir stands for the others.
+    return broker.rootFiles && broker.nodeId && !subject.logDirs()[broker.logDirs.front()].onlyDirs().has_value();
 }
 
 /// Tells whether kafka-topics.sh --describe names a broker that is not in the case.
@@ -38,7 +39,8 @@ bool mayHavePartitionDir(const Case& subject, const Broker& broker, const std::s
 {
     return std::ranges::any_of(broker.logDirs, [&](std::size_t i) {
         const auto entry = subject.logDirs()[i].directory->find(dir);
-        return !entry || entry.value();
+        const bool lookupFailed = !entry;
+        return lookupFailed || entry.value().has_value();
     });
 }
 
@@ -51,6 +53,8 @@ bool lacksDescribedReplica(const Case& subject, const Broker& broker)
     }
 
     // Among the folders of several brokers, the empty one can as well be the only log dir of a broker that is absent.
+    // With one broker, the folders are taken for the disks of one host, and --describe naturally names other brokers
+    // too.
     const auto seenWhole =
         std::ranges::count_if(subject.brokers(), [&subject](const Broker& each) { return isSeenWhole(subject, each); });
     if (seenWhole > 1 && describesAbsentBroker(subject)) {
@@ -63,7 +67,8 @@ bool lacksDescribedReplica(const Case& subject, const Broker& broker)
     });
 }
 
-/// Step 1.
+/// Step 1. `unseen` counts the log dirs that the broker's settings or its registration list and that were not given. It
+/// has no value if neither lists them. A described replica without a directory then still proves one more disk.
 std::size_t countLackingDisks(const Case& subject, const Broker& broker)
 {
     if (!broker.inView || broker.running) {
@@ -94,7 +99,8 @@ bool isNamedLikeLogDir(const Case& subject, const std::string& folder)
 }
 
 /// Returns how many leading characters the folder's path shares with that of one of the broker's log dirs. The folder
-/// is named either within its set of log dirs or in full, so both paths of each log dir are compared.
+/// is named either within the given folder or archive ("broker-1/data2") or in full ("/mnt/data2"), so both paths of
+/// each log dir are compared.
 std::size_t pathSharedWith(const Case& subject, const Broker& broker, const std::string& folder)
 {
     std::size_t shared = 0;

@@ -3,7 +3,7 @@
 //   2. The output of --describe, and file lists, have unmistakable lines.
 //   3. A server.properties sets one of a few usual settings, and has no lines of a log.
 //   4. A log has lines with a level, or known messages. A folder holds the logs of many programs, so one that was only
-//      found there must be a broker's.
+//      found there must be a broker's, or show a failed launch. A garbage collection log counts if the user named it.
 //   5. A file that the user named may be a deployment file with the settings of a broker.
 
 #include "core/case/evidence_kind.h"
@@ -67,10 +67,13 @@ bool isGarbageCollectionLog(std::string_view text)
 }
 
 /// Step 4. `log` is what the scanner has made of `text`.
+/// `log.ofBroker` says that its lines are those of a broker or a controller, and not of a client or another program.
+/// That makes up for missing times, which a log4j pattern can leave out.
 bool isLogEvidence(const LogDigest& log, std::string_view text, EvidenceOrigin origin)
 {
     const bool hasTimes = log.end.time != 0;
     const bool hasEntries = log.hasLevels && (hasTimes || log.ofBroker);
+    // Levels and times alone fit the log of any program. A failed launch has neither, but a known message of Kafka's.
     if (origin == EvidenceOrigin::Found) {
         return (hasEntries && log.ofBroker) || showsFailedLaunch(log, text);
     }
@@ -79,7 +82,8 @@ bool isLogEvidence(const LogDigest& log, std::string_view text, EvidenceOrigin o
     return hasEntries || hasMessages || isGarbageCollectionLog(text);
 }
 
-/// A renamed meta.properties has a node.id as a deployment file does, and so has a tar file with a corrupt header.
+/// Two things contain "node.id=" as a deployment file does, and are data: a renamed meta.properties, and a tar file of
+/// a log dir whose header is corrupt. Tar pads its entries with zeros, which only `sample` still has.
 bool mayBeKafkaData(std::string_view sample, const std::string& text)
 {
     const bool isMetaProperties = text.starts_with("version=") || containsAnyOf(text, {"\nversion="});
@@ -98,6 +102,8 @@ EvidenceKind kindOfEvidence(std::string_view sample, EvidenceOrigin origin)
         return EvidenceKind::Log;
     }
 
+    // `sample` has the raw bytes, and `text` is without zeros and a byte order mark. `plain`, below, also lacks colour
+    // codes and unusual spaces, which would spoil the name of a setting.
     const std::string text = asSingleBytes(sample);
     if (isDescribeOutput(text)) {
         return EvidenceKind::DescribeOutput;
@@ -111,7 +117,7 @@ EvidenceKind kindOfEvidence(std::string_view sample, EvidenceOrigin origin)
     const LogDigest log = scanner.finish();
     const std::string plain = plainText(text);
 
-    // A log that merely contains such a line is still a log.
+    // A log that merely contains a line like "log.dirs=/data" is still a log.
     const bool hasLinesOfLog = log.end.time != 0 || log.ofBroker;
     if (!hasLinesOfLog && std::ranges::any_of(piecesOf(plain, "\r\n"), setsUsualBrokerSetting)) {
         return EvidenceKind::Properties;

@@ -27,10 +27,11 @@ constexpr std::size_t kMaxSettingsBytes = std::size_t{64} << 20; // of all files
 /// must stay so that it is recognised. `afterZeros` says that all earlier blocks were zeros.
 std::string_view withoutLeadingZeros(std::string_view block, bool afterZeros)
 {
-    constexpr std::size_t kMoreThanOfSegment = 32;
+    constexpr std::size_t kMoreZerosThanSegmentStartsWith = 32;
     const std::size_t zeros = std::min(block.find_first_not_of('\0'), block.size());
     const std::string_view rest = block.substr(zeros);
-    const bool areFromRotation = afterZeros || zeros >= kMoreThanOfSegment || headOf(rest).time != 0;
+    // A few zeros are from rotation too if the timestamp of a log line follows them, which headOf() looks for.
+    const bool areFromRotation = afterZeros || zeros >= kMoreZerosThanSegmentStartsWith || headOf(rest).time != 0;
     return areFromRotation ? rest : block;
 }
 
@@ -95,6 +96,7 @@ bool EvidenceReader::take(std::string_view block)
 }
 
 /// Disk images and preallocated files that lie in a folder are not read to their end in search of a log.
+/// The test of the name is wider than isNamedLikeEvidence(), so that a rotated log with any usual name is still read.
 bool EvidenceReader::readsOnAfterZeros() const
 {
     return origin_ != EvidenceOrigin::Found || containsAnyOf(lastName(source_), {"log", ".out", ".txt"});
@@ -106,6 +108,7 @@ void EvidenceReader::decideKind()
     isText_ = startsAsText(heldText_) && !hasOnlyZeros;
 
     // Someone who names all files of Kafka's logs folder must not get an error for the empty ones.
+    // The third origin, GivenAsLog, needs neither this exception nor the next, since any text is then a log.
     const bool isNamed = origin_ == EvidenceOrigin::Named;
     if (heldText_.empty() && isNamed && isNameOfOftenEmptyLog(source_)) {
         kind_ = EvidenceKind::Log;
@@ -203,6 +206,7 @@ void EvidenceReader::addSettings()
         return;
     }
 
+    // asSingleBytes() turns UTF-16 into ASCII, and removes a byte order mark.
     SettingsFile file{.source = source_, .text = asSingleBytes(heldText_), .named = origin_ != EvidenceOrigin::Found};
     if (kind_ == EvidenceKind::Deployment) {
         file.text = propertiesInDeployment(plainText(file.text));

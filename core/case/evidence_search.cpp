@@ -40,6 +40,7 @@ bool isWorthSampling(std::string_view name)
     // The logs of requests and authorisations are large and personal, and say nothing about the broker's state.
     const bool isLogOfClients = containsAnyOf(name, {"kafka-request", "kafka-authorizer"});
     // Seglens's own reports quote logs, and must not be taken for them.
+    // These parts count anywhere in the name, as in report.html.gz.
     const bool isReport = containsAnyOf(name, {".html", ".md"});
     const bool isOfInstallation = containsAnyOf(name, {"log4j", ".jar"});
 
@@ -49,6 +50,8 @@ bool isWorthSampling(std::string_view name)
 
 /// Goes by the name, since unpacking every backup of a log dir would take too long. Kafka's default log dirs are called
 /// kafka-logs and kraft-combined-logs.
+/// So a kafka-logs.tar.gz with server logs is passed over without a message, like any other binary file. The user must
+/// name it among the paths.
 bool isArchiveOfLogs(std::string_view name, const FileContent& content)
 {
     const bool promisesLogs = containsAnyOf(name, {"log", "Log"});
@@ -62,6 +65,7 @@ bool isArchiveOfLogs(std::string_view name, const FileContent& content)
 
 bool holdsKafkaData(const std::vector<DirEntry>& entries)
 {
+    // This "evidence" is only what the names in a directory say about its kind.
     const DirEvidence files = evidenceOf(entries);
     return files.rootFiles || files.segmentFiles || files.partitionFiles;
 }
@@ -190,8 +194,13 @@ private:
 
         if (isArchiveOfLogs(name, content)) {
             searchArchive(source, content);
-        } else if (addEvidenceContent(evidence_, content, source, EvidenceOrigin::Found, context_) && top_.diskPath()) {
-            noteModifiedTime(evidence_, source, top_.displayPath(path));
+        } else {
+            const bool isEvidence = addEvidenceContent(evidence_, content, source, EvidenceOrigin::Found, context_);
+            // The lines of a log have no time zone, so the file's time helps to tell whether they precede a repair.
+            // noteModifiedTime() asks the file system, which knows nothing of the files in an archive.
+            if (isEvidence && top_.diskPath()) {
+                noteModifiedTime(evidence_, source, top_.displayPath(path));
+            }
         }
 
         // Where a file list lies tells which log dirs it describes (listed_files.h).

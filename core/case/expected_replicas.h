@@ -33,8 +33,8 @@ struct Absence {
         WithItsDisk,  // a newly formatted log dir has taken the place of its own
         Assigned,     // it belongs in a given log dir, so it was removed or not copied
         Checkpointed, // the same, but by the checkpoint files alone, so it may also have been deleted or moved
-        Lingering,    // only the high watermark checkpoint names it, which counts if another broker has it
-        Elsewhere     // it is assigned to the broker, and may be in a log dir that was not given
+        Lingering, // only the high watermark checkpoint names it; that alone gives no finding, since it may be deleted
+        Elsewhere  // unlike Assigned, it may be in a log dir of the broker that was not given
     };
     Kind kind = Kind::Assigned;
     std::size_t logDir = 0;                   // in which it belongs; for Elsewhere, the broker's first

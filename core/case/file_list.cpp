@@ -8,6 +8,8 @@
 //
 // The form of the date depends on the locale and the options. So the size is found by counting from the file mode, and
 // the name is the last word. Only what lies in a directory with the name of a partition dir is kept.
+//
+// `ls` does not escape a space, so of such a name only the last word is seen. Kafka's own names have none.
 
 #include "core/case/file_list.h"
 
@@ -21,6 +23,8 @@ namespace core {
 
 namespace {
 
+// These limits bound the memory for a text that is no real list. A longer line is cut, and a directory with a longer
+// path is ignored, so that its partition is checked as if there were no list.
 constexpr std::size_t kLongestListLine = 8'192;
 constexpr std::size_t kLongestListedPath = 512;
 
@@ -82,6 +86,7 @@ std::optional<ListedEntry> listedEntryOf(const std::vector<std::string>& words)
     const auto linkArrow = std::find(mode, words.end(), "->");
     const auto modeColumn = static_cast<std::size_t>(mode - words.begin());
     const auto endColumn = static_cast<std::size_t>(linkArrow - words.begin());
+    // One word before the mode, as from `ls -ls`, is read like the form of `ls`.
     if (modeColumn > kModeColumnOfFind || endColumn - modeColumn < kFewestWordsFromMode) {
         return std::nullopt;
     }
@@ -133,6 +138,7 @@ void FileListReader::takeLine(std::string_view line)
 
     const bool isBareName = entry->name.find('/') == std::string::npos;
     const std::string path = isBareName ? joinPath(heading_, entry->name) : entry->name;
+    // A directory's line from `ls` has no inode, and adds nothing. So only `find` shows a partition dir without files.
     if (!entry->isDirectory) {
         takeFile(path, entry->size);
     } else if (entry->isFromFind) {
@@ -153,6 +159,7 @@ void FileListReader::takeFile(const std::string& path, std::optional<std::uint64
     const std::string file = lastName(path);
     const FileName name = parseFileName(file);
     const bool isLiveLog = name.kind == FileKind::Log && name.state == FileState::Live;
+    // A canonical name is exactly the one that a broker writes: 20 digits and ".log".
     if (isLiveLog && name.base && name.canonical) {
         partition->logs[*name.base] = size;
         ++entries_;

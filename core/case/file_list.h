@@ -23,12 +23,12 @@ struct PartitionOnBroker {
 
 /// The partition dirs of one file list.
 struct FileList {
-    std::string folder = {}; // in which it was found; empty: it was among the paths
+    std::string folder = {}; // where a search found it, which tells whose it is; empty: the user named the list
     /// By the path of the log dir on the broker, then by the partition dir.
     std::map<std::string, std::map<std::string, PartitionOnBroker>> logDirs = {};
 };
 
-/// Takes any text in blocks. Of each line it keeps a few bytes at most.
+/// Takes any text in blocks. It holds one line at a time, and keeps only a few bytes of a line that it has parsed.
 class FileListReader {
 public:
     static constexpr std::size_t kMostEntries = 2'000'000;

@@ -36,6 +36,9 @@ std::size_t countCommonLastNames(const std::vector<std::string_view>& a, const s
 }
 
 /// How well a log dir of a list fits one of the case. Greater is better, and an earlier member counts more.
+/// A list in /case/b1 that shows /var/data fits the log dir /case/b1/var/data exactly, because unpacking a tar file of
+/// /var/data puts it there. That list beats one in /case, whatever their paths: all brokers use the same paths, so
+/// where a list lies says most about whose it is. `samePath` is for isTheListedDir(), and otherwise only breaks ties.
 struct ListFit {
     std::size_t nearness = 0;    // the depth of the list's folder, which is above the log dir
     std::size_t commonNames = 0; // at the end of both paths
@@ -71,6 +74,7 @@ std::optional<ListFit> fitOfList(const std::string& listFolder, const std::strin
 }
 
 /// Brokers use the same paths, so a list must fit one of them better than all others.
+/// A folder of partitions without root files is not known to be a broker, and so is no rival.
 bool fitsOtherBrokerAsWell(const Case& subject, std::size_t logDir, const FileList& list, const std::string& listedPath,
                            const ListFit& fit)
 {
@@ -101,6 +105,7 @@ std::optional<BestListing> bestListingOf(const Case& subject, std::size_t logDir
             if (!fit || (best && *fit < best->fit)) {
                 continue;
             }
+            // An exact fit has no rival, since only one log dir can lie at that path.
             if (!fit->exact && fitsOtherBrokerAsWell(subject, logDir, list, listedPath, *fit)) {
                 continue;
             }
@@ -116,6 +121,8 @@ std::optional<BestListing> bestListingOf(const Case& subject, std::size_t logDir
     return best;
 }
 
+/// A list does not say when it was made, so any change by Seglens counts, even an earlier one. That errs on the safe
+/// side.
 bool hasChangedSinceListing(const Case& subject, std::size_t logDir, const std::string& dir)
 {
     const auto touchesDir = [&dir](const KnownChange& change) { return std::ranges::count(change.dirs, dir) > 0; };

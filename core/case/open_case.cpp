@@ -37,7 +37,8 @@ public:
 
     SortedPaths finish() &&
     {
-        // Beside data, an empty folder is not the end of a failed search, and gets a shorter reason than that has.
+        // The reason of an empty folder describes a search that found nothing, for a user who has given no data at all.
+        // If other paths have data, the folder may just be an unmounted disk, and a short remark is enough.
         for (GivenPath& given : sorted_.evidence.given) {
             if (given.role == Role::EmptyFolder && !sorted_.inputs.empty()) {
                 given.why = makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no Kafka data"),
@@ -65,6 +66,7 @@ private:
             return {path, Role::Unread, input.error()};
         }
         const Opened& opened = input.value();
+        // FileKind::Foreign is any name that is not one of Kafka's.
         if (opened.what == Opened::What::File && parseFileName(opened.file).kind == FileKind::Foreign) {
             return {path, Role::Unread,
                     makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is no file of a partition or a log dir"),
@@ -88,8 +90,9 @@ private:
             return added ? std::optional(GivenPath{path, Role::Evidence}) : std::nullopt;
         }
 
-        // Standard input can be read only once, so its first bytes decide. An archive, and bytes that were pasted as
-        // text, are data. Any other text is evidence, or else is reported as unread.
+        // Standard input can be read only once, so its first bytes decide; both tests only peek at them. An archive,
+        // and bytes that were pasted as text, such as a hex dump, are data. Any other text is evidence, or else is
+        // reported as unread.
         const int fd = choices_.standardInput;
         if (fd < 0 || !continuesWithText(fd, context_) || continuesWithPaste(fd, context_)) {
             return std::nullopt;
@@ -102,6 +105,8 @@ private:
     GivenPath takeFolderWithoutData(const std::string& path, const Opened& opened)
     {
         CaseEvidence& evidence = sorted_.evidence;
+        // `surroundings` is the folder or archive itself. It is evidence only if some text was read, so empty logs do
+        // not count. For a file or a pipe, the functions of step 1 add the path to `evidence.paths` themselves.
         if (choices_.takesEvidence && opened.surroundings != nullptr) {
             const std::uint64_t bytesBefore = evidence.bytes;
             addEvidenceIn(evidence, *opened.surroundings, context_);
@@ -113,6 +118,7 @@ private:
 
         const bool isEmpty =
             opened.archive == nullptr && isEmptyFolder(*diskDirectory(path, /*hasRootFiles=*/false), "");
+        // Where no data was found, `takenAs` is the sentence that says so.
         return {path, isEmpty ? Role::EmptyFolder : Role::Unread,
                 makeError(Errc::Unsupported, CORE_TEXT("core", "%1"), {arg::text(opened.takenAs)})};
     }

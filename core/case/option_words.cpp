@@ -24,7 +24,8 @@ std::string settingWords(const Settings& settings)
         words += optionWords("config-file", file);
     }
 
-    // The last option wins. Settings under a topic's name hold the effective values, so they follow the broker's.
+    // The last option wins. A setting in its topic-level spelling holds the effective value, so retention.ms must
+    // follow log.retention.hours. `settings.given` also has values from files and the metadata, which are left out.
     std::string ofBroker;
     std::string ofTopic;
     for (const auto& [name, value] : settings.given) {

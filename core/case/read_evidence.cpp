@@ -90,11 +90,14 @@ Status addPipe(CaseEvidence& evidence, int fd, const std::string& name, Evidence
     if (!packed) {
         return packed.error();
     }
-    if (packed.value().size() > 0) {
+    // Known limit: packed input is always read as logs, whatever `origin` is, so compressed settings need a file.
+    const bool isPacked = packed.value().size() > 0;
+    if (isPacked) {
         return addLogsOfContent(evidence, packed.value(), name, context);
     }
 
-    if (!reader.finish(Done{})) {
+    const bool isEvidence = reader.finish(/*read=*/Done{});
+    if (!isEvidence) {
         return notTextError(name);
     }
     return Done{};
@@ -110,7 +113,8 @@ Status addNamedPipe(CaseEvidence& evidence, const std::string& path, EvidenceOri
     return addPipe(evidence, pipe.fd(), path, origin, context);
 }
 
-bool addNamedFile(CaseEvidence& evidence, const std::string& path, const RunContext& context)
+/// The file's time later helps `check` to tell whether the log precedes a repair.
+bool addGivenFile(CaseEvidence& evidence, const std::string& path, const RunContext& context)
 {
     const std::string source = sourceNameOf(path);
     const Result<FileContent> content = openDiskFile(path);
@@ -133,7 +137,7 @@ bool addEvidenceFile(CaseEvidence& evidence, const std::string& path, const RunC
     const RunContext quiet = context.withoutProgress();
     const bool added = isOfKind(path, PathKind::Pipe)
                            ? static_cast<bool>(addNamedPipe(evidence, path, EvidenceOrigin::Named, quiet))
-                           : addNamedFile(evidence, path, quiet);
+                           : addGivenFile(evidence, path, quiet);
     if (added) {
         evidence.paths.push_back(path);
     }

@@ -7,7 +7,9 @@ namespace core {
 
 // For `check` and the other commands that take data too. The content decides whether a text is evidence.
 
-/// Adds a file or a named pipe, which may be compressed. Returns false, without a change, unless it is evidence.
+/// Adds a file or a named pipe, which may be compressed. Returns false, without a change to `evidence`, if it is no
+/// evidence or cannot be opened. The caller then tries the path as data, and reports the error of that. A pipe has been
+/// read from by then.
 bool addEvidenceFile(CaseEvidence& evidence, const std::string& path, const RunContext& context);
 /// Does the same for plain text on standard input, which it then has consumed.
 Status addPipedEvidence(CaseEvidence& evidence, int fd, const RunContext& context);

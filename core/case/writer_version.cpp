@@ -36,7 +36,7 @@ struct FilesSeen {
 
     void addLogDir(const std::shared_ptr<const Directory>& logDir)
     {
-        since011 = since011 || logDir->open(kLogStartFile);
+        since011 = since011 || logDir->open(kLogStartFile); // true if the file can be opened
         const Result<std::vector<DirEntry>> entries = logDir->names("");
         if (!entries) {
             return;
@@ -61,7 +61,7 @@ struct FilesSeen {
 
     void addPartition(const PartitionDir& partition)
     {
-        topicIds = topicIds || partition.metadata;
+        topicIds = topicIds || partition.metadata.has_value(); // the file partition.metadata
         since011 = since011 || partition.leaderEpochs || topicIds;
         if (partition.segments.empty()) {
             return;
@@ -79,6 +79,7 @@ struct FilesSeen {
     }
 };
 
+/// A version without its last part, such as "0.10" or "2.8", stands for the newest of that line.
 WriterVersion atMost(const char* version)
 {
     return {.release = parseRelease(version).value_or(kNewestRelease), .exact = false};
@@ -93,7 +94,8 @@ bool hasCleanShutdownFileWithContent(const std::shared_ptr<const Directory>& log
 std::optional<WriterVersion> zooKeeperWriter(const BrokerLogDirs& logDirs, const StartIdentity& identity)
 {
     // Without a node ID, only a log dir that has run without any meta.properties counts, as under the oldest versions.
-    const bool ranWithoutMetaProperties = identity.file == StartIdentity::File::Absent && identity.recoveryPoints;
+    const bool hasRecoveryPointFile = identity.recoveryPoints;
+    const bool ranWithoutMetaProperties = identity.file == StartIdentity::File::Absent && hasRecoveryPointFile;
     if (!identity.nodeId && !ranWithoutMetaProperties) {
         return std::nullopt;
     }
@@ -132,11 +134,14 @@ std::optional<WriterVersion> registeredWriter(const ClusterState& cluster, std::
         if (!registrations->contains(node)) {
             continue;
         }
-        // No node can run below the level that the cluster uses, so such a registration does not show its version.
+        // No node can run below the level that the cluster uses. So a lower level is 0, for a registration that states
+        // none, or is from before an upgrade. Neither shows the node's version.
         const auto newestLevel = registrations->at(node).newestLevel;
         if (newestLevel < levelInUse) {
             continue;
         }
+        // "Exact" means that the node has stated the level, so this is no mere upper bound. Versions that share a level
+        // cannot be told apart.
         if (const std::optional<Release> release = firstReleaseWithLevel(newestLevel)) {
             return WriterVersion{.release = std::min(*release, kNewestRelease), .exact = true};
         }
@@ -154,6 +159,8 @@ std::optional<WriterVersion> kraftWriter(const StartIdentity& identity, const Cl
     }
 
     // Since 3.7, formatting and every startup add a directory.id.
+    // `identity.kraft` is false for a broker that has metadata and still the meta.properties of ZooKeeper mode, as in a
+    // migration.
     const WriterVersion before37 = atMost("3.6");
     const std::optional<RequiredRelease> required = requiredRelease(cluster);
     const bool metadataAllowsThat = !required || required->release <= before37.release;

@@ -4,6 +4,13 @@
 //      named them, only proof counts, since a healthy cluster must never be told to move its partitions out.
 //   2. For each old partition, choose the replica to adopt (best_old_replica.h).
 //   3. List the partition's targets: the log dirs of the new cluster that must hold it, and what they hold now.
+//
+// A partition shows signs of being copied in (looksCopiedIn) if its first batch is older than the cluster, and a quick
+// look finds a contradiction, such as a high watermark of 0 under a log full of records. Proof (isProvenCopiedIn) takes
+// a scan of all batches. An example is an old batch with leader epoch 7 in a partition whose epoch is still 0.
+//
+// Metadata is "complete" if its log is readable from offset 0 on and was written by one quorum. Only then is it known
+// when the cluster was created, and which topics it never had.
 
 #include "core/health/adoption/adoption.h"
 
@@ -34,6 +41,7 @@ struct OldPartitionDirs {
 };
 
 /// Returns the path of a -stray directory with records of another topic than the adopted one, or an empty string.
+/// The finding names one example, so it does not matter which of several is returned.
 std::string strayOfOtherTopic(const std::vector<PartitionDir>& strays, const ScannedReplica& adopted)
 {
     std::string path;
@@ -73,7 +81,9 @@ public:
 
     Adoption fromCopiedInPartitions() &&
     {
-        // Epochs and producer IDs are given to registered brokers, so metadata without one proves nothing about them.
+        // The proof compares the batches with the leader epochs and producer IDs that the controller has given out. It
+        // gives those only to registered brokers, so metadata in which no broker has registered is no measure for the
+        // batches.
         if (!isCompleteMetadata(&metadata_) || metadata_.quorum.brokers.empty()) {
             return std::move(adoption_);
         }
@@ -139,8 +149,10 @@ private:
     /// Returns the path of a replica that would bring filler into the new cluster, or an empty string.
     std::string scrubbedAmong(const std::vector<PartitionDir>& replicas) const
     {
-        // fillerAmong() judges each copy against the others. The new partition is one of them, or else a set of
-        // replicas that are all scrubbed would pass.
+        // fillerAmong() flags a scrubbed copy only if the list also has a copy that is not scrubbed, whose place it
+        // could take. Old replicas that are all scrubbed would therefore pass. So an empty partition in the new log dir
+        // joins the list. It counts as not scrubbed, unless that log dir was itself written by `seglens scrub`; then
+        // filler is accepted.
         PartitionDir newPartition;
         newPartition.directory = case_.logDirs()[cluster_.logDirs.front()].directory;
         newPartition.root = std::make_shared<const RootState>();
@@ -278,7 +290,8 @@ bool mayBeAdopted(const PartitionDir& partition, const Broker& broker)
     if (isOldStray(partition, metadata)) {
         return true;
     }
-    // Old commits still name the old topic IDs after a correct adoption, when no other sign is left.
+    // After a correct adoption no partition looks copied in, but the groups' commits still name the old topic IDs. So
+    // old records in __consumer_offsets are reason enough to run adoptionOf(), after which the commits are checked.
     if (partition.name->topic == kOffsetsTopic) {
         return beginsBeforeCluster(partition, metadata);
     }
@@ -288,6 +301,8 @@ bool mayBeAdopted(const PartitionDir& partition, const Broker& broker)
 std::optional<Adoption> adoptionOf(const Case& kafkaCase, std::vector<CaseInput> oldInputs, const RunContext& context)
 {
     // The case can have several clusters, such as the old and the new one, so each is tried in the role of the new.
+    // The first one for which there are old inputs wins, which with --adopt is the first in view. Failing that, the
+    // result is the last cluster with copied-in partitions, or else the first cluster.
     std::optional<Adoption> found;
     std::set<std::string> triedClusterIds;
     for (const Broker& broker : kafkaCase.brokers()) {

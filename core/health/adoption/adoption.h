@@ -33,7 +33,7 @@ struct AdoptedPartition {
     const ClusterPartition* newPartition = nullptr;
 
     // These paths are empty if there is no such directory.
-    std::string leftOutStrayPath = {}; // a -stray directory with the records of an earlier topic of this name
+    std::string leftOutStrayPath = {}; // a -stray directory with records of this name under another topic ID
     std::string scrubbedPath = {};     // an old replica whose records `seglens scrub` has replaced with filler
 
     std::string dir() const { return key.topic + '-' + std::to_string(key.partition); }
@@ -49,6 +49,7 @@ struct Adoption {
     bool awaitsOldStrays = false; // the new cluster has renamed old partitions to -stray, and has those topics again
 
     /// Whether the only old files are live partitions that somebody has copied into the new cluster's log dirs.
+    /// It also holds if no old files were found at all, and `partitions` is then empty.
     bool isCopiedIn() const { return oldInputs.empty(); }
 };
 

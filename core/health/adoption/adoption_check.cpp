@@ -6,6 +6,17 @@
 //      keeps the old records. These findings share one list of steps, because the order of the steps matters.
 //   3. Without an obstacle, replicas that are still empty get the step to run `place --adopt`.
 // Problems that need not stop `place` follow the obstacles. Most of them are in adoption_warnings.cpp.
+//
+// The old files can be in two places. Usually they lie apart, in `Adoption::oldInputs`, and `place --adopt` will copy
+// them. If `Adoption::isCopiedIn()`, there are no such inputs: somebody has copied old partition dirs into the new log
+// dirs by hand. There is then nothing to place, so steps 1 and 3 are skipped.
+//
+// A target is a log dir of the new cluster that has the partition or is to get it. The words of a finding depend on its
+// id and variant (catalogue/adoption_rows.cpp):
+//   - adopt-pending: old records are not in the new cluster yet. Without a variant, they are ready to be placed. The
+//     variants "scrubbed", "corrupt" and "occupied" say why they cannot be.
+//   - adopt-topic: without a variant, a copied directory has the old topic ID. With "missing", the metadata lacks the
+//     partition.
 
 #include "core/health/adoption/adoption_check.h"
 
@@ -219,6 +230,8 @@ private:
 
         // The records below the log start offset had been deleted in the old cluster already.
         const auto isLost = [](const SegmentFate& fate) { return fate.goes && fate.rule != RetentionRule::LogStart; };
+        // A forecast that fails is no obstacle, since it names no records to keep. Old files that cannot be read are
+        // reported as corrupt in step 1.
         if (!forecast || std::ranges::none_of(forecast.value().segments, isLost)) {
             return std::nullopt;
         }
@@ -244,6 +257,8 @@ private:
 
     /// A single replica has no follower to get stuck, and no other replica to elect. So its low epoch is no obstacle,
     /// although it can make consumers with old commits hang.
+    /// A partition that is still to be created is left out. It has the obstacle adopt-topic, and the check after its
+    /// creation gives this warning.
     void checkEpochsOfSingleReplicas()
     {
         const AdoptedPartitions ahead = partitionsWhere([](const AdoptedPartition& each) {
@@ -259,6 +274,8 @@ private:
     {
         // Preparing the cluster means starting it, which would harm old files that already lie in its log dirs. Those
         // must be moved out first, and the check after that prints the preparation.
+        // Unlike isCopiedIn(), this also holds if the user has named the originals with --adopt, and has copied some of
+        // them in too.
         const bool oldFilesAreInside = std::ranges::any_of(
             adoption_.partitions, [](const AdoptedPartition& each) { return each.anyTargetHolds(Holds::OldRecords); });
         if (oldFilesAreInside) {
@@ -283,14 +300,20 @@ private:
 
     void addSteps(std::vector<FindingDraft>& findings, const FindingText& steps, const StepCommands& commands) const
     {
-        // kMoveAdoptedOut marks a finding as inferred, which ranks it below advice that would start the cluster. That
-        // is right only for one copied-in partition, since several old partitions leave no doubt.
+        // The steps of kMoveAdoptedOut begin with "Confirm that these files were copied in", so advise() marks the
+        // finding as inferred. An inferred finding ranks below every proven problem, whose steps then come first and
+        // may start the cluster on the old files. That rank is kept only if the whole conclusion rests on a single
+        // partition that looks copied in. With several, or with old files that lie apart, there is no doubt that this
+        // is an adoption.
         const bool isDoubtful = adoption_.isCopiedIn() && adoption_.partitions.size() == 1;
 
         for (FindingDraft& finding : findings) {
             finding.advise(steps);
             finding.inferred = finding.inferred && isDoubtful;
-            // As a loss, the finding explains those about the -stray directories, and its steps replace theirs.
+            // `awaitsOldStrays`: the cluster has started on the old partitions and renamed them to -stray, and their
+            // topics were created again, empty. Each -stray directory then has a finding of its own. Only with the
+            // severity of a loss does this finding become the cause of that incident, so that the user gets the steps
+            // of the adoption in place of theirs.
             if (adoption_.awaitsOldStrays) {
                 finding.severity = Severity::Loss;
             }
@@ -333,7 +356,9 @@ AdoptionChecked checkAdoption(const Case& kafkaCase, const Adoption& adoption, c
 
 void offerAdoption(Finding& finding, const Case& kafkaCase, const std::string& workingDir)
 {
-    // The findings of lost_metadata.h come first, and have steps of their own that lead back to the old metadata.
+    // Only findings about lost metadata have the variant "adopt". Among those, Trait::ComesFirst marks the ones whose
+    // metadata still exists, in ZooKeeper or on a broker (lost_metadata.h). Their own steps lead back to that metadata,
+    // which makes an adoption needless.
     if (!offersVariant(finding, "adopt") || finding.has(Trait::ComesFirst)) {
         return;
     }

@@ -18,7 +18,9 @@ constexpr const char* kBootstrapPlaceholder = "--bootstrap-server HOST:PORT";
 constexpr const char* kSetServerVariable = "server=HOST:PORT; ";
 constexpr const char* kBootstrapVariable = "--bootstrap-server $server";
 
-/// With more topics or groups than this, a command addresses all of the new cluster instead of naming them.
+/// With more topics or groups than this, raiseEpochsCommand() and commitAgainCommand() address all of the new cluster,
+/// which keeps the line short. An extra election moves no records, and an extra commit changes no offset. The commands
+/// that create topics or change their retention must name each topic.
 constexpr std::size_t kMostNamed = 10;
 
 std::set<std::string> topicsOf(const AdoptedPartitions& partitions)
@@ -59,6 +61,8 @@ std::map<std::string, NeededTopic> neededTopicsOf(const AdoptedPartitions& missi
         NeededTopic& topic = topics[partition->key.topic];
         topic.partitionCount = std::max(topic.partitionCount, std::int64_t{partition->key.partition} + 1);
         topic.replicationFactor = std::max(topic.replicationFactor, replicaCountOf(*partition, adoption));
+        // The old settings are lost, so the policy is guessed from the best old replica: by its cleaner checkpoint, or
+        // by the name of a well-known topic. "compact,delete" cannot be told from "compact", which deletes less.
         topic.compacted = topic.compacted || cleanupPolicyOf(partition->best.files, Settings{}).compacts;
         topic.exists = partition->newTopic != nullptr;
     }
@@ -82,6 +86,7 @@ std::string topicsToolOptionsFor(const NeededTopic& topic)
 
 std::size_t replicaCountOf(const AdoptedPartition& partition, const Adoption& adoption)
 {
+    // The test for a topic without partitions is only cautious: metadata can end between a topic's record and theirs.
     if (partition.newTopic != nullptr && !partition.newTopic->partitions.empty()) {
         if (partition.newPartition != nullptr) {
             return partition.newPartition->replicas.size();
@@ -95,8 +100,8 @@ std::size_t replicaCountOf(const AdoptedPartition& partition, const Adoption& ad
     constexpr std::size_t kUsualReplicas = 3;
     const std::size_t wanted = partition.oldReplicaCount > 1 ? partition.oldReplicaCount : kUsualReplicas;
 
-    // Kafka refuses more replicas than it has brokers. Brokers that have never started are not registered, but each
-    // one that was given is a target.
+    // Kafka refuses more replicas than it has brokers. Brokers that have never started are not registered. But until
+    // the partition exists, `targets` has one log dir of each new broker that was given, and so counts them.
     const std::size_t registeredBrokers = adoption.metadata->quorum.brokers.size();
     const std::size_t brokers = std::max({registeredBrokers, partition.targets.size(), std::size_t{1}});
     return std::min(wanted, brokers);

@@ -33,6 +33,7 @@ void addFindingPerLogDir(std::vector<FindingDraft>& findings, const char* id, Se
 
             FindingDraft& finding = findings.emplace_back(id, severity);
             finding.logDir = static_cast<std::uint32_t>(target.logDir);
+            // If the partition dir does not exist there yet, the finding is shown at the log dir.
             finding.dir = target.files ? target.files->dir : "";
             finding.fact("partition", partition->key.shown()).fact("partitions", affected.size());
             if (describe) {

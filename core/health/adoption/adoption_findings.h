@@ -1,6 +1,6 @@
 #pragma once
 // How the checks of an adoption report. A problem usually affects many partitions alike, so each log dir gets one
-// finding that names one partition as the example and counts the others.
+// finding. It names one partition as the example, and gives the number of affected partitions in the whole cluster.
 
 #include "core/health/adoption/adoption_commands.h"
 #include "core/health/catalogue/finding_draft.h"
@@ -15,7 +15,8 @@ AdoptedPartitions adoptedPartitionsWhere(const Adoption& adoption,
 /// Completes a finding with the variant and the facts of the partition that it names.
 using DescribeAdopted = std::function<void(FindingDraft&, const AdoptedPartition&)>;
 
-/// Adds a finding for each log dir that is a target of an `affected` partition. It names the first such partition.
+/// Adds a finding for each target of an `affected` partition, that is, each log dir of the new cluster that has a
+/// replica of it or is to get one. The finding names the first such partition.
 void addFindingPerLogDir(std::vector<FindingDraft>& findings, const char* id, Severity severity,
                          const AdoptedPartitions& affected, const DescribeAdopted& describe = {});
 

@@ -62,6 +62,8 @@ AdoptionPaths::AdoptionPaths(const Case& kafkaCase, std::vector<std::size_t> new
 std::string AdoptionPaths::checkCommand(const std::vector<CaseInput>& oldInputs) const
 {
     // Without the user's settings, the next check could overlook that retention would delete the old records.
+    // The other two commands do not get them: `place` follows a check that found no obstacle, and the old files are
+    // only checked for damage.
     return "seglens check" + arguments(oldInputs) + settingWords(case_.given().settings);
 }
 
@@ -82,7 +84,7 @@ std::string AdoptionPaths::checkOldFilesCommand(const std::vector<CaseInput>& ol
 AdoptionPaths::Move AdoptionPaths::moveLogDirs() const
 {
     std::vector<std::string> commands;
-    std::string nextCheck = checkCommand();
+    std::string nextCheck = checkCommand(); // this is the first step of an adoption, so there are no old inputs yet
     for (const std::size_t logDir : newLogDirs_) {
         const std::string aside = asidePathOf(case_, logDir, workingDir_);
         commands.push_back(fmt::format("mv {} {}", quotedPathOf(*case_.logDirs()[logDir].directory), aside));
@@ -133,6 +135,7 @@ std::string AdoptionPaths::arguments(const std::vector<CaseInput>& oldInputs) co
 
 std::string AdoptionPaths::quotedPathOf(const CaseInput& input) const
 {
+    // Each path of --adopt is an input of its own, so there is no second path.
     const bool wasNamedByUser = !input.paths.empty();
     return wasNamedByUser ? shellPath(input.paths.front()) : quotedPathOf(*input.opened.directory);
 }

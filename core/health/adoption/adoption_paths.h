@@ -12,6 +12,7 @@ std::string pathInCommand(const Directory& logDir, const std::string& workingDir
 
 /// Returns a quoted path that does not exist yet, to which the log dir or some of its entries can be moved.
 /// `logDir` is an index into Case::logDirs().
+/// For a log dir that is a mount point, it returns the placeholder PERSISTENT_DIR/old-N, which the user must fill in.
 std::string asidePathOf(const Case& kafkaCase, std::size_t logDir, const std::string& workingDir);
 
 /// Joins shell commands so that each runs only if the one before has succeeded.
@@ -34,6 +35,7 @@ public:
         std::string nextCheck; // checks the new log dirs, with --adopt for what was moved
     };
     /// Moves each log dir aside as a whole, so that a new cluster can be formatted at the same paths.
+    /// The log dirs still hold the old data then. Known limit: mv cannot remove a log dir that is a mount point.
     Move moveLogDirs() const;
     /// Moves the old partitions that lie in the new log dirs aside, so that the cluster can run without them.
     Move moveOldPartitions(const Adoption& adoption) const;
@@ -45,7 +47,7 @@ private:
     std::string quotedPathOf(const Directory& logDir, const std::string& entry = {}) const;
 
     const Case& case_;
-    std::vector<std::size_t> newLogDirs_;
+    std::vector<std::size_t> newLogDirs_; // at whose paths the new cluster is or will be, whatever they hold now
     std::string workingDir_;
 };
 

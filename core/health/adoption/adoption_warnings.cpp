@@ -16,6 +16,13 @@ namespace core {
 
 namespace {
 
+/// Whether the copy would serve records that the old cluster had deleted. The copy's log starts at its checkpoint or
+/// its first segment, whichever is higher. False if the old checkpoint has no line for the partition.
+bool startsBelowOldLogStart(const PartitionDir& copy, const PartitionDir& old)
+{
+    return copy.logStart() < old.logStartCheckpoint;
+}
+
 class AdoptionWarnings {
 public:
     AdoptionWarnings(std::vector<FindingDraft>& warnings, const Case& kafkaCase, const Adoption& adoption,
@@ -40,6 +47,8 @@ public:
     }
 
 private:
+    /// The id adopt-pending is for all old records that are not in the new cluster. These would be lost with the old
+    /// disks, but `place` does not touch them, and so need not wait.
     void checkLeftOutStrays()
     {
         const AdoptedPartitions affected = adoptedPartitionsWhere(
@@ -96,7 +105,7 @@ private:
         const AdoptedPartitions affected = adoptedPartitionsWhere(adoption_, [](const AdoptedPartition& each) {
             return std::ranges::any_of(each.targets, [&each](const AdoptedPartition::Target& target) {
                 return target.holds == AdoptedPartition::Target::Holds::OldRecords &&
-                       target.files->logStart() < each.best.files.logStartCheckpoint;
+                       startsBelowOldLogStart(*target.files, each.best.files);
             });
         });
         addFindingPerLogDir(warnings_, "adopt-log-start", Severity::Wrong, affected,
@@ -117,6 +126,7 @@ private:
                             [this](FindingDraft& finding, const AdoptedPartition& each) {
                                 finding.variant("inferred");
                                 finding.fact("logStart", inferredLogStartOf(each).value_or(Offset{0}));
+                                // The user adds one more --adopt, for the old log dir that still has the checkpoints.
                                 finding.fact("check",
                                              paths_.checkCommand(adoption_.oldInputs) + " --adopt OLD_LOG_DIR");
                             });
@@ -126,7 +136,9 @@ private:
     /// moves its start offset. Returns that offset if the log still has records below it.
     std::optional<Offset> inferredLogStartOf(const AdoptedPartition& partition) const
     {
-        // A recovery point shows that the old checkpoints came along, unless the files lie in a new log dir.
+        // With a line in a log start checkpoint, old or new, the offset is known and need not be inferred. If the old
+        // checkpoints came along and have no such line, no records in these segments were deleted. A recovery point
+        // shows that they came along, unless the files lie in a new log dir, whose checkpoints are the new cluster's.
         const PartitionDir& files = partition.best.files;
         const bool hasOldCheckpoints = files.recoveryPoint && !adoption_.isCopiedIn();
         if (files.logStartCheckpoint || hasOldCheckpoints) {
@@ -155,6 +167,9 @@ private:
         std::set<std::string> groupIds;
         std::optional<PartitionDir> offsetsPartition; // of the first such group; the finding is shown there
         for (const Group& group : readGroups(newReplicas_, {}, context_).groups) {
+            // `source` is the partition from which the group was read, and other internal topics have group state too.
+            // `movedTo` is set if the coordinator looks for the group in another partition, and so never sees these
+            // commits.
             const bool isCurrent = !group.removed && !group.movedTo && group.source.topic == kOffsetsTopic;
             if (!isCurrent || !hasCommitWithOldTopicId(group)) {
                 continue;
@@ -178,6 +193,7 @@ private:
     bool hasCommitWithOldTopicId(const Group& group) const
     {
         for (const auto& [key, commit] : group.offsets) {
+            // A negative offset stands for "no offset".
             const bool isFromOldCluster = commit.offset.value >= 0 && commit.time < *metadata_.quorum.created;
             const ClusterTopic* const newTopic = metadata_.topicNamed(key.topic);
             const bool namesOtherTopicId =

@@ -24,6 +24,8 @@ namespace {
 /// Bounds memory. The checks only ask whether there is an open transaction, and name one.
 constexpr std::size_t kMostOpenTransactions = 10'000;
 /// Bounds memory, since a compacted log can have a gap after every batch.
+/// Later gaps are not seen: the replica seems to have their offsets, both when it is the best and when it is compared
+/// with the best.
 constexpr std::size_t kMostOffsetRuns = 100;
 
 /// Reads all segments of one replica.
@@ -160,6 +162,7 @@ Offset deletedBelow(const PartitionDir& files)
 bool lacksOffsetsOf(const ScannedReplica& replica, const ScannedReplica& other)
 {
     // Each broker compacts its replica at its own time, so gaps in a compacted log prove nothing.
+    // The old settings are lost, so the policy is guessed from the cleaner checkpoint and the topic's name.
     if (cleanupPolicyOf(replica.files, Settings{}).compacts) {
         return false;
     }
@@ -183,8 +186,8 @@ struct AdoptionRank {
     bool isOfLatestTopic = false;
     std::int32_t highestEpoch = -1; // before the length, since a longer log of an older epoch may have diverged
     std::int64_t lastOffset = -1;
-    bool intact = false;
-    std::uint64_t batchCount = 0;
+    bool intact = false; // after the length, since a shorter intact replica would silently drop the newest records
+    std::uint64_t batchCount = 0; // of two logs with one end, the one with more batches has lost or deleted less
 
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const AdoptionRank&, const AdoptionRank&) = default;
@@ -217,6 +220,8 @@ ScannedReplica chooseBestOldReplica(const std::vector<PartitionDir>& replicas,
     });
 
     // A follower learns the log start offset late, and a copy of a log dir may lack the checkpoint.
+    // Only a replica with the same last batch is surely the same log; the offset of another could delete the wrong
+    // records. The CRC is enough to recognise that batch.
     for (const ScannedReplica& each : scanned) {
         const bool endsWithSameBatch = each.lastBatch && best.lastBatch && each.lastBatch->crc == best.lastBatch->crc;
         if (endsWithSameBatch) {
@@ -225,6 +230,7 @@ ScannedReplica chooseBestOldReplica(const std::vector<PartitionDir>& replicas,
     }
 
     // The longest replica can still have lost a segment that a shorter one has.
+    // The user then gets the same advice as for corruption, which is to check the old files.
     const auto fillsGapOfBest = [&](const ScannedReplica& each) {
         return isOfLatestTopic(each) && lacksOffsetsOf(best, each);
     };

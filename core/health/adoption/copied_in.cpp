@@ -1,6 +1,7 @@
 // Records that are older than their cluster are no proof of copying, because producers choose the timestamps. So a
 // partition counts as copied in only if its old records also contradict the cluster, in one of these ways:
 //   - The broker's checkpoints say that the partition was empty when the broker last saw it.
+//   - The directory has a topic ID that the cluster does not know, and its high watermark is 0.
 //   - The batches have a leader epoch or a producer ID that the controller has not given out yet.
 // looksCopiedIn() looks for that cheaply, to decide whether to scan the logs. isProvenCopiedIn() judges the scan.
 
@@ -18,11 +19,12 @@ namespace {
 /// A running broker writes its checkpoints only now and then, so there they can be 0 although it has taken records.
 bool wasEmptyAtLastCheckpoint(const PartitionDir& partition)
 {
-    const bool brokerIsRunning = partition.frozen != nullptr;
+    const bool brokerIsRunning = partition.frozen != nullptr; // only then is the list of files frozen for reading
     return partition.highWatermark == Offset{0} && partition.recoveryPoint == Offset{0} && !brokerIsRunning;
 }
 
 /// The directory was copied with its partition.metadata, over a new partition that had no committed records.
+/// A broker never writes a topic ID that its cluster lacks, so one checkpoint is enough here, even of a running broker.
 bool replacesEmptyPartition(const PartitionDir& partition, const ClusterState& metadata)
 {
     const std::string topicId = topicIdIn(partition);
@@ -38,7 +40,8 @@ bool contradictsCheckpoints(const PartitionDir& partition, const ClusterState& m
 /// A running broker wrote to the partition after the metadata was read, so newer epochs and producers are normal.
 bool isNewerThanMetadata(const PartitionDir& partition, const ClusterState& metadata)
 {
-    if (!metadata.liveAsOf) {
+    const bool wasReadFromRunningNode = metadata.liveAsOf.has_value();
+    if (!wasReadFromRunningNode) {
         return false;
     }
     return std::ranges::any_of(partition.files,
@@ -92,6 +95,7 @@ bool looksCopiedIn(const PartitionDir& partition, const ClusterState& metadata)
     if (state == nullptr) {
         return false; // the signs below compare the files with the cluster's partition of the same name
     }
+    // beginsBeforeCluster() is false without a segment, which seemsAheadOfCluster() relies on.
     if (isNewerThanMetadata(partition, metadata) || !beginsBeforeCluster(partition, metadata)) {
         return false;
     }

@@ -12,7 +12,8 @@ namespace core {
 bool looksCopiedIn(const PartitionDir& partition, const ClusterState& metadata);
 
 /// Whether a scan has proved that the cluster cannot have written this replica. `state` is the partition of the same
-/// name in `metadata`, and the scan must have counted only the batches from before the cluster was created.
+/// name in `metadata`. The scan's highest epoch and producer ID must be those of the batches from before the cluster
+/// was created. Its newest timestamp is that of all batches.
 bool isProvenCopiedIn(const ScannedReplica& replica, const ClusterPartition& state, const ClusterState& metadata);
 
 } // namespace core

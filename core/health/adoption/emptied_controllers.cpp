@@ -48,7 +48,8 @@ const Directory* metadataLogDirOf(const Case& kafkaCase, const Broker& node)
 /// Returns the nodes to compare, or none if it is plain without reading a directory that no controller was emptied.
 std::vector<NodeWithMetadata> nodesToCompare(const Case& kafkaCase)
 {
-    // A node with a successor has begun anew in another log dir, and its old files are no part of the cluster.
+    // A node with a successor has begun anew in another log dir, as a new container can, and its old files are no part
+    // of the cluster.
     std::vector<const Broker*> candidates;
     for (const Broker& node : kafkaCase.brokers()) {
         const bool isMember = node.nodeId && node.cluster != nullptr && !node.successor;
@@ -83,6 +84,7 @@ bool hasReplacedMetadataOf(const Case& kafkaCase, const Broker& controller, cons
     }
 
     // A copy that no longer has its first record has no time of creation, and counts as the older one.
+    // The new log must be complete: readable from offset 0 on, and written by one quorum. So its `created` has a value.
     const ClusterState& newMetadata = *controller.cluster;
     const QuorumFacts& oldQuorum = broker.cluster->quorum;
     if (!isCompleteMetadata(&newMetadata) || newMetadata.quorum.created <= oldQuorum.created) {
@@ -96,7 +98,8 @@ bool hasReplacedMetadataOf(const Case& kafkaCase, const Broker& controller, cons
         }
     }
 
-    // The broker must have records at stake: older than the new log, and of topics that it has never had.
+    // The broker must have records at stake, which are older than the new log. If the new log has or had the topic ID
+    // of even one such replica, it does not come from empty disks, because a topic that is created again gets a new ID.
     const ReplicasByKey replicas = liveAndStrayReplicasIn(kafkaCase, broker.logDirs);
     const auto isOld = [&](const PartitionDir& replica) { return beginsBeforeCluster(replica, newMetadata); };
     const auto isOldButKnown = [&](const PartitionDir& replica) {
@@ -106,12 +109,14 @@ bool hasReplacedMetadataOf(const Case& kafkaCase, const Broker& controller, cons
 }
 
 /// A broker that has joined the new quorum continues its own copy with the new records, which spoils it.
+/// isWhole() says that no record is corrupt or missing. Unlike a complete log, a whole one may begin with a snapshot.
 bool canRestoreControllers(const ClusterState& copy, TimestampMs newLogCreated)
 {
     return copy.isWhole() && copy.lastTime < newLogCreated;
 }
 
-/// Prefers a copy that can restore the controllers, and among those the longest. One node must have old metadata.
+/// Prefers a copy that can restore the controllers, and among those the one with the highest end offset
+/// (`asOf`). One node must have old metadata.
 const NodeWithMetadata& nodeWithBestCopy(const std::vector<NodeWithMetadata>& nodes, TimestampMs newLogCreated)
 {
     return *std::ranges::max_element(nodes, {}, [newLogCreated](const NodeWithMetadata& each) {
@@ -161,13 +166,14 @@ std::vector<Finding> checkEmptiedControllers(const Case& kafkaCase, const std::s
     const std::string copyPath = pathInCommand(*source.metadataLogDir, workingDir, kClusterMetadataDir);
     const std::string command = restoreControllersCommand(kafkaCase, nodes, copyPath, workingDir);
 
+    const std::int64_t topicsInCopy = std::ssize(source.metadata().topics);
+
     std::vector<Finding> findings;
     for (const NodeWithMetadata& each : nodes) {
         if (!each.isEmptiedController && !each.hasOldMetadata) {
             continue;
         }
-        FindingDraft finding =
-            draftMetadataReset(kafkaCase, *each.node, "controllers-empty", std::ssize(source.metadata().topics));
+        FindingDraft finding = draftMetadataReset(kafkaCase, *each.node, "controllers-empty", topicsInCopy);
         finding.dir = kClusterMetadataDir;
         finding.fact("source", escapeName(copyPath)).fact("created", newLogCreated).fact("move", command);
         if (!canRestoreControllers(source.metadata(), newLogCreated)) {

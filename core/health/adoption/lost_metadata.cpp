@@ -10,8 +10,11 @@ std::vector<Finding> checkLostMetadata(const Case& kafkaCase, const std::string&
 
     std::vector<Finding> findings;
     for (const Broker& broker : kafkaCase.brokers()) {
-        // A broker with a successor has begun anew in another log dir, so these files will not be started again.
+        // `kraft` is also false without a meta.properties, so only a node ID shows that the files are from ZooKeeper
+        // mode.
         const bool isFromZooKeeperMode = broker.nodeId && !broker.kraft;
+        // A broker with a successor has begun anew in another log dir, as a new container can, so these files will not
+        // be started again.
         if (!broker.inView || !isFromZooKeeperMode || broker.successor) {
             continue;
         }
@@ -27,7 +30,7 @@ std::vector<Finding> checkLostMetadata(const Case& kafkaCase, const std::string&
 FindingDraft draftMetadataReset(const Case& kafkaCase, const Broker& node, const char* variant, std::int64_t count)
 {
     // The finding is about the whole node, so it is shown at the first of its log dirs that the user asked about.
-    const auto isInView = [&](std::size_t logDir) { return !kafkaCase.logDirs()[logDir].views.empty(); };
+    const auto isInView = [&](std::size_t logDir) { return kafkaCase.logDirs()[logDir].isInView(); };
 
     FindingDraft finding("kraft-metadata-reset", Severity::Loss);
     finding.logDir = static_cast<std::uint32_t>(*std::ranges::find_if(node.logDirs, isInView));

@@ -1,6 +1,6 @@
 #pragma once
 // Brokers whose next start, or last one, uses KRaft metadata that knows none of their partitions, although the right
-// metadata still exists (adoption.md, section 4). They need no adoption, only the way back to that metadata.
+// metadata still exists (the manual's adoption.md). They need no adoption, only the way back to that metadata.
 // In the commands of the steps, paths below `workingDir` are relative to it.
 
 #include "core/case/case.h"

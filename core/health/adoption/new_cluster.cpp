@@ -3,7 +3,8 @@
 //   - An unused cluster lies beside brokers whose records no metadata knows (logDirsOfOrphanedBrokers).
 //   - A cluster has started on old partitions, for example on a restored volume, and renamed them to -stray. Their
 //     topics were then created again, and are empty (logDirsWithRecordsOfStrays).
-// Both rest on what the metadata lacks, so they need metadata that is complete.
+// Both rest on what the metadata lacks, so they need metadata that is complete: readable from offset 0 on, and
+// written by one quorum.
 
 #include "core/health/adoption/new_cluster.h"
 
@@ -13,7 +14,7 @@ namespace core {
 
 namespace {
 
-/// Orders copies of the metadata log as Raft does: by the epoch of the last batch, and then by length.
+/// Orders copies of the metadata log as Raft does: by the epoch of the last batch, and then by the end offset (`asOf`).
 bool isAtLeastAsNew(const ClusterState& copy, const ClusterState& other)
 {
     if (copy.lastEpoch != other.lastEpoch) {
@@ -36,6 +37,8 @@ void findOldStrays(const Case& kafkaCase, NewCluster& cluster)
         for (const PartitionDir& stray : strays) {
             if (isOldStray(stray, *cluster.metadata)) {
                 cluster.oldStrays[key].push_back(stray);
+                // One topic that was created again shows that the user wants the old records, and all of them are
+                // offered.
                 cluster.awaitsOldStrays = cluster.awaitsOldStrays || hasEmptyReplicaOf(cluster, key);
             }
         }
@@ -60,6 +63,7 @@ std::vector<CaseInput> logDirsAsInputs(const Case& kafkaCase, const std::vector<
 bool isOrphanedBroker(const Case& kafkaCase, const Broker& broker, const ClusterState& newMetadata)
 {
     // A broker with a broker.id has its metadata in ZooKeeper, so the files cannot show that it is lost.
+    // Partitions without a meta.properties have no ID and may be of either mode, so they are judged below.
     if (broker.nodeId && !broker.kraft) {
         return false;
     }
@@ -162,6 +166,9 @@ std::vector<CaseInput> logDirsWithRecordsOfStrays(const Case& kafkaCase, const N
         return !reachesEndOfStray(oldReplicas, stray);
     });
 
+    // The result is what --adopt would name, which is whole log dirs, so one source is chosen for all partitions. If
+    // the case has no old log dirs, the strays always have more. Of the new cluster's own log dirs, an adoption takes
+    // only the -stray directories.
     return logDirsAsInputs(kafkaCase, straysHaveMore ? cluster.logDirs : oldLogDirs);
 }
 

@@ -33,6 +33,8 @@ void addReplicasIn(const std::shared_ptr<const Directory>& logDir, PartitionDirS
 {
     const Result<LogDirListing> listing = listLogDir(*logDir);
     const Result<std::shared_ptr<const RootState>> root = readRoot(*logDir);
+    // Known limit: an unreadable log dir adds nothing, and no error is reported here. Not even the names of its
+    // partitions are known, so there is no stand-in as for a single partition dir.
     if (!listing || !root) {
         return;
     }
@@ -107,8 +109,10 @@ bool isCompleteMetadata(const ClusterState* metadata)
         return false;
     }
     const bool hasFirstRecord = metadata->quorum.created.has_value();
-    const bool writtenByTwoQuorums = metadata->quorum.duplicateTopic.has_value(); // one creates no topic twice
-    return hasFirstRecord && metadata->isWhole() && !writtenByTwoQuorums;
+    const bool noRecordIsSkippedOrMissing = metadata->isWhole();
+    // A single quorum never creates a topic name twice without deleting it in between.
+    const bool writtenByTwoQuorums = metadata->quorum.duplicateTopic.has_value();
+    return hasFirstRecord && noRecordIsSkippedOrMissing && !writtenByTwoQuorums;
 }
 
 bool knowsRecordsOf(const ClusterState* metadata, const ReplicasByKey& replicas)

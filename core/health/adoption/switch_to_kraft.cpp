@@ -5,6 +5,16 @@
 //      metadata knows its old partitions.
 //   3. Reports the old partitions that the broker has renamed, with the command that renames them back. If it has
 //      renamed none yet, reports the settings that would make it do so.
+//
+// The state of the KRaft metadata tells how far the switch has come:
+//   - There is none, or it has no records: KRaft mode is at most configured or formatted. Only the settings show it.
+//   - It is complete, that is, readable from offset 0 on and written by one quorum: KRaft has started. Records from
+//     before the time of offset 0 are from ZooKeeper mode.
+//   - It has records, but is not complete: a migration cannot be ruled out, so nothing is reported.
+//
+// Two copies of the metadata are used. `broker.cluster` is the one that this broker acts on, and is null if it has
+// none. It tells whether this broker has been in KRaft mode. newestMetadata() is the most advanced copy of any node of
+// the cluster, such as a controller. It tells best which topics were migrated.
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -51,6 +61,7 @@ std::string sourceOfKraftSettings(const Case& kafkaCase, const Broker& broker)
     }
 
     // A broker prints its settings to the server log when it starts.
+    // Known limit: the log that is named is the first of the case, which among several need not be this broker's.
     const LogStory* const story = evidence.storyOf(broker.nodeId, isOnlyBroker);
     return story != nullptr && startsKraftFromLogDirs(story->printed) ? evidence.logs.front().source : std::string();
 }
@@ -75,6 +86,7 @@ const PartitionDir& directoryToKeep(const std::vector<PartitionDir>& dirs, const
 }
 
 /// Returns the names of what KRaft mode has created in the log dir. `replicas` are all its partition dirs.
+/// Only one directory of a partition can get its name back, so all others are returned, even a second -stray one.
 std::vector<std::string> entriesCreatedByKraft(const Directory& logDir, const ReplicasByKey& replicas,
                                                const ReplicaTest& isOld)
 {
@@ -127,9 +139,13 @@ std::string renameBackCommand(const Case& kafkaCase, const Broker& broker, const
         }
 
         if (hasStrays) {
-            // The indexes of -stray directories were not trimmed, so the next start must run log recovery.
+            // A broker trims the preallocated index files of its logs when it shuts down, but not those of -stray
+            // directories. With the clean shutdown file, the next start would trust these indexes. Without it, log
+            // recovery rebuilds them.
             commands.push_back("rm -f " + quoted(kCleanShutdownFile));
             // ${dir%.*} turns TOPIC-N.UUID-stray back into TOPIC-N.
+            // Known limit: the loop fails if every -stray directory went aside above, because a live one had more old
+            // records.
             commands.push_back(fmt::format(R"(for dir in {}/*-stray; do mv -T "$dir" "${{dir%.*}}"; done)",
                                            shellPath(pathInCommand(*logDir, workingDir))));
         }
@@ -139,6 +155,9 @@ std::string renameBackCommand(const Case& kafkaCase, const Broker& broker, const
 
 } // namespace
 
+/// Runs the steps at the top of this file for a broker in view whose meta.properties is from ZooKeeper mode. It is
+/// declared in lost_metadata.h. The finding is kraft-metadata-reset, in the variant "zookeeper-set-aside" if partitions
+/// were renamed, and "zookeeper" if the next start would rename them.
 std::optional<Finding> checkSwitchToKraft(const Case& kafkaCase, const Broker& broker, const std::string& workingDir,
                                           const RunContext& context)
 {
@@ -147,13 +166,14 @@ std::optional<Finding> checkSwitchToKraft(const Case& kafkaCase, const Broker& b
         return std::nullopt; // nothing shows that this is more than an ordinary ZooKeeper broker
     }
 
-    // Metadata that is only partly readable cannot rule out a migration.
+    // Step 2.
     const std::shared_ptr<const ClusterState> metadata = kafkaCase.newestMetadata(broker, context);
-    const bool kraftHasStarted = isCompleteMetadata(metadata.get());
+    const bool metadataIsComplete = isCompleteMetadata(metadata.get());
     const bool metadataHasRecords = metadata != nullptr && metadata->asOf > Offset{0};
-    if (metadataHasRecords && !kraftHasStarted) {
-        return std::nullopt;
+    if (metadataHasRecords && !metadataIsComplete) {
+        return std::nullopt; // the records of a migration may be in the part that is missing
     }
+    const bool kraftHasStarted = metadataIsComplete; // any other metadata is absent or empty here
 
     // Old records are those from ZooKeeper mode. Until KRaft has started, all records are.
     const ReplicaTest isOld = [&](const PartitionDir& replica) {

@@ -44,6 +44,7 @@ public:
     const RepairOutcome& outcome() const { return outcome_; }
 
     /// `target` must have no records.
+    /// The partition must exist in the new cluster, which holds because a missing one is an obstacle.
     void fill(const AdoptedPartition& partition, const Target& target)
     {
         if (target.files) {
@@ -66,7 +67,7 @@ public:
         for (const char* const checkpoint : {kRecoveryPointFile, kHighWatermarkFile}) {
             stage_.setCheckpointLine(checkpoint, nameOf(partition), Offset{0});
         }
-        outcome_.logChanged = true;
+        outcome_.logChanged = true; // planChanges() then sees to it that the next startup runs log recovery
     }
 
     /// The log start offset is only ever raised, because lowering it would bring deleted records back.
@@ -152,6 +153,7 @@ std::set<std::int32_t> absentBrokersOf(const Case& newCluster, const Adoption& a
 {
     std::set<std::int32_t> nodeIds;
     for (const AdoptedPartition& partition : adoption.partitions) {
+        // The test for null is only cautious, since a missing partition is an obstacle.
         if (partition.newPartition != nullptr && partition.hasOldRecords()) {
             nodeIds.insert(partition.newPartition->replicas.begin(), partition.newPartition->replicas.end());
         }
@@ -212,6 +214,7 @@ Result<std::vector<RepairPlan>> planAdoption(const Case& newCluster, std::vector
     }
 
     const AdoptionPaths paths(newCluster, adoption->logDirs, workingDir().value_or(""));
+    // Only the obstacle's sentence is used. The working directory matters for the steps, which are dropped.
     if (const std::optional<Text> obstacle =
             checkAdoption(newCluster, *adoption, /*workingDir=*/"", context).obstacle) {
         return makeError(Errc::Refused, CORE_TEXT("core", "nothing was changed. %1 For the steps, run: %2"),
@@ -224,10 +227,12 @@ Result<std::vector<RepairPlan>> planAdoption(const Case& newCluster, std::vector
         for (const auto& [index, logDir] : changesFor(newCluster, *adoption)) {
             plans.push_back(orThrow(planChanges(logDir.outcome(), "place", command, context)));
         }
+        // A plan shows its warnings among its omissions. The reminder concerns all plans, and is given once, at the
+        // end.
         if (!plans.empty()) {
             remindOfAbsentBrokers(plans.back(), absentBrokersOf(newCluster, *adoption));
         }
-        undoTogether(plans);
+        undoTogether(plans); // only links the plans, so that one later undo reverts them all
         return plans;
     } catch (const Error& error) {
         return error;

@@ -15,8 +15,8 @@ struct DateAndMinute {
     TextArg minute; // "12:13"
 };
 
-/// Returns nothing for a timestamp that is no date. Kafka writes -1 for "no timestamp", and producers can set any
-/// value.
+/// Returns nothing for a timestamp that is no plausible date. Kafka writes -1 for "no timestamp", and producers can set
+/// any value, such as 0.
 std::optional<DateAndMinute> dateAndMinuteOf(std::optional<TimestampMs> time, Rounding rounding)
 {
     constexpr std::int64_t kMinuteMs = 60'000;

@@ -9,7 +9,7 @@ namespace core {
 /// A number of offsets, which is the number of their records or an upper bound for it.
 struct RecordCount {
     std::int64_t offsets = 0;
-    bool onlyRecords = true; // each offset was a record, so the number is exact
+    bool onlyRecords = true; // no offset was a transaction marker or compacted, so the number is exact
 };
 
 /// Adds up the offsets of the ranges. The sum stops at INT64_MAX.
@@ -19,6 +19,7 @@ RecordCount countOf(std::span<const DamagedRecords> ranges);
 Text recordsPhrase(RecordCount count);
 
 /// Returns "1,566 missing" or "17 corrupt". For a range in any other state, it returns recordsPhrase().
+/// The first two forms count offsets and do not speak of records, so they need no "up to".
 Text statePhrase(const DamagedRecords& range);
 
 /// Returns "2026-12-28 between 12:13 and 13:35 UTC", or an empty text if no time is known. The times are rounded

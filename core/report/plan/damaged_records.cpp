@@ -60,6 +60,7 @@ public:
         addRangesWith(Prospect::NoCopy);
 
         // What one replica has given up is not lost to the partition while another replica can read it.
+        // The other prospects need no such step: damage that another replica can fill is still listed, as Elsewhere.
         for (const Account* const replica : replicas_) {
             covered_ = covered_ | offsetsIn(*replica, OffsetState::Readable);
         }
@@ -110,6 +111,7 @@ bool makesRecordsUnreadable(const Finding& finding, std::size_t logDir, const st
     if (finding.logDir != logDir || !isProblem(finding) || lastName(finding.partition()) != partition) {
         return false;
     }
+    // Any one of these traits is enough.
     return finding.has(Trait::CorruptLog | Trait::WrongCrc | Trait::CorruptHeader | Trait::MissingRecords);
 }
 
@@ -132,6 +134,7 @@ OffsetSet suspectedOffsets(const Account& account)
 bool hasVanished(const Account& account)
 {
     // An account begins at offset 0, so its end is also the number of its offsets.
+    // accountsOfVanished() makes such accounts, for the partitions of which no broker has a directory.
     return !account.ranges.empty() && suspectedOffsets(account).size() == account.end().value;
 }
 

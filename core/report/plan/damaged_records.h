@@ -45,6 +45,8 @@ bool hasVanished(const Account& account);
 Account withLostEnd(Account account, const OffsetSet& lost);
 
 /// Describes these offsets with the state of the first one, and with the times that the account has at both ends.
+/// If the offsets reach beyond the account, the state is Present, which stands for "not known to be damaged". Such a
+/// range is worded as plain "17 records".
 DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan offsets,
                        DamagedRecords::Prospect prospect = DamagedRecords::Prospect::NoCopy);
 

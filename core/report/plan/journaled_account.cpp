@@ -17,12 +17,14 @@ using RemedyByOffset = std::map<Offset, const char*>;
 void assignRemedy(Account& account, const OffsetSet& offsets, const char* remedy, RemedyByOffset& remedies)
 {
     for (const OffsetSpan& span : offsets.spans()) {
+        // cutOut() removes nothing. It splits the ranges, and returns those inside the span.
         for (const AccountRange* const range : account.cutOut(span)) {
             remedies[range->offsets.from] = remedy;
         }
     }
 }
 
+/// `unless` names a harmless explanation that a gap may have: compaction, or files that were not copied.
 FormerRange formerRangeOf(const AccountRange& range)
 {
     return {.from = range.offsets.from,
@@ -76,9 +78,11 @@ FormerLog formerLogOf(const ReplicaAccount& replica, std::span<const Finding> fi
 
     Account account = replica.account;
     RemedyByOffset remedies;
+    // The two sets have no offset in common, so the second call leaves the ranges of the first alone.
     assignRemedy(account, recovered.corrected, "corrected", remedies);
     assignRemedy(account, recovered.copied, "copied", remedies);
 
+    // `byRetention` says that retention, and not DeleteRecords, has deleted the beginning of the log.
     FormerLog log{.dir = lastName(replica.name), .byRetention = account.byRetention};
     std::size_t searches = 0;
     for (const AccountRange& range : account.ranges) {
@@ -108,6 +112,7 @@ std::optional<Account> accountOf(const FormerLog& log)
         }
 
         // A range without holes stores no state for them, and gets the default of AccountRange.
+        // So does a hole state that this version does not know; only an unknown state of the range itself is rejected.
         const OffsetState holeState = offsetStateNamed(range.holeState).value_or(OffsetState::Compacted);
         account.ranges.push_back({.offsets = {range.from, range.to},
                                   .state = *state,

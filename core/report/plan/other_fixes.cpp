@@ -6,7 +6,8 @@ namespace core {
 
 namespace {
 
-/// The steps that do the same thing, each to another file.
+/// The changes of a plan (PlanStep) that have the same description, each to another file. The reason of the first is
+/// shown for all. Descriptions that differ in a number are different kinds.
 struct StepsOfOneKind {
     const PlanStep* example = nullptr; // the first of them
     std::int64_t files = 0;
@@ -30,6 +31,8 @@ std::set<std::string> partitionsWithListedRecords(const PlanSummary& summary)
 
 /// Whether the file is taken to change only because a log does, as its indexes must. The checkpoint files in the root
 /// of the log dir have lines for all partitions, so they can follow any log.
+/// This is coarse: it also covers meta.properties, and an unrelated fix in any replica of a changed partition. Such a
+/// step is only left out of the summary, and is still among the plan's steps.
 bool followsChangedLog(const PlanStep& step, const std::set<std::string>& changedPartitions)
 {
     const bool isInRoot = step.dir.empty();

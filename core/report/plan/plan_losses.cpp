@@ -16,25 +16,38 @@ void appendIfNew(std::vector<Text>& texts, const Text& text)
     }
 }
 
-/// Whether the range of offsets says what is lost. Otherwise only the number of bytes or records does.
-bool isLossOfOffsets(const LostRange& lost)
+/// What a LostRange stands for. Only the first kind leaves a gap in the offsets.
+enum class KindOfLoss : std::uint8_t {
+    Offsets,           // the records from `from` up to `to`
+    BytesWithoutBatch, // `bytes` that hold no complete batch, such as a partly written one
+    RepeatingBatches,  // `records` in `bytes` of valid batches, whose offsets earlier batches have too
+    OnlyOnThisReplica  // `records` that a restore drops, such as the diverged end of this replica's log
+};
+
+/// A LostRange does not store its kind. `records` is set only if the offsets do not count what is lost, and of those
+/// two kinds only the repeating batches come with a size.
+KindOfLoss kindOfLoss(const LostRange& lost)
 {
-    return lost.records == 0 && lost.from < lost.to;
+    if (lost.records == 0) {
+        return lost.from < lost.to ? KindOfLoss::Offsets : KindOfLoss::BytesWithoutBatch;
+    }
+    return lost.bytes > 0 ? KindOfLoss::RepeatingBatches : KindOfLoss::OnlyOnThisReplica;
 }
 
+/// Words a loss of any kind but Offsets.
 Text describeLossWithoutOffsets(const LostRange& lost)
 {
+    const KindOfLoss kind = kindOfLoss(lost);
     const TextArg from = arg::offset(lost.from.value);
     const TextArg bytes = arg::count(static_cast<std::int64_t>(lost.bytes));
     const auto records = static_cast<std::int64_t>(lost.records);
 
-    if (records == 0) {
+    if (kind == KindOfLoss::BytesWithoutBatch) {
         return sentence(CORE_TEXT("core", "lost: %2 bytes from offset %1 on, which hold no complete batch"),
                         {from, bytes});
     }
 
-    // In both remaining cases, other records keep the offsets. Only the loss of repeating batches comes with a size.
-    if (lost.bytes > 0) {
+    if (kind == KindOfLoss::RepeatingBatches) {
         return Text{{CORE_TEXT_N("core", "lost: %n records in batches that repeat offsets before %1 (%2 bytes)"),
                      "lost: %n record in a batch that repeats offsets before %1 (%2 bytes)"},
                     {from, bytes},
@@ -51,7 +64,7 @@ OffsetSpan beginningInOneState(const Account& account, OffsetSpan span)
 {
     const AccountRange* const first = account.at(span.from);
     if (first == nullptr) {
-        return span; // all of it lies beyond the account
+        return span; // an account begins at offset 0, so all of the span lies beyond its end
     }
 
     Offset end = first->offsets.to;
@@ -77,7 +90,9 @@ LossLister::LossLister(PlanSummary& summary, const AccountsByReplica& accountsBe
 
 void LossLister::add(const RepairPlan& plan, std::size_t logDir)
 {
-    // To consumers, the offsets that a plan gives up leave the same gap as those that it loses.
+    // A plan has two lists. `lost` has what the plan itself takes away: records that could be read or salvaged before.
+    // `givenUp` has offsets that were corrupt already and are absent afterwards, as when a repaired copy replaces the
+    // original. Consumers see the same gap in both cases, so the summary calls both lost.
     std::vector<LostRange> losses = plan.lost;
     losses.insert(losses.end(), plan.givenUp.begin(), plan.givenUp.end());
 
@@ -85,7 +100,7 @@ void LossLister::add(const RepairPlan& plan, std::size_t logDir)
     for (const LostRange& lost : losses) {
         // A plan for a single partition need not name it in each loss.
         const std::string partition = lost.dir.empty() ? lastName(plan.partitionPath) : lost.dir;
-        if (isLossOfOffsets(lost)) {
+        if (kindOfLoss(lost) == KindOfLoss::Offsets) {
             spansByPartition[partition].push_back({lost.from, lost.to});
         } else {
             addLossWithoutOffsets(plan, partition, lost);
@@ -122,6 +137,8 @@ void LossLister::addLostOffsets(const RepairPlan& plan, std::size_t logDir, cons
     const ReplicaKey replica{logDir, partition};
     lostByReplica_[replica] = lost;
 
+    // Replicas are matched by the partition's name alone. If the plans cover two clusters that both lose the same
+    // offsets of an orders-0, those offsets are listed once.
     OffsetSet& listed = listedByPartition_[partition];
     const OffsetSet unlisted = lost - listed;
     listed = listed | lost;
@@ -143,8 +160,10 @@ void LossLister::addRows(const RepairPlan& plan, const std::string& partition, O
         rest.from = offsets.to;
 
         DamagedRecords row = rangeIn(account, partition, offsets, DamagedRecords::Prospect::GivenUp);
+        // Finding the times reads two batches, so later rows have only the times that the account knows.
         if (summary_.lost.size() < kMostRangesWithTimes) {
             // The replica that loses the records is asked first. If it is absent, the other replicas can still tell.
+            // The second call does nothing once the row has a time.
             readWriteTimes(row, diskDirectory(plan.rootPath, /*hasRootFiles=*/false));
             readWriteTimes(row, logDirs_);
         }

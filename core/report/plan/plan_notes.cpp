@@ -41,6 +41,7 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
         }
 
         // A piece can end at a segment boundary. For a person, consecutive pieces from one source are one copy.
+        // Its offsets then include any gap between the pieces, as from compaction. The bytes stay exact.
         if (continuesLastCopy) {
             copies.back().offsets.to = batches.offsets.to;
             copies.back().bytes += batches.bytes;
@@ -64,19 +65,22 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
 
     std::set<std::string> partitionsWithFindings;
     for (const Finding& finding : assessment.findings) {
+        // Among several log dirs, a name has a prefix, as in "broker-1/orders-0". All replicas share the last part.
         const std::string partition = lastName(finding.partition());
         const bool isRequested = partitions.empty() || partitions.contains(partition);
+        // This is wider than isProblem(): an informational finding counts too, unless it is about a healthy state that
+        // only looks odd.
         if (!finding.harmless && isRequested) {
             partitionsWithFindings.insert(partition);
         }
     }
 
-    // The healthy replicas of such a partition are kept too. A partition that no broker has any more was not read, so
-    // its account is not among those of the assessment.
+    // The healthy replicas of such a partition are kept too.
     const auto partitionHasFindings = [&partitionsWithFindings](const ReplicaAccount& replica) {
         return partitionsWithFindings.contains(lastName(replica.name));
     };
     std::ranges::copy_if(assessment.accounts, std::back_inserter(accounts), partitionHasFindings);
+    // A partition that no broker has any more was not read, so its account is not among those of the assessment.
     std::ranges::copy_if(accountsOfVanished(assessment), std::back_inserter(accounts), partitionHasFindings);
     checked = true;
 }

@@ -19,12 +19,12 @@ struct CopiedBatches {
     Text proof = {};  // what shows that the batches belong to the target's log
 };
 
-/// What planning finds out on its way, and a plan does not hold.
+/// What planning finds out on its way, and a plan does not hold. These notes are not informational findings.
 struct PlanNotes {
     bool checked = false;                      // take() was called, so `problems` and `accounts` are known
     std::vector<Finding> problems = {};        // before the plan
     std::vector<ReplicaAccount> accounts = {}; // before the plan, of the partitions with findings
-    std::vector<CopiedBatches> copies = {};
+    std::vector<CopiedBatches> copies = {};    // what the restores take from other replicas
 
     /// Keeps the problems of the check before the repair, and the accounts of the partitions that have findings.
     /// `partitions` limits the accounts to these names ("orders-0"), unless it is empty.

@@ -7,6 +7,16 @@
 //   NoCopy        stage 2 asks the user for a replica, and stage 3 could give it up
 //
 // Records whose loss is only suspected count as NoCopy, and the sentences about them say that it is not proven.
+//
+// A stage here is one of these three parts of the text, which users see as "Step 1" to "Step 3". Some members of the
+// summary and the options have similar names:
+//   - `summary_.copies` are the batches that the plan takes from other replicas, and `summary_.copied` the damaged
+//     records that become readable by that. `options_.hasCopies` says that the user named replicas with --replica.
+//   - `summary_.otherFixes` are repairs of files that bring no records back, such as a rebuilt index, and
+//     `summary_.otherFiles` counts those files.
+//   - `summary_.otherLosses` is what this plan loses without leaving a gap in the offsets, such as the bytes of a
+//     partly written batch. `options_.otherLoss` is what a plan that accepts a loss would lose, if that is no damaged
+//     range.
 
 #include "core/report/plan/plan_stages.h"
 
@@ -188,6 +198,8 @@ private:
         listCopies(stage, stillElsewhere);
 
         // Even a plan that copies some records asks for a replica that has the others.
+        // A stage has room for one remark and one command, so the first range is the example. The result counts all of
+        // them.
         const std::vector<DamagedRecords> wanted = rangesThatNeedAnotherReplica();
         if (!wanted.empty()) {
             askForReplica(stage, wanted.front());
@@ -250,11 +262,15 @@ private:
     /// Says why no replica has supplied the range, and how to fetch one if that can help.
     void askForReplica(PlanStage& stage, const DamagedRecords& range) const
     {
+        // The window has another replica open, which the user has not chosen as a source. "One" refers to the title,
+        // "Copy from another replica".
         if (options_.hasUnusedCopy) {
             stage.remark = sentence(CORE_TEXT("core", "One is open, but not in this plan."));
             return;
         }
 
+        // `unseenBrokers` lists the brokers outside the case that have the first damaged partition, which is usually
+        // that of `range`. It has no value if the assignment is unknown.
         const bool caseHasAllReplicas = summary_.unseenBrokers && summary_.unseenBrokers->empty();
         if (caseHasAllReplicas && !options_.hasCopies) {
             stage.remark =
@@ -396,6 +412,8 @@ private:
         }
 
         // Consumers skip a gap, but fail at a corrupt batch. If an intact copy exists, only this replica is affected.
+        // Only the first corrupt range is looked at. If it has a copy and a later one has none, the milder sentence is
+        // used.
         const DamagedRecords* const corrupt = firstRemainingCorruption();
         const bool stopsConsumers = corrupt != nullptr && corrupt->prospect != Prospect::Elsewhere;
         if (!stopsConsumers) {

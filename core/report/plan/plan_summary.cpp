@@ -17,6 +17,8 @@ bool canChangeRecords(const PlanStep& step)
 }
 
 /// Marks as given up what is surely damaged, and what neither a correction nor a copy can bring back.
+/// This is the test for Prospect::NoCopy, applied to the ranges of one replica. isDamage() also holds for a gap that is
+/// only suspected, which damagedOffsets() leaves out.
 void giveUpRangesWithoutCopy(Account& account)
 {
     const OffsetSet surelyDamaged = damagedOffsets(account);
@@ -85,6 +87,7 @@ std::set<std::string> dirsWithChangedRecords(const RepairPlan& plan)
     }
 
     // A plan can give up a gap without changing any file. Only its journal then records that.
+    // gapsOf() returns `plan.lost` and `plan.givenUp`, and fills in the partition dir where a loss names none.
     for (const LostRange& gap : gapsOf(plan)) {
         dirs.insert(gap.dir);
     }

@@ -32,13 +32,14 @@ struct PlanSummary {
 
     // What the plans correct.
     std::vector<Correction> corrections = {};
-    /// The changes to files that are not a mere consequence of a changed log, with one line for each kind of change.
+    /// The changes to files that are not a mere consequence of a changed log, with one line for each kind of change. An
+    /// example is an index that is rebuilt because it is corrupt itself.
     std::vector<Text> otherFixes = {};
     std::size_t otherFiles = 0; // how many files `otherFixes` stands for
 
     // What the plans copy from other replicas.
-    std::vector<CopiedBatches> copies = {};  // by partition and log dir
-    std::vector<DamagedRecords> copied = {}; // the records that the copies make readable
+    std::vector<CopiedBatches> copies = {};  // the batches that are taken over, by partition and log dir
+    std::vector<DamagedRecords> copied = {}; // the damaged records that those batches make readable
 
     // What the plans give up.
     std::vector<DamagedRecords> lost = {}; // each in its state before the plan
@@ -51,6 +52,7 @@ struct PlanSummary {
     /// tells of these files, so a brief plan leaves out its omissions about them.
     std::set<std::string> explainedFiles = {};
     /// The brokers outside the case that have the first partition of those ranges, or nothing if that is unknown.
+    /// The text shows how to fetch a replica of only that partition.
     std::optional<std::vector<std::int32_t>> unseenBrokers = {};
 
     bool hasSeveralBrokers = false; // in the case

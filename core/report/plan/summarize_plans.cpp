@@ -9,6 +9,16 @@
 //
 // Each step uses what the earlier ones have put into the summary. Ranges are listed by partition, so what several
 // replicas recover or lose appears once.
+//
+// An account can lack records with three degrees of certainty:
+//   - damagedOffsets() are corrupt, or missing without a doubt.
+//   - suspectedOffsets() only seem to be missing, as when a checkpoint lies beyond the end of the log.
+//   - hasVanished() holds if the whole account is suspected, because no broker has the partition any more.
+//
+// In the summary, `copies` are the batches that the plans take from other replicas. `copied` are the damaged records
+// that become readable by that, and `corrections` those that become readable from the replica's own files. A range has
+// `onlyRecords` if each of its offsets was a record, and none a transaction marker or compacted, so that its count is
+// exact.
 
 #include "core/report/plan/summarize_plans.h"
 
@@ -41,7 +51,8 @@ AccountsByReplica indexByReplica(std::span<const ReplicaAccount> accounts)
 /// Says how the repair of this finding makes its records readable. The text is empty if that repair is no correction.
 Text describeCorrection(const Finding& finding)
 {
-    // A mark is the exact position of the damage. Where it knows the right value, it says more than the finding's fix.
+    // A Mark is the byte position of the damage in a file. For a wrong header field, it can have the `stored` value and
+    // the correct one (`right`), and then says more than the finding's fix.
     const Mark mark = finding.places.empty() ? Mark() : markOf(finding, 0);
     if (mark.flippedBit) {
         return sentence(CORE_TEXT("core", "One flipped bit at position %1 is restored, and the CRC matches again."),
@@ -62,7 +73,8 @@ bool lacksRecords(const ReplicaAccount& replica, std::span<const Finding> proble
         return true;
     }
 
-    // Records whose loss is only suspected may still be in flight. They count if a problem says that they are gone.
+    // A suspicion alone is not enough, since the records may just not have reached this replica yet. It counts if the
+    // check has reported a problem about it. The first suspected span stands for all.
     const OffsetSet suspected = suspectedOffsets(replica.account);
     return !suspected.empty() && causeOf(problems, replica, suspected.spans().front()) != nullptr;
 }
@@ -86,6 +98,7 @@ public:
 
         LossLister losses(summary_, accountsBefore_, case_.logDirs());
         for (const RepairPlan& plan : plans_) {
+            // A plan knows its log dir only by the path. indexOf() compares the paths of directories on disk.
             const std::size_t logDir = case_.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
             planByLogDir_[logDir] = &plan;
             losses.add(plan, logDir);
@@ -140,10 +153,13 @@ private:
             const bool isAffected =
                 lacksRecords(*before, notes_.problems) || !lost.empty() || !offsetsCopiedTo(*before).empty();
             if (isAffected) {
+                // If a plan truncates offsets 90 to 99, the account afterwards ends at 90. withLostEnd() appends those
+                // offsets as given up, so that the picture of the replica still shows the loss.
                 addReplica(*before, withLostEnd(accountAfter(*before).account, lost));
             }
         }
 
+        // The terminal and the window show only the first replicas, so those that recover records come first.
         std::ranges::stable_partition(summary_.replicas,
                                       [](const PlanSummary::Replica& replica) { return !replica.recovered.empty(); });
     }
@@ -151,6 +167,7 @@ private:
     void addReplica(const ReplicaAccount& before, const Account& after)
     {
         const std::string partition = lastName(before.name);
+        // Unlike damagedOffsets(), this includes suspected offsets: once they are readable, they were recovered.
         const OffsetSet damaged =
             offsetsIn(before.account, OffsetState::Corrupt) | offsetsIn(before.account, OffsetState::Missing);
         const OffsetSet recovered = commonOffsets(damaged, offsetsIn(after, OffsetState::Readable));
@@ -234,6 +251,7 @@ private:
             if (!coversLoss(replica, partition, lost)) {
                 continue;
             }
+            // cutOut() removes nothing. It splits the ranges at both ends of the loss, and returns those in between.
             for (AccountRange* const range : replica.account.cutOut(lost.offsets)) {
                 range->writtenAfter = lost.writtenAfter;
                 range->writtenBefore = lost.writtenBefore;
@@ -260,13 +278,17 @@ private:
         }
     }
 
-    /// Fills `explainedFiles` and `unseenBrokers`.
+    /// Fills two members of the summary. `explainedFiles` are the files whose damage the summary tells of, so that a
+    /// brief plan need not repeat its omissions about them. `unseenBrokers` are the brokers outside the case from which
+    /// the user could fetch a replica.
     void addCausesOfDamage()
     {
         // Each search for a cause goes through all findings, so only the first ranges get one.
         constexpr std::size_t kMostRanges = 100;
 
-        // A plan that gives everything up leaves no damage, and another broker may still have what it loses.
+        // The remaining damage is what the user must still act on, so it goes first. The lost ranges then get no cause,
+        // which only means that omissions about their files are still printed. A plan that gives everything up leaves
+        // no damage, and another broker may still have what it loses.
         const std::span<const DamagedRecords> ranges = summary_.remaining.empty() ? summary_.lost : summary_.remaining;
 
         for (const DamagedRecords& range : ranges.first(std::min(ranges.size(), kMostRanges))) {
@@ -280,7 +302,8 @@ private:
                 }
                 summary_.explainedFiles.insert(joinPath(range.partition, cause->file));
 
-                // The stages show how to fetch a copy for only one partition.
+                // The printed plan shows how to fetch a replica of the first partition only. Any of its findings will
+                // do to look up that partition's brokers, so the last one stays.
                 if (range.partition == ranges.front().partition) {
                     summary_.unseenBrokers = unseenReplicasOf(case_, *cause);
                 }
@@ -356,7 +379,7 @@ Result<PlanSummary> checkAndSummarize(std::span<const RepairPlan> plans, const C
         if (before.error) {
             return *before.error;
         }
-        notes.take(before, /*partitions=*/{});
+        notes.take(before, /*partitions=*/{}); // no names means all partitions
         // take() keeps only the partitions with findings, but such a command can also change a healthy one.
         notes.accounts = before.accounts;
     }

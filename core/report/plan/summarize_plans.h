@@ -10,8 +10,9 @@ namespace core {
 /// Summarizes only what the plans announce as lost. This needs no check.
 PlanSummary summarize(std::span<const RepairPlan> plans);
 
-/// Summarizes from checks that the caller has made. `notes` has the one before the plans. `after` is the one after
-/// them, and may be null unless changesRecords().
+/// Summarizes from checks that the caller has made. `notes` is what the planner found out: the problems and accounts
+/// before the plans, and the batches that they copy. `after` is the check after the plans, and may be null unless
+/// changesRecords().
 PlanSummary summarize(std::span<const RepairPlan> plans, const Case& subject, const PlanNotes& notes,
                       const PlanOutcome* after);
 
