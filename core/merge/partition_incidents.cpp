@@ -80,7 +80,7 @@ private:
         // A replica is named as scp would name it: "host:orders-0".
         ReplicaDetails words{
             .path = [this](std::size_t replica) { return logDirOfReplica(replica).hostName + ":" + partition_.name; }};
-        // ReplicaWords also takes the markers that a repair can write again. Their offsets are then not reported as
+        // ReplicaDetails also takes the markers that a repair can write again. Their offsets are then not reported as
         // lost records.
         for (const Offset marker : partition_.provenMarkers) {
             words.markers.push_back({.marker = TxnMarker{marker}});

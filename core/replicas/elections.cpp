@@ -25,8 +25,12 @@ Tri wasShutDownCleanly(const PartitionReplicas& partition, std::int32_t node)
     if (replica == partition.replicas.end() || registration == partition.rules->brokerEpochs.end()) {
         return Tri::Unknown;
     }
+    if (replica->running) { // it does not register again, so nothing removes it from the ISR or the ELR
+        return Tri::Yes;
+    }
     const std::int64_t registeredEpoch = registration->second;
-    return replica->running || replica->cleanShutdown == registeredEpoch ? Tri::Yes : Tri::No;
+    const std::optional<std::int64_t> epochInShutdownFile = replica->cleanShutdown; // nothing without that file
+    return epochInShutdownFile == registeredEpoch ? Tri::Yes : Tri::No;
 }
 
 /// An unknown shutdown is taken to be whatever lets `node` win: clean on that node, and unclean on the others.
@@ -44,13 +48,18 @@ bool isElectableWithElr(const PartitionReplicas& partition, std::int32_t node)
         // Despite its name, lastKnownElr has the last leader. It is elected even if unclean election is off.
         return noCleanElr && hasNode(state.lastKnownElr, node);
     }
+    // The ISR is not empty, so the member that leaves it last will become the last known leader. A node outside the ISR
+    // is not that member, and if it is an unclean member of the ELR, it leaves the ELR when it registers.
     if (!inIsr) {
         return false;
     }
 
-    // An unclean member of the ISR can only win if no clean candidate need be left. Brokers that are fenced while the
-    // ISR has min.insync.replicas members do not enter the ELR, so with that many unclean ones, all clean ones can drop
-    // out.
+    // The node is an unclean member of the ISR. It can only win as the last known leader, once the ISR and the ELR are
+    // both empty. That can happen if all their members are unclean. It can also happen if at least min.insync.replicas
+    // members of the ISR are unclean. Take the ISR {1, 2, 3} with a minimum of 2, where only 3 is clean:
+    //   - The controller fences 3 first. The ISR still has two members, so 3 does not enter the ELR.
+    //   - It fences 2 and then 1. Both enter the ELR, and 1 is the last known leader.
+    //   - 1 and 2 register as unclean and leave the ELR. No candidate is left, so 1 is elected.
     const std::int64_t minIsr = std::min<std::int64_t>(partition.assignment->minIsr, std::ssize(state.replicas));
     const std::int64_t uncleanInIsr = std::ranges::count_if(state.isr, mayBeUnclean);
     const bool allCandidatesAreUnclean = uncleanInIsr == std::ssize(state.isr) && noCleanElr;
@@ -68,7 +77,8 @@ std::optional<bool> isElectable(const PartitionReplicas& partition, const Replic
         return std::nullopt;
     }
 
-    // While the leader runs, there is no election.
+    // While the leader runs, there is no election. But a broker that runs without the partition's directory, as after a
+    // disk has failed, does not lead the partition, whatever the metadata last said.
     const ClusterPartition& state = partition.assignment->state;
     const bool ledByAnother = std::ranges::any_of(partition.replicas, [&](const ReplicaState& each) {
         const bool isRunningLeader = each.running && !each.absent && each.node == state.leader;

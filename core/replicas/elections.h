@@ -6,8 +6,9 @@
 
 namespace core {
 
-/// Whether `replica`, which is one of the partition's, becomes the leader in at least one order of starting the
-/// brokers. Nothing if the partition's ISR or the replica's node ID is unknown.
+/// Whether the controller makes `replica`, which is one of the partition's, the leader in at least one order of
+/// starting the brokers, whatever its log has. Nothing if the partition's ISR or the replica's node ID is unknown.
+/// Always false for the metadata log, whose leader is not chosen blindly: the voters compare their logs.
 std::optional<bool> isElectable(const PartitionReplicas& partition, const ReplicaState& replica);
 
 } // namespace core

@@ -4,6 +4,11 @@
 // Compaction blurs this. A follower notes the start of an epoch at the first batch of it that it fetches. If the
 // cleaner had already removed the earlier batches, the follower's entry is too late, though never too early. So below
 // the cleaner point, two logs of one history can have different epochs, and a difference needs more proof.
+//
+// An example with the cleaner point at 100: log A has epoch 1 from offset 40, and log B has epoch 1 from 60 and epoch 2
+// from 150. Both end at 200. The difference at 40 may be a late entry of B, so the conflict is at 150.
+//
+// Offsets have no subtraction of a number, so `end + -1` is the last offset before `end`.
 
 #include "core/replicas/epoch_history.h"
 
@@ -13,8 +18,9 @@ namespace core {
 
 namespace {
 
-/// The end of the offsets whose epochs the replica knows. Its last epoch ends with its log, because an old copy lacks
-/// the later epochs.
+/// The end of the offsets whose epochs the replica knows. That is normally its log end. An old backup that ends at 100
+/// in epoch 3 must not seem to claim epoch 3 for offset 500, or it would conflict with every later leader. Only a
+/// replica whose own files show that its log was longer (lostItsEnd()) knows more.
 Offset historyEndOf(const ReplicaState& replica)
 {
     if (!replica.lostItsEnd() || replica.epochs.empty()) {
@@ -23,6 +29,8 @@ Offset historyEndOf(const ReplicaState& replica)
 
     // The records are gone, but leader-epoch-checkpoint still tells the epochs up to the start of its last entry. That
     // entry may be of a leader that never wrote, so its first offset only counts if something shows a record there.
+    // Either a checkpoint or an index shows a longer log (`formerEnd`), or the first batch of that epoch was torn, and
+    // its remains are the corrupt tail.
     const Offset lastStart = replica.epochs.back().startOffset;
     const bool hadRecords = replica.formerEnd > lastStart || (lastStart == replica.end && replica.tail.isCorrupt());
     return std::max(replica.end, hadRecords ? lastStart + 1 : lastStart);
@@ -44,14 +52,21 @@ public:
             return std::nullopt;
         }
 
-        // In the cleaned part, logs only count as diverged if their lengths differ and no late entry explains it.
+        // If even the last common offset is in the cleaned part, the difference must be one that no late entry
+        // explains. Logs of equal length are then taken for one history in any case. That is a precaution, and a known
+        // limit: a real divergence between two such logs is not found here.
         const bool endsInCleanedPart = *last < cleanedBelow_;
         if (endsInCleanedPart && (a_.end == b_.end || !isConflictProvenAt(*last))) {
             return std::nullopt;
         }
 
-        // A difference that may be a late entry is placed at the first offset where it cannot be one: the cleaner
-        // point, or else the last epoch of the shorter log, in which the conflict was just proven.
+        // A difference that may be a late entry is tested again at `reliableFrom`. That is the cleaner point or, if the
+        // shorter log ends below that, the start of the shorter log's last epoch. For example, with the cleaner point
+        // at 100:
+        //   A: epoch 0 from 0, epoch 3 from 50, ends at 80
+        //   B: epoch 0 from 0, epoch 1 from 40, epoch 2 from 90, ends at 120
+        // At 40, A's entry for a later epoch may be late. At 50, A has epoch 3, which B never had, so the result is 50.
+        // If the last epoch has no records, `reliableFrom` is beyond `*last`, and only proven offsets lower the result.
         const ReplicaState& shorter = a_.end < b_.end ? a_ : b_;
         const Offset reliableFrom = endsInCleanedPart ? shorter.epochs.back().startOffset : cleanedBelow_;
 
@@ -85,6 +100,7 @@ private:
     }
 
     /// Whether the epochs differ at `offset` in a way that no late entry explains.
+    /// differAt() ensures that both logs know an epoch at `offset`, and so at every later one: no optional is empty.
     bool isConflictProvenAt(Offset offset) const
     {
         return differAt(offset) && (a_.epochAt(offset) > highestPossibleEpochAt(b_, offset) ||

@@ -12,7 +12,9 @@ std::int32_t lastEpochWithRecords(const ReplicaState& replica);
 /// The last offset that both logs have or had. Nothing unless both know its leader epoch.
 std::optional<Offset> lastComparableOffset(const ReplicaState& a, const ReplicaState& b);
 
-/// The first offset at which the two logs have different leader epochs, if they differ at their last common offset.
+/// The first offset at which the two logs provably have different leader epochs. Nothing if they agree at their last
+/// common offset. Below the cleaner point not every difference is a proof, so there the result can be later than the
+/// true divergence, or nothing.
 std::optional<Offset> firstEpochConflict(const ReplicaState& a, const ReplicaState& b);
 
 } // namespace core

@@ -1,10 +1,15 @@
 // Each replica in turn is the target, and the others are its sources. What the target wants depends on its state:
-//   - If it is absent, of another topic or outdated, it wants the whole log.
+//   - If it is absent, of another topic or outdated, it wants the whole log. It is outdated if it ends before the
+//     logs of the sources start.
 //   - Otherwise it wants its holes, and then the offsets after its end.
 //   - If it has diverged and can be elected, it wants the history from there on in the place of its own records. If it
 //     cannot be elected, it will truncate and fetch by itself, so only its holes count.
 // A wanted range is covered from left to right, each time by the source whose intact batches reach furthest. What no
 // source has is lost, unless an account explains it.
+//
+// Misplaced batches have a valid CRC and a wrong header. A restore drops them like any corrupt bytes, which is only
+// safe if a source supplies their records. Where that is not certain, the target is marked with
+// `restoreWouldDropBatches`, and is not restored until a repair of its own has corrected the headers.
 
 #include "core/replicas/find_fills.h"
 
@@ -15,6 +20,9 @@
 namespace core {
 
 namespace {
+
+/// Stands for offsets in whose place the target has no corrupt bytes.
+constexpr BytesInHole kNoBytes{};
 
 bool hasWholeLog(const ReplicaState& replica)
 {
@@ -53,13 +61,14 @@ public:
         if (startsEmpty || needs_.outdated) {
             // The high watermark checkpoint of an absent replica can show offsets that no other one has.
             const Offset end = target_.absent ? std::max(comparison_.end, target_.formerEnd) : comparison_.end;
-            addLost(fill({std::max(newStart, lowestStart), end}, reference_), BytesInHole());
+            // `newStart` is the lower one if the sources may have lost their beginning, which nobody can supply.
+            addLost(fill({std::max(newStart, lowestStart), end}, reference_), kNoBytes);
             return;
         }
 
         fillHoles(lowestStart);
         if (needs_.mustReplaceDivergedEnd) {
-            addLost(fill({*needs_.divergedAt, comparison_.end}, reference_), BytesInHole());
+            addLost(fill({*needs_.divergedAt, comparison_.end}, reference_), kNoBytes);
         } else if (!needs_.divergedAt) {
             fillEnd();
         }
@@ -83,8 +92,10 @@ private:
         return lowest;
     }
 
-    /// From where the sources together have the log without a gap. A replica that ends before the newer ones start only
-    /// holds what retention or tiered storage has taken from those, unless they may have lost their beginning.
+    /// From where the sources together have the log without a gap. If broker 1 stopped long ago with offsets 0 to 99,
+    /// and broker 2 has 500 to 899, that is 500: retention or tiered storage has taken the earlier offsets, and 100 to
+    /// 499 are no loss. But if broker 2 may have lost its first segments, its log counts from where it may have begun
+    /// (`possibleEarlierStart`). The records of broker 1 are then still wanted.
     Offset gaplessStartOfSources() const
     {
         std::vector<OffsetSpan> logs;
@@ -110,12 +121,15 @@ private:
 
     /// A diverged replica that is elected makes the others truncate. If that would cost committed records, a restore
     /// replaces its end first. Where the ISR is unknown, the user must have asked for that.
+    /// The files of a running broker are never replaced.
     bool mustDropDivergedTail() const
     {
         if (!needs_.divergedAt || target_.running) {
             return false;
         }
-        const bool userAsked = partition_.followsCopies && targetIndex_ == 0;
+        // With --replica, the first replica is the one to be repaired, and --accept-loss sets `followsCopies`.
+        const bool isReplicaUnderRepair = targetIndex_ == 0;
+        const bool userAsked = partition_.followsCopies && isReplicaUnderRepair;
         const bool endangersCommitted = *needs_.divergedAt < std::min(comparison_.committed, comparison_.end);
         return needs_.electable.value_or(userAsked) && endangersCommitted;
     }
@@ -131,14 +145,18 @@ private:
                 wanted.to = std::min(wanted.to, *needs_.divergedAt);
             }
 
-            // Retention may have deleted from the others what is missing before the target's first segment.
-            if (!hole.isCorrupt() && wanted.from == target_.start) {
+            // `start` is the first offset that the target should have, so a hole there is a missing beginning. What no
+            // source has of that any more counts as deleted by retention, and not as lost.
+            const bool isMissingBeginning = !hole.isCorrupt() && wanted.from == target_.start;
+            if (isMissingBeginning) {
                 wanted.from = std::max(wanted.from, lowestStart);
             }
 
             // The batches must fit between the target's own, so its epochs count here, even if it has diverged.
             addLost(fill(wanted, target_), hole.bytes);
-            if (hole.bytes.hasMisplacedBatches && hole.offsets.size() == 0) { // nothing would be copied for them
+
+            // The hole lacks no offsets, so the misplaced batches would be dropped with nothing in their place.
+            if (hole.bytes.hasMisplacedBatches && hole.offsets.size() == 0) {
                 needs_.restoreWouldDropBatches = true;
             }
         }
@@ -152,8 +170,9 @@ private:
         }
         std::vector<OffsetSpan> lost = fill({target_.end, wantedEnd}, reference_);
 
-        // What partial copies lack is no gap in the partition. So the fills stop there, and only what the target itself
-        // once had counts as lost.
+        // The user may have named only some segments as copies. What those lack is no gap in the partition, unless the
+        // user has said that there are no other copies. So the fills stop at the first gap, and only what the target
+        // itself once had counts as lost. `formerEnd` is where its log ended by its checkpoints and indexes.
         if (partition_.copiesMayBePartial && !partition_.noOtherCopies && !lost.empty()) {
             const Offset gap = lost.front().from;
             std::erase_if(needs_.fills, [gap](const ReplicaFill& each) { return each.offsets.from > gap; });
@@ -164,7 +183,9 @@ private:
         }
 
         addLost(lost, target_.tail.bytes);
-        if (target_.tail.bytes.hasMisplacedBatches && target_.end == wantedEnd) { // nothing would be copied for them
+
+        // No source is longer, so misplaced batches after the end would be dropped with nothing in their place.
+        if (target_.tail.bytes.hasMisplacedBatches && target_.end == wantedEnd) {
             needs_.restoreWouldDropBatches = true;
         }
     }
@@ -247,7 +268,8 @@ private:
 
         // A gap is replicated, so its explanation on one replica holds for all. But corrupt bytes are still to be given
         // up, whatever became of their offsets on other replicas.
-        const OffsetSet unexplained = OffsetSet(lost) - (bytes.size == 0 ? explainedOnAny_ : explainedOnTarget_);
+        const bool isPlainGap = bytes.size == 0;
+        const OffsetSet unexplained = OffsetSet(lost) - (isPlainGap ? explainedOnAny_ : explainedOnTarget_);
         needs_.lost.insert(needs_.lost.end(), unexplained.spans().begin(), unexplained.spans().end());
     }
 

@@ -14,14 +14,19 @@ constexpr Offset kNoTruncation{INT64_MAX};
 /// The offset from which the partition's history is discarded if this replica is elected.
 Offset truncationIfElected(const ReplicaState& replica, const ReplicaNeeds& needs)
 {
-    // Such a replica has nothing of the current log, so all that it lacks is discarded.
+    // The replica has none of the offsets that the other logs have now: it has no directory, or an earlier topic's, or
+    // it ends before they start (`outdated`). So everything that a restore would copy to it is discarded. The old
+    // records of an outdated replica are still part of the history, which is why intactOffsetsOf() counts them.
     if (replica.absent || needs.otherTopic || needs.outdated) {
         return needs.fills.empty() ? kNoTruncation : needs.fills.front().offsets.from;
     }
 
     const Offset endAfterRecovery = replica.recoveryCut.value_or(replica.end);
-    if (needs.divergedAt) { // a divergence only counts as a loss if it costs committed records, which
-                            // `mustReplaceDivergedEnd` says
+
+    // Uncommitted records are discarded routinely after a leader change. So a divergence only counts if the replica is
+    // known to be electable and would cost committed records, which is when `mustReplaceDivergedEnd` is set. For any
+    // other diverged replica no cut is predicted, not even that of log recovery. This is a known limit.
+    if (needs.divergedAt) {
         return needs.mustReplaceDivergedEnd ? std::min(endAfterRecovery, *needs.divergedAt) : kNoTruncation;
     }
     return endAfterRecovery;
@@ -63,13 +68,16 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
         const ReplicaNeeds& needs = comparison.needs[i];
         const OffsetSet own = intactOffsetsOf(replica, needs);
 
-        // A copy that may be a few segments says nothing about retention by where it starts.
-        const bool mayBeExcerpt = partition.copiesMayBePartial && replica.isCopy();
-        if (!own.empty() && !mayBeExcerpt) {
+        // Retention has deleted what lies before the start of a log, with two exceptions. A copy from --replica may be
+        // only a few segments. And a replica that may have lost its first segments only proves a deletion up to where
+        // it may have begun.
+        const bool mayBeOnlySomeSegments = partition.copiesMayBePartial && replica.isCopy();
+        if (!own.empty() && !mayBeOnlySomeSegments) {
             outcome.retainedFrom = std::max(outcome.retainedFrom, replica.possibleEarlierStart.value_or(replica.start));
         }
 
-        // No broker starts on a copy, so its records only count once they are restored to a replica.
+        // No broker starts on a copy, so its records only count once they are restored to a replica. Offsets that only
+        // a copy has are not in `needs.lost` either, so they do not appear in lost().
         if (!replica.isCopy()) {
             outcome.intact = outcome.intact | own;
             outcome.existed = outcome.existed | own | OffsetSet(needs.lost);
@@ -79,6 +87,8 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
     for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
         const ReplicaState& replica = partition.replicas[i];
         const ReplicaNeeds& needs = comparison.needs[i];
+        // The outcome is about brokers that are yet to start. If a running replica leads, the others have truncated
+        // already. Where the ISR is unknown, any replica is assumed to be electable.
         const bool willStart = !replica.running && !replica.isCopy();
         if (willStart && needs.electable.value_or(true)) {
             const Offset cut = truncationIfElected(replica, needs);

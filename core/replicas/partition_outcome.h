@@ -1,13 +1,15 @@
 #pragma once
-// What becomes of a partition's records when its brokers start, for each replica that can lead. A loss is a difference
-// within one outcome (what existed, what is intact, what a start keeps) or between those before and after a repair.
+// What becomes of a partition's records when its brokers are started again. Records can be lost in three ways:
+//   - They existed, and no replica has them intact: lost().
+//   - A replica has them, but a shorter one can be elected, and the others then truncate: discardable().
+//   - A repair removes or endangers them: lossBetween().
 
 #include "core/replicas/replica_model.h"
 
 namespace core {
 
 struct PartitionOutcome {
-    /// The start in which this replica is elected. The others truncate to its end.
+    /// What happens if this replica is elected: the others truncate to its log end.
     struct Lead {
         std::size_t replica = 0;
         std::optional<Offset> cut = {}; // where they truncate; nothing if they lose no intact offset
@@ -19,7 +21,7 @@ struct PartitionOutcome {
     Offset retainedFrom = {};     // retention has deleted the earlier offsets from some replica
     std::vector<Lead> leads = {}; // one for each stopped replica that can be elected
 
-    /// The offsets that no start and no restore brings back.
+    /// The offsets that existed and that no broker's replica has intact. Copies from --replica count in neither set.
     OffsetSet lost() const { return existed - intact; }
     /// The intact offsets that at least one order of starting discards.
     OffsetSet discardable() const;

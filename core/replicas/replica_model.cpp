@@ -37,7 +37,9 @@ public:
             compareWithReference(i);
         }
 
-        // Without a checkpointed high watermark, every record may be committed.
+        // If the reference has no checkpointed high watermark, all its records may be committed. The checkpoint of a
+        // shorter replica does not rule that out, because that broker may have stopped long before. The metadata log
+        // never has a checkpoint, and needs no such caution: Raft itself keeps its committed records.
         if (!replicas_[result_.reference].highWatermark && !partition_.isMetadataLog()) {
             result_.committed = std::max(result_.committed, result_.end);
         }
@@ -52,9 +54,10 @@ private:
 
     bool isUsable(const ReplicaState& replica) const { return !replica.absent && !isOfAnotherTopic(replica); }
 
-    /// Whether its last epoch counts although it has no records. Followers truncate to the start of such an epoch. Only
-    /// the voters of the metadata log compare the epochs of their last records instead.
-    bool hasEmptyLastEpoch(const ReplicaState& replica) const
+    /// Whether the replica's last epoch has no records, and still decides the history. A leader whose epoch 2 begins at
+    /// its log end 100 makes a follower of epoch 0 truncate to 100. The voters of the metadata log compare the epochs
+    /// of their last records instead, so there an empty epoch decides nothing.
+    bool endsWithBindingEmptyEpoch(const ReplicaState& replica) const
     {
         return replica.ledWithoutWriting() && !partition_.isMetadataLog();
     }
@@ -66,7 +69,7 @@ private:
 
         // A leader that has written nothing in its epoch cuts off what others have from earlier epochs. But while it is
         // stopped, it can still be given those records, so it only counts as behind.
-        if (!at && leader.running && hasEmptyLastEpoch(leader)) {
+        if (!at && leader.running && endsWithBindingEmptyEpoch(leader)) {
             const std::optional<std::int32_t> epochThere = replica.epochAt(leader.end);
             if (epochThere && *epochThere < leader.epochs.back().epoch) {
                 at = leader.end;
@@ -80,14 +83,17 @@ private:
     {
         return *std::ranges::max_element(replicas_, {}, [this](const ReplicaState& each) {
             const std::int32_t lastEpoch =
-                hasEmptyLastEpoch(each) ? each.epochs.back().epoch : lastEpochWithRecords(each);
+                endsWithBindingEmptyEpoch(each) ? each.epochs.back().epoch : lastEpochWithRecords(each);
             return std::tuple(isUsable(each), lastEpoch, each.end, each.holes.empty());
         });
     }
 
-    /// The replica whose history the partition goes on with. That is the newest one, unless it cannot be elected and
-    /// another one can that has committed other records. An old copy that can be elected has no such records, and is to
-    /// be restored instead.
+    /// The replica whose history the partition goes on with. That is normally the newest one, with one exception.
+    ///
+    /// Broker 1 has written epoch 5 from offset 100 on, but is not in the ISR. Broker 2 is in the ISR, and has other
+    /// records of epoch 4 from offset 100 up to its high watermark 150. Broker 2 will be elected and broker 1 will
+    /// truncate, so the history is that of broker 2. If broker 2 had only an old copy that ends at 100, it would have
+    /// no other committed records. The history would then stay that of broker 1, and broker 2 would be restored.
     const ReplicaState& lastLeader() const
     {
         const ReplicaState& newest = newestReplica();
@@ -98,6 +104,8 @@ private:
         const auto winsInstead = [&](const ReplicaState& each) {
             const std::optional<Offset> divergence = divergenceOf(each, newest);
             const bool hasCommittedOtherRecords = divergence && each.highWatermark && *divergence < *each.highWatermark;
+            // As a precaution, a replica that has lost its end does not overrule the newest one, since it is damaged
+            // itself.
             const bool canLead = isUsable(each) && !each.lostItsEnd() && isElectable(partition_, each).value_or(false);
             return hasCommittedOtherRecords && canLead;
         };
@@ -109,6 +117,8 @@ private:
     std::size_t longestLogOfHistory(const ReplicaState& leader) const
     {
         const auto best = std::ranges::max_element(replicas_, {}, [&](const ReplicaState& each) {
+            // Each test sees a case that the other misses. divergenceOf() knows that a running leader's empty epoch
+            // cuts others off. firstEpochConflict() also finds a conflict in the end that `each` has lost.
             const bool sharesHistory =
                 isUsable(each) && !divergenceOf(each, leader) && !firstEpochConflict(leader, each);
             return std::tuple(sharesHistory, lastEpochWithRecords(each), each.end, each.holes.empty());
@@ -129,7 +139,8 @@ private:
         }
 
         const bool overlaps = std::max(replica.start, reference.start) < std::min(replica.end, reference.end);
-        needs.comparable = index == result_.reference || !overlaps || lastComparableOffset(replica, reference);
+        needs.comparable =
+            index == result_.reference || !overlaps || lastComparableOffset(replica, reference).has_value();
         needs.divergedAt = divergenceOf(replica, reference);
 
         // What a replica has written or committed after it diverged is no part of the history.
@@ -151,14 +162,17 @@ std::vector<SurveyedHole>::const_iterator firstHoleEndingAfter(const ReplicaStat
                                     [](const SurveyedHole& each) { return each.offsets.to; });
 }
 
-/// Whether a restore removes corrupt bytes from a replica to which nothing can be copied.
+/// Whether a restore rewrites a replica although there is nothing to copy to it. It does so to give up offsets that no
+/// replica has, or to remove foreign batches, which the broker would serve as this log's records. Other corrupt bytes,
+/// which have displaced no offsets, need no other replica and are left to the repair of the single segment.
 bool dropsCorruptBytes(const PartitionReplicas& partition, const ReplicaState& replica, const ReplicaNeeds& needs)
 {
-    const bool isCorrupt = replica.lostItsEnd() || std::ranges::any_of(replica.holes, &SurveyedHole::isCorrupt);
+    const bool isCorruptOrCutShort =
+        replica.lostItsEnd() || std::ranges::any_of(replica.holes, &SurveyedHole::isCorrupt);
     const bool hasForeignBatches =
         replica.tail.holdsForeignBatches() || std::ranges::any_of(replica.holes, &SurveyedHole::holdsForeignBatches);
-    // They are only given up once every replica was read, because another one might still have their records.
-    return isCorrupt && (hasForeignBatches || !needs.lost.empty()) && partition.hasAllReplicas();
+    // Nothing is given up until every replica was read, because another one might still have the records.
+    return isCorruptOrCutShort && (hasForeignBatches || !needs.lost.empty()) && partition.hasAllReplicas();
 }
 
 } // namespace
@@ -208,6 +222,8 @@ void confirmBeginnings(std::vector<ReplicaState>& replicas)
 
         Offset missingFrom = replica.start;
         for (const ReplicaState& other : replicas) {
+            // A log that ends before this one starts is an old one, and does not show what retention has done since.
+            // The replica itself may pass this test, but its own start cannot lower `missingFrom`.
             const bool canConfirm =
                 other.keepsItsStart && other.topicId == replica.topicId && other.end >= replica.start;
             if (canConfirm) {
@@ -259,6 +275,8 @@ bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& com
     if (needs.otherTopic) { // it has nothing of the current topic, if it is certain which one that is
         return partition.knowsTopicId();
     }
+    // If the reference has holes, the shorter replica may have records that the reference lacks. It is then more than a
+    // mere prefix of the reference.
     const ReplicaState& reference = partition.replicas[comparison.reference];
     return !needs.divergedAt && reference.holes.empty() && reference.end > replica.end;
 }
@@ -269,7 +287,8 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     const ReplicaNeeds& needs = comparison.needs[replica];
     const bool mayBeElected = needs.electable.value_or(true);
 
-    // A node cannot skip a record of the metadata log, so a gap there would stop it.
+    // Two kinds of damaged replica cannot be helped by a restore. One would lose batches to it. The other is a metadata
+    // log that would keep a gap: a node cannot skip a record of that log, so the gap would stop it.
     const bool leavesGap = !needs.lost.empty() && needs.lost.front().from < comparison.end;
     if (needs.restoreWouldDropBatches || (partition.isMetadataLog() && leavesGap)) {
         return false;
@@ -290,7 +309,10 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
         return true;
     }
 
-    // The replica is only behind. As a follower it catches up, but as the leader it would make the others truncate.
+    // The replica is only behind, or has nothing at all. A running one is fetching. A stopped one is restored
+    //   - if it may be elected, because as the leader it would make the others truncate,
+    //   - if it is an empty voter, because it could vote for a node that lacks committed records,
+    //   - if it is absent. One that cannot be elected could also fetch everything, and its finding says so.
     const bool isEmptyVoter = partition.isMetadataLog() && state.end == state.start;
     return !state.running && (state.absent || isEmptyVoter || mayBeElected);
 }

@@ -69,14 +69,16 @@ struct ReplicaState {
     ReplicaFacts facts = {};
 
     // What is or may be wrong with it:
-    std::vector<SurveyedHole> holes = {};   // in order, below `end`
-    SurveyedHole tail = {};                 // the bytes after the last intact batch; without offsets
-    Offset formerEnd = {};                  // what its other files say that it had reached
-    bool indexAhead = false;                // its last index points beyond its log, which a truncation also leaves
+    std::vector<SurveyedHole> holes = {}; // in order, below `end`
+    SurveyedHole tail = {};               // the bytes after the last intact batch; without offsets
+    Offset formerEnd = {};                // what its other files say that it had reached
+    bool indexAhead = false; // its last index points beyond `end`: a hint of a lost end, or of a truncation
     std::optional<Offset> recoveryCut = {}; // where log recovery will truncate it before its end
     std::optional<ExtraKeys> extraKeys = {};
-    std::optional<Offset> possibleEarlierStart = {}; // its log may have begun there; see confirmBeginnings()
-    bool keepsItsStart = false;                      // retention would not remove its first records
+    /// An offset below `start` at which the log may have begun, if its own files cannot tell whether the first segments
+    /// were lost or deleted by retention. Set for a running replica, and for one without leader epochs.
+    std::optional<Offset> possibleEarlierStart = {};
+    bool keepsItsStart = false; // retention would not remove its first records
 
     bool isCopy() const { return logDir == kCopy; }
     bool hasCrashed() const { return !running && !cleanShutdown; }
@@ -116,11 +118,12 @@ struct PartitionReplicas {
 
     // For a restore of the first replica from copies that the user names:
     bool copiesMayBePartial = false; // all but the first replica may be a few of their segments
-    bool followsCopies = false;      // the first replica gives up its own records where it has diverged from them
+    bool followsCopies = false;      // --accept-loss: the first replica gives up its records where it has diverged
     bool noOtherCopies = false;      // by the user's word, nobody has what these lack
 
     bool isMetadataLog() const { return name == kClusterMetadataDir; }
-    /// Whether what `replicas` lack is lost, because no assigned replica is left to ask.
+    /// Whether every assigned replica is in `replicas`, or the user has said that there is no other. Only then is a
+    /// record that they all lack lost.
     bool hasAllReplicas() const;
     /// Whether the metadata says which topic ID is the current one.
     bool knowsTopicId() const { return assignment && !assignment->topicId.empty(); }
@@ -136,15 +139,22 @@ struct ReplicaFill {
 
 /// How one replica differs from the partition's history, and what would make it whole.
 struct ReplicaNeeds {
-    bool otherTopic = false;               // it has another topic ID, as after the topic was deleted and created again
-    bool comparable = true;                // false: there are no leader epochs for the common offsets
+    bool otherTopic = false; // it has another topic ID, as after the topic was deleted and created again
+    /// False if the replica shares offsets with the reference, but a leader epoch is unknown there. No divergence can
+    /// be found then, so a restore cannot rely on the epochs to show that the two are the same log.
+    bool comparable = true;
     std::optional<Offset> divergedAt = {}; // it truncates to this offset when it follows
     std::optional<bool> electable = {};    // nothing: the ISR is unknown
-    bool outdated = false;                 // it ends before the other logs start, so it begins anew
-    bool mustReplaceDivergedEnd = false;   // it has diverged and can be elected, so a restore replaces its end
-    bool restoreWouldDropBatches = false;  // a restore would drop valid batches that no other replica has
-    std::vector<ReplicaFill> fills = {};   // in order
-    std::vector<OffsetSpan> lost = {};     // no replica has these intact
+    /// The replica ends before the other logs start. As a follower it discards its whole log and fetches anew.
+    bool outdated = false;
+    /// The replica has diverged below the committed offset and can be elected, which would cost the others committed
+    /// records. A restore therefore replaces its end with theirs.
+    bool mustReplaceDivergedEnd = false;
+    /// The replica has batches with a valid CRC and a wrong header, which may be the only copy of their records. A
+    /// restore would drop them, so it is not restored. Its headers must be repaired first.
+    bool restoreWouldDropBatches = false;
+    std::vector<ReplicaFill> fills = {}; // in order
+    std::vector<OffsetSpan> lost = {};   // no replica has these intact
 
     bool lacksAny() const { return !fills.empty() || !lost.empty(); }
 };
@@ -152,12 +162,12 @@ struct ReplicaNeeds {
 struct ReplicaComparison {
     std::size_t reference = 0;            // the replica whose leader epochs are the partition's history
     Offset end = {};                      // of that history, as far as any replica has it intact
-    Offset committed = {};                // the highest checkpointed high watermark
+    Offset committed = {};                // the highest checkpointed high watermark; `end` if the reference has none
     std::vector<ReplicaNeeds> needs = {}; // by replica; empty if all are absent
 };
 
-/// The leader epochs of a running replica can lag behind retention. They show a missing beginning only if another
-/// replica has those records, and retention would not remove them. That becomes a hole.
+/// Decides for each replica with a `possibleEarlierStart` whether it has lost its first segments. It has if another
+/// replica still has those records, and retention would not remove them there. The offsets then become a hole.
 void confirmBeginnings(std::vector<ReplicaState>& replicas);
 
 ReplicaComparison compareReplicas(const PartitionReplicas& partition);
@@ -170,7 +180,8 @@ Offset intactAgainFrom(const ReplicaState& replica, Offset offset);
 /// Whether an undamaged replica has the same history and later batches. `replica` is one of the partition's.
 bool lagsBehind(const PartitionReplicas& partition, const ReplicaComparison& comparison, const ReplicaState& replica);
 
-/// Whether a repair changes this replica: it is damaged, has deleted keys, or can be elected and lacks records.
+/// Whether a restore should change this replica, and can: it is damaged or absent, holds keys that the others deleted,
+/// or can be elected and lacks records. False also for a damaged replica that a restore cannot help.
 bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison& comparison, std::size_t replica);
 
 } // namespace core

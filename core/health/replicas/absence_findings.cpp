@@ -5,7 +5,10 @@
 //     one of a few that had records and are missing from a stopped broker,
 //   - otherwise a question (replica-not-here), which asks for the fact that would decide. Many partitions can be left
 //     out of a copy, so all that raise the same question share one finding.
-// The texts of the variants are in core/health/catalogue/replica_rows.cpp.
+// The question is left out if the user asked only about some partitions, or if questionAbout() has nothing to ask.
+//
+// The texts of the variants are in core/health/catalogue/replica_rows.cpp. Variants add up: each replaces only the
+// texts that it has, and the last one wins where they overlap.
 
 #include "core/health/replicas/absence_findings.h"
 
@@ -73,6 +76,9 @@ private:
 
             const bool wasRemoved = looksCopiedWhole && absence.kind == Kind::Assigned && hadRecords(absence);
             const bool isGoneFromBroker = wasRemoved || absence.kind == Kind::WithItsDisk;
+            // A loss has evidence of its own, and is reported whatever is in view. Its message names the broker, so it
+            // needs a node ID. A mere question is only asked about a whole log dir: if the user chose some partitions,
+            // the absence of the others means nothing.
             if (isGoneFromBroker && broker.nodeId && !cluster_.hasPartitionDir(dir)) {
                 reportLoss(*broker.nodeId, dir, absence, logged);
             } else if (logDirInView) {
@@ -85,6 +91,8 @@ private:
     static bool hadRecords(const Absence& absence) { return absence.highWatermark > Offset{0}; }
 
     /// A running broker may be about to create a replica, and so may one that a reassignment has only just chosen.
+    /// A replica that may be in a log dir which was not given (Elsewhere) is no such case. Its checkpoint would be in
+    /// that log dir too, so the lack of an entry does not show that it is new.
     static bool mayNotExistYet(const Broker& broker, const Absence& absence)
     {
         const bool mayBeCreatedNow = broker.running && absence.kind != Kind::Elsewhere;
@@ -102,7 +110,8 @@ private:
         }
 
         std::ptrdiff_t nowhere = 0;
-        for (const auto& [dir, logDir] : cluster_.absent.at(&broker).logDirs) {
+        const auto& logDirByAbsentPartition = cluster_.absent.at(&broker).logDirs; // only those of given log dirs
+        for (const auto& [dir, logDir] : logDirByAbsentPartition) {
             nowhere += cluster_.hasPartitionDir(dir) ? 0 : 1;
         }
         return present > 2 * nowhere;
@@ -135,7 +144,8 @@ private:
     {
         return std::ranges::any_of(cluster_.absent, [&](const auto& entry) {
             const auto& [broker, absent] = entry;
-            return broker->nodeId == node && absent.logDirs.contains(dir);
+            const auto& logDirByAbsentPartition = absent.logDirs;
+            return broker->nodeId == node && logDirByAbsentPartition.contains(dir);
         });
     }
 
@@ -152,7 +162,8 @@ private:
         } else if (std::ranges::all_of(absence.others, lacksItToo)) {
             draft.variant("everywhere");
         } else {
-            // A broker outside the case may still have the records, and would discard them if this one were elected.
+            // This replica is "alone" in the case. A broker outside it may still have the records, and would discard
+            // them if this one were elected.
             draft.variant("alone").phrase("others", nodesPhrase(absence.others));
             if (hasNewDisk) {
                 draft.variant("alone-new-disk");
@@ -186,7 +197,9 @@ private:
     {
         switch (absence.kind) {
         case Kind::Elsewhere:
-            if (!broker.emptyDisks.empty()) { // emptyDiskFindings() says where the replica was
+            // An empty, unformatted folder is taken for the disk that was not given, as when a volume is not mounted.
+            // emptyDiskFindings() names the replicas that were on it. (WithItsDisk is a disk that was formatted anew.)
+            if (!broker.emptyDisks.empty()) {
                 return std::nullopt;
             }
             return "other-disk";

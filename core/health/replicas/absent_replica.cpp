@@ -1,6 +1,16 @@
 // Builds the finding replica-absent. The broker creates an empty log for such a replica. As a follower it fetches
 // everything again, which needs no repair. But if it can be elected, the other replicas truncate to its empty log, and
 // the finding becomes a loss. The texts of the variants are in core/health/catalogue/replica_rows.cpp.
+//
+// Variants add up: each replaces only the texts that it has, and the last one wins where they overlap.
+//   Situation                                    Severity           Variants
+//   a follower without a directory               Degraded or Info   none
+//   the directory is of an earlier topic         Info               old-topic (the message and the cause)
+//     and the replica will follow                Info               + old-topic-follower
+//   the replica can be elected while empty       Loss               those of warnOfDiscard()
+//     and its directory is of an earlier topic   Loss               + replace-old-topic (the fix)
+//     and its checkpoint is beyond all logs      Loss               + checkpointed
+//   the metadata log of a stopped node           by the quorum      those of adviseOnMetadataLog(), metadata-log-dir
 
 #include "core/health/replicas/absent_replica.h"
 
@@ -23,7 +33,8 @@ Severity severityOfAbsentFollower(const ComparedPartition& compared, const Repli
         return Severity::Info;
     }
 
-    // Beside a damaged replica, this finding must not lead the incident, because by itself it needs no repair.
+    // If broker 1 lacks the directory and broker 2 has corrupt batches, both findings join one incident. That incident
+    // should be about the corruption, which needs a repair. So this finding, which needs none, is then only a note.
     return compared.damagedReplicas().empty() ? Severity::Degraded : Severity::Info;
 }
 
@@ -31,7 +42,9 @@ Severity severityOfAbsentFollower(const ComparedPartition& compared, const Repli
 /// other, so they do not show where the partition ended.
 bool mayHaveBeenLongestLog(const PartitionReplicas& partition, const ReplicaState& state)
 {
-    if (!state.absent || !partition.assignment || partition.isMetadataLog()) { // the metadata log has no ISR
+    // A replica that is not absent here has an earlier topic's directory, so it never had a log of this topic. The
+    // metadata log has no ISR.
+    if (!state.absent || !partition.assignment || partition.isMetadataLog()) {
         return false;
     }
 
@@ -59,7 +72,7 @@ Text whereAbsentRecordsAre(const ComparedPartition& compared, std::size_t replic
 void warnOfEmptyLeader(FindingDraft& draft, const ComparedPartition& compared, std::size_t replica, Offset cut)
 {
     const ReplicaNeeds& needs = compared.needs(replica);
-    compared.warnOfDiscard(draft, replica, cut);
+    compared.warnOfDiscard(draft, replica, cut); // raises the severity to Loss, whatever it was
     if (needs.otherTopic) {
         draft.variant("replace-old-topic");
     }
@@ -69,6 +82,8 @@ void warnOfEmptyLeader(FindingDraft& draft, const ComparedPartition& compared, s
     if (compared.state(replica).formerEnd > compared.comparison().end) {
         draft.variant("checkpointed").phrase("lost", offsetsPhrase(lost)).fact("lostOffsets", lost.size());
     }
+
+    // If offsets are lost and an assigned broker is not in the case, the finding asks for that broker's log dir.
     compared.askForUnreadReplicas(draft, lost);
 }
 
@@ -83,10 +98,13 @@ FindingDraft absentReplicaFinding(const ComparedPartition& compared, std::size_t
     draft.phrase("offsets", offsetsPhrase(compared.lackedBy(replica)));
     draft.phrase("intact", whereAbsentRecordsAre(compared, replica));
     if (isOfEarlierTopic) {
+        // The check of partition.metadata reports the wrong topic ID as a problem, so this only adds what follows.
         draft.severity = Severity::Info;
         draft.variant("old-topic").fact("topicId", escapeName(state.topicId));
     }
 
+    // A running node has its metadata log somewhere, so it keeps the note from above: cutIfElected() gives nothing for
+    // a running replica.
     if (compared.partition().isMetadataLog() && !state.running) {
         // The node may only keep its metadata log in a metadata.log.dir that was not given, so the user must confirm.
         compared.adviseOnMetadataLog(draft, replica);

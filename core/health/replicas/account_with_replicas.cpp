@@ -4,6 +4,9 @@
 //   2. A replica without a directory has no account of its own, so its ranges are taken from what the others have.
 //   3. Offsets that the replica should have, and that another one can supply, become corrupt or missing with a copy.
 //      Its own files may have suggested a harmless cause, such as compaction.
+//
+// `formerEnd` of a replica is where its log ended according to its checkpoints and indexes, and `end` is where its
+// intact batches end.
 
 #include "core/health/replicas/account_with_replicas.h"
 
@@ -16,7 +19,28 @@ namespace core {
 
 namespace {
 
-/// Each span splits a range of the account, which must not grow with the log even if the damage is scattered.
+/// Splits the account's ranges at both ends of `span`, and returns those within it. Nothing is removed.
+std::vector<AccountRange*> rangesCovering(Account& account, OffsetSpan span)
+{
+    return account.cutOut(span);
+}
+
+/// Drops the offsets from `end` on.
+void truncateAccountTo(Account& account, Offset end)
+{
+    const std::size_t rangesBeyondEnd = rangesCovering(account, {end, account.end()}).size();
+    account.ranges.resize(account.ranges.size() - rangesBeyondEnd);
+}
+
+/// Adds the offsets from the account's end up to `end` as missing.
+void extendAccountAsMissingTo(Account& account, Offset end)
+{
+    account.cutOut({Offset{0}, end});
+}
+
+/// Each span splits a range of the account, which must not grow with the log even if the damage is scattered. Beyond
+/// the limit, the offset summary shows what the replica's own files suggest, and names no other replica. The findings
+/// about replicas and the restore go by the comparison, which is not limited.
 std::span<const OffsetSpan> spansThatFitAccount(const OffsetSet& offsets)
 {
     constexpr std::size_t kMostSpans = 1000;
@@ -53,17 +77,18 @@ OffsetSet offsetsWithCorruptBytes(const ReplicaState& state)
     return OffsetSet(std::move(spans));
 }
 
-/// Step 1. The account has believed the offsets of the foreign batches. If those are high, it reaches too far, and has
-/// taken the log's own later batches for damage.
+/// Step 1. The account has believed the offsets of the foreign batches. Take a log of offsets 0 to 499 with a foreign
+/// batch at offset 9000 in its middle. The account then reaches to 9000, and takes the log's own later batches for
+/// damage, because they step back. The survey knows better where the log ends and what is intact.
 void disownForeignBatches(Account& account, const ReplicaState& state, const ReplicaNeeds& needs)
 {
+    // Offsets between `end` and `formerEnd` are a lost end of the log, and stay in the account.
     const Offset end = std::min(account.end(), std::max(state.end, state.formerEnd));
-    const std::size_t rangesBeyondEnd = account.cutOut({end, account.end()}).size();
-    account.ranges.resize(account.ranges.size() - rangesBeyondEnd);
+    truncateAccountTo(account, end);
 
     const OffsetSet intact = intactOffsetsOf(state, needs).below(end);
     for (const OffsetSpan& span : spansThatFitAccount(intact)) {
-        for (AccountRange* const range : account.cutOut(span)) {
+        for (AccountRange* const range : rangesCovering(account, span)) {
             if (isDamage(range->state)) {
                 *range = {.offsets = range->offsets, .state = OffsetState::Readable};
             }
@@ -71,14 +96,15 @@ void disownForeignBatches(Account& account, const ReplicaState& state, const Rep
     }
 }
 
-/// Step 2. All offsets up to the last `lacking` one are missing, except that those before the first count as deleted.
+/// Step 2. `lacking` begins where the logs of the other replicas start, so retention has deleted the offsets before it.
+/// All later offsets up to its end are missing.
 void fillAccountOfAbsentReplica(Account& account, const OffsetSet& lacking)
 {
     if (lacking.empty()) {
         return;
     }
-    account.cutOut({Offset{0}, lacking.spans().back().to}); // adds the offsets as missing
-    for (AccountRange* const range : account.cutOut({Offset{0}, lacking.first()})) {
+    extendAccountAsMissingTo(account, lacking.spans().back().to);
+    for (AccountRange* const range : rangesCovering(account, {Offset{0}, lacking.first()})) {
         *range = {
             .offsets = range->offsets, .state = OffsetState::Deleted, .location = AccountRange::Location::Beginning};
     }
@@ -88,6 +114,8 @@ void fillAccountOfAbsentReplica(Account& account, const OffsetSet& lacking)
 void markAsOnOtherReplica(AccountRange& range, const OffsetSet& corrupt, const Witness& otherReplica)
 {
     if (!isDamage(range.state)) {
+        // The harmless explanation is dropped. Where the range lies and whether it was uploaded remain true, and matter
+        // for damage, unlike for the readable ranges of step 1.
         const bool hasCorruptBytes = !commonOffsets(OffsetSet({range.offsets}), corrupt).empty();
         range = {.offsets = range.offsets,
                  .state = hasCorruptBytes ? OffsetState::Corrupt : OffsetState::Missing,
@@ -95,7 +123,8 @@ void markAsOnOtherReplica(AccountRange& range, const OffsetSet& corrupt, const W
                  .uploaded = range.uploaded};
     }
 
-    // The other replica proves that the records should be here, so no doubt is left.
+    // The other replica proves that the records should be here. So the range loses its reservation, such as "missing
+    // unless the topic is compacted", and is no longer inferred.
     range.unless = AccountRange::Unless::Nothing;
     range.inferred = false;
     range.onOtherReplica = true;
@@ -112,6 +141,7 @@ void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::
         disownForeignBatches(account, state, needs);
     }
 
+    // Of the offsets that the replica lacks, another replica has those in `needs.fills`, and none has `needs.lost`.
     std::vector<OffsetSpan> fills;
     std::ranges::transform(needs.fills, std::back_inserter(fills), &ReplicaFill::offsets);
     const OffsetSet onOtherReplicas = commonOffsets(OffsetSet(std::move(fills)), offsetsItShouldHaveButLacks(state));
@@ -121,7 +151,7 @@ void addOtherReplicas(Account& account, const SurveyedPartition& surveyed, std::
 
     const OffsetSet corrupt = offsetsWithCorruptBytes(state);
     for (const OffsetSpan& span : spansThatFitAccount(onOtherReplicas)) {
-        for (AccountRange* const range : account.cutOut(span)) {
+        for (AccountRange* const range : rangesCovering(account, span)) {
             markAsOnOtherReplica(*range, corrupt, {Witness::Kind::OtherReplica, span.from});
         }
     }

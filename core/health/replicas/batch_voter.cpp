@@ -69,6 +69,8 @@ bool UnconfirmedBatches::areSuspect() const
     const bool areFew = bytes.end - bytes.pos <= kMostMisdirectedBytes;
     const bool lookMisdirected =
         areFew ? followCorruptBytes || precedeCorruptBytes : followCorruptBytes && precedeCorruptBytes;
+    // Either sign alone makes the batches disputed. But leader-epoch-checkpoint has no checksum and can be wrong
+    // itself, so it only condemns them if the logs also agree again afterwards.
     const bool contradictOwnHistory = checkpointSidesWithOthers && logsAgreeLater;
     return areDisputed() && (lookMisdirected || contradictOwnHistory);
 }
@@ -171,6 +173,7 @@ void BatchVoter::weighRivals(UnconfirmedBatches& batches, const BatchHeader& bat
                              std::span<const BatchHeader* const> rivals) const
 {
     for (const BatchHeader* const rival : rivals) {
+        // No rival is of magic 0 or 1 here, because such a counterpart would have confirmed the batch.
         const auto agreesWithRival = [rival](const BatchHeader* third) {
             return third != rival && isSameBatchOnBoth(*third, *rival);
         };
@@ -186,8 +189,10 @@ void BatchVoter::weighRivals(UnconfirmedBatches& batches, const BatchHeader& bat
     }
 }
 
-/// A batch beyond all other logs has no rival, and is usually just the newest. But if the offsets that it skips take
-/// more bytes on another replica than lie before it here, it sits where those batches should be.
+/// A batch beyond all other logs has no rival, and is usually just the newest. But suppose that offset 99 is followed
+/// directly by offset 5000 here, while another replica has offsets 100 to 180. The batch at 5000 then sits where those
+/// batches should be. That is not so if enough corrupt bytes lie before it to have held them, if the replica's own
+/// checkpoints reach beyond 5000, or if the cleaner may have removed 100 to 180.
 bool BatchVoter::displacesOthersBatches(const BatchHeader& batch, Offset cleanedBelow) const
 {
     const bool checkpointsVouchForIt = batch.baseOffset < checkpointedEnd_;
@@ -213,6 +218,7 @@ void BatchVoter::openSegment(Offset base)
 }
 
 /// Makes the next intact batch the current one, and measures the gap before it.
+/// After the constructor it is only called while there is a current batch, so `run_` is then a valid index.
 void BatchVoter::advance()
 {
     if (current_) {

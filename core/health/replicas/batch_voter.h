@@ -7,13 +7,21 @@
 
 namespace core {
 
-/// Whether two replicas have the same batch here, as far as the headers tell. Compaction may have rewritten either.
+/// Whether the headers prove no difference between the batches of two replicas. Compaction may have rewritten either,
+/// and nothing is ever proven about a batch of magic 0 or 1.
 bool isSameBatchOnBoth(const BatchHeader& a, const BatchHeader& b);
 
 /// Whether `set` has all of `offsets`. Unlike the operators of OffsetSet, this allocates nothing.
 bool coversAllOffsets(const OffsetSet& set, OffsetSpan offsets);
 
 /// Adjacent batches of one replica that no other replica confirms, and the evidence against them.
+///   The batches are   if                                                  and then they
+///   unchallenged      the others merely lack them                         are forgotten
+///   challenged        another replica has something else in their place   stay, as an election may explain that
+///   disputed          no election explains the other batches              stay, but no restore copies them
+///   suspect           they are disputed, and their own files agree        are foreign, unless the rival is distrusted
+///   outvoted          two replicas agree against them, or they displace   are foreign
+///                     the batches that another replica has there
 struct UnconfirmedBatches {
     SegmentSpan bytes = {};
     OffsetSpan offsets = {};
@@ -38,8 +46,8 @@ struct UnconfirmedBatches {
     bool areDisputed() const { return contradicted && noElectionExplains(); }
     /// Whether the other replicas prove the batches foreign.
     bool areOutvoted() const { return displaceOthersBatches || (contradictedByTwo && noElectionExplains()); }
-    /// Whether the batches are disputed, and their replica's own files cast a second vote against them. Only this can
-    /// decide between two replicas.
+    /// Whether the batches are disputed, and their replica's own files cast a second vote against them. If there are
+    /// only two replicas, nothing else can decide a dispute.
     bool areSuspect() const;
 
 private:

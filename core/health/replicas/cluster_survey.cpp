@@ -5,6 +5,9 @@
 //   3. Add the holes that a replica's own batches do not show: a missing beginning, and missing uploads.
 //   4. Compare the replicas by offsets, leader epochs and contents (replica_contents.h).
 //   5. Set aside the holes that have an explanation, such as an earlier repair (replica_accounts.h).
+//
+// A digest is a hash over the batches in the offsets that all replicas have (SurveyOptions::digested). A location is
+// `absent` if its broker should have the partition dir and has not. Such a replica takes part with an empty log.
 
 #include "core/health/replicas/cluster_survey.h"
 
@@ -25,6 +28,7 @@ namespace core {
 namespace {
 
 /// Tells whether the replicas differ only in which batches they have: none was cleaned, and none contradicts another.
+/// Where two replicas have different batches, the vote calls them foreign if it can decide, and disputed if it cannot.
 bool differOnlyInExtent(const SurveyedPartition& surveyed)
 {
     const auto isCleaned = [](const ReplicaState& each) { return each.facts.wasCleaned(); };
@@ -48,8 +52,9 @@ const SurveyedPartition* reusableSurveyOf(const ReplicaKey& replica, const Surve
     return before != nullptr && differOnlyInExtent(*before) ? before : nullptr;
 }
 
-/// If a repair has only copied batches between replicas that agreed, the copies need no comparison. The digests then
-/// keep covering the same offsets as before, so that the earlier ones stay valid.
+/// The digested offsets normally end with the shortest log. A restore makes that log longer, so all digests would have
+/// to be computed again from all segments. But if a repair has only copied batches between replicas that agreed, the
+/// copies need no comparison. The earlier span of offsets is then kept, and with it the earlier digests.
 void keepEarlierDigestedOffsets(SurveyOptions& options, const ReplicaKey& replica, const EarlierReading* earlier)
 {
     if (earlier == nullptr || !earlier->onlyCopied) {
@@ -89,14 +94,18 @@ std::optional<EarlierSurvey> earlierSurveyOf(std::size_t logDir, const std::stri
 
 /// Tells whether the replica's own leader epochs cannot show that its oldest segments are missing. Those of a running
 /// broker can lag behind retention.
+/// Its first segments may then be lost or just deleted, and only the other replicas can tell which.
 bool isLogStartInDoubt(const ReplicaFiles& replica)
 {
     const bool isRunning = replica.files.root->lock == LockState::Held;
     return isRunning || hasLostItsEpochs(replica.files);
 }
 
-/// Returns when any of the brokers last ran. Retention has deleted nothing since. Copying can only make the files of a
-/// stopped broker look newer, and a running one writes its high watermarks every few seconds.
+/// Returns when any of the brokers last ran, by the newest of their root files. Retention has deleted nothing since. A
+/// running broker writes its high watermarks every few seconds, so its files are current.
+///
+/// Copying can make the files look newer than they are. That error is the safe one: more records then seem old enough
+/// for retention, so fewer missing segments are called a loss.
 TimestampMs lastRunAmong(const std::vector<ReplicaFiles>& replicas)
 {
     TimestampMs last{0};
@@ -124,6 +133,8 @@ std::vector<std::size_t> orderOfPreferenceAsSource(const std::vector<ReplicaFile
 
 } // namespace
 
+/// The uploads to tiered storage and the topics' settings belong to the whole cluster, so any broker serves to look
+/// them up. For the default settings, the brokers are assumed to be configured alike.
 ClusterSurvey::ClusterSurvey(const Case& openedCase, const ListedCluster& cluster, const RunContext& context,
                              const RootSink& sink)
     : case_(openedCase)
@@ -150,8 +161,11 @@ SurveyedPartition ClusterSurvey::survey(const std::string& dir, const std::vecto
     OpenedReplicas opened = openReplicas(dir, locations);
     leaveOutScrubbed(opened);
 
+    // The assignment comes from the metadata or from --describe, which also list the topic's own settings. Only then
+    // does the lack of remote.storage.enable show that the topic is not tiered.
     const bool isTopicKnown = surveyed.partition.assignment.has_value();
     SurveyOptions options = surveyOptionsFor(opened.files, settings, tieringOf(settings, isTopicKnown));
+    // Any replica serves to find the partition's earlier survey, which has one span of offsets for all of them.
     keepEarlierDigestedOffsets(options, {locations.front().logDir, dir}, earlier);
     surveyed.digested = options.digested;
     readReplicas(surveyed, std::move(opened), options, settings, earlier);
@@ -228,7 +242,9 @@ void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas ope
 {
     PartitionReplicas& partition = surveyed.partition;
 
-    // If the start of one log is in doubt, confirmBeginnings() needs to know of each what retention could have deleted.
+    // If the start of one log is in doubt, addRetentionFacts() notes for each replica where its log may have begun, and
+    // whether retention would spare its first segment. confirmBeginnings() later makes a hole of the offsets that one
+    // replica lacks at its start and that retention has spared on another.
     const bool isAnyStartInDoubt = std::ranges::any_of(opened.files, isLogStartInDoubt);
     const TimestampMs lastRetention = isAnyStartInDoubt ? lastRunAmong(opened.files) : TimestampMs{};
     const bool isTopicKnown = partition.assignment.has_value();
@@ -251,14 +267,15 @@ void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas ope
         state->logDir = logDir;
         state->cleanShutdown = cleanShutdownOf(logDir);
         if (isAnyStartInDoubt) {
-            addBeginning(*state, replica.files, settings, isTopicKnown, lastRetention);
+            addRetentionFacts(*state, replica.files, settings, isTopicKnown, lastRetention);
         }
         partition.replicas.push_back(std::move(*state));
         surveyed.files.push_back(std::move(replica));
     }
 }
 
-/// A conflict that no majority decides leaves no trace in the comparison, so reportReplicas() could not report it.
+/// The other findings about replicas are made later, from `surveyed.comparison`. A conflict of records that no majority
+/// decides leaves no trace there, so it must be reported here.
 void ClusterSurvey::compareAndReportConflicts(SurveyedPartition& surveyed, const SurveyOptions& options) const
 {
     for (const ContentConflict& conflict : compareContents(surveyed, options, context_)) {

@@ -3,7 +3,11 @@
 //   - corrupt batches that a repair can correct, such as those with one flipped bit,
 //   - and the rest, which is lost for good.
 // Only the rest is called a loss, so that a finding counts the same offsets as the plan of its repair. The other
-// functions put this into words. The variants that they select are in core/health/catalogue/replica_rows.cpp.
+// functions put this into sentences. The variants that they select are in core/health/catalogue/replica_rows.cpp.
+//
+// For example, offsets 10 to 39 are corrupt on broker 1, and 20 to 49 on broker 2. Both have 20 to 39 in `needs.lost`,
+// and those are intact nowhere. If 20 is a marker that can be written again, and 21 to 29 are a batch with one flipped
+// bit, then 30 to 39 are lost for good. The caller has found such markers and batches in the files (ReplicaDetails).
 
 #include "core/health/replicas/compared_partition.h"
 
@@ -15,10 +19,10 @@
 namespace core {
 
 ComparedPartition::ComparedPartition(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                                     const ReplicaDetails& words)
+                                     const ReplicaDetails& details)
     : partition_(partition)
     , comparison_(comparison)
-    , words_(words)
+    , details_(details)
     , outcome_(outcomeOf(partition, comparison))
 {
     OffsetSet withoutSource;
@@ -28,31 +32,38 @@ ComparedPartition::ComparedPartition(const PartitionReplicas& partition, const R
             withoutSource = withoutSource | OffsetSet(needs(replica).lost);
         }
     }
+
+    // A replica can have offsets intact and still be no source for them, as when it holds keys that the others deleted.
+    // Those records are not lost.
     const OffsetSet intactNowhere = withoutSource - outcome_.intact;
 
-    const OffsetSet rewritableMarkers = regainedOffsets(words.markers, intactNowhere);
+    const OffsetSet rewritableMarkers = regainedOffsets(details.markers, intactNowhere);
     hasRewritableMarkers_ = !rewritableMarkers.empty();
 
     const OffsetSet withoutMarkers = intactNowhere - rewritableMarkers;
-    correctable_ = commonOffsets(withoutMarkers, words.correctable);
+    correctable_ = commonOffsets(withoutMarkers, details.correctable);
     lostForGood_ = withoutMarkers - correctable_;
 }
 
 bool ComparedPartition::isDamaged(std::size_t replica) const
 {
-    // An absent replica and one with a diverged end have findings of their own.
+    // An absent replica, and one whose diverged end a restore must replace, have findings of their own.
     if (startsEmpty(replica) || needs(replica).mustReplaceDivergedEnd) {
         return false;
     }
+    // The finding about damage offers a restore. needsRestoring() is false for a follower that is only behind, and for
+    // damage that a restore cannot help, which the check of the replica's own files reports.
     if (!needs(replica).lacksAny() || !needsRestoring(partition_, comparison_, replica)) {
         return false;
     }
 
-    // An outdated replica discards its whole log and fetches anew, so its holes do not matter.
+    // An outdated replica ends before the other logs start. It discards its whole log and fetches anew, so its holes do
+    // not matter.
     const bool hasHole = !needs(replica).outdated && firstLackedBy(replica) < state(replica).end;
 
-    // A replica that is only behind needs restoring too if it can be elected, but is not damaged. The metadata log is
-    // the exception: whatever makes a copy of it need a restore is judged by the quorum (adviseOnMetadataLog()).
+    // Without a hole or a lost end, the replica is only behind, and needs restoring because it can be elected. That is
+    // no damage. A metadata log that is only behind needs no restoring, and has left above. One that gets here is
+    // empty, which weakens the quorum as damage does (adviseOnMetadataLog()).
     return hasHole || state(replica).lostItsEnd() || partition_.isMetadataLog();
 }
 
@@ -74,7 +85,7 @@ Text ComparedPartition::brokersPhrase(const std::vector<std::size_t>& replicas) 
     std::vector<std::int32_t> nodes;
     std::vector<Text> paths;
     for (const std::size_t replica : replicas) {
-        paths.push_back(sentence("%1", {arg::name(words_.path(replica))}));
+        paths.push_back(sentence("%1", {arg::name(details_.path(replica))}));
         if (const std::optional<std::int32_t>& node = state(replica).node) {
             nodes.push_back(*node);
         }
@@ -86,7 +97,7 @@ Text ComparedPartition::brokersPhrase(const std::vector<std::size_t>& replicas) 
 Text ComparedPartition::keysPhrase(const ExtraKeys& keys) const
 {
     const auto count = static_cast<std::int64_t>(keys.count);
-    if (!words_.showsKeys || keys.firstKey.empty()) {
+    if (!details_.showsKeys || keys.firstKey.empty()) {
         return {{CORE_TEXT_N("core", "%n keys (the first at offset %1)"), "%n key (at offset %1)"},
                 {arg::offset(keys.firstOffset.value)},
                 count};
@@ -121,19 +132,22 @@ std::vector<std::size_t> ComparedPartition::completeSourcesFor(const std::vector
 /// Says whether the other replicas have none, some or all of what `targets` lack.
 Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) const
 {
-    const OffsetSet intactNowhere = lostForGood_ | correctable_;
+    // These offsets are intact nowhere. Markers that can be written again are left out, since they hold no records.
+    const OffsetSet recordsIntactNowhere = lostForGood_ | correctable_;
 
     const auto getsNothing = [this](std::size_t target) { return needs(target).fills.empty(); };
     if (std::ranges::all_of(targets, getsNothing)) {
-        if (hasRewritableMarkers_ && intactNowhere.empty()) {
+        if (hasRewritableMarkers_ && recordsIntactNowhere.empty()) {
             return sentence(CORE_TEXT("core", "These are transaction markers, and other files show their outcome."));
         }
         return sentence(CORE_TEXT("core", "No other replica has them intact."));
     }
 
-    // lostForGood_ covers only the damaged replicas. The checkpoint of an absent one can show further lost offsets.
+    // `targets` are either the damaged replicas or one replica that starts empty, so the first tells which. The sets
+    // above cover only the damaged replicas, but the checkpoint of an absent one can show lost offsets too, which
+    // outcome_.lost() includes. If the damaged replicas have a loss, all findings name that same loss instead.
     const bool asksWholePartition = lostForGood_.empty() && startsEmpty(targets.front());
-    const OffsetSet exceptions = asksWholePartition ? outcome_.lost() : intactNowhere;
+    const OffsetSet exceptions = asksWholePartition ? outcome_.lost() : recordsIntactNowhere;
     if (!exceptions.empty()) {
         return sentence(CORE_TEXT("core", "Other replicas have them intact, except for %1."),
                         {arg::text(offsetsPhrase(exceptions))});
@@ -176,7 +190,8 @@ void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, 
         draft.variant("discard").plural(acknowledged.size());
     }
 
-    // The ISR may have changed since the metadata was written, so the finding says how old that is.
+    // The ISR may have changed since the metadata was written, so the finding says when that was (`asOf`). `rules` is
+    // null without cluster metadata, as when the ISR comes from --describe.
     const bool isIsrKnown = needs(replica).electable.has_value();
     if (isIsrKnown && partition_.rules != nullptr && partition_.rules->asOf) {
         draft.variant("electable").fact("metadataTime", *partition_.rules->asOf);

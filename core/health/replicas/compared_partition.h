@@ -12,16 +12,17 @@ class ComparedPartition {
 public:
     /// The arguments must outlive this object.
     ComparedPartition(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                      const ReplicaDetails& words);
+                      const ReplicaDetails& details);
 
     const PartitionReplicas& partition() const { return partition_; }
     const ReplicaComparison& comparison() const { return comparison_; }
-    const ReplicaDetails& words() const { return words_; }
+    const ReplicaDetails& details() const { return details_; }
     const PartitionOutcome& outcome() const { return outcome_; }
     const ReplicaState& state(std::size_t replica) const { return partition_.replicas[replica]; }
     const ReplicaNeeds& needs(std::size_t replica) const { return comparison_.needs[replica]; }
 
     /// Tells whether the replica has lost records that it once had, as opposed to being merely behind.
+    /// An empty metadata log counts as damaged too.
     bool isDamaged(std::size_t replica) const;
     /// Tells whether the broker begins the replica anew, because it has no directory or that of an earlier topic.
     bool startsEmpty(std::size_t replica) const { return state(replica).absent || needs(replica).otherTopic; }
@@ -60,7 +61,7 @@ private:
 
     const PartitionReplicas& partition_;
     const ReplicaComparison& comparison_;
-    const ReplicaDetails& words_;
+    const ReplicaDetails& details_;
     const PartitionOutcome outcome_;
     std::vector<std::size_t> damaged_;
     OffsetSet lostForGood_;

@@ -3,6 +3,10 @@
 //
 //   - The length or the magic byte is wrong. The CRC covers neither, so it still matches the bytes up to the next run.
 //   - One bit is flipped in the CRC or in the bytes under it. The difference of the checksums tells which.
+//
+// A range can also be one valid batch that the survey has rejected, as for a wrong base offset or leader epoch, which a
+// repair can correct too. It is accepted with the offsets in its header. These may be wrong, but the caller only looks
+// at offsets that are lost.
 
 #include "core/health/replicas/correctable_batches.h"
 
@@ -15,7 +19,8 @@ namespace core {
 
 namespace {
 
-/// The search for a flipped bit takes one step for each bit of the batch.
+/// How many corrupt batches of one replica are tried, since the search for a flipped bit takes one step for each bit of
+/// a batch. The offsets of any further ones count as lost.
 constexpr std::size_t kMostCorrectionTries = 100;
 
 /// The header of the corrupt batch at `pos`, with the size and offsets that it has once corrected. Nothing if it
@@ -39,7 +44,7 @@ std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std:
     if (isOneWholeBatch) {
         const bool lengthIsRight = header.size == corrupt.size();
         const bool magicIsRight = load(corrupt.data(), v2::kMagic) == kMagicV2;
-        if (!lengthIsRight && !magicIsRight) {
+        if (!lengthIsRight && !magicIsRight) { // as a precaution, a correction is only promised for a single fault
             return std::nullopt;
         }
         header.size = corrupt.size();
@@ -56,6 +61,7 @@ std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std:
     }
 
     // If the bit is in lastOffsetDelta, the last offset that was read is wrong. The record count stands in for it.
+    // In a compacted batch the count is too low, which errs on the safe side: fewer offsets are called correctable.
     const std::uint64_t deltaPos = pos + v2::kLastOffsetDelta.at;
     if (flip->byte >= deltaPos && flip->byte < deltaPos + sizeof(std::int32_t)) {
         header.lastOffset = header.baseOffset + (std::int64_t{header.count} - 1);
@@ -70,7 +76,7 @@ public:
     {
     }
 
-    OffsetSet run() &&
+    OffsetSet search() &&
     {
         auto run = replica_.runs.begin();
         for (const Segment& segment : replica_.files.segments) {
@@ -85,6 +91,8 @@ public:
                 posAfterRun = run->pos + run->bytes;
                 offsetAfterRun = run->offsets.to;
             }
+            // After the last run, no later batch of the segment shows where the offsets go on. So only those of the
+            // corrected batches count, and no gaps.
             collectBatchesIn(segment, posAfterRun, segment.log.size);
         }
         return OffsetSet(std::move(correctable_));
@@ -123,7 +131,7 @@ private:
 
 OffsetSet correctableOffsetsOf(const ReplicaFiles& replica)
 {
-    return CorrectableBatchSearch(replica).run();
+    return CorrectableBatchSearch(replica).search();
 }
 
 } // namespace core

@@ -2,6 +2,8 @@
 // the partition's history. A follower truncates its log to where the epochs part. That is routine after a leader change
 // if the records there were never acknowledged, and a loss if they were, so the severity goes by the high watermark.
 // The texts of the variants are in core/health/catalogue/replica_rows.cpp.
+//
+// Variants add up: each replaces only the texts that it has, and the last one wins where they overlap.
 
 #include "core/health/replicas/diverged_replica.h"
 
@@ -17,8 +19,9 @@ Offset acknowledgedEndOf(const ReplicaState& state)
     return std::min(state.highWatermark.value_or(state.end), state.end);
 }
 
-/// Tells whether the divergence will last. A running follower may be about to truncate what is above its high
-/// watermark, and that holds for the reference too.
+/// Tells whether the divergence is worth a finding, and is no passing state of a running broker. Right after a leader
+/// change, a running follower still has records above its high watermark that it is about to truncate. Either of the
+/// two replicas may be that follower. The files of a stopped broker stay as they are until it starts.
 bool isDivergenceSettled(const ComparedPartition& compared, const ReplicaState& state, Offset divergedAt)
 {
     const ReplicaState& reference = compared.state(compared.comparison().reference);
@@ -26,22 +29,23 @@ bool isDivergenceSettled(const ComparedPartition& compared, const ReplicaState& 
 
     const bool referenceLeads = assignment && reference.node == assignment->state.leader;
     const bool isCommittedOnReference = reference.highWatermark && divergedAt < *reference.highWatermark;
-    const bool referenceKeepsItsRecords = !reference.running || referenceLeads || isCommittedOnReference;
-    const bool replicaKeepsItsRecords = !state.running || divergedAt < acknowledgedEndOf(state);
-    return referenceKeepsItsRecords && replicaKeepsItsRecords;
+    const bool referenceIsSettled = !reference.running || referenceLeads || isCommittedOnReference;
+    const bool replicaIsSettled = !state.running || divergedAt < acknowledgedEndOf(state);
+    return referenceIsSettled && replicaIsSettled;
 }
 
 FindingDraft draftOfDivergence(const ComparedPartition& compared, std::size_t replica, std::size_t otherReplica)
 {
     FindingDraft draft = compared.draftAbout(replica, "replica-diverged", Severity::Wrong);
-    draft.fact("other", compared.words().path(otherReplica));
+    draft.fact("other", compared.details().path(otherReplica));
     return draft;
 }
 
 std::optional<FindingDraft> otherTopicIdFinding(const ComparedPartition& compared, std::size_t replica)
 {
-    // If the current ID is known, the check of partition.metadata reports the wrong one. If the others have records for
-    // this replica, absentReplicaFinding() names the ID.
+    // If the current ID is known, the check of partition.metadata reports the wrong one. If the others also have
+    // records for this replica, it counts as absent, since its broker will start an empty log, and
+    // absentReplicaFinding() names the ID. What remains is the case in which either ID may be the current one.
     if (compared.partition().knowsTopicId() || !compared.needs(replica).fills.empty()) {
         return std::nullopt;
     }
@@ -60,14 +64,19 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
     const std::optional<Offset> cut = compared.outcome().cutIfElected(replica);
     const Offset acknowledgedEnd = acknowledgedEndOf(state);
     const bool isAboveHighWatermark = divergedAt >= acknowledgedEnd;
+    // This is never set for the metadata log.
     const bool electsUncleanly = partition.assignment && partition.assignment->uncleanElection;
+    const bool checkpointMayLag = !state.cleanShutdown.has_value(); // the broker runs, or left no clean shutdown file
 
     if (compared.needs(replica).mustReplaceDivergedEnd && cut) {
-        // The replica can be elected, and the others would then discard the records of the newer leader epoch.
+        // The replica can be elected, and the others would then discard committed records of the newer leader epoch.
+        // Only such a diverged replica has a `cut`. warnOfDiscard() makes the finding a loss, and the variant offers
+        // the restore that makes this replica follow the others. In the other branches it truncates by itself.
         compared.warnOfDiscard(draft, replica, *cut);
         draft.variant("follow");
-    } else if (isAboveHighWatermark && !state.cleanShutdown && electsUncleanly) {
-        // After a crash the checkpoint lags, and a leader from outside the ISR may have lacked acknowledged records.
+    } else if (isAboveHighWatermark && checkpointMayLag && electsUncleanly) {
+        // The records may have been acknowledged since the checkpoint, and a leader from outside the ISR lacked them.
+        // The second variant adds that doubt to the texts of the first.
         draft.severity = Severity::Loss;
         draft.variant("only-copy").variant("only-copy-unconfirmed").plural(state.end - divergedAt);
     } else if (partition.isMetadataLog() || isAboveHighWatermark) {
@@ -91,6 +100,7 @@ std::optional<FindingDraft> divergedReplicaFinding(const ComparedPartition& comp
         return otherTopicIdFinding(compared, replica);
     }
 
+    // The comparison only sets `divergedAt` below the log end, so the second test is a precaution.
     const bool hasDivergedRecords = needs.divergedAt && *needs.divergedAt < state.end;
     if (!hasDivergedRecords || !isDivergenceSettled(compared, state, *needs.divergedAt)) {
         return std::nullopt;

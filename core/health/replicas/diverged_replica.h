@@ -10,7 +10,9 @@ namespace core {
 /// difference.
 std::optional<FindingDraft> divergedReplicaFinding(const ComparedPartition& compared, std::size_t replica);
 
-/// Describes ReplicaState::extraKeys. Returns nothing without any, or if the replica is damaged.
+/// Describes the keys that the replica has and another one lacks. Either the others have provably deleted them, or they
+/// are disputed: the other replica may as well have lost them. Returns nothing without such keys, or if the replica is
+/// damaged.
 std::optional<FindingDraft> extraKeysFinding(const ComparedPartition& compared, std::size_t replica);
 
 } // namespace core

@@ -43,6 +43,8 @@ std::vector<Text> topicsErasedBy(std::int32_t node, const ClusterState& cluster)
     for (const auto& [name, id] : cluster.topicIdByName) {
         const ClusterTopic* const topic = cluster.topicOfId(id);
         if (topic != nullptr && std::ranges::any_of(topic->partitions, isErased)) {
+            // A long list is shortened, so the user's topics go to the front. Their order, which this reverses, has no
+            // meaning.
             const bool isInternal = name.starts_with("__");
             erased.insert(isInternal ? erased.end() : erased.begin(), sentence("%1", {arg::path(name)}));
         }
@@ -56,11 +58,13 @@ Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const s
                            std::int64_t replicas)
 {
     // An empty folder is no log dir of the case, so the finding is attached to one that is, and points out of it.
+    // The path assumes that the two are siblings. The fact "folder" has the real path.
     const std::string file = "../" + lastName(folder);
     FindingDraft draft = draftOfLogDir("replica-log-dir-empty", Severity::Degraded, /*dir=*/{}, file);
     draft.phrase("broker", nodesPhrase({node})).fact("folder", folder).plural(replicas);
 
-    if (clusterId.empty()) {
+    const bool isZooKeeperBroker = clusterId.empty(); // a KRaft node's meta.properties always has the cluster ID
+    if (isZooKeeperBroker) {
         draft.severity = Severity::Loss;
         draft.variant("zookeeper");
     } else {
@@ -79,6 +83,7 @@ Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* c
     FindingDraft draft(std::move(finding));
     draft.phrase("broker", nodesPhrase({node}));
 
+    // The two variants add up. The first is about the format command, and the second about what a start erases.
     if (hasDynamicQuorum(*cluster)) {
         draft.variant("dynamic-quorum");
     }

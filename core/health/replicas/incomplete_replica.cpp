@@ -17,6 +17,7 @@ namespace {
 
 /// Tells whether corrupt bytes stay at the end of the log, so that a follower appends behind them. A clean shutdown
 /// skips log recovery, and recovery itself keeps valid batches, wherever they belong.
+/// Even after a clean shutdown, Kafka recovers a segment that has no offset index, and then `recoveryCut` is set.
 bool keepsCorruptTail(const ReplicaState& state)
 {
     const bool skipsRecovery = !state.recoveryCut && state.cleanShutdown.has_value();
@@ -24,6 +25,8 @@ bool keepsCorruptTail(const ReplicaState& state)
 }
 
 /// Tells whether something wrong stays in the replica, however much it fetches.
+/// `extraKeys` are keys that another replica lacks. Here they count even if it is not proven that the others deleted
+/// them, whereas holdsKeysOthersDeleted() demands that proof.
 bool keepsDamageDespiteFetching(const ReplicaState& state)
 {
     return state.extraKeys || keepsCorruptTail(state) ||
@@ -100,7 +103,9 @@ private:
             describeLossOnAllReplicas();
         } else {
             describeRecoverableDamage();
-            if (compared_.hasRewritableMarkers() && needs_.fills.empty()) { // the repair has no batches to copy
+            // A transaction marker is corrupt on all replicas, but other files show its outcome, so it is not in
+            // `lost_`. If that is all that the replica lacks, the fix is to write the marker again, and not to copy.
+            if (compared_.hasRewritableMarkers() && needs_.fills.empty()) {
                 draft_.variant("marker");
             }
         }
@@ -127,10 +132,12 @@ private:
         draft_.severity = Severity::Loss;
         nameLostOffsets();
         draft_.plural(lost_.size());
+        // "lost-here" leaves open that a replica outside the case has the records.
         draft_.variant(compared_.partition().hasAllReplicas() ? "lost" : "lost-here");
 
-        // A follower cannot fetch past its leader's corrupt batch. Its own log then looks intact and invites a copy,
-        // which would lose all later records.
+        // A follower cannot fetch past its leader's corrupt batch. If that is at offset 100 of 500, the follower ends
+        // at 100 and looks intact. An operator who copied it over the corrupt leader would lose all later records, so
+        // the finding warns of that.
         std::vector<std::size_t> stuck;
         for (std::size_t each = 0; each < compared_.partition().replicas.size(); ++each) {
             const ReplicaState& other = compared_.state(each);
@@ -164,6 +171,8 @@ private:
         if (lacksOnlyItsEnd && keepsCorruptTail(state_)) {
             draft_.variant("corrupt").fact("offset", state_.end);
         } else if (lacksOnlyItsEnd || fetchesWhatItLacks()) {
+            // A replica that lacks only its end may be electable. But describeConsequence() has already taken every
+            // election that discards records, so what is left is a replica that catches up.
             draft_.severity = Severity::Degraded;
             draft_.variant("follower");
         } else if (firstForeign != state_.holes.end()) {
@@ -182,7 +191,7 @@ private:
     void describeAffectedGroups()
     {
         std::vector<Text> groups;
-        for (const std::string& group : compared_.words().groups) {
+        for (const std::string& group : compared_.details().groups) {
             groups.push_back(sentence("%1", {arg::name(group)}));
         }
         if (groups.empty()) {
@@ -207,6 +216,8 @@ private:
     {
         // A log that lacks only its end after an unclean shutdown has lost unflushed writes, or was copied from a
         // running broker. If no other replica has the rest either, the user must confirm that it was not the latter.
+        // A damaged replica without holes lacks only its end. If it has no record at all, nothing points to unflushed
+        // writes in particular, and it keeps the general cause, which also names deleted files.
         const bool hasRecords = state_.end > state_.start;
         if (state_.hasCrashed() && state_.holes.empty() && hasRecords) {
             draft_.variant(needs_.fills.empty() ? "copied-or-lost" : "unclean-end");

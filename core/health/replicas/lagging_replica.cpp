@@ -4,6 +4,9 @@
 //   - a loss if it may be elected, and either lacks acknowledged records or shows signs of having lost its end,
 //   - in between if it lacks acknowledged records and nothing tells whether it is in the ISR.
 // The texts of the variants are in core/health/catalogue/replica_rows.cpp.
+//
+// ReplicaNeeds::electable already takes unclean elections into account: where they are enabled, every replica is
+// electable. `comparison.committed` is the highest high watermark in any checkpoint.
 
 #include "core/health/replicas/lagging_replica.h"
 
@@ -28,18 +31,22 @@ bool mayHaveLostUnflushedRecords(const ComparedPartition& compared, std::size_t 
     // The node ID comes from meta.properties. A copy that lacks that file may lack the clean shutdown file too, and
     // then only seems to have crashed.
     const ReplicaState& state = compared.state(replica);
+    // An outdated replica ends before the other logs even start, which is more than unflushed writes explain.
     if (!state.hasCrashed() || !state.node || compared.needs(replica).outdated) {
         return false;
     }
 
-    // An empty log that lacks committed records is judged like any other lag.
+    // An empty log of a new partition can have lost all its writes before any checkpoint showed them. If an empty log
+    // lacks committed records, the later branches of judgeLagOfCandidate() warn of that anyway, without blaming a power
+    // failure.
     const bool hasRecords = state.end > state.start;
     return hasRecords || state.end >= compared.comparison().committed;
 }
 
-/// Tells whether the replica may lack acknowledged records although it reaches every checkpointed high watermark. The
-/// checkpoint of a broker without a clean shutdown lags, and an unclean election can choose a replica outside the ISR.
-bool mayWinUncleanElection(const PartitionReplicas& partition, const ReplicaState& state)
+/// Tells whether the replica may lack acknowledged records although it reaches every checkpointed high watermark. That
+/// takes two things. The replica is outside the ISR, so records were acknowledged without it, and only an unclean
+/// election can choose it. And some checkpoint lags, because its broker has crashed or is still running.
+bool mayLackRecordsBeyondCheckpoints(const PartitionReplicas& partition, const ReplicaState& state)
 {
     if (!partition.assignment || !partition.assignment->uncleanElection) {
         return false;
@@ -51,6 +58,8 @@ bool mayWinUncleanElection(const PartitionReplicas& partition, const ReplicaStat
 }
 
 /// Judges the lag of a replica that can be elected, or of which that is unknown.
+/// warnOfDiscard() makes the finding a loss, and counts the intact offsets from the given one on. The first three
+/// branches are about what is missing after the log end, and count from there.
 void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared, std::size_t replica)
 {
     const ReplicaState& state = compared.state(replica);
@@ -61,18 +70,21 @@ void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared,
     if (wasCutWithinAnEpoch(state, reference)) {
         compared.warnOfDiscard(draft, replica, state.end);
     } else if (state.ledWithoutWriting() && lacksCommittedRecords) {
-        // Its leader epochs show that it has been elected already, while it was out of sync.
+        // Its last leader epoch begins at its log end and has no records. A broker writes such an entry when it becomes
+        // the leader, so this one has been elected already, while it was out of sync.
         compared.warnOfDiscard(draft, replica, state.end);
         draft.variant("elected");
     } else if (mayHaveLostUnflushedRecords(compared, replica)) {
         compared.warnOfDiscard(draft, replica, state.end);
         draft.variant("power-loss");
-    } else if (!lacksCommittedRecords && !mayWinUncleanElection(compared.partition(), state)) {
+    } else if (!lacksCommittedRecords && !mayLackRecordsBeyondCheckpoints(compared.partition(), state)) {
         draft.variant("uncommitted");
     } else if (!isIsrKnown) {
         // As in ZooKeeper mode. The text without a variant asks for the output of kafka-topics.sh --describe.
         draft.severity = Severity::Degraded;
     } else {
+        // The main case: the replica can be elected, and lacks acknowledged records. The predicted cut is its log end,
+        // unless log recovery shortens the log first, or it ends before the other logs start.
         compared.warnOfDiscard(draft, replica, compared.outcome().cutIfElected(replica).value_or(state.end));
     }
 }
@@ -85,15 +97,19 @@ std::optional<FindingDraft> laggingReplicaFinding(const ComparedPartition& compa
     const ReplicaNeeds& needs = compared.needs(replica);
     const ReplicaFill& lastFill = needs.fills.back();
 
-    // A running replica is still fetching. For a `restoreWouldDropBatches` one, the restore that this finding offers
-    // would drop batches.
+    // There are three cases without a finding:
+    //   - A running replica is still fetching.
+    //   - The replica has batches with a valid CRC and a wrong header, which the restore that this finding offers would
+    //     drop. The check of its own files reports those batches.
+    //   - All its fills are for holes, so it is not behind. It only gets here if no restore can make it whole, as a
+    //     metadata log with a gap that no voter can fill.
     const bool lacksItsEnd = lastFill.offsets.to > state.end;
     if (state.running || needs.restoreWouldDropBatches || !lacksItsEnd) {
         return std::nullopt;
     }
 
     FindingDraft draft = compared.draftAbout(replica, "replica-behind", Severity::Info);
-    draft.fact("other", compared.words().path(lastFill.source));
+    draft.fact("other", compared.details().path(lastFill.source));
     draft.fact("logEnd", state.end).fact("otherLogEnd", compared.comparison().end);
 
     const bool cannotBeElected = needs.electable == false; // as opposed to unknown

@@ -23,6 +23,7 @@ ListedCluster listCluster(const Case& openedCase, std::vector<const Broker*> bro
     ListedCluster cluster{.brokers = std::move(brokers), .metadata = std::move(metadata)};
     for (const Broker* const broker : cluster.brokers) {
         cluster.listings.merge(listingsOf(openedCase, broker->logDirs));
+        // This reads only the broker's own listings, so the order of the brokers does not matter.
         cluster.absent[broker] = absentReplicas(openedCase, *broker, cluster.metadata.get(), cluster.listings);
     }
     return cluster;
@@ -32,7 +33,11 @@ std::optional<std::size_t> wholeLogDirInView(const Case& openedCase, const Broke
 {
     for (const std::size_t index : broker.logDirs) {
         const CaseLogDir& logDir = openedCase.logDirs()[index];
-        if (!logDir.onlyDirs() && logDir.directory->hasRootFiles()) {
+        // onlyDirs() lists the partitions in view, and gives nothing if all are. For mere context the list is empty.
+        const bool areAllPartitionsInView = !logDir.onlyDirs().has_value();
+        // A partition dir or a file that was given alone gets a stand-in log dir without root files. An empty folder is
+        // no log dir of the case, and does not get here.
+        if (areAllPartitionsInView && logDir.directory->hasRootFiles()) {
             return index;
         }
     }

@@ -9,7 +9,7 @@ namespace core {
 struct ListedCluster {
     std::vector<const Broker*> brokers;           // at least one
     std::shared_ptr<const ClusterState> metadata; // the newest copy; null if there is none, as in ZooKeeper mode
-    Listings listings = {};                       // of all their log dirs
+    Listings listings = {};                       // the root files and partition dirs, by log dir
     std::map<const Broker*, AbsentReplicas> absent = {};
 
     /// Tells whether one of the brokers has this node ID.

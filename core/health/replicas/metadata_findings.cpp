@@ -44,13 +44,15 @@ std::vector<std::size_t> metadataCopiesIn(const ListedCluster& cluster)
 /// Returns nothing if the restore makes it whole. `corruptAt` is where the most advanced copy is corrupt.
 std::optional<Offset> metadataEndAfterRestore(Offset corruptAt, const SurveyedPartition* metadataLog)
 {
-    if (metadataLog == nullptr) {
+    if (metadataLog == nullptr) { // no copy lacks offsets; copies that are corrupt alike do lack them
         return std::nullopt;
     }
     const OffsetSet lost = outcomeOf(metadataLog->partition, metadataLog->comparison).lost();
     if (lost.empty()) {
         return std::nullopt;
     }
+    // The most advanced copy could be replayed up to `corruptAt`. So the metadata reaches at least that far, even if
+    // the comparison counts earlier offsets as lost.
     return std::max(corruptAt, lost.first());
 }
 
@@ -149,8 +151,13 @@ void reportLostTopics(const Case& openedCase, const ListedCluster& cluster, cons
 
     const Offset corruptAt = *cluster.metadata->quorum.corruptAt;
     const std::vector<std::size_t> copies = metadataCopiesIn(cluster);
+    if (copies.empty()) { // a voter that is not in the case may have the log intact
+        return;
+    }
+
+    // A single copy has nothing to be restored from.
     const std::optional<Offset> end = copies.size() > 1 ? metadataEndAfterRestore(corruptAt, metadataLog) : corruptAt;
-    if (copies.empty() || !end) {
+    if (!end) {
         return;
     }
 
@@ -188,10 +195,11 @@ void notePartialMetadata(Finding& finding, const Case& openedCase)
 
     // The comparison of replicas takes the best copy in the case, which is intact if any is. So corrupt records in this
     // broker's copy do not affect its findings, whereas records of an unknown type are skipped in every copy.
+    // Trait::Replicas marks the findings of that comparison. `unknownCount` is a part of `skippedCount`.
     const bool restsOnBestCopy = finding.has(Trait::Replicas);
     if (metadata->unknownCount > 0 || !restsOnBestCopy) {
         FindingDraft draft(std::move(finding));
-        draft.advise(kByPartialMetadata);
+        draft.advise(kByPartialMetadata); // a text that asks for a confirmation makes the finding inferred
         finding = std::move(draft).finish();
     }
 }

@@ -84,6 +84,9 @@ std::set<std::string> partitionsOnOtherDisks(const Case& openedCase, const Broke
 Finding emptyDiskFinding(const Broker& broker, const std::string& folder, const std::set<std::string>& heldPartitions)
 {
     const std::int32_t node = *broker.nodeId;
+
+    // The variants below replace the message, so the number of replicas is not shown. They replace only the texts that
+    // they have: the rest, such as how to format the disk, stays as withEmptyStart() has left it.
     Finding empty = emptyLogDirFinding(node, escapeName(folder), clusterIdToFormatWith(broker), /*replicas=*/0);
     FindingDraft draft(withEmptyStart(std::move(empty), node, broker.cluster.get()));
 
@@ -98,6 +101,7 @@ Finding emptyDiskFinding(const Broker& broker, const std::string& folder, const 
 
     // These variants have a message of their own, for which the reopened finding needs its facts again.
     draft.phrase("broker", nodesPhrase({node})).fact("folder", escapeName(folder));
+    // This variant says that the node will not start, which holds only for KRaft, and what to restore before it does.
     if (broker.kraft && !heldPartitions.empty()) {
         draft.variant("one-disk-with-replicas").phrase("partitions", partitionDirsPhrase(heldPartitions));
     }
@@ -115,10 +119,13 @@ void reportUnseenBrokers(const Case& openedCase, const ListedCluster& cluster, c
     const Broker& firstBroker = *cluster.brokers.front();
     const std::size_t logDir = firstBroker.logDirs.front();
 
-    // The empty folders are taken for the log dirs of the unseen brokers, in order, if the numbers fit: there is one
-    // for each, or as many for each as another broker has log dirs. With neither, there is nothing to report.
+    // The empty folders are taken for the log dirs of the unseen brokers if the numbers fit: there is one for each, or
+    // as many for each as another broker has log dirs. No folders and no unseen brokers fit too, and give no finding.
     const std::size_t foldersPerBroker = emptyFolders.size() == unseen.size() ? 1 : firstBroker.logDirs.size();
-    if (unseen.size() * foldersPerBroker == emptyFolders.size()) {
+    const bool foldersFitBrokers = unseen.size() * foldersPerBroker == emptyFolders.size();
+    if (foldersFitBrokers) {
+        // The pairing is a guess: the nodes are in the order of their IDs, and the folders as the case found them. A
+        // wrong guess names the folder of another unseen broker.
         for (std::size_t i = 0; i < unseen.size(); ++i) {
             const std::int32_t node = unseen[i];
             const std::string folder = escapeName(emptyFolders[i * foldersPerBroker]);
@@ -129,14 +136,17 @@ void reportUnseenBrokers(const Case& openedCase, const ListedCluster& cluster, c
         return;
     }
 
-    // The verdict about a single broker says by itself that it covers no others.
+    // replica-not-checked says that the check does not cover these brokers. The verdict about a single broker says by
+    // itself that it covers no others.
     if (!unseen.empty() && cluster.brokers.size() > 1) {
         FindingDraft draft = draftOfLogDir("replica-not-checked", Severity::Info, /*dir=*/{}, /*file=*/{});
         draft.phrase("others", nodesPhrase(unseen));
         sink(logDir, std::move(draft).finish());
     }
 
-    // An empty folder that fits no broker is still mentioned, unless the metadata shows that no broker is missing.
+    // replica-not-here asks whether an empty folder that fits no broker is a lost log dir, unless the metadata shows
+    // that no broker is missing. One folder is enough to ask that. The finding goes to the first broker's log dir, so
+    // it is left out if the user asked only about some partitions there.
     const bool mayLackBroker = metadata == nullptr || !unseen.empty();
     const auto unmentioned = std::ranges::find_if(
         emptyFolders, [&](const std::string& folder) { return !wasEmptyFolderGiven(openedCase, folder); });

@@ -7,6 +7,7 @@ namespace core {
 namespace {
 
 /// No record assigns the metadata log itself. Its replicas are the voters of the quorum.
+/// A quorum has no ISR, so that stays empty, and code that reads the ISR must test for the metadata log first.
 std::optional<Assignment> assignmentOfMetadataLog(const ClusterState& cluster)
 {
     if (cluster.quorum.voters.empty()) {
@@ -45,6 +46,7 @@ std::optional<Assignment> assignmentOf(const ClusterState& cluster, const std::s
 Assignment assignmentOf(const ClusterPartition& state, const Settings& settings)
 {
     Assignment assignment{state};
+    // `settings` has the values from all sources, including the metadata. The fallbacks are Kafka's defaults.
     assignment.uncleanElection = givenFlag(settings, {"unclean.leader.election.enable"}).value_or(false);
     assignment.minIsr = givenNumber(settings, {"min.insync.replicas"}).value_or(assignment.minIsr);
     return assignment;

@@ -17,8 +17,8 @@ namespace {
 /// The key only serves as an example in a finding.
 constexpr std::size_t kMostKeyBytes = 40;
 
-/// The beginning of the key of the record at `offset`. It is empty if that record cannot be read. There is no result
-/// if the record has a null key.
+/// The beginning of the key of the record at `offset`, or nothing if the record has no key (a null key). A record that
+/// cannot be read is assumed to have one, and gives an empty string: the finding then names only the offset.
 std::optional<std::string> keyOfRecord(const PartitionDir& files, Offset offset, const RunContext& context)
 {
     const Segment* const segment = files.segmentOf(offset);
@@ -29,7 +29,8 @@ std::optional<std::string> keyOfRecord(const PartitionDir& files, Offset offset,
     const auto ignoreError = [](const Error&) {};
     LogCursor cursor(files, {segment, 1}, context, ignoreError);
     const auto reachesOffset = [offset](const LogCursor::Item& item) {
-        return item.sound && item.batch.header.lastOffset >= offset;
+        const bool isIntact = item.sound;
+        return isIntact && item.batch.header.lastOffset >= offset;
     };
     while (cursor.front() != nullptr && !reachesOffset(*cursor.front())) {
         cursor.pop();
@@ -70,6 +71,8 @@ bool followsPartitionHistory(const SurveyedPartition& surveyed, std::size_t repl
 
 bool hasSeenCleanedTombstones(const SurveyedPartition& surveyed, std::size_t replica)
 {
+    // A cleaner checkpoint can lie beyond the end of all logs, as after a truncation. Without the cap, no replica would
+    // then be long enough.
     const Offset cleanedBelow = std::min(surveyed.partition.cleanedBelowOnAny(), surveyed.comparison.end);
     return surveyed.partition.replicas[replica].end >= cleanedBelow;
 }
@@ -92,10 +95,14 @@ std::optional<Offset> RecordComparisons::conflictOf(std::size_t a, std::size_t b
     return pairOf(a, b).conflict;
 }
 
-bool RecordComparisons::isSeconded(std::size_t replica, std::size_t against, Offset offset)
+bool RecordComparisons::thirdReplicaSidesWith(std::size_t replica, std::size_t against, Offset offset)
 {
-    // Two replicas can lose the same segment. They must not outvote one that was never too far behind to get their
-    // tombstones.
+    // Suppose that A (`replica`) and B lack a key, and C (`against`) has it. Either C missed the key's tombstone, or A
+    // and B have both lost the same segment. C can only have missed a tombstone that A has cleaned away, so only if C
+    // ends below A's cleaner point. If C does not, and the record would be where A may have lost a file, A and B must
+    // not outvote C. Only A's tombstones matter here, unlike in hasSeenCleanedTombstones().
+    //
+    // If `replica` is the one that has the record, liesBetweenSegments() is false, and this exception does not apply.
     const std::vector<ReplicaState>& replicas = surveyed_.partition.replicas;
     const bool opponentHasKeptUp = replicas[against].end >= replicas[replica].facts.cleanedBelow();
     if (opponentHasKeptUp && liesBetweenSegments(surveyed_.files[replica], offset)) {
@@ -111,7 +118,9 @@ bool RecordComparisons::isSeconded(std::size_t replica, std::size_t against, Off
     return false;
 }
 
-/// No difference may have been found, and at least one direction must have been compared in full.
+/// No difference may have been found, and at least one direction must have been compared in full. The other direction
+/// can exceed the limit of lookups merely because one replica is cleaned much further. That it is accepted unfinished
+/// is a known limit: a difference beyond the lookups goes unseen.
 bool RecordComparisons::haveSameKeys(std::size_t a, std::size_t b)
 {
     if (conflictOf(a, b)) {
@@ -160,15 +169,16 @@ RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) c
         const MissingRecords& missing = result.missing[side];
         Lack& lack = pair.lackOfSide[side];
 
-        // The comparison looks up a limited number of records, skips batches that are out of order, and counts nothing
-        // after a conflict.
+        // The comparison looks up only a limited number (`looked`) of the missing `records`. It skips batches that are
+        // out of order, which `copies` counts for each of the two logs, and it counts nothing after a conflict.
         lack.isComplete =
             missing.looked == missing.records && result.copies[otherSide].outOfOrder == 0 && !pair.conflict;
 
         if (!missing.firstUnexplained) {
             continue;
         }
-        // The cleaner removes records with a null key, so the lack of one is no loss.
+        // The cleaner removes records with a null key, so the lack of one is no loss. Only the first unexplained record
+        // is read. If that has a null key, the later ones are not reported either, which is a known limit.
         if (std::optional<std::string> key = keyOfRecord(filesOfSide(otherSide), *missing.firstUnexplained, context_)) {
             lack.keys = ExtraKeys{.count = missing.unexplained,
                                   .firstOffset = *missing.firstUnexplained,

@@ -37,15 +37,20 @@ public:
         /// The lacking keys that neither a later record nor an aborted transaction explains.
         std::optional<ExtraKeys> keys = {};
     };
-    /// What the replica `without` lacks of the records of the replica `with`.
-    Lack lackOf(std::size_t without, std::size_t with);
+    /// The direction in which two replicas are compared.
+    struct Roles {
+        std::size_t lacking = 0;
+        std::size_t holder = 0;
+    };
+    /// What the replica `lacking` lacks of the records of the replica `holder`.
+    Lack lackOf(Roles roles);
 
     /// The first offset at which both replicas have a record, and not the same.
     std::optional<Offset> conflictOf(std::size_t a, std::size_t b);
 
-    /// Whether a third replica has the same keys as `replica`, and so sides with it in its difference with `against`
-    /// about the record at `offset`.
-    bool isSeconded(std::size_t replica, std::size_t against, Offset offset);
+    /// Whether a third replica has the same keys as `replica`, and so sides with it against the replica `against`. The
+    /// two differ about the record at `offset`, and `replica` may be the one that lacks it or the one that has it.
+    bool thirdReplicaSidesWith(std::size_t replica, std::size_t against, Offset offset);
 
 private:
     /// The indexes of two replicas, the lower one first.

@@ -5,6 +5,9 @@
 //   - One has a key of which the other has no record at all. In a compacted log, either the first was offline while the
 //     key's tombstone was written and removed again, or the second has lost the record. A restore in the wrong
 //     direction would bring deleted keys back or destroy the only copy, so judgeKeys() decides only with evidence.
+//
+// A replica can testify about a record (canTestifyAboutRecord()) unless it has diverged, has a hole there, or may have
+// missed tombstones. It may have missed some if it ends below the furthest cleaner point of all replicas.
 
 #include "core/health/replicas/record_differences.h"
 
@@ -22,7 +25,8 @@ struct BaselineRank {
     bool hasDiverged = false;
     bool mayHaveMissedTombstones = false;
     bool isDamaged = false;
-    std::uint64_t logBytes = 0; // the smallest log is the most likely to lack a key
+    /// A replica's extra keys only show against a baseline that lacks them, and the smallest log most likely does.
+    std::uint64_t logBytes = 0;
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const BaselineRank&, const BaselineRank&) = default;
 };
@@ -41,6 +45,7 @@ public:
     {
         const std::vector<std::size_t> comparable = comparableReplicas();
         // Each run of `seglens scrub` fills the records with other bytes, so only the vote on headers applies to them.
+        // Scrubbed copies beside real data were left out before the survey, so the first replica speaks for all.
         if (comparable.size() < 2 || isScrubbedLogDir(*surveyed_.files[comparable.front()].files.directory)) {
             return {};
         }
@@ -122,8 +127,14 @@ private:
         judgeKeys(baseline, replica);
     }
 
-    /// Judges the keys that the replica `with` has and the replica `without` lacks, by the first of them. Either `with`
-    /// has missed their tombstones, or `without` has lost them, or that stays open.
+    /// Judges the keys that the replica `with` has and the replica `without` lacks, by the first of them.
+    ///   A third replica    A tombstone is   Verdict
+    ///   lacks them too     possible         `with` has missed the tombstones: its extra keys are proven deleted
+    ///   lacks them too     ruled out        open, because the evidence conflicts
+    ///   has them too       either           `without` has lost them, provided that `with` is reliable; otherwise open
+    ///   does not decide    ruled out        `without` has lost them
+    ///   does not decide    possible         open
+    /// An open verdict gives `with` extra keys that are not proven deleted, and the user is asked about them.
     void judgeKeys(std::size_t with, std::size_t without)
     {
         std::optional<ExtraKeys> keys = records_.lackOf({.lacking = without, .holder = with}).keys;
@@ -139,17 +150,20 @@ private:
         const bool withIsReliable = canTestifyAboutRecord(surveyed_, with, first) && replicas_[with].holes.empty();
         const bool tombstoneIsRuledOut = withIsReliable && surveyed_.files[with].gaplessFrom <= first;
 
-        if (records_.isSeconded(without, with, first)) {
+        if (records_.thirdReplicaSidesWith(without, with, first)) {
             // Two replicas lack the keys. That proves them deleted, unless it contradicts the above.
             keys->provenDeleted = !tombstoneIsRuledOut;
-        } else if (tombstoneIsRuledOut || (withIsReliable && records_.isSeconded(with, without, first))) {
+        } else if (tombstoneIsRuledOut || (withIsReliable && records_.thirdReplicaSidesWith(with, without, first))) {
+            // The keys are right on `with`, so it gets no verdict. If `without` only seems to lack them, because its
+            // files are changing or are only some segments, nothing is wrong with either replica.
             if (canProveLossOn(without)) {
                 lostRecords_.push_back({without, first});
             }
             return;
         }
 
-        // A replica keeps one verdict, and an open one must not replace a proven one.
+        // A replica keeps one verdict. A proven one is always recorded. An open one must not replace a proven one, and
+        // is not worth a finding while `with` is running and may be about to fetch the tombstones.
         if (keys->provenDeleted ||
             (!mayStillFetchTombstones(with, without) && !replicas_[with].holdsKeysOthersDeleted())) {
             replicas_[with].extraKeys = std::move(keys);
@@ -187,11 +201,15 @@ private:
         const OffsetSpan offsets = offsetsLostWith(lost);
         const auto isLater = [&](const SurveyedHole& hole) { return hole.offsets.from >= offsets.to; };
         replica.holes.insert(std::ranges::find_if(replica.holes, isLater), SurveyedHole{offsets});
-        // The hole was taken for the cleaner's work, so a restore must treat it as a part of the compacted range.
+        // The survey saw no hole here, because compaction could explain the gap. So the cleaner may have been at work
+        // around it. The cleaner point tells a restore to be careful there: batches that are simply copied into a
+        // compacted range can bring deleted keys back.
         replica.facts.advanceOwnCleanerPoint(offsets.to);
     }
 
-    /// The offsets from the lost record to the next run or hole. Inside a run, only the record's own offset is known.
+    /// The offsets from the lost record to the next run, but not into a hole that is already recorded. A run of a
+    /// compacted log spans the gaps between its batches, so the record can also lie inside one. Then only its own
+    /// offset is known.
     OffsetSpan offsetsLostWith(const LostRecord& lost) const
     {
         const std::vector<BatchRun>& runs = surveyed_.files[lost.replica].runs;

@@ -17,8 +17,8 @@ struct ContentConflict {
 bool isAnyReplicaCompacted(const SurveyedPartition& surveyed, const SurveyOptions& options);
 
 /// Compares the records of the replicas whose digests do not show them to be equal. Records that a replica has lost
-/// become a hole in it, and keys that it should not or may not have become its ReplicaState::extraKeys.
-/// `surveyed.comparison` must be current, and is kept so. Returns the conflicts.
+/// become a hole in it. Keys that it has and another lacks become its ReplicaState::extraKeys, whether they are proven
+/// deleted or that stays open. `surveyed.comparison` must be current, and is kept so. Returns the conflicts.
 std::vector<ContentConflict> judgeRecordDifferences(SurveyedPartition& surveyed, const SurveyOptions& options,
                                                     const RunContext& context);
 

@@ -25,7 +25,8 @@ std::vector<OffsetSpan> uncleanedGapsBetweenSegments(const ReplicaFiles& replica
         }
 
         const bool isUncleaned = !cleanerPoint || *cleanerPoint <= gap.from;
-        if (!gap.empty() && isUncleaned && intactUntil(state, gap.from) >= gap.to) {
+        const auto isNoHoleYet = [&] { return intactUntil(state, gap.from) >= gap.to; };
+        if (!gap.empty() && isUncleaned && isNoHoleYet()) {
             gaps.push_back(gap);
         }
     }
@@ -42,8 +43,9 @@ bool anyReplicaHasBatchIn(const SurveyedPartition& surveyed, OffsetSpan offsets)
     return false;
 }
 
-/// The account of a log that is taken for compacted, so that it calls a gap missing only with evidence against the
-/// cleaner. The batches are read again, because the runs of a survey hide the gaps between them.
+/// The account of a log that the caller knows to be compacted, so the topic's settings are not needed. The account
+/// calls a gap missing only with evidence against the cleaner, such as an index whose .log file is gone, or which has
+/// entries in the gap. The batches are read again, because the runs of a survey hide the gaps between them.
 Account accountOfCompacted(const PartitionDir& partition, const RunContext& context)
 {
     OffsetTally tally;
@@ -126,7 +128,12 @@ void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, cons
         GapCauses causes = gapCausesOf(files, settings, /*cluster=*/nullptr);
         addUploads(causes, files, uploads, context);
 
-        // If the survey has already moved the start below the first segment, it has made its own hole there.
+        // If the uploads end at offset 100 and the first local segment begins at 150, then 100 to 149 are nowhere. The
+        // account gives them as a range whose witness is the last upload. Unlike in addMissingSegments(), no index is
+        // consulted, and running brokers and copies are judged too.
+        //
+        // `state.start` is normally the base offset of the first segment. It is lower if the leader epochs or another
+        // replica have shown a missing beginning, and then there is a hole for it already.
         for (const AccountRange& range : beginningOf(files, causes).ranges) {
             const bool wasNeverUploaded = range.witness(Witness::Kind::LastUpload) != nullptr;
             if (wasNeverUploaded && range.offsets.to == state.start) {

@@ -25,6 +25,8 @@ namespace {
 /// How much of a partition of __consumer_offsets is read only to name its groups in a finding.
 constexpr std::uint64_t kMostGroupBytes = std::uint64_t{64} << 20;
 
+/// Tells whether a replica lacks offsets, has diverged, has the ID of another topic of this name, or still holds keys
+/// whose tombstones it has missed.
 bool hasReplicaThatDiffers(const SurveyedPartition& surveyed)
 {
     const auto differs = [](const ReplicaNeeds& needs) {
@@ -40,6 +42,7 @@ OffsetSet correctableLostOffsets(const SurveyedPartition& surveyed)
     OffsetSet correctable;
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
         const ReplicaNeeds& needs = surveyed.comparison.needs[i];
+        // The batches of an earlier topic with this name are other records, so correcting them brings nothing back.
         if (!needs.lost.empty() && !needs.otherTopic) {
             correctable = correctable | commonOffsets(OffsetSet(needs.lost), correctableOffsetsOf(surveyed.files[i]));
         }
@@ -47,8 +50,11 @@ OffsetSet correctableLostOffsets(const SurveyedPartition& surveyed)
     return correctable;
 }
 
-/// Returns the transaction markers in the offsets that no replica has, as the first replica that lacks any sees them.
-/// The other replicas may show further transactions, which count if the exact offset of their marker is known.
+/// Returns the transaction markers in the offsets that no replica has. Each replica that lacks such offsets is
+/// searched, because each may show other transactions. Where the offset of a marker is unknown, a search picks a free
+/// one. Two replicas could pick different offsets for one marker, which would then count twice. So picked offsets are
+/// taken only from the first replica, and there are none if its search fails. A marker with an exact offset may be
+/// returned twice, which is harmless, since only the set of the offsets is used.
 std::vector<LostMarker> markersInLostOffsets(const SurveyedPartition& surveyed, const RunContext& context)
 {
     std::vector<LostMarker> found;
@@ -59,6 +65,7 @@ std::vector<LostMarker> markersInLostOffsets(const SurveyedPartition& surveyed, 
             continue;
         }
 
+        // The search is asked what it would find if a repair gave up these offsets.
         MarkerSearch search{.witnesses = witnessesOf(surveyed)};
         for (const OffsetSpan& span : lost) {
             search.givenUp.push_back({span.from, span.to});
@@ -79,7 +86,7 @@ std::vector<std::string> groupsAffectedByHoles(const SurveyedPartition& surveyed
                                                const RunContext& context)
 {
     const bool holdsGroups = surveyed.partition.name.starts_with(kOffsetsTopic);
-    const bool wasCompared = !surveyed.comparison.needs.empty();
+    const bool wasCompared = !surveyed.comparison.needs.empty(); // not if no replica of the topic could be read
     const auto hasHoles = [](const ReplicaState& each) { return !each.holes.empty(); };
     if (!holdsGroups || !wasCompared || std::ranges::none_of(surveyed.partition.replicas, hasHoles)) {
         return {};
@@ -146,13 +153,13 @@ private:
 
     void reportDifferences(const SurveyedPartition& surveyed)
     {
-        ReplicaDetails words{.path = [&](std::size_t replica) { return escapeName(surveyed.files[replica].shown); }};
-        words.markers = markersInLostOffsets(surveyed, context_);
-        words.correctable = correctableLostOffsets(surveyed);
-        words.groups = groupsAffectedByHoles(surveyed, cluster_, context_);
-        words.showsKeys = options_.showsKeys;
+        ReplicaDetails details{.path = [&](std::size_t replica) { return escapeName(surveyed.files[replica].shown); }};
+        details.markers = markersInLostOffsets(surveyed, context_);
+        details.correctable = correctableLostOffsets(surveyed);
+        details.groups = groupsAffectedByHoles(surveyed, cluster_, context_);
+        details.showsKeys = options_.showsKeys;
 
-        reportReplicas(surveyed.partition, surveyed.comparison, words, [&](std::size_t replica, Finding finding) {
+        reportReplicas(surveyed.partition, surveyed.comparison, details, [&](std::size_t replica, Finding finding) {
             const std::size_t logDir = surveyed.partition.replicas[replica].logDir;
             reportedReplicas_.insert({logDir, surveyed.partition.name});
             sink_(logDir, std::move(finding));

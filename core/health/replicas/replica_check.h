@@ -10,7 +10,7 @@
 namespace core {
 
 struct ReplicaCheckOptions {
-    std::set<std::string> kept = {};         // the partitions that are returned even if they are healthy
+    std::set<std::string> kept = {};         // the partitions that checkReplicas() returns even if healthy
     bool showsKeys = true;                   // a message may quote the key of a record
     const EarlierReading* earlier = nullptr; // if set, segments that have not changed since are not read again
 };
@@ -24,7 +24,8 @@ std::vector<SurveyedPartition> checkReplicas(const Case& openedCase, const Repli
 /// replicas if the case has only one.
 SurveyedPartition surveyPartition(const Case& openedCase, const std::string& dir, const RunContext& context);
 
-/// Does the same in the cluster of this log dir. If the case has no other replica, it reads the one in `logDir` alone.
+/// Does the same in the cluster of this log dir, with whatever peers there are. Unlike surveyPartition(), it also gives
+/// a result if there are none: it then reads the replica in `logDir` alone.
 SurveyedPartition surveyWithPeers(const Case& openedCase, std::size_t logDir, const std::string& dir,
                                   const RunContext& context, const EarlierReading* earlier = nullptr);
 

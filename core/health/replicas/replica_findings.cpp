@@ -24,6 +24,7 @@ std::optional<FindingDraft> lackedRecordsFinding(const ComparedPartition& compar
     }
 
     // Where a restore replaces a diverged end, the finding about the divergence also covers what the replica lacks.
+    // Without fills, no other replica has anything for this one. If it is absent, reportAbsences() reports it.
     const ReplicaNeeds& needs = compared.needs(replica);
     if (needs.fills.empty() || needs.mustReplaceDivergedEnd) {
         return std::nullopt;
@@ -38,9 +39,9 @@ std::optional<FindingDraft> lackedRecordsFinding(const ComparedPartition& compar
 } // namespace
 
 void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison,
-                    const ReplicaDetails& words, const ReplicaSink& sink)
+                    const ReplicaDetails& details, const ReplicaSink& sink)
 {
-    const ComparedPartition compared(partition, comparison, words);
+    const ComparedPartition compared(partition, comparison, details);
 
     // If all replicas are absent, nothing was compared and `needs` is empty. reportAbsences() covers that.
     for (std::size_t replica = 0; replica < comparison.needs.size(); ++replica) {

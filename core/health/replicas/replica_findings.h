@@ -25,7 +25,8 @@ struct ReplicaDetails {
 /// Takes a finding about the replica that has this index in PartitionReplicas::replicas.
 using ReplicaSink = std::function<void(std::size_t replica, Finding)>;
 
-/// Reports each replica that has diverged, is damaged, is absent or lags behind. A healthy replica gets no finding.
+/// Reports each replica that has diverged, is damaged, is absent or lags behind. A healthy replica gets no finding. An
+/// absent one for which no other replica has records is left to reportAbsences().
 void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison& comparison,
                     const ReplicaDetails& words, const ReplicaSink& sink);
 

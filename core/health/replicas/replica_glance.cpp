@@ -16,7 +16,10 @@ ReplicaState stateOfBroker(const RootState& root)
     // hidden.
     state.running = root.lock == LockState::Held;
     state.node = root.meta ? nodeIdOf(*root.meta) : std::nullopt;
-    if (root.cleanMarker) {
+
+    // `root.marker` is the parsed content of the file, and `state.cleanShutdown` becomes the broker epoch in it.
+    const bool hasCleanShutdownFile = root.cleanMarker;
+    if (hasCleanShutdownFile) {
         constexpr std::int64_t kNoBrokerEpoch = -1; // older versions of Kafka write none into the clean shutdown file
         state.cleanShutdown = root.marker ? root.marker->brokerEpoch.value_or(kNoBrokerEpoch) : kNoBrokerEpoch;
     }
@@ -59,6 +62,7 @@ ReplicaState absentReplica(const PartitionDir& partition, const std::optional<As
 {
     ReplicaState state = stateOfBroker(*partition.root);
     state.absent = true;
+    // A running broker may be creating or deleting the replica just now, so its checkpoint proves no loss.
     if (!assignment || !partition.name || state.running) {
         return state;
     }
@@ -69,6 +73,8 @@ ReplicaState absentReplica(const PartitionDir& partition, const std::optional<As
                            std::ranges::count(assignment->state.elr, state.node) > 0;
     const std::optional<Offset> highWatermark =
         partition.root->highWatermarks.find(partition.name->topic, partition.name->partition);
+    // The whole log is missing, so the high watermark is also the number of missing offsets. An absurd number is more
+    // likely a corrupt checkpoint.
     const bool isPlausible = highWatermark && *highWatermark < Offset{kMostMissingOffsets};
     if (wasInSync && isPlausible) {
         state.formerEnd = *highWatermark;
@@ -98,6 +104,7 @@ bool isIndexAhead(const PartitionDir& partition, Offset end)
         const Result<FileContent> content = openFile(partition, file.entry.name);
         const OffsetIndexView index = content ? OffsetIndexView(content.value(), *base) : OffsetIndexView();
         const std::size_t entries = index.entries();
+        // An index without its .log file shows a later segment by its name alone, even if it has no entries.
         const bool hasLostItsLogFile = partition.segment(*base) == nullptr;
         return hasLostItsLogFile || (entries > 0 && index.at(entries - 1).offset >= end);
     });
@@ -106,23 +113,31 @@ bool isIndexAhead(const PartitionDir& partition, Offset end)
 std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tri tiered)
 {
     // Without the checkpoints of the log dir, the log start offset is unknown. The metadata log is not listed in them.
-    if (!partition.root->known || partition.dir == kClusterMetadataDir) {
+    const bool hasRootFiles = partition.root->known;
+    if (!hasRootFiles || partition.dir == kClusterMetadataDir) {
         return std::nullopt;
     }
-    // Only the claim is wanted here, so nothing is concluded from how the broker has stopped.
+    // For a stopped broker, beginningOf() would take the checkpoints for final and draw conclusions from them, such as
+    // that the log is tiered. Only what the leader epochs say is wanted here, so the broker is passed off as running.
     return beginningOf(partition, {.brokerStop = BrokerStop::StillRunning, .tiered = tiered}).claimedStart;
 }
 
 bool hasLostItsEpochs(const PartitionDir& partition)
 {
-    const bool isLogInLogDir = partition.root->known && !partition.segments.empty();
-    return isLogInLogDir && partition.dir != kClusterMetadataDir && !hasEpochFileWithContent(partition);
+    // A partition dir that was copied without the root files of its log dir may have been copied without this file too.
+    const bool hasRootFiles = partition.root->known;
+    return hasRootFiles && !partition.segments.empty() && partition.dir != kClusterMetadataDir &&
+           !hasEpochFileWithContent(partition);
 }
 
-void addBeginning(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
-                  TimestampMs now)
+void addRetentionFacts(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
+                       TimestampMs now)
 {
-    // A stopped replica with leader epochs needs no claim: a survey makes its missing beginning a hole.
+    // The replica is            Its log may have begun
+    // running                   at its first leader epoch, which can lag behind retention; unknown without epochs
+    // stopped, with epochs      nowhere else: a survey has already made its missing beginning a hole
+    // stopped, without epochs   at its log start checkpoint, unless tiered storage may have the first offsets
+    // absent                    nowhere: it has no segments, so hasLostItsEpochs() is false
     const Tri tiered = tieringOf(settings, topicKnown);
     if (state.running && !state.absent) {
         state.possibleEarlierStart = claimedLogStartOf(partition, tiered);

@@ -23,7 +23,8 @@ ReplicaState absentReplica(const PartitionDir& partition, const std::optional<As
 
 /// The highest offset that the log has reached by its indexes, its checkpoints and the leader epochs in `state`.
 Offset formerLogEndOf(const PartitionDir& partition, const ReplicaState& state);
-/// Whether an offset index shows batches beyond `end`, where the log ends. This is ReplicaState::indexAhead.
+/// Whether the offset index of the last segment shows batches beyond `end`, where the log ends, or a later index has
+/// lost its .log file. This is ReplicaState::indexAhead.
 bool isIndexAhead(const PartitionDir& partition, Offset end);
 
 /// Where the log began by its leader epochs, if that is before its first segment and tiered storage is not the reason.
@@ -32,9 +33,12 @@ std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tri tiere
 /// missing.
 bool hasLostItsEpochs(const PartitionDir& partition);
 /// Sets `possibleEarlierStart` and `keepsItsStart` of `state`, from which confirmBeginnings() tells whether a replica
-/// has lost its first segments. `topicKnown` says that `settings` has all the topic's own settings. Retention is judged
-/// as of `now`.
-void addBeginning(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
-                  TimestampMs now);
+/// has lost its first segments. For example, the first segment of a running broker begins at 500, and its leader epochs
+/// at 0. It gets the possible start 0. If another replica has offsets 0 to 499, and they are too young for retention,
+/// that one keeps its start, which proves the loss.
+///
+/// `topicKnown` says that `settings` has all the topic's own settings. Retention is judged as of `now`.
+void addRetentionFacts(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
+                       TimestampMs now);
 
 } // namespace core

@@ -15,6 +15,7 @@ namespace {
 
 /// Tells whether the broker is a voter whose metadata log is missing. It could also be in a metadata.log.dir that was
 /// not given, so it counts as missing only if another node keeps its own among the partitions of a log dir.
+/// The nodes of a cluster are assumed to be configured alike.
 bool isVoterWithoutMetadataLog(const ListedCluster& cluster, const Broker& broker)
 {
     const bool isVoter =
@@ -25,12 +26,14 @@ bool isVoterWithoutMetadataLog(const ListedCluster& cluster, const Broker& broke
 
     return std::ranges::any_of(cluster.listings, [](const auto& entry) {
         const auto& [logDir, listed] = entry;
-        return listed.dirs.size() > 1 && listed.has(kClusterMetadataDir);
+        const bool hasOtherPartitions = listed.dirs.size() > 1;
+        return hasOtherPartitions && listed.has(kClusterMetadataDir);
     });
 }
 
 /// Adds the replica unless its node has one already. A broker can have a partition in two log dirs, and a case can have
 /// two copies of one node. Neither is a second replica.
+/// The first in the order of the case is taken, whether or not it is the newer one.
 void addOncePerNode(std::vector<ReplicaLocation>& locations, ReplicaLocation location, const Broker& broker,
                     const Case& openedCase)
 {
@@ -53,13 +56,15 @@ void addReplicasOfBroker(LocationsByPartition& located, const Broker& broker, co
     for (const std::size_t logDir : broker.logDirs) {
         for (const std::string& dir : cluster.listings.at(logDir).dirs) {
             // Segments that exist on the broker and were only left out of the copy would look like holes.
-            if (!lacksSegments(openedCase, logDir, dir)) {
+            const bool hasUnsentSegments = lacksSegments(openedCase, logDir, dir);
+            if (!hasUnsentSegments) {
                 add(dir, {.logDir = logDir});
             }
         }
     }
 
-    for (const auto& [dir, logDir] : cluster.absent.at(&broker).logDirs) {
+    const auto& logDirByAbsentPartition = cluster.absent.at(&broker).logDirs;
+    for (const auto& [dir, logDir] : logDirByAbsentPartition) {
         add(dir, {.logDir = logDir, .absent = true});
     }
     if (isVoterWithoutMetadataLog(cluster, broker)) {

@@ -8,6 +8,7 @@ namespace core {
 
 /// What becomes of the records that one replica lacks, according to the worst of its findings from reportReplicas().
 /// Such a finding is called `compared` here, and one from the check of the replica's own files is called `local`.
+/// explains() and cap() may only be called after add(). The callers create an outcome with its first finding.
 class ReplicaOutcome {
 public:
     /// Tells whether the finding says how the records come back: by fetching, or by a restore. Only those are added.

@@ -115,6 +115,8 @@ ReplicaState brokerStateOf(const Case& openedCase, std::size_t logDir, const Roo
 std::optional<Assignment> assignmentIn(const Case& openedCase, const ClusterState* cluster, const std::string& dir,
                                        const Settings& settings)
 {
+    // The metadata lists every partition. If it does not know this one, the partition does not exist, and a description
+    // that has it is from another time.
     if (cluster != nullptr) {
         return assignmentOf(*cluster, dir, settings);
     }
@@ -155,12 +157,15 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& openedCase
 
 void proposeTopicIdOfReplicas(Finding& finding, const Case& openedCase)
 {
+    // `harmless` marks a healthy state that only looks odd. Neither that nor any other note needs a fix.
     const bool needsFix = !finding.harmless && finding.severity != Severity::Info;
     if (!finding.has(Trait::PartitionMetadata) || !needsFix) {
         return;
     }
 
     // The finding is about an outdated ID or a lost one. Only a row that has the variant for that can take the fix.
+    // A wrong ID that already has a repair is not called outdated, and leaves here, since its row has no variant for a
+    // lost ID. The rows that have "id-from-replicas" have "id-from-description" too.
     const bool hasOutdatedId = finding.has(Trait::ForeignTopicId) && finding.repair.verb == RepairVerb::None;
     if (!offersVariant(finding, hasOutdatedId ? "replicated" : "id-from-replicas") || hasProposedTopicId(finding)) {
         return;
@@ -182,6 +187,7 @@ void proposeTopicIdOfReplicas(Finding& finding, const Case& openedCase)
     } else if (idsOfReplicas.size() == 1) {
         draft.variant("id-from-replicas").fact("proposedTopicId", *idsOfReplicas.begin());
     } else if (describedId) {
+        // The replicas have no ID, or several. The description comes from the cluster itself, and settles that.
         draft.variant("id-from-description").fact("proposedTopicId", *describedId);
     }
     finding = std::move(draft).finish();

@@ -10,6 +10,8 @@ namespace core {
 
 /// Does what stateOfBroker() does for a log dir of the case, but also looks at the broker's other log dirs. With ELR, a
 /// shutdown counts as clean only if all of them name the same broker epoch.
+/// The result's `cleanShutdown` is that epoch, or -1 if they name none or differ. It is empty if this log dir has no
+/// clean shutdown file.
 ReplicaState brokerStateOf(const Case& openedCase, std::size_t logDir, const RootState& root);
 
 /// Returns the replicas and the ISR of the partition `dir` from `cluster`. If that is null, they come from the output

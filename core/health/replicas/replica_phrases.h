@@ -15,9 +15,11 @@ inline constexpr const char* kNoOtherReplica = CORE_TEXT(
     "No other replica has these records, so only a backup can bring them back. The broker can run without them.");
 
 /// Joins at least one item as "a, b and c". Of a long list it names the first `most`, and says how many more there are.
+/// If only one more would be left, that is named too.
 Text listPhrase(const std::vector<Text>& items, std::size_t most = 4);
 
 /// Names the ranges as in "offset 7 and offsets 20 to 39".
+/// An empty set gives "bytes that hold no offsets", so pass one only for corrupt bytes that have displaced nothing.
 Text offsetsPhrase(const OffsetSet& offsets);
 
 /// Names at least one node as in "broker 2" or "brokers 2 and 3". The IDs are sorted, and each is named once.

@@ -29,6 +29,8 @@ bool awaitsSegmentSwap(const PartitionDir& partition)
 }
 
 /// The offsets that lie within all the logs. A replica that merely starts or ends elsewhere gets the same digest there.
+/// If a log end or a needed high watermark is unknown, the span is empty and all digests are equal. That is a known
+/// limit. The batches are then still voted on if a replica has a hole, has diverged or is to be restored.
 OffsetSpan offsetsWithinAllLogs(std::span<const ReplicaFiles> replicas)
 {
     OffsetSpan common{.from = Offset{0}, .to = Offset{INT64_MAX}};
@@ -78,24 +80,27 @@ std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOpt
         return std::nullopt;
     }
     std::optional<RejectedBatches> rejected = readBatchRuns(replica, state, options.digested, context, earlier);
-    if (!rejected) {
+    if (!rejected.has_value()) { // the log could not be read to its end
         return std::nullopt;
     }
 
     // Batches are proven foreign only at the end of their segment. By then their offsets may have displaced the log's
     // own batches from the runs.
+    // So the survey starts again, and reads everything, to be safe. Each pass adds to `foreign`, so the recursion ends.
     if (!rejected->newlyForeign.empty()) {
         replica.foreign.insert(replica.foreign.end(), rejected->newlyForeign.begin(), rejected->newlyForeign.end());
         std::ranges::sort(replica.foreign);
         return surveyReplica(replica, options, context);
     }
 
+    // This either moves the runs with a wrong epoch to `misplaced`, or replaces `state.epochs` with those of the runs.
     std::vector<SegmentPosition>& misplaced = rejected->misplaced;
     reconcileLeaderEpochs(state, replica.runs, misplaced);
     std::ranges::sort(misplaced);
     findHolesBetweenRuns(replica, state, misplaced);
 
     // A transaction that began in tiered storage may have no batch in the local segments.
+    // openBeforeFirstSegment() gives the transactions that were open at that point.
     state.transactional = state.transactional || !openBeforeFirstSegment(files).empty();
     state.formerEnd = formerLogEndOf(files, state);
     state.indexAhead = isIndexAhead(files, state.end);

@@ -3,8 +3,12 @@
 //   1. The digests of the survey show where all replicas have the same batches. Segments there are not read again.
 //   2. The other batch headers are read side by side, always the lowest offset first, as in a merge. A batch is
 //      confirmed if any other replica has it too. Against the rest, each replica's BatchVoter collects evidence.
-//   3. Batches are foreign if two replicas outvote them, or if one does and their replica's own files speak against
-//      them too. A difference that an election explains is no matter for the vote, and any other stays disputed.
+//   3. The evidence against each group of unconfirmed batches is weighed:
+//        areOutvoted()   Two replicas agree against them, or they sit in the place of another's batches: foreign.
+//        areSuspect()    One replica contradicts them, and so do their own files, by corrupt bytes beside them or by
+//                        leader-epoch-checkpoint: foreign, unless that replica is distrusted there too.
+//        areDisputed()   One replica contradicts them, and no election explains that: they stay, marked as disputed.
+//      Any other difference may come from an election, and is left to the comparison of leader epochs.
 
 #include "core/health/replicas/replica_vote.h"
 
@@ -17,7 +21,9 @@ namespace core {
 
 namespace {
 
-/// The digests of some replicas, block by block.
+/// The digests of some replicas, block by block. A block is a fixed range of BlockDigest::kOffsets offsets. Digests
+/// exist only for the offsets that lie within all the logs (`surveyed.digested`), since elsewhere they must differ. If
+/// there are no such offsets, every batch lies outside them, and the two flags start as true.
 class BlockDigestTable {
 public:
     BlockDigestTable(const SurveyedPartition& surveyed, const std::vector<std::size_t>& replicas)
@@ -66,7 +72,7 @@ private:
         }
 
         const auto found = digestsByBlock_.find(block);
-        if (found == digestsByBlock_.end()) {
+        if (found == digestsByBlock_.end()) { // a precaution, which only costs reading the neighbouring blocks
             return false;
         }
         const std::vector<std::uint64_t>& digests = found->second;
@@ -113,7 +119,7 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
                 continue;
             }
             BatchVoter& other = voters[i];
-            other.noteBatchOfOther(*owner, batch);
+            other.noteBatchOfOther(*owner, batch); // voters know each other by their index in `voters`
             othersHaveEnded = othersHaveEnded && !other.current();
             if (const BatchHeader* const counterpart = other.counterpartOf(batch)) {
                 confirmed = confirmed || isSameBatchOnBoth(batch, *counterpart);
@@ -121,6 +127,8 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
             }
         }
 
+        // Either call moves the voter on to its next batch. A batch beyond all other logs has no rival, so its voter
+        // checks instead whether it skips offsets that the others have. Below `cleanedBelow`, compaction excuses that.
         if (confirmed) {
             voters[*owner].confirmCurrent();
         } else {
@@ -156,7 +164,8 @@ bool recordResultOfVote(ReplicaFiles& replica, const BatchVoter& voter, const Of
     for (const UnconfirmedBatches& batches : voter.unconfirmed()) {
         // The word of a replica that is itself distrusted at these offsets counts no more than this one's.
         const OffsetSet offsets({batches.offsets});
-        const bool losesToOneReplica = batches.areSuspect() && offsets - distrustedOnOthers == offsets;
+        const auto areOthersTrustedThere = [&] { return offsets - distrustedOnOthers == offsets; };
+        const bool losesToOneReplica = batches.areSuspect() && areOthersTrustedThere();
         if (batches.areOutvoted() || losesToOneReplica) {
             replica.foreign.push_back(batches.bytes);
             foundForeign = true;
@@ -190,7 +199,8 @@ std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset 
     std::vector<BatchVoter> voters;
     voters.reserve(replicas.size());
     for (const std::size_t i : replicas) {
-        voters.emplace_back(i, surveyed.files[i], surveyed.files.size(), from, agreed);
+        const std::size_t mostVoters = surveyed.files.size();
+        voters.emplace_back(i, surveyed.files[i], mostVoters, from, agreed);
     }
     if (voters.size() < 2 || !voteOnAllBatches(voters, agreed, cleanedBelow, context)) {
         return {};

@@ -38,6 +38,8 @@ public:
     bool isOutlier(std::size_t i) const
     {
         // The files of a running broker change while they are read, so a disagreement does not prove damage.
+        // Without outliers, any disagreement makes the checkpoint not credible. That is intended: it was read before
+        // the batches, and may lack the newest epoch.
         if (state_.running) {
             return false;
         }
@@ -47,6 +49,8 @@ public:
             return contradictsCheckpoint(run) && (precedesLowerEpoch(i) || followsHigherEpoch(i));
         }
         // A negative epoch means none, and contradicts no checkpoint. It is still wrong after a batch that has one.
+        // That only holds for a single batch, as one corrupt header leaves it. Several in a row are taken for what the
+        // broker wrote, since batches of magic 0 and 1 have no epoch.
         const bool hasLostItsEpoch = run.epoch < 0 && i > 0 && runs_[i - 1].epoch >= 0;
         return contradictsCheckpoint(run) || hasLostItsEpoch;
     }
@@ -56,7 +60,7 @@ private:
     bool contradictsCheckpoint(const BatchRun& run) const
     {
         const auto differsAt = [&](Offset offset) { return state_.epochAt(offset).value_or(run.epoch) != run.epoch; };
-        const Offset lastOffset = run.offsets.to + -1;
+        const Offset lastOffset = run.offsets.to + -1; // `to` is exclusive
         return run.epoch >= 0 && (differsAt(run.offsets.from) || differsAt(lastOffset));
     }
 
@@ -71,8 +75,12 @@ private:
         return epochFalls && !contradictsCheckpoint(next);
     }
 
-    /// Whether the previous run has a higher epoch, and the checkpoint on its side. A run whose offsets continue
-    /// exactly from that one is not blamed.
+    /// Whether the previous run has a higher epoch, and the checkpoint on its side.
+    ///
+    /// Several batches whose offsets continue exactly from the previous run look like the broker's own writes. As a
+    /// precaution they are not called damage, although their epoch falls: the checkpoint is distrusted instead, and the
+    /// records are kept. A run with too high an epoch gets no such benefit in precedesLowerEpoch(). If it were
+    /// believed, it would hide the epochs of all later runs in epochEntriesOfRuns().
     bool followsHigherEpoch(std::size_t i) const
     {
         if (i == 0) {
@@ -116,6 +124,8 @@ void reconcileLeaderEpochs(ReplicaState& state, std::vector<BatchRun>& runs, std
     std::vector<BatchRun> kept;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         if (judge.isOutlier(i)) {
+            // The whole run becomes part of a hole. One position is enough to mark that hole as having misplaced
+            // batches.
             misplaced.push_back({runs[i].segment, runs[i].pos});
         } else {
             kept.push_back(runs[i]);

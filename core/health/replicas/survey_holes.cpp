@@ -77,6 +77,9 @@ private:
         if (state_.running) {
             return state_.start;
         }
+        // With Tri::Yes, the epochs before the first segment would always be put down to tiered storage. With
+        // Tri::Unknown that also takes a log start checkpoint, which a log has once it keeps offsets only in tiered
+        // storage. So a tiered log without one still gets its hole.
         const bool mayBeTiered = state_.facts.tiered != Tri::No;
         return claimedLogStartOf(files_, mayBeTiered ? Tri::Unknown : Tri::No).value_or(state_.start);
     }
@@ -118,7 +121,8 @@ private:
         const auto misplaced = std::ranges::lower_bound(misplaced_, position_);
         bytes.hasMisplacedBatches = misplaced != misplaced_.end() && *misplaced < next;
 
-        const auto foreign = std::ranges::lower_bound(replica_.foreign, SegmentSpan{position_.segment, position_.pos});
+        const SegmentSpan atCursor{.segment = position_.segment, .pos = position_.pos}; // only a key for the search
+        const auto foreign = std::ranges::lower_bound(replica_.foreign, atCursor);
         bytes.hasForeignBatches =
             foreign != replica_.foreign.end() && SegmentPosition{foreign->segment, foreign->pos} < next;
         return bytes;
@@ -161,7 +165,8 @@ private:
         if (!mayHaveCompactionGaps(state_.facts) || gap.from < files_.segments.front().base) {
             return true;
         }
-        // A doubt rests on the indexes and file names, which on a running broker change while they are read.
+        // isGapDoubtful() tells whether anything speaks against the cleaner as the cause, such as an index with entries
+        // in the gap. It rests on the indexes and file names, which on a running broker change while they are read.
         return !state_.running &&
                isGapDoubtful(files_, gap, position_.segment, next.segment, state_.facts.cleanedBelow());
     }
@@ -171,7 +176,8 @@ private:
     {
         const Result<FileContent> log = openFile(files_, active.log.name);
         const bool hasOnlyZeros = log && log.value().usedBytes() <= position_.pos;
-        return hasOnlyZeros && formerLogEndOf(files_, state_) == state_.end;
+        const auto otherFilesShowLongerLog = [this] { return formerLogEndOf(files_, state_) != state_.end; };
+        return hasOnlyZeros && !otherFilesShowLongerLog();
     }
 
     ReplicaFiles& replica_;

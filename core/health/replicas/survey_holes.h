@@ -5,8 +5,9 @@
 
 namespace core {
 
-/// Sets `start`, `end`, `holes`, `tail` and `recoveryCut` of `state` from the runs of `replica`, and raises its
-/// `gaplessFrom` above the gaps that are left to compaction. `misplaced` is RejectedBatches::misplaced, sorted.
+/// Sets `start`, `end`, `holes`, `tail` and `recoveryCut` of `state` from the runs of `replica`. It also raises
+/// `replica.gaplessFrom` above the gaps that are left to compaction, because a tombstone may have been in them, which
+/// the comparison of keys must know. `misplaced` is RejectedBatches::misplaced, sorted.
 void findHolesBetweenRuns(ReplicaFiles& replica, ReplicaState& state, std::span<const SegmentPosition> misplaced);
 
 } // namespace core

@@ -10,6 +10,9 @@
 // After a simulated repair, the runs of unchanged segments are taken from the earlier survey instead.
 //
 // The three stages run for every batch of logs of any size, so they must not allocate or read for an ordinary batch.
+//
+// A WalkBlock is a portion of a file, as the walk hands it over. A BlockDigest is the digest of a fixed range of
+// offsets.
 
 #include "core/health/replicas/survey_runs.h"
 
@@ -27,6 +30,7 @@ namespace core {
 namespace {
 
 /// Bounds the memory for one replica. Real damage and leader changes make a few runs per segment.
+/// With more runs and misplaced batches than this, the survey fails. The number of BlockDigests has the same limit.
 constexpr std::size_t kMostRuns = 200'000;
 
 SegmentPosition positionOfBatch(const Segment& segment, const BatchHeader& header)
@@ -108,8 +112,9 @@ private:
         return intactBytes == segment.log.size ? runs : std::span<const BatchRun>();
     }
 
-    /// Has the effect of reading the segment, whose batches are all in `runs`. Signs of compaction are not noted, so
-    /// the earlier survey must be of a log that was never cleaned.
+    /// Has the effect of reading the segment, whose batches are all in `runs`. There are no signs of compaction to
+    /// note, and the digests still fit, because the caller of readBatchRuns() passes an earlier survey only if both
+    /// hold.
     void reuseRuns(const Segment& segment, std::span<const BatchRun> runs)
     {
         runs_.insert(runs_.end(), runs.begin(), runs.end());
@@ -178,7 +183,8 @@ private:
             return true;
         }
 
-        // A compressed message of magic 0 or 1 has only its last offset in its header, so it always seems to jump.
+        // A compressed message of magic 0 or 1 has only its last offset in its header, so it always seems to jump. For
+        // simplicity no message of those formats is screened. Stage 2 still sees them.
         const Offset expected = std::max(offsetAfterLastValid_, segment.base);
         const bool jumps = !header.isLegacy() && header.baseOffset != expected;
         if (jumps && (beginsBeyondSegment(segment, header) || endsLogWithFlippedBit(segment, header, expected))) {
@@ -215,7 +221,9 @@ private:
         if (header.baseOffset < checkpointedEnd_) {
             return false;
         }
-        const bool checkpointsAreFinal = files_.root->cleanMarker && files_.recoveryPoint;
+        // A clean shutdown writes the log end offset as the recovery point. Without that entry, the end is unknown.
+        const bool hasCleanShutdownFile = files_.root->cleanMarker;
+        const bool checkpointsAreFinal = hasCleanShutdownFile && files_.recoveryPoint;
         const bool epochHadEnded =
             header.partitionLeaderEpoch >= 0 && state_.epochAt(header.baseOffset) > header.partitionLeaderEpoch;
         return checkpointsAreFinal || epochHadEnded;
@@ -247,6 +255,8 @@ private:
     {
         for (const SequencedBatch& sequenced : sequence_.judged()) {
             const BatchHeader& header = sequenced.batch->header;
+            // The CRC does not cover the magic byte, and the walk, like the broker, reads a higher magic as 2. Such a
+            // batch has a valid CRC and a wrong header, as a misplaced one has.
             const bool hasKnownFormat = header.magic <= 2;
             // The sequence sees one segment at a time, and so misses an overlap with the one before.
             if (sequenced.inSequence && isAboveAllRuns(header.baseOffset) && hasKnownFormat) {
@@ -267,6 +277,8 @@ private:
             !runs_.empty() && runs_.back().segment == segment.base && runs_.back().pos + runs_.back().bytes == pos;
 
         OffsetSpan offsets{header.baseOffset, header.nextOffset()};
+        // The header of a compressed message of magic 0 or 1 does not tell how many records it has, so its count is
+        // negative.
         const bool isCompressedLegacy = header.isLegacy() && header.count < 0;
         if (isCompressedLegacy) {
             offsets.from = firstOffsetOfCompressedLegacy(segment, header, previousEnd, touchesLastRun);
@@ -276,6 +288,8 @@ private:
         state_.transactional = state_.transactional || header.isTransactional();
 
         // Compaction shows as a batch with fewer records than offsets, or as a gap between batches that touch.
+        // The CRC covers the count, so the first sign is a proof, whatever the topic's settings are now. A gap can also
+        // be damage, so it only counts where compaction is possible.
         const bool lacksRecords = !header.isLegacy() && header.count != std::int64_t{header.lastOffsetDelta} + 1;
         if (lacksRecords) {
             noteCompaction(segment, header, offsets.to);
@@ -317,14 +331,18 @@ private:
                 first = BatchDecoder().decode(log.value().bytes(), header, readOn).baseOffset;
             }
         }
+        // If the file cannot be opened, the message is taken to continue too. And whatever a failed decoding gives, the
+        // first offset must neither reach back into the previous run nor lie beyond the message's own last offset.
         return std::clamp(first, std::min(previousEnd, header.lastOffset), header.lastOffset);
     }
 
-    /// Notes that the cleaner has removed records in or just before this batch, but none from `gaplessFrom` on so far.
+    /// Notes that the cleaner has removed records in or just before this batch. `gaplessFrom` is the first offset after
+    /// the removed ones. The batches come in order, so the last call leaves the offset from which the log is untouched.
     void noteCompaction(const Segment& segment, const BatchHeader& header, Offset gaplessFrom)
     {
         replica_.gaplessFrom = gaplessFrom;
         // The cleaner writes its checkpoint only at the end of a pass, so the batches can show that it came further.
+        // It rewrites whole segments, so it has come at least to the end of this one.
         state_.facts.advanceOwnCleanerPoint(segment.nextBase.value_or(header.nextOffset()));
     }
 
@@ -336,6 +354,7 @@ private:
         if (!blocks.empty() && blocks.back().segment == part.segment && blocks.back().block == part.block) {
             blocks.back().digest += part.digest;
         } else if (blocks.size() < kMostRuns) {
+            // Beyond the limit, offsets get no BlockDigest. The vote then cannot skip them, and reads their batches.
             blocks.push_back(part);
         }
     }

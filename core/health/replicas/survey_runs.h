@@ -30,6 +30,10 @@ inline bool mayHaveCompactionGaps(const ReplicaFacts& facts)
 /// Fills in the runs, the digests (of the batches in `digested`) and `gaplessFrom` of `replica`. In `state` it notes
 /// transactional batches and how far the cleaner has come. `earlier` may be null. There is no result if the log could
 /// not be read to its end, or has too many runs.
+///
+/// `digested` are the offsets that lie within the logs of all replicas, since only there can the digests be equal. From
+/// `gaplessFrom` on, compaction has removed nothing, so no tombstone can have vanished there. `earlier` must be of a
+/// log that was never cleaned, and have the same `digested` if its digests are to be compared.
 std::optional<RejectedBatches> readBatchRuns(ReplicaFiles& replica, ReplicaState& state, OffsetSpan digested,
                                              const RunContext& context, const EarlierSurvey* earlier);
 

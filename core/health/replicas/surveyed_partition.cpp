@@ -17,7 +17,7 @@ bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets)
         }
 
         // The run ends above `offsets.from`, so one of its batches reaches that offset, unless the file has changed.
-        PagesBehind pages(log.value(), run->pos);
+        PagesBehind pages(log.value(), run->pos); // releases the mapped pages that were read, to bound the memory
         std::optional<BatchHeader> header = readBatchHeader(log.value().bytes(), run->pos);
         while (header && header->lastOffset < offsets.from) {
             pages.reached(header->end());

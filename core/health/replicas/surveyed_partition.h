@@ -16,8 +16,8 @@ struct BatchRun {
     std::uint64_t pos = 0;
     std::uint64_t bytes = 0;
     OffsetSpan offsets = {};
-    std::int32_t epoch = -1; // batches of magic 0 and 1 have none
-    bool isSingleBatch = true;
+    std::int32_t epoch = -1;   // batches of magic 0 and 1 have none
+    bool isSingleBatch = true; // one corrupt header can explain a wrong epoch then (survey_epochs.h)
 };
 
 /// The bytes from `pos` up to `end` in the .log file of a segment.
@@ -77,9 +77,11 @@ struct SurveyedPartition {
 
 /// Whether the replica has an intact batch at any of these offsets. This reads batch headers, because a run also spans
 /// the gaps that compaction leaves. The answer is true if the file cannot be read.
+/// That is the cautious answer: a gap is only accepted as harmless if no replica has a batch in it.
 bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets);
 
-/// The replicas in which a lost transaction marker can be looked up.
+/// The replicas in which a lost transaction marker can be looked up: all that have a segment. Those of another topic or
+/// of a diverged history are not filtered out here.
 MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed);
 
 } // namespace core

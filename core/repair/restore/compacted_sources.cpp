@@ -64,7 +64,8 @@ bool CompactedSources::hasIntact(std::size_t source, OffsetSpan offsets) const
     }
     const ReplicaState& other = target_.stateOf(source);
     // A target that has diverged gets the history of the partition only if the restore drops its diverged end
-    // (`dropsTail`). Otherwise the copied batches must fit between its own, so its own leader epochs count.
+    // (`mustReplaceDivergedEnd`). Otherwise the copied batches must fit between its own, so its own leader epochs
+    // count.
     const ReplicaState& history =
         target_.needs().mustReplaceDivergedEnd ? target_.stateOf(comparison.reference) : target_.state();
     return intactUntil(other, offsets.from) >= offsets.to &&
@@ -224,7 +225,7 @@ ReplacementLog CompactedSources::chooseReplacement() const
         // finding none proves nothing, and the whole source is in doubt.
         const Offset inDoubtFrom = lack.keys ? lack.keys->firstOffset : target_.stateOf(source).start;
         const bool hasEveryKey = lack.isComplete && !lack.keys;
-        if (hasEveryKey || records.isSeconded(source, target_.index, inDoubtFrom)) {
+        if (hasEveryKey || records.thirdReplicaSidesWith(source, target_.index, inDoubtFrom)) {
             return {.fills = fillsForCopyOf(source)};
         }
         if (!firstUnproven) {

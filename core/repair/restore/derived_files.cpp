@@ -127,7 +127,8 @@ void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const Part
     // replica may still have offsets 90 to 99, and the checkpoint stays as the proof that they are lacking. If all were
     // read, those offsets are announced as lost and the checkpoint is lowered.
     // The checkpoints can also be of another history: of an earlier topic of this name, or of diverged records that the
-    // restore has dropped (`dropsTail`). They then say nothing about this log, and are lowered without a loss.
+    // restore has dropped (`mustReplaceDivergedEnd`). They then say nothing about this log, and are lowered without a
+    // loss.
     const bool areOfOtherHistory = target.needs().otherTopic || target.needs().mustReplaceDivergedEnd;
     const bool mayLower = target.surveyed.partition.hasAllReplicas() || areOfOtherHistory;
     if (mayLower) {

@@ -3,7 +3,8 @@
 //
 // The comparison of the replicas has found what the target `needs()`. Three things can be lost:
 //   - `needs().lost`: offsets that no replica has intact. They need AllowedLoss::CorruptBytes.
-//   - `needs().dropsTail`: the target has diverged and could be elected, so its own valid records from `divergedAt` on
+//   - `needs().mustReplaceDivergedEnd`: the target has diverged and could be elected, so its own valid records from
+//   `divergedAt` on
 //     are replaced. That needs AllowedLoss::Any.
 //   - `log.unproven`: a compacted target is replaced by a copy of one source, and nothing proves that this source has
 //     all of the target's keys. That needs AllowedLoss::Any too.
