@@ -30,9 +30,9 @@ constexpr int kMostRounds = 24;
 /// Tells whether the replica may have lost its first segments, of which only a much shorter replica still has records.
 ///
 /// Say that this replica's segments begin at offset 200, while its leader-epoch-checkpoint begins at 0. That 0 is its
-/// `claimedStart`, which is only set if the epochs begin before the segments. Another replica has the offsets 0 to 150.
-/// If the epochs were rebuilt from the segments, retention would seem to have deleted everything below 200, and the
-/// other replica's records would be dropped as outdated.
+/// `possibleEarlierStart`, which is only set if the epochs begin before the segments. Another replica has the offsets 0
+/// to 150. If the epochs were rebuilt from the segments, retention would seem to have deleted everything below 200, and
+/// the other replica's records would be dropped as outdated.
 bool mayLackWhatOnlyOthersHave(const SurveyedPartition& surveyed, std::size_t replica)
 {
     const ReplicaState& own = surveyed.partition.replicas[replica];
