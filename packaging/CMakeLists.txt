@@ -19,6 +19,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/demo ${PROJECT_SOURCE_DIR}/res
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/demo-cluster DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT gui)
 install(FILES ${PROJECT_SOURCE_DIR}/resources/output.schema.json check-cluster.yml
   DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT cli)
+install(PROGRAMS seglens-collect DESTINATION ${CMAKE_INSTALL_DATADIR}/seglens COMPONENT cli)
 
 if(TARGET seglens-gui)
   install(TARGETS seglens-gui RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT gui)

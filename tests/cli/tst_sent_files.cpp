@@ -52,7 +52,7 @@ class TestSentFiles : public QObject {
         return test::asText(test::packed(demoMembers("data/"), "pax", filter));
     }
 
-    /// Follows the manual's first recipe, extracts its archive to ticket/, and returns the log dir there.
+    /// Packs the small files as the manual of 0.4.0 asked, extracts them to ticket/, and returns the log dir there.
     std::string firstArchive() const
     {
         const QString recipe =
@@ -119,48 +119,6 @@ private Q_SLOTS:
     }
 
     void init() { demo_ = std::make_unique<test::ScratchCopy>(test::sourceDir() + "/resources/demo"); }
-
-    void theMessageForCustomersSendsNoSecretAndNoRecord_data()
-    {
-        QTest::addColumn<QString>("page");
-        QTest::newRow("English") << "getting-the-files.md";
-        QTest::newRow("Chinese") << "getting-the-files.zh_CN.md";
-    }
-
-    void theMessageForCustomersSendsNoSecretAndNoRecord()
-    {
-        QFETCH(QString, page);
-        const std::string kept = "node.id=1\nlog.dirs=/one,\\\n  /two\nlog.dir=C:\\\\\n";
-        saved("host/server.properties", kept + "ssl.keystore.key=MADEUP \\\r\n  listeners=MADEUP\n"
-                                               "sasl.jaas.config=Module required \\\n  user_alice=\"MADEUP\";\n"
-                                               "basic.auth.user.info=MADEUP\nlog.shipper.token=MADEUP\n");
-        saved("host/logs/server.log", "[2026-01-05 15:06:29,524] INFO Kafka version: 4.4.0 (kafka.Kafka$)\n");
-        saved("host/logs/java_pid1.hprof", "MADEUP");
-        test::copyTree(demo_->path, at("host/logs/data"));
-        saved("host/logs/data/backup.tar", "MADEUP");
-
-        // The commands follow the three paths, which the customer replaces.
-        const std::string text =
-            test::asText(test::readFile(test::sourceDir() + "/resources/docs/" + page.toStdString()));
-        const std::size_t commands = text.find('\n', text.find("\nCONFIG=") + 1);
-        saved("host/message.sh", text.substr(commands, text.find("```", commands) - commands));
-        const std::string run = fmt::format("cd '{0}' && mkdir got && TMPDIR=$PWD DATA=$PWD/logs/data LOGS=$PWD/logs "
-                                            "CONFIG=$PWD/server.properties sh message.sh >said 2>&1 && "
-                                            "tar -xzf \"$(tail -n 1 said)\" -C got",
-                                            at("host"));
-        QCOMPARE(std::system(run.c_str()), 0);
-
-        QCOMPARE(test::asText(test::readFile(at("host/got/server.properties"))), kept);
-        const std::string logs = at("host/got") + at("host/logs");
-        for (const char* const sent : {"/server.log", "/data/meta.properties", "/data/orders-0/leader-epoch-checkpoint",
-                                       "/data/orders-0/00000000000000001700.index"}) {
-            QVERIFY2(fs::exists(logs + sent), sent);
-        }
-        for (const char* const withheld :
-             {"/java_pid1.hprof", "/data/backup.tar", "/data/orders-0/00000000000000001700.log"}) {
-            QVERIFY2(!fs::exists(logs + withheld), withheld);
-        }
-    }
 
     void archivesInAFolderAreOpened()
     {

@@ -1,0 +1,328 @@
+// packaging/seglens-collect: what it packs and withholds, and what `check` says about its archives. Each test runs with
+// the system's shell and tools, and again with nothing but BusyBox.
+
+#include <QProcess>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <fcntl.h>
+#include <filesystem>
+#include <fmt/format.h>
+#include <set>
+#include <unistd.h>
+
+#include "core/io/syscalls.h"
+#include "core/segment/settings.h"
+#include "core/settings/broker_settings.h"
+#include "tests/cli/scratch_copy.h"
+#include "tests/support/paths.h"
+#include "tests/support/source_rules.h"
+#include "tests/support/tools.h"
+
+namespace fs = std::filesystem;
+
+class TestCollector : public QObject {
+    Q_OBJECT
+
+    static constexpr const char* kLogLine = "[2026-01-05 15:06:29,524] INFO Kafka version: 4.4.0 (kafka.Kafka$)\n";
+
+    struct ShellRun {
+        int exitCode = 0;
+        std::string output = {};
+    };
+
+    std::unique_ptr<QTemporaryDir> host_; // has data/, logs/ and server.properties
+    std::string toolPath_;                // where the collector finds its programs
+
+    static std::string script() { return test::sourceDir() + "/packaging/seglens-collect"; }
+    static std::string textOf(const std::string& path) { return test::asText(test::readFile(path)); }
+
+    std::string at(const std::string& name) const { return host_->path().toStdString() + "/" + name; }
+
+    /// Returns where a file of the host is after extract().
+    std::string received(const std::string& name) const { return at("got") + at(name); }
+
+    void save(const std::string& name, const std::string& content) const
+    {
+        fs::create_directories(fs::path(at(name)).parent_path());
+        test::writeFile(at(name), test::ofText(content));
+    }
+
+    ShellRun shell(const std::string& command) const
+    {
+        QProcess process;
+        process.setWorkingDirectory(host_->path());
+        process.setProcessChannelMode(QProcess::MergedChannels);
+        process.start(QStringLiteral("sh"), {QStringLiteral("-c"), QString::fromStdString(command)});
+        process.waitForFinished(-1);
+        return {.exitCode = process.exitCode(), .output = process.readAll().toStdString()};
+    }
+
+    /// Writes sent.tgz, unless `options` names another archive.
+    ShellRun collect(const std::string& options = {}, const std::string& partitions = {}) const
+    {
+        fs::remove(at("sent.tgz"));
+        return shell(fmt::format("PATH='{}:{}'; sh '{}' -o sent.tgz {} server.properties logs {}", at("mocks"),
+                                 toolPath_, script(), options, partitions));
+    }
+
+    bool extract() const { return shell("rm -rf got && mkdir got && tar -xzf sent.tgz -C got").exitCode == 0; }
+
+    /// Makes the collector run `commands` whenever it calls `program`. They can call the real one as $real.
+    void mock(const std::string& program, const std::string& commands) const
+    {
+        save("mocks/" + program, fmt::format("#!/bin/sh\nreal=$(PATH='{}'; command -v {})\ncd '{}'\n{}\n", toolPath_,
+                                             program, at(""), commands));
+        fs::permissions(at("mocks/" + program), fs::perms::owner_all);
+    }
+
+    /// Returns the exit code of `check` and the ids of the findings that are more than a note.
+    std::string problems() const
+    {
+        const test::CliRun run = test::runCli({"check", at("sent.tgz"), "--json"});
+        std::string all = std::to_string(run.exitCode);
+        for (const test::Json& finding : run.json().value("findings", test::Json::array())) {
+            if (finding["severity"] != "info") {
+                all += " " + finding["id"].get<std::string>();
+            }
+        }
+        return all;
+    }
+
+    std::string answer() const { return test::runCli({"check", at("sent.tgz")}).out; }
+
+    /// Tells whether Seglens does anything with this name in a broker's server.properties.
+    static bool isReadFromBrokerSettings(const std::string& name)
+    {
+        // These are read outside the tables: to recognise the file, its placeholders, and a dynamic quorum.
+        const std::set<std::string> readElsewhere = {"zookeeper.connect", "config.providers",
+                                                     "controller.quorum.bootstrap.servers"};
+        // The table of topic settings also has the broker's defaults for them, most of which begin with "log.".
+        const bool isOfBroker = core::isBrokerSettingName(name) || name.starts_with("compression.") ||
+                                name == "producer.id.expiration.ms" || name == "remote.log.storage.system.enable";
+        const bool isMistake = !core::settingMeantBy(name).empty();
+        return core::isUsedSetting(name) || (core::isSettingName(name) && isOfBroker) || isMistake ||
+               readElsewhere.contains(name);
+    }
+
+private Q_SLOTS:
+    void initTestCase_data()
+    {
+        QTest::addColumn<bool>("onlyBusyBox");
+        QTest::newRow("system") << false;
+        QTest::newRow("BusyBox") << true;
+    }
+
+    void init()
+    {
+        QFETCH_GLOBAL(bool, onlyBusyBox);
+        host_ = std::make_unique<QTemporaryDir>();
+        toolPath_ = qgetenv("PATH").toStdString();
+        if (onlyBusyBox) {
+            if (!test::isInstalled("busybox")) {
+                QSKIP("busybox is not installed");
+            }
+            toolPath_ = at("busybox");
+            QCOMPARE(shell("mkdir busybox && busybox --install -s busybox").exitCode, 0);
+        }
+
+        test::copyTree(test::sourceDir() + "/resources/demo", at("data"));
+        save("server.properties", "log.dirs=" + at("data") + "\n");
+        fs::create_directory(at("logs"));
+    }
+
+    void theManualShowsTheScript()
+    {
+        for (const char* const page : {"getting-the-files.md", "getting-the-files.zh_CN.md"}) {
+            const std::string text = textOf(test::sourceDir() + "/resources/docs/" + page);
+            QVERIFY2(test::mentions(text, "```bash\n" + textOf(script()) + "```\n"), page);
+        }
+    }
+
+    void itsSettingsAreThoseThatSeglensReads()
+    {
+        // The program's tables are private, so every dotted name in its sources and in the script is tried.
+        std::string text = textOf(script());
+        for (const test::SourceFile& file : test::sourceFiles(test::sourceDir())) {
+            if (file.path.starts_with("core/settings/") || file.path.starts_with("core/segment/setting")) {
+                text += file.text;
+            }
+        }
+        std::set<std::string> names;
+        const QRegularExpression dottedName(QStringLiteral("[a-z]+(\\.[a-z0-9]+)+|listeners"));
+        for (const QRegularExpressionMatch& match : dottedName.globalMatch(QString::fromStdString(text))) {
+            names.insert(match.captured().toStdString());
+        }
+
+        std::string all;
+        std::string read;
+        for (const std::string& name : names) {
+            const std::string line = name + "=" + at("data") + "\n";
+            all += line;
+            if (isReadFromBrokerSettings(name)) {
+                read += line;
+            }
+        }
+        save("server.properties", all);
+        QCOMPARE(collect().exitCode, 0);
+        QVERIFY(extract());
+        QCOMPARE(textOf(at("got/server.properties")), read);
+    }
+
+    void noSecretAndNoRecordIsSent()
+    {
+        save("server.properties", "# a comment does not continue \\\n node.id : 1\r\n"
+                                  "ssl.keystore.key=MADEUP \\\r\n  listeners=MADEUP\n"
+                                  "sasl.jaas.config=Module required \\\n  user_alice=\"MADEUP\";\n"
+                                  "basic.auth.user.info=MADEUP\\\\\nlog.dirs \\\n  " +
+                                      at("logs/data") + "\nlog.shipper.token=MADEUP\n");
+        fs::rename(at("data"), at("logs/data"));
+        for (const char* const name : {"java_pid1.hprof", "server.log.hprof", "kafka-request.log", "data/backup.tar",
+                                       "data/bootstrap.checkpoint"}) {
+            save(std::string("logs/") + name, "MADEUP");
+        }
+        save("logs/server.log", kLogLine);
+        save("logs/server.log.2026-01-05-14", kLogLine);
+        save("logs/controller.log", "");
+        fs::resize_file(at("logs/controller.log"), std::uintmax_t{501} << 20);
+
+        const ShellRun run = collect();
+        QVERIFY2(run.exitCode == 0 && extract(), run.output.c_str());
+        QCOMPARE(textOf(at("got/server.properties")), "node.id=1\nlog.dirs=" + at("logs/data") + "\n");
+        QCOMPARE(shell("grep -rl MADEUP got; find got -name '0*.log' -o -name '__cluster_metadata*'").output, "");
+        for (const char* const name : {"server.log", "server.log.2026-01-05-14", "data/meta.properties",
+                                       "data/orders-0/leader-epoch-checkpoint"}) {
+            QVERIFY2(fs::exists(received("logs/") + name), name);
+        }
+        QVERIFY(!fs::exists(received("logs/controller.log")));
+        QVERIFY(test::mentions(run.output, "Left out for its size: " + at("logs/controller.log")));
+        QVERIFY(test::mentions(run.output, shell("tar -tzf sent.tgz").output));
+    }
+
+    void aHealthyBrokerRaisesNoAlarm()
+    {
+        QCOMPARE(test::runCli({"repair", at("data"), "--lossless", "--yes", "--backup", at("backup")}).exitCode, 0);
+        QCOMPARE(collect().exitCode, 0);
+        QCOMPARE(problems(), "0");
+        QVERIFY(test::mentions(answer(), "files that were not sent"));
+        QVERIFY(test::mentions(answer(), "The metadata log was not read"));
+        QVERIFY(!test::mentions(answer(), "manifest"));
+
+        QCOMPARE(collect("-m").exitCode, 0);
+        QCOMPARE(problems(), "0");
+        QVERIFY(!test::mentions(answer(), "The metadata log was not read"));
+    }
+
+    void givenSegmentsAndPartitionsAreAdded()
+    {
+        QCOMPARE(collect().exitCode, 0);
+        QVERIFY(test::mentions(answer(), "Ask for 00000000000000001700.log next")); // the demo's corrupt index
+        for (const char* const added : {"orders-0/00000000000000001700.log", "orders-0"}) {
+            QCOMPARE(collect("", added).exitCode, 0);
+            QCOMPARE(problems(), "1 idx-positions-not-increasing");
+        }
+
+        const std::string order = shell("tar -tzf sent.tgz").output;
+        QVERIFY(order.rfind("offset-checkpoint\n") < order.find("index\n"));
+        QVERIFY(order.rfind("index\n") < order.find(".log\n"));
+        QVERIFY(!test::mentions(order, "prices-0/00000000000000000000.log"));
+
+        QCOMPARE(collect("", "orders-7").exitCode, 1);
+        QCOMPARE(collect("", "__cluster_metadata-0").exitCode, 1);
+    }
+
+    void allLogDirsAreFoundThroughLinks()
+    {
+        QCOMPARE(shell("mkdir 'disk 2' meta && mv data/prices-0 'disk 2' && mv data/__cluster_metadata-0 meta && "
+                       "mv data/orders-0 moved && ln -s ../moved data/orders-0 && ln -s data link")
+                     .exitCode,
+                 0);
+        save("server.properties", fmt::format("log.dir=/unused\nlog.dirs={0}link/, {0}disk 2,{0}gone\n"
+                                              "metadata.log.dir={0}meta\n",
+                                              at("")));
+        const ShellRun run = collect("-m", "orders-0");
+        QVERIFY2(run.exitCode == 0 && extract(), run.output.c_str());
+        for (const char* const name : {"link/orders-0/00000000000000001700.log", "disk 2/prices-0/partition.metadata",
+                                       "meta/__cluster_metadata-0/00000000000000000000.log"}) {
+            QVERIFY2(fs::is_regular_file(fs::symlink_status(received(name))), name);
+        }
+        QVERIFY(test::mentions(textOf(at("got/manifest.txt")), "Cannot open the log directory " + at("gone")));
+    }
+
+    void nothingIsWrittenIntoALogDir()
+    {
+        QCOMPARE(shell("mv data/orders-0 moved && ln -s ../moved data/orders-0 && ln -s data link").exitCode, 0);
+        const char* const listing = "ls -lRA --full-time data moved";
+        const std::string before = shell(listing).output;
+        for (const char* const option : {"-o data/a.tgz", "-o link/prices-0/a.tgz", "-o moved/a.tgz"}) {
+            QVERIFY2(test::mentions(collect(option).output, "is in a log directory"), option);
+        }
+        QCOMPARE(collect("-m", "orders-0").exitCode, 0);
+        QCOMPARE(shell(listing).output, before);
+        QCOMPARE(shell("find . -name 'seglens-collect.*'").output, "");
+    }
+
+    void aPreallocatedIndexTakesNoRoom()
+    {
+        constexpr std::uintmax_t kIndexBytes = 10'485'760;
+        const std::string index = "data/orders-0/00000000000000002793.index";
+        fs::resize_file(at(index), kIndexBytes);
+        // No file may grow beyond 200 blocks of 512 bytes.
+        mock("sh", "ulimit -f 200; exec \"$real\" \"$@\"");
+        QCOMPARE(collect().exitCode, 0);
+        QVERIFY(extract());
+        QCOMPARE(fs::file_size(received(index)), kIndexBytes);
+    }
+
+    void aFileThatVanishesIsLeftOut()
+    {
+        mock("tar", "case $* in *00554.index*) rm data/orders-0/*00554.index ;; esac; exec \"$real\" \"$@\"");
+        QCOMPARE(collect().exitCode, 0);
+        QVERIFY(extract());
+        QVERIFY(test::mentions(textOf(at("got/manifest.txt")), "00554.index"));
+        QCOMPARE(shell("find got -name '*.index' | wc -l").output,
+                 shell("find data -name '*.index' ! -path '*/__cluster_metadata-0/*' | wc -l").output);
+    }
+
+    void aCopyThatBreaksOffIsRepeated()
+    {
+        const std::string breaksOff = "\"$real\" \"$@\" | head -c 5000; exit ;; esac; exec \"$real\" \"$@\"";
+        mock("tar", "case $* in *00554.index*) mkdir once || exec \"$real\" \"$@\"; " + breaksOff);
+        QCOMPARE(collect().exitCode, 0);
+        QCOMPARE(problems(), "0");
+
+        mock("tar", "case $* in *00554.index*) " + breaksOff);
+        QCOMPARE(collect().exitCode, 1);
+        QVERIFY(!fs::exists(at("sent.tgz")));
+    }
+
+    void theManifestSaysWhetherTheBrokerRan()
+    {
+        const std::string stopped = collect().output;
+        for (const char* const line : {"\nhost: ", "\nstarted: ", "\ndisk: ", "\nbroker: stopped\n"}) {
+            QVERIFY2(test::mentions(stopped, line), line);
+        }
+
+        // This process plays a broker. It has locked the log dir, and is still in its startup.
+        if (!fs::exists("/proc/locks")) {
+            QSKIP("this system does not list its locks");
+        }
+        fs::remove(at("data/.kafka_cleanshutdown"));
+        save("data/.lock", "");
+        const core::OpenFile lock(::open(at("data/.lock").c_str(), O_RDWR | O_CLOEXEC));
+        QCOMPARE(::lockf(lock.fd(), F_TLOCK, 0), 0);
+        mock("sleep", ":");
+        QVERIFY(test::mentions(collect().output, "\nbroker: unknown\n"));
+
+        mock("sleep", "file=data/replication-offset-checkpoint; touch -d @$(($(stat -c %Y $file) + 5)) $file");
+        QVERIFY(test::mentions(collect().output, "\nbroker: running\n"));
+
+        // The broker shuts down during the copy.
+        mock("tar", "case $* in *files.txt*) rm data/.lock; touch data/.kafka_cleanshutdown ;; esac; "
+                    "exec \"$real\" \"$@\"");
+        QVERIFY(test::mentions(collect().output, "\nbroker: unknown\n"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCollector)
+#include "tst_collector.moc"
