@@ -62,9 +62,9 @@ public:
         addOwnPaths();
         HostProcedure steps = fetchSteps();
         const bool hasCopies = !steps.empty();
-        // Only a check of the host's own partition directories alone gets the metadata log added. Whole log dirs
-        // include it anyway. As a known limit, a check with copies has only a metadata log that lies beside one of its
-        // paths.
+        // The check needs a metadata log for the topic IDs. Whole log dirs include it, but single partition directories
+        // may lie on another disk than it does, so it is added to those. As a known limit, that is not done if copies
+        // are fetched. Such a check has only a metadata log that lies beside one of its paths.
         if (!hasCopies && !checksWholeLogDirs_) {
             addOwnMetadataLog();
         }
@@ -97,7 +97,9 @@ private:
         return std::ranges::any_of(ownLogDirs_, [](const HostedLogDir* own) { return own->info.broker.running; });
     }
 
-    /// Whether the log dir is of another broker in the same cluster. Of two results with one node ID, the first counts.
+    /// Whether the log dir is of another broker in the same cluster, so that replicas can be fetched from it. Two
+    /// results can describe one broker. Only the first of them counts then, or that broker's replica would be fetched
+    /// twice. `firstHostOfSameNode` is the host of the first result with the log dir's node ID, and usually its own.
     bool isOfPeer(const HostedLogDir& other) const
     {
         const bool isFirstOfItsNode = other.host == other.firstHostOfSameNode;
@@ -154,6 +156,7 @@ private:
             }
         }
 
+        // A name is not found if its directory is absent, or if it is "", which stands for the root files.
         checksWholeLogDirs_ = found.size() < trouble_.partitions.size();
         if (checksWholeLogDirs_) {
             checkedPaths_.clear();
@@ -264,6 +267,8 @@ private:
             names.emplace_back("*-offset-checkpoint");
         }
 
+        // `progress` is the epoch and offset that a copy of the metadata log has reached. The source's copy is only
+        // worth fetching if it is ahead of the host's own, whose ISR and leaders may then be out of date.
         const bool hasNewerMetadata = source.info.metadata.progress > ownLogDirs_.front()->info.metadata.progress;
         if (!isCopiedAnyway(kClusterMetadataDir) && hasNewerMetadata && hasMetadataLog(source)) {
             names.emplace_back(kClusterMetadataDir);

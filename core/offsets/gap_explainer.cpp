@@ -21,7 +21,9 @@ namespace {
 /// A fault takes batches away in a few places. This many gaps between intact batches are the work of the cleaner.
 constexpr std::uint64_t kGapsOfCleaner = 10;
 
-/// Whether a witness against compaction leaves no doubt. The others only make compaction unlikely.
+/// Whether a witness against compaction leaves no doubt: the topic's policy is known and is not "compact", or the log
+/// has a record without a key, which the cleaner would have removed. The others only make compaction unlikely, such as
+/// a key that occurs twice, or metadata without an override of the policy.
 bool rulesOutCleaner(const Witness& witness)
 {
     return witness.kind == Witness::Kind::CleanupPolicy || witness.kind == Witness::Kind::NullKey;
@@ -134,7 +136,8 @@ std::optional<Witness> GapExplainer::witnessAgainstCleaner(Offset gapStart)
     if (record && rulesOutCleaner(*record)) {
         return record;
     }
-    // What is left is unproven either way. The settings speak for the whole log, so they come before a repeated key.
+    // Neither of the remaining witnesses is a proof. `againstCleaner` speaks for the whole log, as when the metadata
+    // has no override of the policy. So it comes before `record`, which can now only be a key that occurs twice.
     if (causes_.againstCleaner) {
         return Witness{*causes_.againstCleaner};
     }

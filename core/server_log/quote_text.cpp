@@ -35,7 +35,8 @@ std::string_view withoutLogger(std::string_view text)
     const std::string_view tail = text.substr(start);
     const bool namesLogger = containsText(tail, "kafka.") || containsText(tail, "zookeeper.") ||
                              text.ends_with(".logger)"); // state.change.logger
-    // No blank comes before the closing bracket; npos counts as later. Any text after the bracket goes with the logger.
+    // A logger is one word, unlike a remark such as " (see kafka.log for details)". So the next blank must come after
+    // the closing bracket, or not at all, which gives npos. Any text after the bracket is dropped with the logger.
     const bool isOneWord = text.find(' ', start + 1) > text.find(')', start);
     return namesLogger && isOneWord ? text.substr(0, start) : text;
 }
@@ -67,13 +68,15 @@ void makeQuoteSafe(LogQuote& quote, const LogMessage& message, const std::string
     std::string_view text = withoutContext(withoutLogger(withoutBlanks(quote.text)));
     std::string_view cause = withoutPackage(quote.cause);
 
-    // Kafka logs some exceptions without any words of its own. The exception is then the text.
-    // withoutLogger() has missed such a logger, because the blank before it was trimmed.
+    // Kafka logs some exceptions without any words of its own, as in "ERROR  (kafka.Kafka$)". The exception is then
+    // quoted as the text. withoutLogger() looks for a blank before the bracket, and that blank was trimmed, so the
+    // logger can still be there.
     const bool isOnlyLogger = text.starts_with("(kafka.") && text.ends_with(')');
     if (!cause.empty() && (text.empty() || isOnlyLogger)) {
         text = std::exchange(cause, {});
     }
 
+    // decisiveWords() are the words by which the message was recognised, and a shortened quote must keep them.
     quote.text = safeQuote(text, decisiveWords(message, text));
     quote.cause = safeQuote(cause, decisiveWords(message, cause));
     quote.source = source;

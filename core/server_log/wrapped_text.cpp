@@ -16,8 +16,9 @@ namespace core {
 
 namespace {
 
-/// A log level, a timestamp or a part of a stack trace never continues a wrapped line.
-/// Nor does an empty line. unwrapLines() relies on that to end the last line, after which it passes an empty one.
+/// Whether this line cannot be the rest of a wrapped one, because it begins with a log level, a timestamp or a part of
+/// a stack trace, or is empty. unwrapLines() relies on the last case: it passes an empty line after the end of the
+/// text, which finishes the last joined line.
 bool startsLogLine(std::string_view line)
 {
     constexpr std::array kStarts = {"Caused by", "FATAL ", "ERROR ", "WARN ", "INFO ", "DEBUG ", "TRACE "};
@@ -42,12 +43,12 @@ std::vector<std::string_view> linesWithoutQuoteMarks(std::string_view text, Wrap
     return lines;
 }
 
-/// A mail program cannot break a single word, such as a long path, so such a line says nothing about the width. Stack
-/// frames are left out too.
-/// No pattern is matched against frames, so they are never joined, and a long one that was left whole must not set the
-/// width.
+/// Returns the length of the longest line that the wrapping can have made. A mail program cannot break a single word,
+/// such as a long path, so such a line may exceed the width and is left out. Stack frames are left out too. No pattern
+/// is matched against them, so they are never joined, and a long one that was left whole must not set the width.
 std::size_t widthOfWrapping(const std::vector<std::string_view>& lines, Wrapping wrapping)
 {
+    // Without a minimum, the longest line of a text of short lines would seem to be wrapped.
     constexpr std::size_t kNarrowestWrap = 30;
     std::size_t width = kNarrowestWrap;
     for (const std::string_view line : lines) {
@@ -124,9 +125,9 @@ std::vector<UnwrappedLine> unwrapLines(std::string_view text, Wrapping wrapping)
         const std::string_view line = lines[i];
         joined.text += insideWords ? line : withoutBlanks(line);
 
-        // If the start of the next line would still have fitted into this one, the break is a real one.
-        // A terminal breaks anywhere, so no word has to fit. The 1 is a space: before the next word, or at the end of a
-        // terminal's line, from which copying trims it.
+        // If the start of the next line would still have fitted into this one, the break is a real one. In a mail, that
+        // start is a space and the next word. A terminal breaks anywhere, so no word has to fit, and the 1 allows for a
+        // line that was full but ended in a space, which copying has trimmed.
         const std::string_view next = i + 1 < lines.size() ? withoutBlanks(lines[i + 1]) : "";
         const std::size_t nextWord = insideWords ? 0 : std::min(next.find(' '), next.size());
         const bool hasRoomLeft = line.size() + 1 + nextWord < width;

@@ -4,6 +4,12 @@
 //   3. See which candidates it has helped. If there are none, forget the copy and offer nothing.
 //   4. Otherwise keep the copy as the new state, and make a step with what the plan loses.
 // After the last command, the findings of that state say what the start of the brokers will do.
+//
+// `problems_` (open_problems.h) knows which problems the steps so far have left. For one candidate, it gives:
+//   - of(): its remaining problems that Seglens can repair, which are its cause and the findings that follow from it.
+//   - fixOf(): the finding whose repair comes first, whether that problem remains or not.
+//   - countDecisive(): how many of its remaining problems must go for the incident to be over. These are the fix and
+//     each problem of the batches themselves. A corrupt log is decisive, and the index that points into it is not.
 
 #include "core/steps/repair_trials.h"
 
@@ -130,10 +136,9 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
     steps_.push_back(std::move(step));
 }
 
-/// Returns the state after the request, or nothing if the planner refuses all of it. Tells each candidate whether and
-/// why the planner has refused its part.
-/// That replaces the result of an earlier trial, and stays even if this command is not offered, because the steps quote
-/// the last refusal.
+/// Returns the state after the request, or nothing if the planner refuses all of it. It also sets each candidate's
+/// `refusal` to why the planner has refused its part, or clears it. That happens even if the command is not offered in
+/// the end, because the steps quote the last refusal.
 std::optional<CaseRepair> RepairTrials::rehearse(const RepairRequest& request, const CandidateGroup& group) const
 {
     CaseRepair after = *repaired_;
@@ -178,7 +183,8 @@ Text RepairTrials::assumedLoss(const RepairRequest& request, const CandidateGrou
     return sentence(CORE_TEXT("core", "the records that its plan lists."));
 }
 
-/// Repairing a mere consequence, such as the index of a corrupt log, counts only once no decisive problem remains.
+/// A command helps if it ends a decisive problem. Ending another problem counts only once no decisive one remains.
+/// Otherwise the user would get a step that rebuilds the index of a corrupt log and leaves the log corrupt.
 bool RepairTrials::wasHelped(const Member& member) const
 {
     const std::size_t decisive = problems_.countDecisive(*member.candidate);
@@ -259,9 +265,9 @@ void RepairTrials::noteLossesAtStart()
 ChosenRepairs RepairTrials::finish() &&
 {
     for (RepairCandidate* const candidate : repairable_) {
-        // A candidate with a repair of its own is resolved if no decisive problem remains, whatever
-        // creditEndedCandidates() has set. That function's `resolved` lasts only for the candidates without a repair of
-        // their own.
+        // This overwrites what creditEndedCandidates() has set, which looks only at the fix. A candidate with a repair
+        // of its own is resolved only if all its decisive problems are gone. The candidates without one are not in
+        // `repairable_`, and keep their value.
         candidate->resolved = problems_.countDecisive(*candidate) == 0;
     }
     if (isRehearsed() && !steps_.empty()) {

@@ -19,7 +19,9 @@ namespace core {
 
 namespace {
 
-/// Splits the account's ranges at both ends of `span`, and returns those within it. Nothing is removed.
+/// Returns the ranges that make up `span`, and changes the account so that there are such ranges. It splits those that
+/// cross an end of the span. If the span reaches beyond the account, it first appends the offsets up to there as
+/// missing. So step 3 can also mark offsets that the replica's own files do not mention. Nothing is removed.
 std::vector<AccountRange*> rangesCovering(Account& account, OffsetSpan span)
 {
     return account.cutOut(span);
@@ -32,15 +34,17 @@ void truncateAccountTo(Account& account, Offset end)
     account.ranges.resize(account.ranges.size() - rangesBeyondEnd);
 }
 
-/// Adds the offsets from the account's end up to `end` as missing.
+/// Adds the offsets from the account's end up to `end` as missing. This is the same call as in rangesCovering(), made
+/// only for what it appends.
 void extendAccountAsMissingTo(Account& account, Offset end)
 {
     account.cutOut({Offset{0}, end});
 }
 
-/// Each span splits a range of the account, which must not grow with the log even if the damage is scattered. Beyond
-/// the limit, the offset summary shows what the replica's own files suggest, and names no other replica. The findings
-/// about replicas and the restore go by the comparison, which is not limited.
+/// Returns the first spans of `offsets`. Each span splits a range of the account, which must not grow with the log even
+/// if the damage is scattered. Beyond the limit, the offset summary shows what the replica's own files suggest, and
+/// does not say that another replica has the offsets. The findings about replicas and the restore go by the comparison,
+/// which is not limited.
 std::span<const OffsetSpan> spansThatFitAccount(const OffsetSet& offsets)
 {
     constexpr std::size_t kMostSpans = 1000;
@@ -96,8 +100,9 @@ void disownForeignBatches(Account& account, const ReplicaState& state, const Rep
     }
 }
 
-/// Step 2. `lacking` begins where the logs of the other replicas start, so retention has deleted the offsets before it.
-/// All later offsets up to its end are missing.
+/// Step 2. `lacking` is all that the comparison wants this replica to have, which is the whole log from where the other
+/// replicas start. If they have the offsets 60 to 99, then 60 to 99 are missing here. The offsets 0 to 59 count as
+/// deleted, since retention or DeleteRecords has removed them on the others too.
 void fillAccountOfAbsentReplica(Account& account, const OffsetSet& lacking)
 {
     if (lacking.empty()) {
@@ -114,8 +119,9 @@ void fillAccountOfAbsentReplica(Account& account, const OffsetSet& lacking)
 void markAsOnOtherReplica(AccountRange& range, const OffsetSet& corrupt, const Witness& otherReplica)
 {
     if (!isDamage(range.state)) {
-        // The harmless explanation is dropped. Where the range lies and whether it was uploaded remain true, and matter
-        // for damage, unlike for the readable ranges of step 1.
+        // The replica's own files gave a harmless explanation, such as compaction, but the survey has found damage
+        // here. So the range is made anew. It keeps its place in the log, and whether tiered storage has it
+        // (`uploaded`), because neither depends on that explanation.
         const bool hasCorruptBytes = !commonOffsets(OffsetSet({range.offsets}), corrupt).empty();
         range = {.offsets = range.offsets,
                  .state = hasCorruptBytes ? OffsetState::Corrupt : OffsetState::Missing,
@@ -123,8 +129,9 @@ void markAsOnOtherReplica(AccountRange& range, const OffsetSet& corrupt, const W
                  .uploaded = range.uploaded};
     }
 
-    // The other replica proves that the records should be here. So the range loses its reservation, such as "missing
-    // unless the topic is compacted", and is no longer inferred.
+    // The other replica proves that the records should be here. So both kinds of doubt go: `unless`, as in "missing
+    // unless the topic is compacted", and `inferred`, which says that the state is only likely. The witness says that
+    // some other replica has the offsets, but not which one.
     range.unless = AccountRange::Unless::Nothing;
     range.inferred = false;
     range.onOtherReplica = true;

@@ -17,14 +17,18 @@ using RemedyByOffset = std::map<Offset, const char*>;
 void assignRemedy(Account& account, const OffsetSet& offsets, const char* remedy, RemedyByOffset& remedies)
 {
     for (const OffsetSpan& span : offsets.spans()) {
-        // cutOut() removes nothing. It splits the ranges, and returns those inside the span.
+        // cutOut() removes nothing. It splits the ranges, and returns those inside the span. The holes of a split range
+        // are divided between its parts, so canFollow() still accepts them.
         for (const AccountRange* const range : account.cutOut(span)) {
             remedies[range->offsets.from] = remedy;
         }
     }
 }
 
-/// `unless` names a harmless explanation that a gap may have: compaction, or files that were not copied.
+/// Returns the stored form of a range, still without its finding and remedy. The less obvious members are:
+///   - `unless`: a harmless explanation that a gap may have, namely compaction or files that were not copied.
+///   - `holes`, `holeState`: how many offsets of a readable range have no record, and why (mostly compaction).
+///   - `writtenAfter`, `writtenBefore`: the timestamps of the intact records before and after the range.
 FormerRange formerRangeOf(const AccountRange& range)
 {
     return {.from = range.offsets.from,
@@ -58,8 +62,9 @@ std::optional<AccountRange::Unless> unlessNamed(std::string_view name)
     return std::nullopt;
 }
 
-/// A journal is a file like any other, so its ranges are checked against what Account promises: they follow each other
-/// without a gap, and none has more holes than offsets.
+/// A journal can be edited or corrupt, so its ranges are checked against what Account promises: they follow each other
+/// without a gap, and none has more holes than offsets. An empty account ends at offset 0, so the first range must
+/// begin there.
 bool canFollow(const Account& account, const FormerRange& range)
 {
     if (range.from != account.end() || range.to < range.from) {
@@ -111,8 +116,9 @@ std::optional<Account> accountOf(const FormerLog& log)
             return std::nullopt;
         }
 
-        // A range without holes stores no state for them, and gets the default of AccountRange.
-        // So does a hole state that this version does not know; only an unknown state of the range itself is rejected.
+        // A range without holes stores an empty name here, which must not fail the journal. It gets Compacted, the
+        // default of AccountRange. The code does not tell an empty name from an unknown one, so unlike the state of the
+        // range itself, an unknown state of its holes is accepted, and also read as Compacted.
         const OffsetState holeState = offsetStateNamed(range.holeState).value_or(OffsetState::Compacted);
         account.ranges.push_back({.offsets = {range.from, range.to},
                                   .state = *state,

@@ -34,8 +34,10 @@ struct RankedPattern {
     /// Tries the pattern at the first few occurrences of its start. `values` stays empty unless it matches.
     bool matches(std::string_view entry, LogValues& values) const
     {
-        // A "*" reads to the end of the entry, which would take quadratic time if it were tried everywhere.
-        // So a match at a fifth occurrence of the start is missed, which is accepted. The start is never empty.
+        // The start of a pattern can occur in an entry before the place where the whole pattern fits, so one attempt is
+        // not enough. But a "*" may read to the end of the entry, and an attempt at every occurrence would take
+        // quadratic time. So a match at a fifth occurrence is missed, which is accepted. If a "*" follows the start at
+        // once, the first attempt already skips over the later occurrences. The start is never empty.
         constexpr int kMostAttempts = 4;
         const bool skipsAtOnce = text.substr(start.size()).starts_with('*');
         const int attempts = skipsAtOnce ? 1 : kMostAttempts;
@@ -121,8 +123,9 @@ private:
     }
 
     std::vector<RankedPattern> patterns_; // by rank
-    // The arguments are the sizes of the pieces. The first index takes literals of 11 bytes or more, and the second of
-    // 8.
+    // A LiteralIndex recognises a literal by a piece of as many bytes as its argument says. It looks only at every
+    // fourth position of an entry, so a literal must be 3 bytes longer than a piece. The first index therefore takes
+    // literals of 11 bytes or more, and every pattern needs a literal of at least 8 bytes for the second.
     LiteralIndex longLiterals_{8};
     LiteralIndex shortLiterals_{5}; // only what the other cannot take, since such short pieces are often found
 };
@@ -134,8 +137,9 @@ EntryMatch matchEntry(std::string_view entry, Fallbacks fallbacks)
     static const PatternIndex index;
     EntryMatch match = index.match(entry, fallbacks);
 
-    // The line is "Starting voters are VoterSet(voters={...})". A pattern cannot contain an opening brace, so it
-    // matches any set of voters. That line stands for no other event, so nothing is lost by having stopped at it.
+    // The line is "Starting voters are VoterSet(voters={...})", and the event is meant only for an empty set. A pattern
+    // cannot contain an opening brace, so the row matches any set, and the rest is tested here. The search has stopped
+    // at that row, which loses nothing, because the line stands for no other event.
     if (match.event == RunEvent::NoVoters && !containsText(entry, "(voters={})")) {
         match.event = RunEvent::None;
     }
