@@ -1,3 +1,10 @@
+// A host is one merged result, and a StepBroker is what the steps need to know to say "Stop the broker" about it. A
+// HostedLogDir is one log dir from a result: `host` is an index into the hosts, and `info.broker` has the node ID of
+// its broker and whether that runs.
+//
+// stopWarning() expects the cluster metadata, which a merge does not have. So stopWarningOf() builds a ClusterState
+// with just the parts that the warning reads.
+
 #include "core/merge/step_brokers.h"
 
 #include "core/steps/stop_warning.h"
@@ -19,7 +26,7 @@ Text stopWarningOf(const std::string& clusterId, std::int32_t node, std::span<co
         if (logDir.info.clusterId != clusterId || !broker.node) {
             continue;
         }
-        // stopWarning() counts the brokers, because it gives no warning for the only one of a cluster.
+        // An empty registration is enough. stopWarning() only counts them, to spare a lone broker the warning.
         cluster.quorum.brokers.try_emplace(*broker.node);
 
         // A broker that is down already and that the steps work on is started again before any running one is stopped.
@@ -54,8 +61,9 @@ std::vector<StepBroker> stepBrokersOf(std::span<const HostSummary> hosts, std::s
             broker.running = true;
         }
 
-        // A warning unpacks all replicas of the node, so it is made only where it is printed, and once for a host.
-        // `broker.node` is set along with the warning, so a host with two brokers gets only that of the first.
+        // A warning is costly, because all replicas of the node must be unpacked from its result. So it is made only
+        // for a running broker that the steps stop. `broker.node` is set along with it, and keeps the host's other log
+        // dirs from making it again. A host with two brokers therefore gets only the warning of the first.
         const bool willBeStopped = broker.running && stoppedBySteps.contains(logDir.host);
         if (willBeStopped && !broker.node && logDir.info.broker.node) {
             broker.node = logDir.info.broker.node;

@@ -1,6 +1,6 @@
-// Collects the possible causes of gaps from four sources, in this order: the journals of earlier repairs, the settings
-// and the log dir, the uploads in __remote_log_metadata, and the way in which the files were copied. No segment of the
-// partition is read here.
+// Collects the possible causes of gaps from four sources: the settings and the log dir (gapCausesOf), the uploads in
+// __remote_log_metadata (addUploads), the journals of earlier repairs (givenUpIn), and the way in which the files were
+// copied (segmentsWereNotSent). gapCausesIn() combines them. No segment of the partition is read here.
 //
 // `root->known` means that the root files of the log dir were given, which a copy of a partition dir alone lacks.
 // `policy.known` means that cleanup.policy is certain, and not just inferred from cleaner-offset-checkpoint.
@@ -37,6 +37,8 @@ BrokerStop brokerStopOf(const PartitionDir& partition, std::optional<bool> clean
         return BrokerStop::Unclean;
     }
 
+    // `cleanShutdown` is empty unless the caller overrides the clean shutdown file (`cleanMarker`). Without the root
+    // files, the absence of that file says nothing.
     if (!cleanShutdown && !partition.root->known) {
         return BrokerStop::Unknown;
     }
@@ -111,6 +113,8 @@ GivenUp givenUpIn(const Case& openedCase, std::size_t logDir, const std::string&
     const std::string& clusterId = openedCase.brokerOf(logDir).clusterId;
     std::vector<OffsetSpan> gaps;
     const KnownChange* ownRepair = nullptr; // the last one that left a gap in this replica
+    // Followers copy a gap from their leader, so the repairs on all brokers of the cluster count. Without a cluster ID,
+    // nothing shows that another log dir is of this cluster. `changes` are the journals of a log dir.
     for (std::size_t i = 0; i < openedCase.logDirs().size(); ++i) {
         const bool isOfSameCluster = !clusterId.empty() && openedCase.brokerOf(i).clusterId == clusterId;
         if (i != logDir && !isOfSameCluster) {
@@ -199,6 +203,7 @@ void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads&
     if (causes.tiered == Tri::No) {
         return;
     }
+    // A recorded upload proves that the topic is tiered, even if its settings are unknown.
     if (const std::optional<Offset> last = uploads.uploadedOffset(partition, context)) {
         causes.tiered = Tri::Yes;
         causes.uploadedTo = *last + 1;
@@ -225,6 +230,7 @@ Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, c
     if (served.empty() || served.first() != start) {
         return {};
     }
+    // Only whole segments can go, so the one with the first offset that tiered storage cannot serve stays.
     const Segment* const firstKept = partition.segmentOf(served.spans().front().to);
     return firstKept != nullptr ? firstKept->base : Offset{};
 }
@@ -247,6 +253,7 @@ bool segmentsWereNotSent(const Case& openedCase)
             return false;
         }
         for (const DirEntry& entry : entries.value()) {
+            // The metadata log is no evidence either way, and for a partition in a file list no guess is needed.
             const bool isDataPartition = entry.name != kClusterMetadataDir && parsePartitionDirName(entry.name);
             if (!isDataPartition || listedPartition(openedCase, i, entry.name) != nullptr) {
                 continue;

@@ -1,3 +1,11 @@
+// The facts are filled in as a survey learns more:
+//   1. factsOfPartition() and factsOfReplica() need only the settings, the checkpoints and the names of the segments.
+//   2. Reading the batches can advance a replica's own cleaner point (advanceOwnCleanerPoint).
+//   3. Once the holes are known, explainCorruptOffsets() and explainMissingOffsets() find those that are no new loss.
+//
+// A gap below a cleaner point can pass for the cleaner's work. So a point that is too high can hide a loss, and one
+// that is too low makes a healthy compacted log look damaged.
+
 #include "core/offsets/replica_facts.h"
 
 #include "core/offsets/make_account.h"
@@ -26,11 +34,13 @@ ReplicaFacts factsOfPartition(std::span<const PartitionDir* const> replicas, con
 
     ReplicaFacts facts{.tiered = tiered};
     for (const PartitionDir* const replica : replicas) {
+        // A cleaner checkpoint describes segments, so it says nothing about a replica that has none.
         if (replica->segments.empty()) {
             continue;
         }
         const CleanupPolicy policy = cleanupPolicyOf(*replica, settings);
-        // `policy.known` is false if cleanup.policy is only inferred from that checkpoint.
+        // `policy.known` is false if neither the settings nor the metadata state cleanup.policy for certain, so that it
+        // is inferred from the cleaner's checkpoint. Without that file too, nothing rules compaction out.
         const bool compactionIsUnknown = !hasCheckpoints && !policy.known;
         facts.compacted = facts.compacted || policy.everCompacted || compactionIsUnknown;
 
@@ -64,8 +74,10 @@ OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tri tiered)
         return {checkpointedStart, firstLocal};
     }
 
-    // A log that is not tiered can have an outdated checkpoint below its first segment, or none. Its leader epochs
-    // follow retention, whereas those of a tiered log go on to cover the uploaded offsets.
+    // It is unknown whether the topic is tiered. Say that the first segment is 500 and the checkpoint says 100. Either
+    // 100 to 499 are in tiered storage, or retention has deleted them and the checkpoint is outdated. The leader epochs
+    // tell which: after retention they begin at 500, which gives an empty span, whereas those of a tiered log still
+    // cover the uploaded offsets.
     const std::vector<EpochEntry> epochs = checkpointedEpochs(replica);
     if (!epochs.empty()) {
         return {std::max(checkpointedStart, epochs.front().startOffset), firstLocal};
@@ -107,8 +119,9 @@ std::vector<AccountRange> explainMissingOffsets(const PartitionDir& replica, con
 {
     const Account account = accountOf(replica, intact, gapCausesIn(openedCase, replica, context), context);
 
-    // Compacted is left out on purpose. The account calls nearly every gap of a compacted log compacted. The survey has
-    // only passed this gap as missing because something speaks against the cleaner, and that must not be undone here.
+    // These three states are the gaps that are no new loss. OffsetState::Compacted is left out on purpose, because the
+    // account gives it to nearly every gap of a compacted log. A gap is only among `missing` if the survey has found
+    // something that speaks against the cleaner, such as index entries in the gap, and that must not be undone here.
     std::vector<AccountRange> explained;
     for (const OffsetState state : {OffsetState::Tiered, OffsetState::GivenUp, OffsetState::NotSent}) {
         const OffsetSet offsets = commonOffsets(missing, offsetsIn(account, state));

@@ -1,3 +1,9 @@
+// The text of a step has two parts: the action, such as "Repair orders-0.", and an assurance, such as "Nothing is lost,
+// and it can be undone." The action is worded for each problem that the command helps, and is used if all agree.
+//
+// `step.repair` is the request behind the command, with its options such as --lossless. `step.rehearsed` says that the
+// command was planned on an overlay, and `step.loses` is then the sentence on what that plan gives up.
+
 #include "core/steps/repair_step_text.h"
 
 #include <algorithm>
@@ -81,8 +87,9 @@ Text actionOfCommand(const RepairRequest& request, const RepairEffect& effect)
 Text withAssurance(const Text& action, const Step& step, const RepairEffect& effect)
 {
     if (!step.rehearsed) {
-        // The reason is left empty only for an index rebuild. Every other caller must give one, or it gets this
-        // promise.
+        // A command that only rebuilds indexes changes no log, so it needs no rehearsal, and no reason for the lack of
+        // one. An empty `whyNotRehearsed` is the only sign of that here. Code that skips a rehearsal for any other
+        // cause must set the reason, or the step makes a false promise.
         const bool onlyRebuildsIndexes = effect.whyNotRehearsed.empty();
         if (onlyRebuildsIndexes) {
             return sentence(CORE_TEXT("core", "%1 No log is changed, and it can be undone."), {arg::text(action)});
@@ -94,6 +101,7 @@ Text withAssurance(const Text& action, const Step& step, const RepairEffect& eff
             {arg::text(action), arg::text(effect.whyNotRehearsed)});
     }
 
+    // The loss has its own sentence in `step.loses`, so it is not repeated in the text.
     if (!step.loses.empty()) {
         return sentence(CORE_TEXT("core", "%1 This can be undone."), {arg::text(action)});
     }

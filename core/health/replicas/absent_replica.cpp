@@ -2,6 +2,9 @@
 // everything again, which needs no repair. But if it can be elected, the other replicas truncate to its empty log, and
 // the finding becomes a loss. The texts of the variants are in core/health/catalogue/replica_rows.cpp.
 //
+// A replica also counts as absent if its directory has the topic ID of an earlier topic of the same name
+// (`otherTopic`), since it then has no record of the current topic either.
+//
 // Variants add up: each replaces only the texts that it has, and the last one wins where they overlap.
 //   Situation                                    Severity           Variants
 //   a follower without a directory               Degraded or Info   none
@@ -77,7 +80,9 @@ void warnOfEmptyLeader(FindingDraft& draft, const ComparedPartition& compared, s
         draft.variant("replace-old-topic");
     }
 
-    // The high watermark checkpoint outlives the directory, and can show acknowledged records that no replica has.
+    // The high watermark checkpoint outlives the directory, and gives an absent replica its `formerEnd`. If that is 900
+    // and the other replicas end at 850 (`comparison().end`), acknowledged records are on no replica. `needs.lost` has
+    // the offsets that no replica can supply.
     const OffsetSet lost(needs.lost);
     if (compared.state(replica).formerEnd > compared.comparison().end) {
         draft.variant("checkpointed").phrase("lost", offsetsPhrase(lost)).fact("lostOffsets", lost.size());
@@ -103,8 +108,11 @@ FindingDraft absentReplicaFinding(const ComparedPartition& compared, std::size_t
         draft.variant("old-topic").fact("topicId", escapeName(state.topicId));
     }
 
-    // A running node has its metadata log somewhere, so it keeps the note from above: cutIfElected() gives nothing for
-    // a running replica.
+    // cutIfElected() gives the offset to which the others would truncate if this replica were elected, and nothing if
+    // it cannot be elected or they would lose nothing.
+    //
+    // A running node must have its metadata log somewhere, so only a stopped one takes the first branch. A running one
+    // stays a note, because cutIfElected() gives nothing for a running replica.
     if (compared.partition().isMetadataLog() && !state.running) {
         // The node may only keep its metadata log in a metadata.log.dir that was not given, so the user must confirm.
         compared.adviseOnMetadataLog(draft, replica);

@@ -69,17 +69,19 @@ public:
     }
 
 private:
-    /// The leader epochs can begin before the first segment. On a stopped broker those offsets count as a hole, which a
-    /// replica that has them confirms. On a running one the epochs can lag behind retention, so confirmBeginnings()
-    /// decides.
+    /// Say that the first segment is 500, which is `state_.start` so far, and the leader epochs begin at 100. Retention
+    /// would have cut the epochs too, so segments may be gone. On a stopped broker, 100 to 499 therefore become a hole,
+    /// which is filled as far as another replica still has it. On a running broker the epochs can lag behind retention,
+    /// so the start stays, and confirmBeginnings() adds the hole later if another replica bears it out.
     Offset firstOffsetItShouldHave() const
     {
         if (state_.running) {
             return state_.start;
         }
-        // With Tri::Yes, the epochs before the first segment would always be put down to tiered storage. With
-        // Tri::Unknown that also takes a log start checkpoint, which a log has once it keeps offsets only in tiered
-        // storage. So a tiered log without one still gets its hole.
+        // claimedLogStartOf() returns where the epochs begin, unless tiered storage explains the offsets before the
+        // first segment. Told that the log is tiered (Tri::Yes), it would simply accept that explanation. With
+        // Tri::Unknown it also wants an entry in log-start-offset-checkpoint, which a log has once some offsets are
+        // only in tiered storage. So Tri::Yes is never passed, and a tiered log without that entry still gets its hole.
         const bool mayBeTiered = state_.facts.tiered != Tri::No;
         return claimedLogStartOf(files_, mayBeTiered ? Tri::Unknown : Tri::No).value_or(state_.start);
     }
@@ -89,6 +91,7 @@ private:
     {
         const OffsetSpan gap{offset_, std::max(offset_, nextOffset)};
         const SurveyedHole hole{gap, bytesUpTo(next)};
+        // Recovery truncates at the first corrupt bytes that it meets, so only the first cut counts.
         if (!state_.recoveryCut) {
             state_.recoveryCut = recoveryCutBefore(next);
         }

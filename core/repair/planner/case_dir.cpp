@@ -6,7 +6,8 @@ namespace core {
 
 namespace {
 
-/// Makes `path` relative to `logDirPath`. The path of the log dir itself becomes empty.
+/// Makes `path` relative to `logDirPath`. The path of the log dir itself becomes empty. The slashes are added for the
+/// comparison, so that "broker-1" matches itself and "broker-1/orders-0", but not "broker-10/orders-0".
 void stripLogDirPath(std::string& path, const std::string& logDirPath)
 {
     if (!logDirPath.empty() && (path + '/').starts_with(logDirPath + '/')) {
@@ -35,7 +36,7 @@ std::size_t replicaIndexIn(const SurveyedPartition& surveyed, std::size_t logDir
 
 const ReplicaNeeds* needsAmongPeers(const Finding& finding, std::span<const SurveyedPartition> surveys)
 {
-    // The finding may be named in either form, "broker-1/orders-0" or "orders-0".
+    // The partition is "broker-1/orders-0" in a finding from a check, and "orders-0" after useNamesOfLogDirs().
     const std::string dir = lastName(finding.partition());
     for (const SurveyedPartition& surveyed : surveys) {
         const bool hasOtherReplicas = surveyed.files.size() > 1;
@@ -43,8 +44,9 @@ const ReplicaNeeds* needsAmongPeers(const Finding& finding, std::span<const Surv
             continue;
         }
 
-        // Another cluster of the case can have a partition of the same name, with a survey of its own.
-        // The index is then out of range. So it is if nothing could be compared, which leaves `needs` empty.
+        // The index is out of range in two situations. The survey can be that of another cluster's partition of the
+        // same name, which has no replica in this log dir; the search then goes on. Or the replicas could not be
+        // compared at all, which leaves `needs` empty.
         const std::size_t replica = replicaIndexIn(surveyed, finding.logDir);
         if (replica < surveyed.comparison.needs.size()) {
             return &surveyed.comparison.needs[replica];

@@ -4,11 +4,12 @@
 // The comparison of the replicas has found what the target `needs()`. Three things can be lost:
 //   - `needs().lost`: offsets that no replica has intact. They need AllowedLoss::CorruptBytes.
 //   - `needs().mustReplaceDivergedEnd`: the target has diverged and could be elected, so its own valid records from
-//   `divergedAt` on
-//     are replaced. That needs AllowedLoss::Any.
+//     `divergedAt` on are replaced. That needs AllowedLoss::Any.
 //   - `log.unproven`: a compacted target is replaced by a copy of one source, and nothing proves that this source has
 //     all of the target's keys. That needs AllowedLoss::Any too.
-// A partition "is complete" if no assigned replica is left that could still have what the surveyed ones lack.
+//
+// `hasAllReplicas()` says that no further replica could have what the surveyed ones lack: every assigned one was read,
+// or the planner assumes that there is no other.
 
 #include "core/repair/restore/restore.h"
 
@@ -52,6 +53,8 @@ std::set<Offset> giveUpLostOffsets(RepairWork& work, const RestoreTarget& target
     const std::vector<SurveyedHole>& holes = target.state().holes;
     std::set<Offset> stale;
     for (const OffsetSpan& lost : needs.lost) {
+        // The number of corrupt bytes is only known for a hole as a whole. If a source fills a part of the hole, or the
+        // loss lies after the log end, no hole matches, and the loss is recorded with its offsets and 0 bytes.
         const auto hole = std::ranges::find(holes, lost, &SurveyedHole::offsets);
         work.lose({.from = lost.from, .to = lost.to, .bytes = hole != holes.end() ? hole->bytes.size : 0});
 
@@ -78,13 +81,17 @@ std::set<Offset> giveUpLostOffsets(RepairWork& work, const RestoreTarget& target
 /// Records the valid records of the target that the restored log does not have, or may not have.
 void recordDroppedRecords(RepairWork& work, const RestoreTarget& target, const RestoredLog& log)
 {
+    // This is where the target's batches end before the restore. It is not ReplicaState::formerEnd, the end that its
+    // checkpoints and indexes claim, because only records that are there can be dropped.
     const Offset formerEnd = target.state().end;
     if (target.needs().mustReplaceDivergedEnd) {
         const OffsetSpan tail{*target.needs().divergedAt, formerEnd};
         work.lose({.from = tail.from, .to = tail.to, .records = static_cast<std::uint64_t>(tail.size())});
     }
     if (log.unproven) {
-        // The count is 0 if the keys could not be compared. The plan must still show a loss.
+        // If the keys could not be compared, the count is 0, and `first` is merely the first offset of the source. The
+        // plan must still show a loss, so it gets at least one record. Making the range at least one offset long is a
+        // precaution, for a source that starts at or after the target's end.
         const Offset first = log.unproven->firstOffset;
         work.lose({.from = first,
                    .to = std::max(first + 1, formerEnd),
@@ -102,7 +109,8 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
 
     const RestoredLayout layout = layOutRestoredLog(target, log, before, request.settings);
     std::set<Offset> stale = writeRestoredSegments(work, target, log, layout, before); // segments with stale indexes
-    // No old segment stays if the target begins anew, drops a diverged end, or was compacted unlike its sources.
+    // `replaced` means that none of the target's segments stays. That is so if it has no batch worth keeping (it is
+    // absent, for example, or of an earlier topic), drops a diverged end, or was compacted unlike its sources.
     if (log.replaced) {
         deleteProducerFiles(work, before);
     }
@@ -117,8 +125,9 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
         stale.insert(activeBase);
     }
 
-    // Every segment that was created, rewritten or deleted is stale. So without a stale one, the log was at most
-    // patched in place: it has kept its beginning, and all its other files are still right.
+    // A log that gets its first segment from a source also needs that source's partition.metadata, producer snapshots
+    // and checkpoint entries, which are its "beginning". Every segment that was created, rewritten or deleted is stale.
+    // So without a stale one, the log was at most patched in place, and all its other files are still right.
     if (!stale.empty()) {
         takeBeginningFromSource(work, target, log, before, request.lowersLogStart);
         rebuildFilesOfRestoredLog(work, target, log, before, stale);
@@ -135,9 +144,9 @@ void requireLossAllowed(const std::vector<OffsetSpan>& lost, AllowedLoss allowed
     }
 }
 
-/// The copies that a user names with --replica may be just a few segments. Corrupt bytes that they cannot replace are
-/// not given up while another replica may have those offsets. The rule ends once the planner assumes that there are no
-/// other copies, as it does with --accept-loss.
+/// The copies that a user names with --replica may be just a few segments (`copiesMayBePartial`), so what they lack may
+/// well be on another broker. Corrupt bytes that they cannot replace are therefore not given up. The rule ends once the
+/// planner assumes that no further replica or backup exists (`noOtherCopies`), as it does with --accept-loss.
 void requireCopiesCoverCorruptBytes(const RestoreTarget& target)
 {
     const PartitionReplicas& partition = target.surveyed.partition;
