@@ -101,11 +101,15 @@ std::optional<ReplicaComparison> compareGathered(GatheredPartition& partition, c
     const Offset cleanedOnAny = shareCleanerPoint(partition);
     ReplicaComparison comparison = compareReplicas(partition);
 
-    // A marker that another replica has is copied with the records around it, and need not be written again.
+    // `provenMarkers` are the offsets of COMMIT or ABORT markers that some host lacks, and can write again from its
+    // other files. The report does not count those as lost records. A marker that another replica has is copied with
+    // the records around it, and need not be written again.
     std::erase_if(partition.provenMarkers,
                   [&comparison](Offset marker) { return !isLostEverywhere(marker, comparison); });
 
     countLimits(partition, comparison, cleanedOnAny, counts);
+
+    // The report asks to confirm the lag with kafka-topics.sh, which does not show the metadata log.
     if (!partition.isMetadataLog()) {
         noteRunningLag(partition, comparison, logDirs, report.largestRunningLag);
     }

@@ -146,6 +146,8 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
         writeOffsets(json, "segments", state.segments);
     }
 
+    // `givenUp` has the gaps that earlier repairs left in a compacted log, where they need not show as holes.
+    // `indexAhead` says that an index names offsets beyond the log end.
     const bool hasGaps = !state.holes.empty() || !replica.givenUp.empty();
     const bool endsEarly = state.lostItsEnd() || state.indexAhead; // includes a corrupt tail on a stopped broker
     if (present && (hasGaps || endsEarly)) {
@@ -188,11 +190,16 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
     json.member("running", info.broker.running);
     json.member("path", unlessEmpty(info.path));
     json.member("cleanShutdown", info.broker.cleanShutdown);
+
+    // Either may stand where a disk was lost: "empty" is a folder that is not even formatted, and "unused" a newly
+    // formatted disk, to which the replicas that its broker lacks belong.
     if (info.isUnformatted) {
         json.member("empty", true);
     } else if (info.isNewDisk) {
         json.member("unused", true);
     }
+
+    // The logs and settings that this check was given, as arguments, so that a check which the merge prints has them.
     if (!info.checkedWith.empty()) {
         json.member("checkedWith", info.checkedWith);
     }

@@ -107,8 +107,9 @@ public:
         if (isWholeResult) {
             rateWholeResult();
         } else {
-            // What was read of the verdict is dropped. The log dirs are too, with one exception: a check of a log dir
-            // without partitions fails, but that it has none is worth knowing.
+            // The verdict of such a result is dropped, and so are all log dirs with replicas. A log dir without
+            // replicas stays: the check of a wiped disk fails, but that the disk is empty is worth knowing. If the
+            // result did not reach its last line, nothing in it is taken as complete, and those log dirs go too.
             result_.summary = {.status = HostSummary::Status::NotChecked, .reason = whyNotChecked()};
             std::erase_if(result_.logDirs,
                           [this](const PackedLogDir& logDir) { return !sawEnd_ || logDir.replicas.size() > 0; });
@@ -143,7 +144,9 @@ private:
     /// Takes a line that is no JSON object, and either ignores it or finds the most helpful reason to reject it.
     void readOtherText(const ResultLine& line)
     {
-        // kubectl prints this when the command in the pod fails or is killed.
+        // kubectl prints "command terminated with exit code N" for every code but 0, so also after a check that has
+        // merely found problems. After a whole result, isSurroundingText() accepts that line first. In the middle of
+        // one, it shows that the check died, and the result is then called truncated and not malformed.
         const bool wasKilled = line.text.starts_with("command terminated");
 
         if (!sawHeader_ && beginsJsonDocument(line)) {
@@ -232,12 +235,15 @@ private:
         summary.severity = parseSeverity(textOf(verdict["severity"]));
         summary.sentence = textOf(verdict["sentence"]);
         summary.startup = textOf(verdict["start"]["sentence"]);
+        // A host's summary has no field for its loss, so that sentence is shown with the one about the next startup.
         if (const JsonNode loss = verdict["loss"]; naturalOf(loss["offsets"]) > 0) {
             summary.startup += " " + textOf(loss["sentence"]);
         }
         summary.action = textOf(verdict["action"]["sentence"]);
 
-        // The host notes that it has not seen the other replicas. The merge has, so that note is left out.
+        // The host notes that it has not seen the other replicas. The merge has, so that note is left out. A note is
+        // only text, and is recognised by being the sentence of the host's finding about unseen replicas. The findings
+        // precede the verdict, so findings_.add() has already kept that sentence.
         for (const JsonNode& note : elementsOf(verdict["notChecked"])) {
             if (summary.notes.size() < kMaxNotes && textOf(note) != findings_.sentenceOnUnseenReplicas()) {
                 summary.notes.push_back(textOf(note));
@@ -299,7 +305,8 @@ private:
 HostResult readHostResult(const FileContent& content, const RunContext& context)
 {
     const std::string_view text(reinterpret_cast<const char*>(content.bytes().data()), content.bytes().size());
-    // A file without any LF is taken to end its lines with CR. The CR of CRLF is white space to the JSON parser.
+    // Seglens itself writes LF. Java also accepts a lone CR as a line end, so Seglens does in every text file, and as a
+    // precaution here too: a file without any LF is split at CR. The CR of CRLF is white space to the JSON parser.
     const bool hasLineFeed = text.substr(0, kMaxLineBytes).find('\n') != std::string_view::npos;
     const char lineBreak = hasLineFeed ? '\n' : '\r';
 

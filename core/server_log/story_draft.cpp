@@ -22,6 +22,8 @@ void mergeMatch(LogMatch& all, const LogMatch& more)
     all.count = sameLines ? std::max(all.count, more.count) : all.count + more.count;
     mergeBursts(all.bursts, more.bursts);
 
+    // `over` says that later lines show the fault to have ended. Only the file with the last occurrence can tell that.
+    // `ending` is where the message last ended a run or took a log dir offline, which need not be its last occurrence.
     if (more.last.at > all.last.at) {
         all.last = more.last;
         all.over = more.over;
@@ -30,8 +32,9 @@ void mergeMatch(LogMatch& all, const LogMatch& more)
         all.ending = more.ending;
     }
 
-    // `byPartition` has one quote for each of `places`, or is empty if the message keeps none. The file that ends later
-    // wins, without a comparison of times.
+    // `places` are the partitions and files that the lines name. Their number is limited, and addPlaceTo() returns
+    // nothing for one too many. For a deletion or a lost log, `byPartition` has one quote for each place, and otherwise
+    // it is empty. The quote of the file that ends later wins, without a comparison of times.
     for (std::size_t i = 0; i < more.places.size(); ++i) {
         const std::optional<std::size_t> index = addPlaceTo(all, more.places[i]);
         if (index && !more.byPartition.empty()) {

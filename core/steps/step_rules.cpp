@@ -5,6 +5,9 @@
 // The same rows say which repairs the rehearsal may try, so the reason for withholding a repair stands beside the steps
 // that replace it. If an earlier rule wins, the repair is still withheld, and the user gets that rule's steps.
 //
+// The conditions are in step_facts.h. `If` asks about the whole incident, and `IfLeft` about one of its occurrences
+// that the repairs leave. The functions in `give` and `instead` make steps, and those in `adjust` change a list.
+//
 // give::stop, give::repair and give::check are marks without words. They tie the incident to the common stop, the
 // repair commands of the whole case, and the closing check.
 //
@@ -77,6 +80,7 @@ const StepRule kCaseRules[] = {
     // shows that there is none, or which one to fetch.
     {"lost for good", &If::lacksRecordsForGood, {give::acceptLoss}},
     {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
+    // The catalogue has a whole procedure for this kind of finding, and not just one sentence of advice.
     {"listed in the catalogue", &If::hasCatalogueSteps, {give::catalogueSteps}},
 };
 
@@ -86,16 +90,19 @@ const StepRule kCaseRules[] = {
 /// The rows are in three groups: incidents that need no command, obstacles to a command, and the repair. A new obstacle
 /// goes into the second group, before those that the user can only deal with after it.
 const StepRule kFixRules[] = {
-    // No command is needed, so no obstacle matters. The first two end without a check, which would only find the same
-    // again. A note may have a repair, which must be barred. The other two have none to bar.
+    // No command is needed, so no obstacle matters. A note is no problem, and a remedy that changes no file (the second
+    // row) leaves the finding as it is, so a check after either would only find the same again. A manual fix changes
+    // files, and is checked. Only a note can have a repair that must be barred.
     {"note", &If::isNote, {give::advice}, kBarsRepair},
     {"no fix in the files", &If::hasNoFixInFiles, {give::advice}},
     {"manual fix", &If::hasOnlyManualFix, {give::advice, give::check}},
-    // The obstacles.
+    // The obstacles. A log directory in an archive cannot be changed until it is extracted.
     {"read-only copy", &If::isCaseReadOnly, {give::advice, give::extractFirst}, kBarsRepair},
+    // A file that could not be read may have the only copy of records that a repair would give up.
     {"unread files", &If::hasUnreadFiles, {give::grantAccess, give::check}, kBarsRepair},
     // Such as an interrupted repair, which must be finished or undone before anything else is changed.
     {"another problem first", &If::waitsForFirstProblem, {give::fixFirstProblem}, kBarsRepair},
+    // The verdict says that the broker can simply be started, and its log recovery makes this very repair.
     {"left to startup", &If::isRepairedByStartup, {give::startToRepair, give::check}, kBarsRepair},
     // Some step will have the user move or format a log directory. No rehearsal covers that, so only the check after it
     // can tell what the files need, and the marks here stand for no command. The incident whose own step does the move
@@ -106,10 +113,13 @@ const StepRule kFixRules[] = {
 
 /// What give::adviceForUnrepaired says about an occurrence that the repairs leave. The first that applies wins.
 const UnrepairedRule kUnrepairedRules[] = {
+    // No loss was allowed, and a broker outside the case has a replica, from which the records may be restored.
     {"on an unseen replica", &IfLeft::needsCopyOfUnseenReplica, instead::fetchCopy},
     // A transaction marker is lost and nothing proves its outcome, so a repair would make the transaction hang.
     {"better left as it is", &IfLeft::isBetterLeft, instead::advice, kBarsLoss},
+    // A replica that was not read, or not completely, may have what the repair would give up.
     {"replicas not read", &IfLeft::waitsForReplicas, instead::runFullCheck, kBarsLoss},
+    // In the last two rows, nothing was withheld here. The planner refused the repair, or the problem outlasted it.
     {"refused by the planner", &IfLeft::wasRefused, instead::holdAfterRefusal},
     {"remained in the rehearsal", kAlways, instead::fixByHand},
 };
@@ -119,7 +129,9 @@ const StepAdjustment kAdditions[] = {
     {"verification last", &If::fixesProblem, adjust::appendVerification},
     // A problem from a server log, in a case with repairs: the broker's new log exists only after those and the start.
     {"new server log after the start", &If::isLoggedBesideRepairs, adjust::recheckAfterStart},
+    // The cause is inferred and not proven by the files, so the user confirms it before acting on it.
     {"confirmation first", &If::needsConfirmation, adjust::prependConfirmation},
+    // The fix is made with Kafka's tools, as when a transaction is aborted, so it waits until the brokers run.
     {"needs the running cluster", &If::isFixedOnCluster, adjust::moveToRunningCluster},
     {"affected clients afterwards", &If::affectsClient, adjust::appendStepsForClient},
     {"name the partition", kAlways, adjust::namePartition},
@@ -129,6 +141,7 @@ const StepAdjustment kAdditions[] = {
 const StepAdjustment kSafeguards[] = {
     {"hold before a start that loses despite the repairs", &If::startLosesAfterRepairs, adjust::holdBeforeCheck},
     {"hold before a start that loses without a repair", &If::startLosesWithoutRepair, adjust::turnAdviceIntoHold},
+    // Another incident has the user move or format a log directory, after which this one may look different.
     {"postpone behind a replaced log directory", &If::isLogDirReplacedByOther, adjust::postponeToNextCheck},
 };
 

@@ -6,11 +6,13 @@
 //   3. if a leader lost its oldest segments, its followers have adopted its higher log start offset. These "adopters"
 //      get the former one back, or their retention would delete the restored records again (spread_log_start.h).
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases of
-// repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
-// options, and `phase_` is the phase of this round. `rules_.withCopies` says that the command has --replica.
-// `request_.asksFirst` says that a person will confirm the plan at the terminal. beginAttempt() is false if this phase
-// has tried the replica, and its partition has not changed since.
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases in order,
+// stops at the first that changes anything, and checks the result. RestoreWithoutLoss comes early, RestoreBit follows
+// it, and RestoreWithLoss is only reached when no earlier phase has anything left to do. `phase_` is the phase of this
+// round. beginAttempt() is false if this phase has tried the replica, and its partition has not changed since.
+//
+// `request_` has the user's options, and `rules_` what follows from them. `request_.asksFirst` says that a person will
+// confirm the plan at the terminal, and `rules_.withCopies` that the command has --replica.
 //
 // A restore may lose one of these (AllowedLoss). The plan lists every loss.
 //
@@ -51,7 +53,7 @@ std::vector<std::size_t> longestReplicasFirst(const SurveyedPartition& surveyed)
 }
 
 /// Returns the first replica with batches whose CRC is valid and whose header is wrong, and that no other replica has.
-/// A restore would drop those batches, so such a replica is not restored as it is.
+/// A restore would drop those batches, so needsRestoring() is false for such a replica.
 std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surveyed)
 {
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
@@ -84,20 +86,22 @@ Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
             continue;
         }
 
-        // A lone replica is only surveyed for a finding that the request asks for, and takes nothing from others.
+        // `restoresFromOthers` is false if the command names findings, and none of them is about how replicas differ. A
+        // user who asks to repair an index must not get batches copied between brokers. A lone replica needs no such
+        // test: it has no other to copy from, and surveyLoneReplicas() has chosen it by a requested finding.
         const bool isAlone = surveyed.files.size() == 1;
         if (!isAlone && !rules_.restoresFromOthers) {
             continue;
         }
 
-        // A restore leaves a gap only if no further replica could fill it. `noOtherCopies` tells it that there is none,
-        // whether on a broker or as a copy. That is set in two situations:
+        // A restore leaves a gap only if no further replica could fill it. It learns that from hasAllReplicas() of the
+        // survey, which `noOtherCopies` forces to be true. The flag is set in two situations:
         //   - Any loss is allowed, so the user has said so or will be asked.
-        //   - The replica is alone. Its corrupt bytes may have been a COMMIT or ABORT marker, which the restore can
-        //     write again if other files prove the outcome. No other replica is needed for that, and `allowed` still
-        //     protects the records.
-        // Other phases share the survey, so the flag is taken back afterwards. After an error, the survey is not used
-        // again.
+        //   - The replica is alone in the case. Its corrupt bytes may have been a COMMIT or ABORT marker, which the
+        //     restore can write again if other files prove the outcome. That needs no other replica, so the flag is set
+        //     even if an assigned broker was not read. It permits no loss: `allowed` still decides about that.
+        // Other phases share the survey, so the flag is taken back afterwards. An error ends the use of this object, so
+        // that path need not take it back.
         const bool noOtherCopiesAsSurveyed = surveyed.partition.noOtherCopies;
         surveyed.partition.noOtherCopies = noOtherCopiesAsSurveyed || allowed == AllowedLoss::Any || isAlone;
         if (const Status restored = restorePartition(surveyed, allowed, suspect, changed); !restored) {
@@ -164,7 +168,8 @@ Status CaseRepair::restorePartition(const SurveyedPartition& surveyed, AllowedLo
         changed.insert(dir);
 
         // Once a compacted replica is whole, its keys may contradict the replica from which the next one would be
-        // copied. So the others wait for the next round, in which the partition is compared again.
+        // copied (see longestReplicasFirst()). So the others wait for the next round, in which the partition is
+        // compared again. RestoreWithLoss does not take this precaution, and restores all replicas by one comparison.
         if (phase_ == RepairPhase::RestoreWithoutLoss && state.facts.wasCleaned()) {
             break;
         }
@@ -179,18 +184,22 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     const CaseDir dir = dirOfReplica(surveyed, request.replica);
     LogDirWork& work = workOf(dir.logDir);
 
-    // `spread` has the adopters of this replica's log start offset, and is usually empty. The requested ones among them
-    // are always lowered below. `lowersLogStart` only decides about a hint: unless this plan reaches every replica, the
-    // restore tells the user how to lower the offset. The brokers of copies are always out of reach. If the offset has
-    // not spread, the restore ignores the flag.
+    // `spread` has the replicas that have adopted this one's too high log start offset, and is usually empty. After the
+    // restore, lowerLogStarts() corrects those that the request may change. With --replica, the adopters are copies,
+    // which are never changed, so none is looked for.
     SpreadLogStart spread;
     if (!rules_.withCopies) {
         spread = spreadLogStart(surveyed, request.replica).value_or(SpreadLogStart());
     }
     const std::vector<CaseDir> adopters = requestedAdopters(surveyed, spread);
+
+    // The restore calls spreadLogStart() itself, also with copies. If the offset has spread, it tells the user how to
+    // lower it by hand, unless `lowersLogStart` promises that this plan does so on every replica.
     const bool reachesAllAdopters = adopters.size() == spread.adopters.size() && surveyed.partition.hasAllReplicas();
     request.lowersLogStart = !rules_.withCopies && reachesAllAdopters;
 
+    // A refusal can come from whyNotRestore() or from the restore itself. Both end up in `outcome`, and are treated
+    // alike: only this replica is left out. Any other error ends the whole request.
     const Result<std::optional<Error>> examined = whyNotRestore(request, spread);
     if (!examined) { // a file could not be read, or the planning was cancelled
         return examined.error();
@@ -216,11 +225,15 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     if (const Status lowered = lowerLogStarts(adopters, spread, changed); !lowered) {
         return lowered.error();
     }
+
+    // add() is false if the restore has changed no file, as when it only lists a loss.
     return work.add(dir.name, std::move(outcome).value());
 }
 
-/// Returns the refusal if the restore must not even be tried. A replica that is refused because --restore-bits could
-/// save one of its batches is noted in refusedForFlippedBit_, since that refusal does not fail the command.
+/// Returns the refusal if the restore must not even be tried. The error of the Result is for a failure to find out.
+///
+/// A refusal can fail the whole command. One that --restore-bits would lift does not, because the plan names that
+/// option and the other repairs can go on. refusedForFlippedBit_ marks those replicas for refusalApartFromBits().
 Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& request, const SpreadLogStart& spread)
 {
     const CaseDir dir = dirOfReplica(request.surveyed, request.replica);
@@ -230,7 +243,9 @@ Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& req
         return obstacle;
     }
 
-    // With --accept-loss, the earlier phase RestoreBit has restored every bit that it can.
+    // A batch with one flipped bit can be saved, so no restore may drop it before that was tried. With --accept-loss,
+    // the phase RestoreBit tries it. That phase lies between the two restores: RestoreWithoutLoss must still leave such
+    // a batch to it, whereas RestoreWithLoss only meets those that it has not saved.
     const bool bitsWereTried = request_.acceptLoss && phase_ == RepairPhase::RestoreWithLoss;
     if (bitsWereTried) {
         return std::optional<Error>();
@@ -252,8 +267,9 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
         // Nothing is given up on the word of a copy that was named by mistake. Without --accept-loss, the restore
         // itself refuses to give up corrupt bytes that the copies cannot replace.
         //
-        // The tests below are not needed with copies. Whether the broker is running is left to the preconditions of the
-        // plan. A replica with wrong headers is never restored, and a copy that has some is not changed.
+        // The tests below are not needed with copies, where only one replica can change. Whether its broker is running
+        // is left to the preconditions of the plan. If it has wrong headers, needsRestoring() has already kept it from
+        // getting here, and a copy that has some is not changed.
         return request_.acceptLoss ? wrongCopyAmong(surveyed) : std::nullopt;
     }
 
@@ -267,7 +283,9 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
         }
     }
 
-    // Wrong headers must be corrected before anything is given up.
+    // The replica with wrong headers is another one, since needsRestoring() has passed this one. Its batches may be the
+    // very records that this one lacks, so nothing is given up before those headers are corrected. A restore that loses
+    // nothing can go ahead.
     const std::optional<std::size_t> withWrongHeaders = replicaWithWrongHeaders(surveyed);
     if (withWrongHeaders && request.allowed != AllowedLoss::None) {
         return makeError(Errc::Refused,
@@ -301,6 +319,7 @@ Status CaseRepair::lowerLogStarts(const std::vector<CaseDir>& adopters, const Sp
         if (!lowered) {
             return lowered.error();
         }
+        // Whether or not add() reports a changed file, the adopter is checked again after the round.
         work.add(adopter.name, std::move(lowered).value());
         changed.insert(adopter);
     }

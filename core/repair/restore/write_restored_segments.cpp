@@ -224,6 +224,9 @@ std::set<Offset> writeRestoredSegments(RepairWork& work, const RestoreTarget& ta
     RestoredSegmentWriter writer(work, target, log);
     for (const auto& [base, pieces] : layout) {
         work.stopIfAsked();
+
+        // A log is `replaced` if none of its segments stays, as when it is of an earlier topic or has a diverged end. A
+        // file with the same name is then no starting point: it is neither kept nor patched, but written anew.
         const Segment* const old = log.replaced ? nullptr : before.segment(base);
         if (old != nullptr && writer.isUnchanged(*old, pieces)) {
             continue;
