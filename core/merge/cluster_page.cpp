@@ -24,6 +24,7 @@ void addRiskOf(FrontPage& page, const ClusterReport& report, const CaseIncident&
     }
 
     const std::vector<TimelineRow>& rows = report.timelines.at(partition);
+    // Each row is one replica. riskOf() picks the worst range of the `harmed` ones, and here all are candidates.
     if (std::optional<FrontPage::Risk> risk = riskOf(partition, /*harmed=*/rows, /*all=*/rows, /*steps=*/{})) {
         page.risks.push_back(std::move(*risk));
     }
@@ -54,8 +55,10 @@ void addProblems(FrontPage& page, const ClusterReport& report)
 
 void addSteps(FrontPage& page, const Assessment& assessment)
 {
-    // The page leaves out the steps of the incidents that it has no room for, but it lists every start of a broker.
-    // What must come before a start is therefore tied to no incident, which keeps it listed (Step::isListed).
+    // The page has room for only the first incidents, and leaves out the steps of the others. But it always lists the
+    // steps that stop and start brokers. So a hold such as "start no broker yet" could be left out, while the start
+    // that it forbids is shown. Step::isListed() keeps a step that is tied to no incident, so only plain advice
+    // (StepSpec::Own) stays tied to its own.
     page.steps = assessment.steps;
     for (Step& step : page.steps) {
         const bool isPlainAdvice = step.kind == StepSpec::Own;

@@ -20,8 +20,9 @@ namespace {
 /// The advice for one cause is printed for this many hosts. Once those are fixed, the next merge has it for the others.
 constexpr std::size_t kMostAdvisedHosts = 5;
 
-/// Stands for the host of advice that is the same on all hosts. Whether it is depends on the kind of finding, which the
-/// repeats of a cause share, so it does no harm that 0 is also a real host.
+/// In AdvisedHosts, advice that is the same on all hosts is noted under this number, so that it is given only once. 0
+/// is also a real host, but the two never meet in one set: the incidents of a cause have the same kind of finding, so
+/// either all of them use this number or none does.
 constexpr std::size_t kAllHosts = 0;
 
 /// By cause, the hosts for which its advice was already given.
@@ -66,6 +67,7 @@ void reportLocalIncident(LocalIncident incident, const std::string& hostName, Me
                          AdvisedHosts& advised)
 {
     const std::size_t host = incident.host();
+    // `need` is what the host's own steps would have done. Anything but plain advice is replaced by a new check.
     const bool getsCheck = isProblem(incident.cause()) && incident.need != HostIncident::Need::Nothing;
     if (getsCheck) {
         // This says what the check on the host must cover, and whether it needs copies and a stopped broker.

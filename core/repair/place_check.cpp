@@ -138,9 +138,13 @@ private:
             }
         }
 
-        // The log dir as a whole can be scrubbed, even if none of its partitions has shown filler. An extended
-        // attribute (markOf()) or its meta.properties shows that. It may replace only another scrubbed one, where no
-        // real records are at stake. The attribute alone is enough to refuse a copy, but not to waive this protection.
+        // A scrubbed log dir has filler in place of its records, and may only replace another scrubbed one.
+        // checkPartition() can miss that, as for a copy that has none of the original's partitions, so the log dir is
+        // tested as a whole too.
+        //
+        // There are two signs: an extended attribute (markOf()), and filler in the comments of meta.properties
+        // (isScrubbedLogDir()). Either is enough to refuse the copy. For the original only the second counts, which is
+        // cautious, because taking it for scrubbed by mistake would replace real records.
         const bool copyIsScrubbed = markOf(copy_.path, kScrubbedMark) || isScrubbedLogDir(*copy_.opened.directory);
         if (copyIsScrubbed && !isScrubbedLogDir(*original_.opened.directory)) {
             return scrubbed();

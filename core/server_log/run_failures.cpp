@@ -206,9 +206,11 @@ void explainFailure(StoryDraft& draft, std::size_t index)
     if (chosen == nullptr) {
         return;
     }
+    // The chosen message can be a general one, while another match names the same fault more exactly.
     LogMatch& cause = preferExactMatch(draft, *chosen);
     if (waitsForLackOfVoters(run, cause)) {
-        // The symptom needs no demotion here: in a failed run, every message about waiting is already Past.
+        // The line about waiting must not become a second problem beside the missing voters. In a failed run,
+        // current_or_past.cpp has already given every such message the role Past, which makes it a note.
         concludeVotersMissing(draft, run, MessageRole::EndedStart);
         return;
     }

@@ -44,8 +44,9 @@ std::string bareToolOutput(std::string_view text)
 
 bool isLineOfDescribe(std::string_view rawLine)
 {
-    // Every line of every sampled file comes here, so most are ruled out before they are cleaned.
-    // "onfigs" covers both "Configs" and "configs".
+    // kindOfEvidence() tries the start of every text file that might be evidence, line by line. Most lines are from
+    // server logs, so this cheap test rules them out before they are cleaned. "onfigs" covers both "Configs" and
+    // "configs".
     if (rawLine.find("Topic") == std::string_view::npos && rawLine.find("onfigs") == std::string_view::npos) {
         return false;
     }
@@ -134,7 +135,8 @@ bool readTopicsAndPartitions(SettingsEvidence& evidence, std::string_view text)
         }
 
         const std::optional<std::string_view> id = valueAfterLabel(line->text, "TopicId:");
-        // Each topic has a partition, so in real output the limit on partitions is reached first, and is reported.
+        // Topic IDs beyond the limit are dropped without an error. Each topic has a partition, so in real output the
+        // limit on partitions is reached first, and that one is reported.
         if (id && isTopicId(*id) && evidence.topicIds.size() < kMostDescribedPartitions) {
             evidence.topicIds[std::string(*topic)] = *id;
         }
@@ -150,7 +152,8 @@ bool readTopicsAndPartitions(SettingsEvidence& evidence, std::string_view text)
     return true;
 }
 
-/// The error can quote the line. If that holds a secret, only the masked wording is passed on.
+/// The error can quote the line, which may hold a password. safeQuote() replaces each secret by "***", so that text
+/// shows that it has found one. Only the masked wording is then passed on.
 Error unreadLineOf(const SettingsFile& file, const Error& why)
 {
     const std::string masked = safeQuote(why.detail);
@@ -163,6 +166,7 @@ Error unreadLineOf(const SettingsFile& file, const Error& why)
 
 bool isDescribeOutput(std::string_view text)
 {
+    // piecesOf() splits at either character, so any kind of line ending will do.
     return std::ranges::any_of(piecesOf(text, "\r\n"), isLineOfDescribe);
 }
 

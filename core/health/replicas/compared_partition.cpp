@@ -143,9 +143,12 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
         return sentence(CORE_TEXT("core", "No other replica has them intact."));
     }
 
-    // `targets` are either the damaged replicas or one replica that starts empty, so the first tells which. The sets
-    // above cover only the damaged replicas, but the checkpoint of an absent one can show lost offsets too, which
-    // outcome_.lost() includes. If the damaged replicas have a loss, all findings name that same loss instead.
+    // `targets` are either the damaged replicas or one replica that starts empty, so the first tells which.
+    //
+    // Say broker 1 has lost its directory, its checkpoint shows a high watermark of 100, and broker 2 is intact but
+    // ends at 90. No replica counts as damaged, so `recordsIntactNowhere` is empty, although offsets 90 to 99 are gone.
+    // outcome_.lost() has them, because it covers all replicas. But if the damaged replicas have a loss, every finding
+    // about the partition names that one, so that they agree.
     const bool asksWholePartition = lostForGood_.empty() && startsEmpty(targets.front());
     const OffsetSet exceptions = asksWholePartition ? outcome_.lost() : recordsIntactNowhere;
     if (!exceptions.empty()) {

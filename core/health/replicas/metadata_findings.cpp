@@ -44,7 +44,9 @@ std::vector<std::size_t> metadataCopiesIn(const ListedCluster& cluster)
 /// Returns nothing if the restore makes it whole. `corruptAt` is where the most advanced copy is corrupt.
 std::optional<Offset> metadataEndAfterRestore(Offset corruptAt, const SurveyedPartition* metadataLog)
 {
-    if (metadataLog == nullptr) { // no copy lacks offsets; copies that are corrupt alike do lack them
+    // The caller only keeps the comparison of copies that differ or lack offsets. Copies that are all corrupt at the
+    // same batch do lack offsets, so null means that there is no loss to report.
+    if (metadataLog == nullptr) {
         return std::nullopt;
     }
     const OffsetSet lost = outcomeOf(metadataLog->partition, metadataLog->comparison).lost();

@@ -19,7 +19,9 @@ namespace core {
 
 namespace {
 
-/// Foreign batches with high offsets hide those after them, so one vote may not see all.
+/// A foreign batch is a valid batch of another log, which a disk wrote to the wrong place. If it claims high offsets,
+/// the replica's own batches after it seem to go backwards, and only take part in a vote once it is outvoted. So one
+/// vote may not see all foreign batches. The limit is only cautious, as each vote reads the logs again.
 constexpr int kMostVotes = 3;
 constexpr Offset kVoteOnWholeLog{0};
 
@@ -88,10 +90,12 @@ private:
     /// Whether no replica has a batch at these offsets, and at least one has no hole there either.
     bool isGapOnAllReplicas(OffsetSpan gap) const
     {
-        // Below a cleaner point, another replica may have compacted away what this one has lost.
+        // Below a cleaner point, another replica may have compacted away what this one has lost. That the other has no
+        // batch there then does not show that this one had none, so the hole stays.
         if (gap.from < surveyed_.partition.cleanedBelowOnAny()) {
             return false;
         }
+        // If every replica has a hole here, all may have lost the same segment, and the hole stays too.
         const auto isIntactAcross = [gap](const ReplicaState& replica) {
             return intactUntil(replica, gap.from) >= gap.to;
         };

@@ -42,9 +42,13 @@ bool isDescribedByOffsets(const LostRange& range)
 /// keeps the first of the two, so all offsets are still there, but with the wrong records.
 bool mayKeepMisplacedBatches(RepairPhase phase, bool withCopies)
 {
-    // Among brokers, a restore with a loss is refused beforehand if any replica has such batches and nothing could be
-    // copied for them, so the guard is only a second safeguard. With --replica, that test must stay off: a replica with
-    // such batches is never restored, so they can only be in a copy, which is not changed.
+    // The result turns on a test of the guard, which applies if any replica of the partition has misplaced batches that
+    // no other replica can replace (`restoreWouldDropBatches`).
+    //
+    // A restore with a loss among brokers is refused beforehand in that case (replicaWithWrongHeaders()), so the guard
+    // is only a second safeguard. With --replica (`withCopies`), the restore goes ahead if such batches are in one of
+    // the user's copies, which is never changed. The test stays off there, so that a fault of a copy cannot get the
+    // plan refused. A target with such batches is never restored.
     const bool isLossyRestoreAmongBrokers = phase == RepairPhase::RestoreWithLoss && !withCopies;
     return phase == RepairPhase::Salvage || isLossyRestoreAmongBrokers;
 }
@@ -164,6 +168,8 @@ Status CaseRepair::guardForcedRecoveries()
 {
     for (const std::size_t logDir : logDirsThatMayForceRecovery_) {
         LogDirWork& work = workOf(logDir);
+        // The guard compares the files before the first round (`original_`) with those after the last. Its warnings
+        // reach the user as omissions of the plan, which name no directory or file.
         const GuardedPlan plan{.logDir = logDir, .recovery = recoveryRuleFor(work)};
         const Result<std::vector<Text>> warnings =
             guardPlan(GuardedFiles{original_}, GuardedFiles{current_}, plan, context_);

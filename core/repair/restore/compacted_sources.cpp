@@ -135,7 +135,9 @@ bool CompactedSources::appendsCleanedBatches() const
         const Offset from = fill.offsets.from;
         return from >= ownEnd && from < cleanedBelow_ && !hasEveryOffsetFrom(fill.source, from);
     };
-    // The proposed fills will do here. The caller's can differ from them only by beginning earlier at the log start.
+    // These are the fills that the comparison proposed. The restore may since have moved the start of one back from the
+    // log start offset to that of a batch or segment (extendAtLogStart()), but their sources and ends are the same.
+    // A target that keeps no records has no value that could miss its tombstone.
     const bool keepsRecords = ownEnd > target_.state().start;
     return keepsRecords && std::ranges::any_of(target_.needs().fills, isCleanedAndAppended);
 }
@@ -331,6 +333,8 @@ std::optional<std::vector<ReplicaFill>> CompactedSources::spliceBeginningWith(st
 
 void CompactedSources::requireOneCompactionState(const std::vector<ReplicaFill>& fills) const
 {
+    // A change of source is harmless from `cleanedBelow_` on, or if the new source has a record at every later offset.
+    // The tombstones for the values of the earlier fills are then all still there.
     for (std::size_t i = 1; i < fills.size() && fills[i].offsets.from < cleanedBelow_; ++i) {
         const ReplicaFill& previous = fills[i - 1];
         const ReplicaFill& fill = fills[i];
@@ -356,8 +360,9 @@ void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fil
     for (std::size_t replica = 0; replica < target_.replicaCount(); ++replica) {
         // Keys that only the target has are judged by chooseReplacement().
         const std::optional<ExtraKeys>& keys = target_.stateOf(replica).extraKeys;
-        // `keys` are keys that this replica has and the replica `keys->other` lacks. They are `deleted` if the survey
-        // has proven that, which settles the dispute.
+        // `keys` are keys that this replica has and the replica `keys->replicaWithout` lacks. That one may have
+        // compacted them away after a tombstone, or lost them. If a second replica lacks them too, they count as
+        // deleted (`provenDeleted`), which settles the dispute.
         const bool isDisputed = replica != target_.index && keys && !keys->provenDeleted;
         if (!isDisputed) {
             continue;

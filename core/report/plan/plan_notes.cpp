@@ -61,6 +61,8 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
 
 void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& partitions)
 {
+    // The problems need no limit to `partitions`. The summary only searches them for the cause of the damage in an
+    // account, so those of other partitions are never shown.
     std::ranges::copy_if(assessment.findings, std::back_inserter(problems), isProblem);
 
     std::set<std::string> partitionsWithFindings;
@@ -75,7 +77,8 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
         }
     }
 
-    // The healthy replicas of such a partition are kept too.
+    // Replicas without a finding of their own are kept too, because the plan can still copy batches to them or take
+    // offsets from them. The summary only shows a replica whose account is here.
     const auto partitionHasFindings = [&partitionsWithFindings](const ReplicaAccount& replica) {
         return partitionsWithFindings.contains(lastName(replica.name));
     };
@@ -87,6 +90,8 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
 
 void PlanNotes::listenTo(RepairEvents& events, const RepairRequest& request, const RunContext& context)
 {
+    // take() appends, so it must run only once. The planner reports only its check before the repair here, and not the
+    // checks after each round.
     events.assessed = [this, &request](const Assessment& assessment) { take(assessment, request.partitions); };
     events.restored = [this, quiet = context.withoutProgress()](const SurveyedPartition& surveyed, std::size_t target) {
         appendCopiedBatches(copies, surveyed, target, quiet);

@@ -2,13 +2,13 @@
 //
 // Each row is a LogMessage (log_messages.h). An entry of a log gets the first row that has a pattern in it, so a
 // specific row must stand before a general one. The tables are tried in the order segment, directory, launch, write,
-// retention, host, leader, broker, network, client. After them come the rows with the `impact` Fallback, then Wrapper,
-// then Waiting.
+// retention, host, leader, broker, network, client. Rows that leave the cause open, as those with the `impact` Wrapper
+// do, are tried after all others.
 //
 // In a pattern, "*" skips text and braces read a value (patterns.h). {dir} is a partition. A pattern may be repeated
-// without its braces, for lines from which the value cannot be read. A labelled number such as {n:modified} is what the
-// functions below get as a Quantity. {name} is a word, and lines with different words are counted apart. {count}
-// matches only a number above zero.
+// without its braces, for lines from which the value cannot be read. The functions below get a labelled number such as
+// {n:modified} as a Quantity, and kLabelledNumbers in patterns.cpp says as which. {name} is a word, and lines with
+// different words are counted apart. {count} matches only a number above zero.
 //
 // `title`, `meaning`, `fix` and `versions` are only shown to the user. A finding about the data files confirms the
 // message if it has one of the `traits` or one of the `ids` in `findings`. A function in `onlyIf` must accept the
@@ -17,12 +17,11 @@
 // `impact` says what the message means for the users of the cluster:
 //   Problem      something is wrong, and none of the more exact values fits; it can be the cause of a failed run
 //   Loss         records are gone; the gravest value, which neither time nor a restart ends
-//   Compaction   log compaction has stopped
-//   Deletion     records were removed as configured; it answers where they went
+//   Compaction   log compaction has stopped, and stays so until the broker restarts
+//   Deletion     Kafka removed records in its normal work; only a note, which answers where they went
 //   Note         no problem by itself
 //   Wrapper      a Problem whose cause is another message, often the exception in the same entry
-// `runEffect` says what one line means for the rest of the run:
-//   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
+// No row here sets `runEffect`, so an error counts as a problem while it is recent or recurs.
 
 #include "core/server_log/messages/message_rows.h"
 
@@ -68,6 +67,8 @@ bool expiredOnArrival(const LogValues& values)
     constexpr std::int64_t kYearMs = kHourMs * 24 * 365;
     const std::int64_t written = values.numbers.at(Quantity::LastModified);
     const std::int64_t newest = values.numbers.at(Quantity::LargestTimestamp);
+    // Kafka logs -1 for a segment without timestamps, which has no age. Neither has one whose newest timestamp is not
+    // before its last write.
     if (newest < 0 || written <= newest) {
         return false;
     }
@@ -124,6 +125,7 @@ const LogMessage kRetentionMessages[] = {
          CORE_TEXT("core", "Raise message.max.bytes on the brokers above the largest batch, and restart this broker."),
      .impact = Impact::Compaction},
 
+    // As a Problem, this counts while it is recent or recurs. The impact Compaction would keep it until a restart.
     {.id = "cleaner-state-race",
      .patterns = {"cannot be aborted and paused since it is in", "cannot be resumed since it is",
                   "In-progress partition *cannot be in"},
@@ -253,6 +255,8 @@ const LogMessage kRetentionMessages[] = {
      .impact = Impact::Deletion,
      .detail = newLogStart},
 
+    // The impact is Deletion and not Loss, because followers routinely drop uncommitted records after a leader change.
+    // An unclean election has its own row, which is a Loss.
     {.id = "follower-truncated",
      .patterns = {"] Truncating to offset {n:truncatedTo}"},
      .versions = "1.1+",
@@ -357,7 +361,11 @@ const LogMessage kRetentionMessages[] = {
 
 // message_in_context.cpp puts this in the place of deleted-by-time if the partition is far younger than retention.ms.
 // Unlike deleted-on-arrival it is no Loss, since the line does not show the timestamps, and the records may really be
-// old. A constant works like a row without patterns, such as topic-came-back.
+// old.
+//
+// Nothing depends on whether a message without patterns is a constant or a row, such as topic-came-back. A row is less
+// work to add: logMessage() finds it by its id, whereas a constant must also be declared in message_rows.h and listed
+// in joinTables().
 const LogMessage kDeletedWhenNew = {
     .id = "deleted-when-new",
     .versions = "1.0+",
