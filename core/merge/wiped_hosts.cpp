@@ -1,7 +1,12 @@
 // An empty folder does not say whose log dir it was, and the other hosts only know that some node has no result. As in
 // a check of the files, the two are matched by counting: if exactly as many nodes are missing as hosts have nothing but
-// empty folders, those folders are theirs. Of several, each host must also have its node ID at the end of its
-// name, or it is skipped. Two names that end alike get the same node. In any other situation nothing is reported.
+// empty folders, those folders are theirs. If the numbers differ, a node may just not have been checked, or a folder
+// may never have been a log dir, so nothing is reported.
+//
+// With several such hosts, the count does not say which was which node. A host is then only reported if its name ends
+// in the ID of a missing node, as kafka-2 does. Nothing prevents two names that end alike from getting the same node.
+//
+// `replicasOfUnseenNodes` has the missing nodes: for each that has no result, the number of replicas assigned to it.
 
 #include "core/merge/wiped_hosts.h"
 
@@ -84,7 +89,9 @@ void reportWipedHosts(const HostedLogDirs& logDirs, MergedCauses& causes)
         finding = withEmptyStart(std::move(finding), *node, &assignments);
         finding.input = static_cast<std::uint32_t>(folder->host); // in a merge, the input is the host
 
-        // The merge has made this finding itself, so it is added like one of the comparison.
+        // No host has reported this finding, so it is added like one from the comparison of replicas. It is the only
+        // finding of its incident, and `comparedCount` says that it is to be listed, and is no mere explanation from a
+        // host.
         const std::vector findings{finding};
         MergedCause& cause =
             causes.addCompared(findings, incidentsOf(findings).front(), /*comparedCount=*/findings.size());

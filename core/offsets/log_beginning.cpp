@@ -6,6 +6,11 @@
 //   3. Tiered storage, which has the offsets before the local segments as far as they were uploaded.
 //   4. The leader epochs. A broker trims them when it deletes segments, so epochs that begin before the first segment
 //      show a loss, unless they only lag behind a deletion.
+//
+// GapCauses has what is known beside the files: how the broker stopped (Unknown for a partition dir without its log
+// dir), the cleanup policy, whether the topic is tiered, and in `uploadedTo` the end of its finished uploads, if that
+// is known. A range is `inferred` if its state is likely but not proven. Its `unless` names a harmless explanation that
+// the files cannot rule out.
 
 #include "core/offsets/log_beginning.h"
 
@@ -136,6 +141,8 @@ Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
         return {.logStart = checkpointedStart};
     }
 
+    // The offsets from `epochsStart` to `firstBase` are those that the leader epochs cover and no segment has. Without
+    // epochs that span is empty, so step 4 claims no loss.
     const Offset firstBase = partition.segments.front().base;
     const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
     const Offset epochsStart =

@@ -3,12 +3,24 @@
 //   1. records each transaction without a proven marker as changed,
 //   2. corrects the lost ranges: a marker that is written again is no loss, but it can reveal other lost offsets,
 //   3. inserts the markers into their segments.
-// The other functions write nothing, and only state consequences.
+// The other functions write nothing. Each announces the transactions that its caller is responsible for:
+//   transactionsCutOff()           log recovery        all, because nothing else in that plan reports any
+//   stateCutOffTransactionsStep()  a truncation        those at the log end, which is all that it has changed
+//   whyProducerFilesStay()         a rebuild of files  those that provably ended, since it erases that proof
+// In the names here, to "state" is to announce in the plan. Only two of the four functions test whether the Kafka
+// version has transactions at all. The other two search in any case.
 //
 // A LostMarker describes one transaction whose marker may have been in a gap, from `holeFrom` to `holeTo`:
 //   marker  is set if the outcome is proven, and is then the batch to write
 //   ended   the transaction is proven to have ended in the gap. Otherwise it may have gone on after it
 //   atEnd   the gap is at the end of the log: no batch follows it
+//
+// A MarkerSearch says where to look, and what to consult:
+//   givenUp    offsets that the repair has removed. Any other gap may be the cleaner's, and needs proof of a marker
+//   beyondEnd  also look above both the log end and `givenUp`. That is wrong for a replica that will fetch from there
+//   before     the replica as it was before the repair, whose files may still have the marker or show its outcome
+//   witnesses  the other replicas, and log dirs with __transaction_state
+//
 // `work.lose()` announces offsets as lost, `work.regain()` takes one back, and `work.change()` announces that the
 // outcome of a transaction may change. `work.run()` is the RunContext.
 
@@ -70,10 +82,9 @@ void loseOffsetsBefore(RepairWork& work, Offset marker, Offset logEnd)
     }
 }
 
-/// A marker whose exact offset is unknown takes a free offset of its gap. If the gap is 10 to 12 and the marker is put
-/// at 10, a record may have had that offset, and the marker would hide it. So offset 10 is recorded as lost.
-/// regainedOffsets() gives the markers' offsets that hide nothing: those that are exact, or that fill their gap. It
-/// gets the markers' own gaps here, because the repair may not have recorded those as lost.
+/// Announces the offsets at which a marker is written by guess. A marker whose exact offset is unknown takes the first
+/// free offset of its gap. If the gap is 10 to 12, that is 10. But 10 may have held a record, and with the marker
+/// there, no later check would see that anything is missing at 10. So offset 10 is announced as lost.
 void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const std::vector<LostMarker>& markers)
 {
     std::vector<OffsetSpan> taken;
@@ -90,6 +101,9 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
         }
     }
 
+    // regainedOffsets(markers, gaps) returns the markers' offsets that hide no record: the offset is known exactly, or
+    // the markers fill their gap. It needs the gaps to judge the latter. It gets the markers' own gaps and not the
+    // announced losses, because a gap that was there before the repair need not be among those.
     const OffsetSet guessed = OffsetSet(std::move(taken)) - regainedOffsets(markers, OffsetSet(std::move(gaps)));
     const OffsetSet notYetRecorded = guessed - offsetsGivenUpBy(work);
     for (const OffsetSpan& span : notYetRecorded.spans()) {
@@ -97,18 +111,26 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
     }
 }
 
-/// Warns if the lost offsets follow records in tiered storage. No local file shows which transactions were open where
-/// those records end, so the warning names no producer.
+/// Warns if the lost offsets follow records in tiered storage. Say that offsets 0 to 99 are uploaded, 100 to 149 are
+/// given up, and the local segments begin at 150. A transaction that was open at 99 may have had its marker in the
+/// loss. No local file shows which transactions were open there, or whether any was, so the warning names no producer.
 void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
 {
     // Tri::Unknown lets the partition's files show whether it is tiered, because the topic's settings may be unknown.
     const OffsetSpan remote = offsetsBeforeLocalSegments(partition, Tri::Unknown);
     const OffsetSet lost = offsetsGivenUpBy(work);
+
+    // `remote` is everything from the log start offset to the first local segment, 0 to 149 in the example, and so
+    // includes the loss. If the loss begins at `remote.from`, no record precedes it. If it begins in the local
+    // segments, findLostMarkers() deals with it. The warning covers everything from the first lost offset on, so later
+    // losses need none of their own.
     const bool keepsRemoteRecordsBeforeLoss =
         !lost.empty() && remote.contains(lost.first()) && lost.first() > remote.from;
     if (!keepsRemoteRecordsBeforeLoss) {
         return;
     }
+
+    // Offsets have no subtraction of a number, so `+ -1` gives the last offset before the loss.
     work.change({.dir = work.dir(),
                  .firstOffset = remote.from,
                  .lastOffset = lost.first() + -1,
@@ -224,9 +246,13 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
             loseOffsetsBefore(work, lost.marker->offset, logEnd);
             logEnd = std::max(logEnd, lost.marker->offset + 1);
         }
+
+        // segmentOf() is not null: findLostMarkers() only gives a marker for an offset that a segment can hold.
         bySegment[partition.segmentOf(lost.marker->offset)->base].push_back(&lost);
     }
 
+    // The order of these two matters. A guessed offset is announced as a range of its own, which its marker fills. If
+    // regainMarkers() came second, it would take that range back.
     regainMarkers(work, found);
     loseGuessedOffsets(work, partition, found);
     stateTieredTransactions(work, partition);
@@ -279,6 +305,9 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work)
     if (work.markersAreSettled()) { // restoreMarkersStep() has already used what these files show
         return std::nullopt;
     }
+
+    // The files that are about to be replaced are still in place, and a rebuild removes no offsets. So the search needs
+    // neither `before` nor `givenUp`.
     const std::vector<LostMarker> found = orThrow(findLostMarkers(work.partition(), {.beyondEnd = true}, work.run()));
 
     // Only a transaction that has provably ended counts here. Any other may as well have gone on after the gap.

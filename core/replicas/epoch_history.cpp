@@ -36,6 +36,8 @@ Offset historyEndOf(const ReplicaState& replica)
     return std::max(replica.end, hadRecords ? lastStart + 1 : lastStart);
 }
 
+/// Finds the first conflict of two logs. `cleanedBelow_` is the higher of their cleaner points, and the "cleaned part"
+/// is everything below it. A "late entry" is an epoch whose start a follower has noted too late, as described above.
 class EpochComparer {
 public:
     EpochComparer(const ReplicaState& a, const ReplicaState& b)
@@ -93,6 +95,9 @@ private:
 
     /// The highest epoch that the log can truly have had at `offset`. In the cleaned part, any later epoch that begins
     /// there may in truth have begun before `offset`.
+    /// With the cleaner point at 100, take a log with epoch 0 from 0, epoch 1 from 60 and epoch 2 from 150. At offset
+    /// 40 it may have had epoch 1, but not epoch 2. Another log with epoch 1 at 40 thus proves no conflict, whereas one
+    /// with epoch 2 there does.
     std::optional<std::int32_t> highestPossibleEpochAt(const ReplicaState& replica, Offset offset) const
     {
         const Offset lastBlurred = std::min(cleanedBelow_, historyEndOf(replica) + -1);

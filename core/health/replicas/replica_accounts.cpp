@@ -25,6 +25,8 @@ std::vector<OffsetSpan> uncleanedGapsBetweenSegments(const ReplicaFiles& replica
         }
 
         const bool isUncleaned = !cleanerPoint || *cleanerPoint <= gap.from;
+
+        // intactUntil() stops at the replica's next hole. If it gets past the gap, the survey has accepted the gap.
         const auto isNoHoleYet = [&] { return intactUntil(state, gap.from) >= gap.to; };
         if (!gap.empty() && isUncleaned && isNoHoleYet()) {
             gaps.push_back(gap);
@@ -33,6 +35,8 @@ std::vector<OffsetSpan> uncleanedGapsBetweenSegments(const ReplicaFiles& replica
     return gaps;
 }
 
+/// A batch in the gap shows that there are records to restore. A directory of an earlier topic with the same name
+/// (`otherTopic`) has other records at those offsets, and shows nothing.
 bool anyReplicaHasBatchIn(const SurveyedPartition& surveyed, OffsetSpan offsets)
 {
     for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
@@ -53,6 +57,8 @@ Account accountOfCompacted(const PartitionDir& partition, const RunContext& cont
         tallyBatches(tally, partition, segment, context);
     }
     GapCauses causes = gapCausesOf(partition, Settings(), /*cluster=*/nullptr);
+
+    // No settings are passed, so this is what tells the account that the log is compacted, and that gaps are normal.
     causes.cleanerSeen = true;
     return accountOf(partition, tally, causes, context);
 }

@@ -25,6 +25,9 @@
 //   inPlace             it has no --output
 //
 // Finding::has() with several traits asks for any of them.
+//
+// `original_` is the case as it is on disk, and `current_` is the case with the changes of the rounds so far. `scope_`
+// is OneDirectory if the user repairs a single log dir or partition dir, and not the brokers of a whole case.
 
 #include <algorithm>
 
@@ -190,6 +193,10 @@ bool CaseRepair::belongsToCurrentPhase(const Finding& finding) const
     const bool needsOtherReplica = finding.repair.verb == RepairVerb::Restore;
     switch (phase_) {
     case RepairPhase::Correct:
+
+        // With --restore-bits the user trusts such a correction, so it is made before anything is copied from another
+        // replica. Otherwise the finding waits for RestoreBit, and is taken there only if the plan may lose records:
+        // the bit is very likely right, but not certain.
         if (mayHaveFlippedBits(finding)) {
             return request_.restoreBits;
         }

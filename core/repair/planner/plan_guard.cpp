@@ -38,6 +38,7 @@ OffsetSet offsetsAnnouncedAsLost(const GuardedPlan& plan, const std::string& dir
 
 Status checkBrokerStillStarts(const GuardedFiles& before, const GuardedFiles& after, std::size_t logDir)
 {
+    // A plan is for one log dir, so only the findings in that one count. Either effect takes all its partitions away.
     const auto keepsLogDirOffline = [logDir](const Finding& finding) {
         const bool isFatal = finding.effect == BrokerEffect::WillNotStart || finding.effect == BrokerEffect::DirOffline;
         return finding.logDir == logDir && isProblem(finding) && isFatal;
@@ -82,12 +83,15 @@ SurveyedPartition surveyAsOnlyReplica(const Case& files, std::size_t logDir, con
     SurveyedPartition surveyed{.partition = {.name = dir}, .files = {{.files = std::move(partition).value()}}};
     ReplicaFiles& replica = surveyed.files.front();
     const Settings settings = files.brokerOf(logDir).settingsOf(replica.files);
+
+    // Tri::Unknown answers whether the topic uses tiered storage, which this function does not look up.
     const SurveyOptions options = surveyOptionsFor(surveyed.files, settings, Tri::Unknown);
 
     if (std::optional<ReplicaState> state = surveyReplica(replica, options, context)) {
-        // `recoveryCut` is where log recovery will truncate this log. The surveys of `repair` keep it, so that a new
-        // truncation refuses the plan. This survey is for commands such as `truncate`, whose user has asked for a loss,
-        // and only gets the warning of comparison 4.
+        // `recoveryCut` is where log recovery will truncate this log. If it were kept, as it is in the surveys of
+        // `repair`, a plan after which log recovery truncates more would be refused. But this survey serves commands
+        // such as `truncate`, whose user has asked for a loss. They only get a warning, from comparison 4, and only if
+        // their plan forces log recovery.
         state->recoveryCut.reset();
         surveyed.partition.replicas.push_back(std::move(*state));
         surveyed.comparison = compareReplicas(surveyed.partition);
@@ -101,7 +105,10 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
 {
     const TextArg dir = arg::path(before.partition.name);
 
-    // A replica's `formerEnd` is the offset that its other files, such as checkpoints, show that its log had reached.
+    // A replica's `formerEnd` is the furthest offset that its checkpoints, indexes and leader epochs show, and at least
+    // the end of its intact batches. The survey before the plan does not count misplaced batches as intact. So a log
+    // that grows beyond every `formerEnd` has kept batches for which no other file vouches. If the checkpoints are
+    // missing or lag, this can also refuse batches that are the log's own.
     const Offset formerEnd =
         std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
     if (after.comparison.end > formerEnd) {
@@ -111,6 +118,8 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
                          {dir, arg::offset(formerEnd.value)});
     }
 
+    // Announcing this loss does not excuse it, as it does in checkSurveyLosesNoRecords(). The plan is meant to give up
+    // corrupt bytes, and here it would give up intact records in favour of batches that may be of another log.
     const OffsetSet displaced = intactOffsetsOf(before) - intactOffsetsOf(after);
     if (!displaced.empty()) {
         return makeError(Errc::Refused,
@@ -138,8 +147,10 @@ OffsetSet impossibleOffsetsOf(const SurveyedPartition& surveyed)
     return OffsetSet({OffsetSpan{highestShown + INT32_MAX, Offset{INT64_MAX}}});
 }
 
-/// Returns the offsets below the highest checkpointed log start offset of any replica, which count as deleted. This is
-/// a known limit: if a replica has adopted too high a start, the guard does not protect the records below it.
+/// Returns the offsets below the highest checkpointed log start offset of any replica. They count as deleted, because
+/// consumers can no longer read them: followers adopt the log start offset of their leader, so a lower one has normally
+/// just not caught up. This is a known limit: if a replica has adopted too high a start, the guard does not protect the
+/// records below it.
 OffsetSet offsetsBelowLogStartOf(const SurveyedPartition& surveyed)
 {
     std::vector<OffsetSpan> spans;
@@ -158,7 +169,9 @@ OffsetSet acceptableLossOf(const SurveyedPartition& before, const GuardedPlan& p
 {
     OffsetSet acceptable = offsetsAnnouncedAsLost(plan, before.partition.name) | offsetsBelowLogStartOf(before);
 
-    // A batch at impossible offsets need not be listed under them, but the plan must admit to some loss. The test is
+    // Say that a log ends at 100, and after corrupt bytes comes a batch that claims offset 2^40. A salvage drops that
+    // batch with the corrupt bytes. It does not announce offset 2^40, which never existed, so the guard must not insist
+    // on that. But the batch had records, and a plan that claims to lose nothing must not drop it. The test for this is
     // loose: a loss in another partition satisfies it too.
     if (!plan.announced.empty()) {
         acceptable = acceptable | impossibleOffsetsOf(before);
@@ -183,9 +196,10 @@ OffsetSet onlySpansWithBatches(const OffsetSet& offsets, const SurveyedPartition
 Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const SurveyedPartition& after,
                                  const GuardedPlan& plan)
 {
-    // There is nothing to compare with, so the plan's own list of losses is trusted. The usual cause is the leftovers
-    // of a swap, which `clean` must be able to remove. A partition that could not be read, or of which the caller has
-    // no survey, passes here too.
+    // Without a survey from before the plan there is nothing to compare with, so the plan's own list of losses is
+    // trusted. A survey skips a replica that has .swap files, because those replace its segments at the next startup.
+    // To refuse here would keep `seglens clean` from removing such leftovers. A partition that could not be read, or of
+    // which the caller has no survey, passes too.
     if (!couldBeSurveyed(before)) {
         return Done{};
     }
@@ -195,7 +209,9 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
                          {dir});
     }
 
-    // A restore would drop batches if a replica has misplaced ones for which no other replica has a replacement.
+    // `restoreWouldDropBatches` matters here although the plan may be a salvage: it is how the comparison says that a
+    // replica has misplaced batches for whose place no other replica has anything. Where another replica has the right
+    // batches, a restore copies those and drops the misplaced ones, so none can be kept by mistake.
     const bool hasMisplacedBatches =
         std::ranges::any_of(before.comparison.needs, &ReplicaNeeds::restoreWouldDropBatches);
     if (plan.mayKeepMisplacedBatches && hasMisplacedBatches) {
@@ -204,9 +220,10 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
         }
     }
 
-    // An outcome has the offsets that are intact on any replica, and for each replica that can be elected, where the
-    // others would truncate at their next start. An offset is lost if it was intact and no longer is, or if some order
-    // of starting the brokers discards it only after the plan.
+    // outcomeOf() predicts what becomes of the partition's records when its brokers start. lossBetween() compares two
+    // such predictions, and returns two kinds of offsets:
+    //   - those that were intact on some replica, and are now intact on none,
+    //   - those that only after the plan can be truncated, because a shorter replica may be elected.
     const OffsetSet lost =
         lossBetween(outcomeOf(before.partition, before.comparison), outcomeOf(after.partition, after.comparison));
     const OffsetSet unannounced = onlySpansWithBatches(lost - acceptableLossOf(before, plan), before);
@@ -253,9 +270,11 @@ Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFile
     const Account& accountBefore = entryBefore->second;
     const Account& accountAfter = entryAfter->second;
 
-    // What consumers could read before still counts as kept if the later check has not read it (Present), or explains
-    // it by compaction. This is only a lower bound of the loss: offsets that were Present or Compacted before count as
-    // kept too, and can hide a loss of the same size.
+    // The loss is the number of offsets that had a record before, less those that are accounted for afterwards. Two
+    // more states count afterwards, so that a correct plan is not refused: Present, for offsets in a file that the
+    // check has not read, and Compacted, for gaps that it puts down to the cleaner. They do not count before, since
+    // neither shows that there was a record to lose. The result is therefore only a lower bound: offsets that were
+    // Present or Compacted all along can hide a loss of the same size.
     std::int64_t lost = accountBefore.count(Readable) + accountBefore.count(Tiered);
     for (const OffsetState kept : {Readable, Present, Tiered, Compacted}) {
         lost -= accountAfter.count(kept);
