@@ -40,6 +40,7 @@ void HostedLogDirs::addToCluster(const LogDirInfo& info, std::size_t index)
     }
 
     // The replicas that a node lacks belong on its newly formatted disk if it has one, and else in its first log dir.
+    // Of several new disks the last is kept, which is arbitrary: any of them shows that a disk was replaced.
     const std::optional<std::int32_t> node = info.broker.node;
     if (node && (info.isNewDisk || !cluster.logDirOfNode.contains(*node))) {
         cluster.logDirOfNode[*node] = index;

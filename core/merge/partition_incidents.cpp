@@ -145,11 +145,12 @@ private:
             for (Finding finding : incident->findings) {
                 finding.logDir = static_cast<std::uint32_t>(logDir);
                 // cap() lowers a finding's severity to that of the outcome, for example from a loss to a degraded
-                // replica if another replica has the records. But the loss stands if startup discards records that the
-                // replica does not fetch again, which cap() tells by `cost.records` being above 0. A result has no such
-                // number, and only says whether log recovery truncates the replica. So 1 stands for "some" in each
-                // finding of corrupt bytes. These copies of the findings only serve to rate and group, and are not
-                // listed in the report.
+                // replica if another replica has the records. It keeps the loss if startup discards records that the
+                // replica does not fetch again, and asks `cost.records` > 0 for that.
+                //
+                // A host's result has no such count, but only `recoveryCut`: whether log recovery truncates the
+                // replica. So 1 stands for "some" here. No user sees that number, because these copies of the findings
+                // only serve to rate and group.
                 const bool discardsRecords = replica->recoveryCut && finding.has(Trait::CorruptLog);
                 finding.cost.records = discardsRecords ? 1 : 0;
                 if (outcome != nullptr && outcome->explains(finding)) {

@@ -61,7 +61,7 @@ public:
             partsByOffset_.push_back(&part);
             allSegmentsRead_ = allSegmentsRead_ && part.kind != SegmentPart::Kind::Unread;
         }
-        // Only a segment with a wrong name is out of order.
+        // The tally has the parts in the order of the files' names. Only a segment with a wrong name moves here.
         std::ranges::stable_sort(partsByOffset_, {}, [](const SegmentPart* each) { return each->offsets.from; });
     }
 
@@ -119,6 +119,8 @@ private:
         if (first == parts.end() || first->kind != SegmentPart::Kind::Intact) {
             return false;
         }
+        // A name above the first batch is always wrong. A name below it is normal after compaction, unless the batches
+        // continue a segment with a higher name: 100.log cannot begin at 700, where 500.log ends.
         const auto continuesLaterSegment = [&] {
             return std::any_of(first, parts.end(), [&](const SegmentPart& later) {
                 return later.segment > segment.base && later.offsets.to == first->offsets.from;
@@ -146,7 +148,9 @@ private:
     {
         Beginning beginning = beginningByNames();
 
-        // If all segments are gone, the leader epochs still show how much retention had deleted before.
+        // If all segments are gone, the leader epochs still show how much retention had deleted before, since it moves
+        // their first entry to the log start offset. They are believed only if the log is known to have reached that
+        // offset. checkpointedEnd() is how far its checkpoints, snapshots and the names of its indexes show that.
         if (partition_.segments.empty()) {
             const std::vector<EpochEntry> epochs = checkpointedEpochs(partition_);
             if (!epochs.empty() && epochs.front().startOffset <= checkpointedEnd(partition_)) {
@@ -154,8 +158,9 @@ private:
             }
         }
 
-        // Batches below the first base offset are in a segment whose name is too high. What was concluded from that
-        // name is void, and only a checkpointed log start offset still holds.
+        // The lowest batches can be in a segment whose name is too high, as when 0.log was renamed to 50.log. The names
+        // then suggest that offsets 0 to 49 are gone, although they are there. So the log starts at its first batch,
+        // unless the log start offset came from the checkpoint and not from that name.
         if (!partsByOffset_.empty() && partsByOffset_.front()->offsets.from < partition_.segments.front().base) {
             const bool isCheckpointed = beginning.logStart == partition_.logStartCheckpoint;
             return {.logStart = isCheckpointed ? beginning.logStart : partsByOffset_.front()->offsets.from};
@@ -348,9 +353,10 @@ private:
             return;
         }
 
-        // The cleaner keeps the first base offset, so an empty first segment is its usual work. A missing or corrupt
-        // checkpoint file reads as the cleaner point 0, and would turn each such segment into a loss. So that file must
-        // be intact. Elsewhere in the log, the shape of the gap is the second piece of evidence instead.
+        // The cleaner never renames the first segment, so it often leaves that one empty. Only the cleaner point tells
+        // this from a file that has lost its contents. A missing or corrupt cleaner-offset-checkpoint reads as the
+        // cleaner point 0, and would turn each such segment into a loss, so that file must be intact. Elsewhere in the
+        // log, the gap must instead look like one lost file.
         const Segment& before = partition_.segments[gap.before];
         const bool isInEmptyFirstSegment = gap.before == 0 && before.log.size == 0;
         const bool isLoss = isInEmptyFirstSegment ? hasIntactCleanerCheckpoint() : looksLikeOneLostSegment(gap);
@@ -426,6 +432,8 @@ private:
             if (!isPlausibleEnd(witness.offset) || range.witnesses.size() >= kMostWitnesses) {
                 continue;
             }
+            // A producer snapshot is named after the log end offset at which it was taken. To be cautious, its name
+            // alone proves no loss: the file must also be a snapshot with a valid CRC.
             if (witness.kind != Witness::Kind::Snapshot || isValidSnapshot(partition_, witness)) {
                 range.offsets.to = std::max(range.offsets.to, witness.offset);
                 range.witnesses.push_back(witness);
@@ -434,8 +442,10 @@ private:
         return range;
     }
 
-    /// Without a recovery point, only the indexes show that a log has lost its end. Once a change has replaced them,
-    /// its journal does, until the broker runs and gives these offsets to new records.
+    /// Returns the end of the offsets that a repair gave up right after the last batch, or else end(). A log without a
+    /// recovery point may have only its indexes to show that it has lost its end. A repair replaces those, and the
+    /// offsets would then vanish from the account. So the repair's journal stands in for them, but only while the
+    /// broker has not run since (`fresh`), because it then gives these offsets to new records.
     Offset journaledEnd() const
     {
         if (partition_.recoveryPoint || !causes_.givenUp.fresh) {
@@ -453,6 +463,7 @@ private:
         if (causes_.notSent) { // the .log files at the end of the log were left out of this copy
             range.state = OffsetState::NotSent;
         } else if (tally_.endsInCorruption()) {
+            // The last file ends in bytes without a valid batch, which are taken to have held these offsets.
             range.state = OffsetState::Corrupt;
         } else if (causes_.givenUp.fresh && causes_.givenUp.covers(range.offsets)) {
             // `fresh` means that the broker has not run since the repair. A gap inside the log stays for good, but at

@@ -7,6 +7,10 @@
 // A wanted range is covered from left to right, each time by the source whose intact batches reach furthest. What no
 // source has is lost, unless an account explains it.
 //
+// `comparison_.end` is how far any replica has the history intact, and `comparison_.committed` is the highest high
+// watermark. With `copiesMayBePartial`, the sources are copies that the user named with --replica, and may be only a
+// few segments. With `noOtherCopies`, the user has said that nobody has what they lack.
+//
 // Misplaced batches have a valid CRC and a wrong header. A restore drops them like any corrupt bytes, which is only
 // safe if a source supplies their records. Where that is not certain, the target is marked with
 // `restoreWouldDropBatches`, and is not restored until a repair of its own has corrected the headers.
@@ -61,7 +65,8 @@ public:
         if (startsEmpty || needs_.outdated) {
             // The high watermark checkpoint of an absent replica can show offsets that no other one has.
             const Offset end = target_.absent ? std::max(comparison_.end, target_.formerEnd) : comparison_.end;
-            // `newStart` is the lower one if the sources may have lost their beginning, which nobody can supply.
+            // If a source may have lost its first segments, `newStart` is where it may have begun, and can lie below
+            // the first offset that any source has. Nobody can supply those offsets, and they are not called lost.
             addLost(fill({std::max(newStart, lowestStart), end}, reference_), kNoBytes);
             return;
         }
@@ -196,7 +201,8 @@ private:
     {
         std::vector<Offset> limits(replicas_.size(), wanted.from);
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
-            // A replica that has missed tombstones would pass the deleted keys on.
+            // A replica that has missed tombstones still has the deleted keys in the part of its log that is already
+            // compacted (below cleanedBelow()). Copying from there would bring those keys back on the target.
             const ReplicaState& source = replicas_[i];
             const bool wouldReviveKeys = source.holdsKeysOthersDeleted() && wanted.from < source.facts.cleanedBelow();
             if (isSource(i) && !wouldReviveKeys) {
@@ -266,8 +272,10 @@ private:
             needs_.restoreWouldDropBatches = true;
         }
 
-        // A gap is replicated, so its explanation on one replica holds for all. But corrupt bytes are still to be given
-        // up, whatever became of their offsets on other replicas.
+        // Offsets whose absence is explained, as by compaction or an earlier repair, are no loss. Followers copy a gap
+        // from their leader, so for a plain gap the explanation of any replica holds. Where the target has corrupt
+        // bytes, only its own counts: they must still be removed, even if a repair of another replica has already given
+        // up the same offsets.
         const bool isPlainGap = bytes.size == 0;
         const OffsetSet unexplained = OffsetSet(lost) - (isPlainGap ? explainedOnAny_ : explainedOnTarget_);
         needs_.lost.insert(needs_.lost.end(), unexplained.spans().begin(), unexplained.spans().end());

@@ -137,8 +137,9 @@ void CurrentOrPast::findCalmSpan()
     // It ends where the cluster is shut down, which is when other nodes stop shortly before this one. If this one runs
     // on, their stop is an outage, and its errors count.
     for (const LogMoment& stop : cluster_.stops) {
-        // A node that has become ready again since its stop was only restarted. The subtraction takes the settling time
-        // off again; if none was added, it only admits stops from 5 seconds earlier.
+        // A stop before the last node became ready is taken for part of a restart, and does not end the calm.
+        // `calm_.from` is that readiness plus the settling time, which is taken off again here. If no other node became
+        // ready during this run, none was added, and stops from 5 seconds before its own readiness pass too.
         const bool isAfterLastReady = stop.time > calm_.from.time - kSettlingMs;
         // If this broker runs on, running_.to is kEndOfTime, and no stop is part of its shutdown.
         const bool isPartOfShutdown = stop.time >= running_.to.time - kWholeShutdownMs;
@@ -229,8 +230,8 @@ bool CurrentOrPast::isCurrent(const LogMatch& match, const Counted& counted) con
     if (last < run_.start || last.time + kLastHourMs < end_.time) {
         return false;
     }
-    // A line about waiting for another node gets no such shortcut, even as INFO. Every start logs those before it is
-    // ready, so they must pass the test of the span below.
+    // A line that is only information is current without recurring. A line about waiting for another node is excepted,
+    // even as INFO: every start logs those before it is ready, so they must lie in the span.
     if (!delaysStart(message.impact) && isOnlyInformation(match)) {
         return true;
     }
@@ -260,10 +261,9 @@ bool CurrentOrPast::transientIsCurrent(const LogMatch& match, const Counted& cou
         return true;
     }
 
-    // Otherwise it takes many recent lines of a broker that still runs. A text in which no start finishes may be an
-    // excerpt, which was chosen for its lines, so there one is enough.
-    // (`excerpt_` would be narrower, since it also requires a short text.) The broker still runs here, so the lines
-    // must be recent at the end of the log itself.
+    // Otherwise it takes many lines from the last minutes of the log, of a broker that still runs. If the run never
+    // logs that it is ready, the user has probably cut the text out for these very lines, so one is enough. That holds
+    // for a text of any length, whereas `excerpt_` is true only for a short one.
     const bool areMany = !run_.ready || seen.count >= kMoreThanUsual;
     const bool stillRuns = !run_.orderlyStop() && !run_.dirFailed;
     return areMany && stillRuns && seen.last + kLastTenMinutesMs >= end_.time;

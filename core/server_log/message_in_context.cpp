@@ -59,6 +59,9 @@ bool deletesNewRecords(const EntryMatch& found, const LoggedEntry& entry, const 
     if (!created || created->time == 0) {
         return false;
     }
+    // Records cannot have been in a partition for longer than it exists, so an early deletion means that their
+    // timestamps were old on arrival. Both limits are cautious. With retention.ms of one minute, for example, a
+    // deletion after five minutes is ordinary, although it is within kNewMs.
     const std::int64_t ageMs = entry.at.time - created->time;
     return ageMs < std::min(kNewMs, found.values.numbers.at(Quantity::RetentionMs) / 2);
 }
@@ -94,6 +97,7 @@ const LogMessage* messageInContext(const EntryMatch& found, const LoggedEntry& e
     static const LogMessage* const deletedByTime = &logMessage("deleted-by-time");
     static const LogMessage* const deletedOnArrival = &logMessage("deleted-on-arrival");
 
+    // No pattern has matched the words. If the entry ends a start, its stack trace may still show what failed.
     if (found.message == nullptr) {
         const bool exceptionEndsStart = found.event == RunEvent::StartFailed && entry.hasException;
         return exceptionEndsStart ? messageOfFrames(entry.frames) : nullptr;
@@ -103,9 +107,9 @@ const LogMessage* messageInContext(const EntryMatch& found, const LoggedEntry& e
         return wasTopicDeleted(found.values.name, digest) ? &logMessage("topic-came-back") : autoCreated;
     }
 
-    // A follower also events a partition as failed while it waits for the new leader epoch. That is only a WARN right
-    // after a leader change, whereas a real failure also logs an ERROR.
-    // The leader change may be that of any partition. That is imprecise, but such lines often name none.
+    // A follower also marks a partition as failed while it waits for the new leader epoch. That is only a WARN right
+    // after a leader change, whereas a real failure also logs an ERROR. A change of any partition's leader counts here.
+    // That is imprecise, but such lines often name no partition.
     if (found.message == fetcherGaveUp && entry.level == LogLevel::Warn) {
         constexpr std::int64_t kAtOnceMs = 10'000;
         const LogMatch* const change = earlierMatchOf(leaderChanged, digest);

@@ -53,6 +53,7 @@ std::size_t OpenProblems::countDecisive(const RepairCandidate& candidate) const
 {
     std::size_t count = 0;
     for (const Finding* const problem : of(candidate)) {
+        // Addresses can be compared, because of() and fixOf() both take their findings from findingAt().
         if (problem == &fixOf(candidate) || repairConcernsBatches(*problem)) {
             ++count;
         }

@@ -1,3 +1,14 @@
+// The facts read these members of other types:
+//
+//   Finding::stepsFrom        the texts of the catalogue that have the finding's steps; null if it has none
+//   Finding::inferred         the finding is likely, but the files do not prove it
+//   Verdict::complete         the check has read all that it had to, and no question is open
+//   ReplicaNeeds              `fills` are the offsets that a replica can get from another, `lost` those that none has
+//   RepairCandidate           one occurrence of an incident, with what the rehearsal found: `resolved` if the offered
+//                             repairs end it, and `startLoses` if the start after them would still lose records
+//
+// Severities are ordered with the worst first, so "<= Severity::Loss" means a loss or worse.
+
 #include "core/steps/step_facts.h"
 
 #include <algorithm>
@@ -91,7 +102,9 @@ bool FindingFacts::isLossProven() const
     return needs != nullptr && !needs->lost.empty();
 }
 
-/// Leader epochs that are rebuilt from batches which may be foreign would no longer expose those batches to a restore.
+/// A corrupt log can contain batches of another log, and a restore recognises those by leader epochs that do not fit
+/// the checkpoint. Rebuilding the checkpoint from such a log would make them fit. So that repair waits for the other
+/// replicas, like one that gives up records.
 bool FindingFacts::repairHidesDamage() const
 {
     const auto isCorruptionOfSameReplica = [this](const Finding& other) {
@@ -111,6 +124,7 @@ bool FindingFacts::waitsForReplicas() const
         return false;
     }
 
+    // Another replica may have the records: in the case, if not all of it was read, or on a broker outside the case.
     const bool hasOtherBrokers = !case_.brokerOf(finding_.logDir).peerLogDirs.empty();
     return (hasOtherBrokers && !isEverythingRead) || !unseenReplicas().empty();
 }
@@ -217,6 +231,8 @@ bool IncidentFacts::isNote() const
 
 bool IncidentFacts::hasCatalogueSteps() const
 {
+    // Stop, Repair and Check are marks, which get their words later. Any other step is worded from the finding's facts,
+    // and fromRow() gives nothing if one of those is missing.
     const auto givesStep = [this](const StepSpec& spec) {
         const bool needsNoFacts =
             spec.kind == StepSpec::Stop || spec.kind == StepSpec::Repair || spec.kind == StepSpec::Check;
@@ -308,11 +324,13 @@ std::vector<const RepairCandidate*> IncidentFacts::unresolved() const
 
 bool IncidentFacts::isEndedByOtherRepairs() const
 {
-    // An incident whose repairs are barred has no candidates, so all_of() would wrongly be true for it.
+    // Every occurrence must have such a candidate. An incident for which a rule forbids repairs has no candidates at
+    // all, so all_of() would wrongly be true for it.
     const auto isEndedByOthers = [](const RepairCandidate* each) { return each->hasNoOwnRepair && each->resolved; };
     const bool areAllEnded = std::ranges::count_if(candidates_, isEndedByOthers) == std::ssize(occurrences());
 
-    // A problem from a server log keeps the steps for its message. See isLoggedBesideRepairs().
+    // A problem from a server log is excepted. It keeps the steps for its message, such as checking the new log that
+    // the broker writes once it has started again.
     return areAllEnded && !fix().has(Trait::Logged);
 }
 

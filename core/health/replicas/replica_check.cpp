@@ -4,7 +4,11 @@
 //   3. reports how they differ (replica_findings.h), with the details that only their files can supply,
 //   4. reports what no comparison can show: missing brokers (missing_log_dirs.h), the remaining absent replicas
 //      (absence_findings.h), and the topics that a corrupt metadata log forgets (metadata_findings.h).
-// surveyPartition() and surveyWithPeers() take only the first two steps, for one partition.
+// A single broker has nothing for steps 1 to 3, but step 4 can still find that it lacks replicas.
+//
+// surveyPartition() and surveyWithPeers() take only the first two steps, for one partition. The first is for the
+// window's comparison of replicas, where one replica alone has nothing to show. The second is for the repair planner,
+// which also needs the survey of a replica without peers.
 
 #include "core/health/replicas/replica_check.h"
 
@@ -81,7 +85,8 @@ std::vector<LostMarker> markersInLostOffsets(const SurveyedPartition& surveyed, 
     return found;
 }
 
-/// Returns the escaped IDs of the groups in a partition of __consumer_offsets that has holes; otherwise none.
+/// Returns the escaped IDs of the groups in a partition of __consumer_offsets that has holes; otherwise none. A hole
+/// does not show whose commits it held, so these are all groups that the reference replica still has.
 std::vector<std::string> groupsAffectedByHoles(const SurveyedPartition& surveyed, const ListedCluster& cluster,
                                                const RunContext& context)
 {
@@ -93,6 +98,7 @@ std::vector<std::string> groupsAffectedByHoles(const SurveyedPartition& surveyed
     }
 
     const PartitionDir& reference = surveyed.files[surveyed.comparison.reference].files;
+    // LocalReplicas is the index of a log dir's partitions that readGroups() takes. Only the group IDs are used here.
     const LocalReplicas replicas({reference.directory}, cluster.metadata);
     std::vector<std::string> groups;
     for (const Group& group : readGroups(reference, replicas, {.maxBytes = kMostGroupBytes}, context).groups) {
@@ -127,6 +133,9 @@ public:
         reportUnseenBrokers(case_, cluster_, sink_);
         reportAbsences(case_, cluster_, reportedReplicas_, sink_);
 
+        // If the metadata log is corrupt, its comparison tells reportLostTopics() whether another voter has the corrupt
+        // batches intact. Null means that no copy lacks offsets, or that there was only one copy. A healthy comparison,
+        // which is here only because of `kept`, has the same effect as null.
         const auto metadataLog = std::ranges::find_if(
             troubled, [](const SurveyedPartition& each) { return each.partition.isMetadataLog(); });
         reportLostTopics(case_, cluster_, metadataLog == troubled.end() ? nullptr : &*metadataLog, context_, sink_);
@@ -134,6 +143,7 @@ public:
     }
 
 private:
+    /// Steps 1 to 3. Returns the partitions whose replicas differ, and also the healthy ones in `options_.kept`.
     std::vector<SurveyedPartition> comparePartitions()
     {
         ClusterSurvey clusterSurvey(case_, cluster_, context_, sink_);
@@ -180,13 +190,15 @@ bool isLeftBehindByItsBroker(const Broker& broker)
     return broker.successor.has_value();
 }
 
-/// A single broker has no replicas to compare, but can still lack some. That is not asked either if the user has named
-/// only some of its partitions.
+/// A cluster of which no broker is in view is only context, and is skipped. A single broker has no replicas to compare,
+/// so it is checked only for absent ones. That takes a log dir that the user asked about as a whole: someone who names
+/// only orders-0 is not told that payments-3 is absent.
 bool isClusterWorthChecking(const Case& openedCase, const std::vector<const Broker*>& brokers)
 {
     if (std::ranges::none_of(brokers, &Broker::inView)) {
         return false;
     }
+    // onlyDirs() lists the partitions in view, and has no value if all are.
     const auto hasAllPartitionsInView = [&](std::size_t logDir) { return !openedCase.logDirs()[logDir].onlyDirs(); };
     return brokers.size() > 1 || std::ranges::any_of(brokers.front()->logDirs, hasAllPartitionsInView);
 }
@@ -240,6 +252,7 @@ std::vector<SurveyedPartition> checkReplicas(const Case& openedCase, const Repli
 
 SurveyedPartition surveyPartition(const Case& openedCase, const std::string& dir, const RunContext& context)
 {
+    // Without an argument, indexOf() returns the first log dir in view.
     const ListedCluster cluster = listClusterOfLogDir(openedCase, openedCase.indexOf(), context);
     const LocationsByPartition located = locateReplicas(openedCase, cluster);
     if (!located.contains(dir)) {
@@ -256,6 +269,7 @@ SurveyedPartition surveyWithPeers(const Case& openedCase, std::size_t logDir, co
     if (located.contains(dir)) {
         return surveyWithoutFindings(openedCase, cluster, dir, located.at(dir), context, earlier);
     }
+    // locateReplicas() leaves out a partition that has only one replica in the case.
     if (cluster.listings.at(logDir).has(dir)) {
         return surveyWithoutFindings(openedCase, cluster, dir, {{.logDir = logDir}}, context, earlier);
     }

@@ -1,3 +1,7 @@
+// `job_.target` is what the user named: one partition dir, several, or a whole log dir. `work_` (log_dir_work.h)
+// collects the changes on an overlay of that log dir. Its made().after is the log dir with those changes, and its
+// made().lost are the losses that the plan will announce.
+//
 // `recover`, `truncate`, `salvage` and `clean` are planned in the same steps:
 //
 //   1. Make the change on an overlay. `recover` simulates a startup once for the whole target. The other commands go
@@ -147,8 +151,8 @@ private:
         }
 
         // A refusal is about one partition, so planning goes on with the others. Any other error while a partition is
-        // changed, such as one of I/O, ends the planning. For a single partition the choice makes no difference:
-        // nothing has succeeded, so the request fails.
+        // changed, such as one of I/O, ends the planning. The second half of `goesOn` matters only for a single
+        // partition, and does not change the result there: nothing has succeeded, so the request fails either way.
         const bool isRefusal = outcome.error().code == Errc::Refused;
         const bool goesOn = isRefusal && (!job_.isForOnePartition() || hasFailureHandler());
         addFailure(dir, outcome.error(), goesOn ? AfterFailure::TryNextPartition : AfterFailure::Stop);
@@ -183,8 +187,9 @@ private:
         return !anySucceeded_ || error.code == Errc::Cancelled || stoppedUnnoticed;
     }
 
-    /// A gap in the metadata log stops the node. Only a single voter, which has no other copy of the log, may accept
-    /// that, and its plan gets a warning.
+    /// A gap in the metadata log stops the node. If the quorum has other voters, the log can be restored from them, so
+    /// the salvage is refused. A single voter has no other copy, so its plan is made, with a warning among its
+    /// omissions.
     Status checkGapInMetadataLog()
     {
         const bool leavesGaps = verb() == Verb::Salvage && !work_.made().lost.empty();
@@ -217,14 +222,17 @@ private:
     {
         GuardedPlan guarded{.logDir = job_.logDir, .announced = plan.lost};
 
-        // isCopy() is true for `salvage` alone. That writes a copy and leaves the original as it is, so it can lose
-        // nothing. A gap in the metadata log is refused all the same, because the copy is made to replace the original.
+        // The guard compares the logs in `comparedByOffset` before and after the plan. That is skipped for `salvage`,
+        // the only command for which isCopy() is true: it writes a copy and leaves the original as it is, so it can
+        // lose nothing. (checkGapInMetadataLog() still applies to it, because the copy is made to replace the
+        // original.)
         if (!job_.request.isCopy()) {
             guarded.comparedByOffset = dirsWithChangedLogs(plan);
         }
-        // The user of `truncate` has asked for a loss. So what a forced log recovery discards gets only a warning.
-        // The other commands are not tested for this: `recover` is itself that recovery, `salvage` changes nothing in
-        // place, and `clean` is only compared in the logs that it changes.
+        // A truncation can force log recovery at the next startup, by touching the clean shutdown file or the recovery
+        // points. The broker then also truncates at corruption elsewhere. The user of `truncate` has asked for a loss,
+        // so that gets only a warning. The other commands are not tested for it: `recover` is itself that recovery,
+        // `salvage` changes nothing in place, and `clean` is only compared in the logs that it changes.
         if (verb() == Verb::Truncate && work_.mayForceRecovery()) {
             guarded.recovery = GuardedPlan::Recovery::MayDiscard;
         }
