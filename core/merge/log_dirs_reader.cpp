@@ -6,6 +6,11 @@
 // Holes, markers and epochs have the limits that the writer keeps too, so a genuine result is never cut: a replica with
 // more holes is written as unusable. Segments and broker epochs are limited only by the size of a line. A result that
 // breaks the format may be misread, and only has to be harmless.
+//
+// These members of a replica have other names in the JSON than in ResultReplica and its ReplicaState:
+//   cleanedTo      the replica's own cleaner point
+//   claimedStart   `possibleEarlierStart`: where the log began if its first segments were lost, and not deleted
+//   markers        `provenMarkers`: the offsets of lost transaction markers that the host's files prove
 
 #include "core/merge/log_dirs_reader.h"
 
@@ -124,8 +129,9 @@ Assignment readAssignment(const JsonNode& json, const std::string& ownTopicId)
 void readDamage(const JsonNode& damage, ResultReplica& replica)
 {
     ReplicaState& state = replica.state;
-    // Only a damaged replica says whether it has transactions, because only it can have lost a marker. True is the
-    // cautious default, which at worst leads to a check on one more host.
+    // The writer puts `transactional` inside `damage`, because only a damaged replica can have lost a marker. Offsets
+    // do not show where such a marker must be written again, so for a transactional partition the merged steps send the
+    // user to the hosts of its other replicas too (mayDifferInContent()). True is therefore the cautious default.
     state.transactional = untrusted::valueOr(damage["transactional"], true); // Seglens 0.2 does not say
     replica.provenMarkers = readMarkers(damage["markers"]);
     state.formerEnd = std::max(state.end, offsetOf(damage["formerEnd"]).value_or(Offset{}));

@@ -4,6 +4,9 @@
 //   1. each finding is read back as far as incidentsOf() and the report need it,
 //   2. the texts and steps in `incidents` are attached to the finding that leads each entry,
 //   3. incidentsOf() groups the findings again. This also works for a result that ends before `incidents`.
+//
+// The merge takes over none of a host's repairs, because the host chose them without seeing the other replicas. It only
+// keeps the incident's `need`: whether the user must run a new check on that host, and stop its broker first.
 
 #include "core/merge/result_findings.h"
 
@@ -158,11 +161,14 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
 {
     std::vector<HostIncident> incidents;
     for (const Incident& group : incidentsOf(findings_)) {
+        // A routine incident is a note that healthy log dirs have too, so every host would repeat it.
         if (group.kind == Incident::Kind::Routine) {
             continue;
         }
         HostIncident& incident = incidents.emplace_back(std::move(incidentOfCause_[group.cause]));
         incident.severity = group.severity;
+        // The first finding speaks for the incident. So the cause gets the repair of `group.fix`, the finding whose fix
+        // comes first, which may be another one.
         incident.findings.push_back(findings_[group.cause]);
         incident.findings.front().repair = findings_[group.fix].repair;
         for (const std::size_t related : group.related) {
@@ -172,7 +178,8 @@ std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summa
         }
     }
 
-    // The merged report must not look better than the host's own verdict.
+    // With `check --limit`, the finding behind the host's verdict may not be listed. The merged report must not look
+    // better than that verdict, so it gets a stand-in. A lower Severity is a worse one.
     const Severity worst = summary.severity.value_or(Severity::Info);
     const auto isAsSevere = [worst](const Finding& finding) { return finding.severity <= worst; };
     if (worst != Severity::Info && std::ranges::none_of(findings_, isAsSevere)) {

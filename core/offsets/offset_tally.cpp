@@ -1,3 +1,10 @@
+// The callers report the contents of a segment in file order, and the tally extends its last part for as long as it
+// can. Corrupt bytes are only remembered at first (`corruptTo_`), because it takes the next valid batch or the end of
+// the segment to show which offsets they stand for.
+//
+// The account (make_account.h) later explains each gap. It rules out compaction for a gap above the checkpointed
+// cleaner point, unless `cleanerMarksEnd_` shows that the cleaner has come further than its checkpoint says.
+
 #include "core/offsets/offset_tally.h"
 
 #include <algorithm>
@@ -140,8 +147,10 @@ void OffsetTally::endSegment()
 
 void OffsetTally::dropSegment()
 {
-    // Only the parts are taken back. The dropped batches still count for the limit on listed gaps, and as signs of the
-    // cleaner or of transactions. That can only make the account more reserved.
+    // Misdirected batches show only at the end of a segment, so the caller then tallies it again, knowing where they
+    // are. Only the parts are taken back. The dropped batches still count for the limit on listed gaps, and as signs of
+    // the cleaner or of transactions. At worst the account then does not rule out compaction for a gap, or does not
+    // call its offsets records.
     while (!parts_.empty() && parts_.back().segment == segment_) {
         parts_.pop_back();
     }

@@ -117,8 +117,10 @@ private:
     std::size_t longestLogOfHistory(const ReplicaState& leader) const
     {
         const auto best = std::ranges::max_element(replicas_, {}, [&](const ReplicaState& each) {
-            // Each test sees a case that the other misses. divergenceOf() knows that a running leader's empty epoch
-            // cuts others off. firstEpochConflict() also finds a conflict in the end that `each` has lost.
+            // Both tests are needed. If a running leader's empty epoch begins at 100, only divergenceOf() knows that a
+            // follower with older records up to 120 must truncate. But divergenceOf() ignores a conflict at or after
+            // the end of `each`. If `each` has lost its records from 100 on, and its leader-epoch-checkpoint shows that
+            // they were of another history, only firstEpochConflict() rules it out.
             const bool sharesHistory =
                 isUsable(each) && !divergenceOf(each, leader) && !firstEpochConflict(leader, each);
             return std::tuple(sharesHistory, lastEpochWithRecords(each), each.end, each.holes.empty());

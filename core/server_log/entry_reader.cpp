@@ -268,9 +268,9 @@ void LogEntryReader::endEntry()
     }
     EntryMatch found = matchEntry(entry_.text, mayBeErrorLevel(entry_.level) ? Fallbacks::Try : Fallbacks::Skip);
 
-    // What the entry means for the run.
-    // The creation or loading of a partition is recorded for that partition, and is only HasLogs for the run. Then the
-    // level and the stack trace may overrule the words: a FATAL line ends the run, and an INFO line never does.
+    // What the entry means for the run. An event of one partition, such as the loading of its log, is stored under that
+    // partition. The run then only learns that the broker has logs (RunEvent::HasLogs), or nothing. Next, the level and
+    // the stack trace may overrule the words: a FATAL line ends the run, and an INFO line never does.
     if (isPartitionEvent(found.event)) {
         found.event = runs_.takePartitionEvent(found, entry_, digest_);
     }
@@ -278,7 +278,8 @@ void LogEntryReader::endEntry()
     if (found.event != RunEvent::None) {
         takeEvent(found.event);
     }
-    // This is a second event beside that of the line. It follows from the message, which eventInContext() is not given.
+    // A broker that cannot reach ZooKeeper while it shuts down may hang until it is killed, and this event lets the
+    // story say so. It follows from the matched message, which eventInContext() is not given.
     if (found.message == noZooKeeper && isShuttingDown(digest_)) {
         takeEvent(RunEvent::StopsWithoutZooKeeper);
     }

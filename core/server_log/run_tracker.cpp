@@ -71,8 +71,9 @@ void forgetNewMetadata(std::deque<LogDigest::Event>& events)
 /// Whether the line tells something about the partition's own log.
 bool isWorthKeeping(const PartitionEvent& event, const LoggedEntry& entry)
 {
-    // An end that the line does not show is 0 too. These two kinds are not tested for "-future", so a future copy that
-    // is loaded counts as the partition's own log. That is a known imprecision.
+    // These two kinds of line prove that the partition had records, but only if they show a log end offset above 0.
+    // `event.end` is also 0 if the line has no offset. They are not tested for "-future", so a future copy that is
+    // loaded counts as the partition's own log. That is a known imprecision.
     if (event.kind == RunEvent::LoadsLog || event.kind == RunEvent::ShowsLogEnd) {
         return event.end > 0; // up to Kafka 2.5, a log that was just created is "loaded" too
     }
@@ -131,7 +132,8 @@ void RunTracker::takeEvent(RunEvent event, const LoggedEntry& entry, LogDigest& 
     }
 }
 
-/// Returns NewMetadata if the broker has met another cluster than the one that it last served.
+/// Returns NewMetadata if the broker prints another cluster ID than in the last run that became ready. The cluster's
+/// metadata is then new, as when ZooKeeper has lost its data, or else the broker was given the wrong ZooKeeper.
 RunEvent RunTracker::takeClusterId(const LoggedEntry& entry, LogDigest& digest)
 {
     constexpr std::string_view kLead = "Cluster ID = ";

@@ -5,9 +5,14 @@
 // candidates does nothing, and a command that achieves nothing gives no step. The rules in step_rules.cpp have already
 // decided which problems are candidates, and which of them may lose records.
 //
-// A candidate is one occurrence of an incident. `trials.problems().of(candidate)` are those of its findings that the
-// commands so far have left. In a finding's `repair`, `loses` is the catalogue's sentence on what the repair costs, and
-// is empty if it costs nothing.
+// A candidate is one occurrence of an incident. `mayLose` permits a repair of it that gives up records. `mustLose` says
+// that its corrupt bytes were acknowledged records which no replica has, so that no lossless repair can help.
+// `trials.problems().of(candidate)` are those of its findings that the commands so far have left, and fixOf() is the
+// finding whose fix comes first.
+//
+// In a finding's `repair`, `loses` is the catalogue's sentence on what the repair costs, and is empty if it costs
+// nothing. A repair is automatic if the files prove it and nothing is lost, so that `repair` makes it without
+// --finding.
 //
 // Normally each command is rehearsed, which shows what it really does. There is no rehearsal if a broker runs, if not
 // everything was checked, for a large index rebuild, or after a rehearsal has failed. A command is then taken to work,
@@ -101,8 +106,9 @@ bool fitsLosslessRepair(const RepairTrials& trials, const RepairCandidate& candi
     }
 
     // The repair of another finding of the incident may save the batches, but only a rehearsal can show that.
-    // A patched header is tested here and not in mayBeLossless(), which also decides which ids the request names. A
-    // patch that loses nothing is automatic, and gets its id named for that reason.
+    // A header patch is reason enough to try. It is not part of mayBeLossless(), because offerAsLossless() names the id
+    // of every finding that passes that test, and naming an id asks for a repair that is not automatic. A patch that
+    // loses nothing is automatic, and is named anyway.
     const auto maySaveBatches = [&trials](const Finding& problem) {
         return mayBeLossless(trials, problem) || problem.repair.verb == RepairVerb::PatchHeader;
     };
@@ -119,7 +125,8 @@ bool mayOmitFindingIds(const RepairTrials& trials, const RepairRequest& request)
     }
 
     // Without ids, the command also repairs the notes in each log directory that it changes. So the ids stay if there
-    // is such a note, unless the request restores from other replicas, which always gets the short form.
+    // is such a note. A request that restores from other replicas gets the short form all the same. It then repairs
+    // those notes too, which loses nothing.
     const auto isRepairableNote = [](const Finding& finding) {
         return !isProblem(finding) && !finding.harmless && finding.repair.automatic;
     };
@@ -137,7 +144,8 @@ void offerAsLossless(RepairTrials& trials, RepairRequest request)
         }
         group.push_back(candidate);
 
-        // A batch from another replica is certain, and a restored bit only very likely.
+        // A batch from another replica is certain, and a restored bit only very likely. So --restore-bits is not added
+        // for a candidate whose records another replica has completely.
         const Repair& repair = trials.problems().fixOf(*candidate).repair;
         const bool replicaHasAll = repair.verb == RepairVerb::Restore && repair.loses.empty();
         for (const Finding* const problem : trials.problems().of(*candidate)) {

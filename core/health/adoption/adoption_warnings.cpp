@@ -3,6 +3,10 @@
 //   - An open transaction never ends without the old __transaction_state.
 //   - Deleted records return without the old log start offset, which is stored outside the partition dir.
 //   - The groups' commits still name the old topic IDs. This remains to be done after `place`.
+//
+// In an AdoptedPartition, `best` is the old replica that is to be adopted, and `targets` are the partition dirs of the
+// new cluster that are to get it. Adoption::isCopiedIn() says that the user gave no old log dir: the only old files are
+// those that somebody has already copied into the log dirs of the new cluster.
 
 #include "core/health/adoption/adoption_warnings.h"
 
@@ -47,8 +51,9 @@ public:
     }
 
 private:
-    /// The id adopt-pending is for all old records that are not in the new cluster. These would be lost with the old
-    /// disks, but `place` does not touch them, and so need not wait.
+    /// A -stray directory has records of this topic name under another topic ID, so it is not adopted. Its records
+    /// would be lost with the old disks, which is what the finding adopt-pending says. `place` does not touch that
+    /// directory, so this is no reason to stop it.
     void checkLeftOutStrays()
     {
         const AdoptedPartitions affected = adoptedPartitionsWhere(

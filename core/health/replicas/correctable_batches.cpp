@@ -5,8 +5,11 @@
 //   - One bit is flipped in the CRC or in the bytes under it. The difference of the checksums tells which.
 //
 // A range can also be one valid batch that the survey has rejected, as for a wrong base offset or leader epoch, which a
-// repair can correct too. It is accepted with the offsets in its header. These may be wrong, but the caller only looks
-// at offsets that are lost.
+// repair can correct too. Its CRC matches as with the first fault, and it is accepted with the offsets in its header. A
+// wrong base offset makes those wrong. The caller keeps only the offsets that this replica and all others lack, so that
+// usually has no effect. As a known limit, wrong offsets that fall on another loss are called correctable.
+//
+// Messages of magic 0 and 1 have another layout and checksum. They fail both tests, and their offsets count as lost.
 
 #include "core/health/replicas/correctable_batches.h"
 
@@ -44,7 +47,9 @@ std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std:
     if (isOneWholeBatch) {
         const bool lengthIsRight = header.size == corrupt.size();
         const bool magicIsRight = load(corrupt.data(), v2::kMagic) == kMagicV2;
-        if (!lengthIsRight && !magicIsRight) { // as a precaution, a correction is only promised for a single fault
+        // If both are right, this is the valid batch that the survey has rejected. If both are wrong, the CRC still
+        // vouches for the records, so giving up is mere caution: the offsets are reported as lost.
+        if (!lengthIsRight && !magicIsRight) {
             return std::nullopt;
         }
         header.size = corrupt.size();
@@ -83,8 +88,9 @@ public:
             std::uint64_t posAfterRun = 0;
             Offset offsetAfterRun = segment.base;
             for (; run != replica_.runs.end() && run->segment == segment.base; ++run) {
-                // If all bytes between two runs can be corrected, the other offsets there are gaps that the cleaner
-                // has left, and are not lost either.
+                // If all bytes between two runs can be corrected, no batch is unaccounted for there. Any offsets that
+                // those batches skip are then taken for gaps that the cleaner has left, and not for a loss. Whether the
+                // log is compacted is not tested.
                 if (collectBatchesIn(segment, posAfterRun, run->pos)) {
                     correctable_.push_back({offsetAfterRun, run->offsets.from});
                 }

@@ -67,7 +67,9 @@ std::string clusterIdToFormatWith(const Broker& broker)
     return broker.kraft ? escapeName(broker.clusterId) : "";
 }
 
-/// Returns the partition dirs that are assigned to the broker and belong in none of its given log dirs.
+/// Returns the partition dirs that are assigned to the broker, are absent, and may belong in a log dir that was not
+/// given. They are taken to have been on the empty disks. Which disk had which is not worked out, so each finding names
+/// them all.
 std::set<std::string> partitionsOnOtherDisks(const Case& openedCase, const Broker& broker)
 {
     const AbsentReplicas absent = absentReplicas(openedCase, broker, broker.cluster.get());
@@ -85,8 +87,9 @@ Finding emptyDiskFinding(const Broker& broker, const std::string& folder, const 
 {
     const std::int32_t node = *broker.nodeId;
 
-    // The variants below replace the message, so the number of replicas is not shown. They replace only the texts that
-    // they have: the rest, such as how to format the disk, stays as withEmptyStart() has left it.
+    // The finding begins as that of a broker whose only log dir is empty. withEmptyStart() adds from the metadata how
+    // to format the disk, and which topics a start would erase. The variants below then reword it for one disk among
+    // several, and leave the texts that they do not have. None of them shows the number of replicas, so it is 0.
     Finding empty = emptyLogDirFinding(node, escapeName(folder), clusterIdToFormatWith(broker), /*replicas=*/0);
     FindingDraft draft(withEmptyStart(std::move(empty), node, broker.cluster.get()));
 
@@ -99,7 +102,7 @@ Finding emptyDiskFinding(const Broker& broker, const std::string& folder, const 
         draft.variant("one-disk-zookeeper");
     }
 
-    // These variants have a message of their own, for which the reopened finding needs its facts again.
+    // A finished Finding has its sentence already, so the facts must be given again for the variant's message.
     draft.phrase("broker", nodesPhrase({node})).fact("folder", escapeName(folder));
     // This variant says that the node will not start, which holds only for KRaft, and what to restore before it does.
     if (broker.kraft && !heldPartitions.empty()) {

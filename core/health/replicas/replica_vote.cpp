@@ -9,6 +9,9 @@
 //                        leader-epoch-checkpoint: foreign, unless that replica is distrusted there too.
 //        areDisputed()   One replica contradicts them, and no election explains that: they stay, marked as disputed.
 //      Any other difference may come from an election, and is left to the comparison of leader epochs.
+//
+// A foreign batch has a valid CRC, but belongs to another log. The replica is surveyed again without it. A disputed
+// batch stays in its log, but no restore copies it to another replica.
 
 #include "core/health/replicas/replica_vote.h"
 
@@ -102,6 +105,7 @@ std::optional<std::size_t> voterWithLowestBatch(const std::vector<BatchVoter>& v
 bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, Offset cleanedBelow,
                       const RunContext& context)
 {
+    // The counterparts of a batch are the batches of the other replicas that overlap its offsets.
     std::vector<const BatchHeader*> counterparts; // outside the loop, so that no batch allocates
     while (!context.stopRequested() && std::ranges::none_of(voters, &BatchVoter::failed)) {
         const std::optional<std::size_t> owner = voterWithLowestBatch(voters);
@@ -127,8 +131,10 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
             }
         }
 
-        // Either call moves the voter on to its next batch. A batch beyond all other logs has no rival, so its voter
-        // checks instead whether it skips offsets that the others have. Below `cleanedBelow`, compaction excuses that.
+        // Either call moves the voter on to its next batch. If all other logs end before the batch, none can contradict
+        // it, and this replica may simply be the longest. But a misdirected page with high offsets looks the same. So
+        // the voter then tests whether the batch skips offsets for which the others have batches. Below `cleanedBelow`,
+        // compaction can explain such a skip.
         if (confirmed) {
             voters[*owner].confirmCurrent();
         } else {
@@ -162,7 +168,8 @@ bool recordResultOfVote(ReplicaFiles& replica, const BatchVoter& voter, const Of
     bool foundForeign = false;
     std::vector<OffsetSpan> disputed;
     for (const UnconfirmedBatches& batches : voter.unconfirmed()) {
-        // The word of a replica that is itself distrusted at these offsets counts no more than this one's.
+        // Suspect batches lose to a single other replica. If that replica's batches are suspect or outvoted at these
+        // offsets too, nothing shows which is right, and both logs would lose their batches. So these stay.
         const OffsetSet offsets({batches.offsets});
         const auto areOthersTrustedThere = [&] { return offsets - distrustedOnOthers == offsets; };
         const bool losesToOneReplica = batches.areSuspect() && areOthersTrustedThere();

@@ -1,3 +1,8 @@
+// An example: the segments 0 and 100 of the leader are deleted by hand, and segment 200 remains. Its log now starts at
+// 200, but its leader-epoch-checkpoint still begins at 0. The followers adopt 200 as their log start offset and drop
+// their earlier epochs, while their segments 0 and 100 are still on disk. Then `adopted` is 200, `former` is 0, and the
+// followers are the adopters. Each gets its log start offset lowered, and the leader's early epochs back.
+
 #include "core/repair/restore/spread_log_start.h"
 
 #include <algorithm>
@@ -49,9 +54,10 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
             continue;
         }
 
-        // A later log start offset has not come from this replica. And if this replica is behind, it may have missed a
-        // real deletion that the other has checkpointed. An adopter has a checkpoint entry too, and the two cannot be
-        // told apart. So any lag ends the search, since lowering the offset would bring deleted records back.
+        // A later log start offset has not come from this replica, so records were really deleted.
+        // If this replica is shorter than the other, it may have been down during a real deletion. The other's line in
+        // log-start-offset-checkpoint looks the same after that as after adopting the offset. So any lag ends the
+        // search, since lowering the offset could bring deleted records back.
         const bool startsLater = other.logStart() > spread.adopted;
         const bool mayHaveMissedDeletion = other.logStartCheckpoint && surveyed.partition.replicas[i].end > own.end;
         if (startsLater || mayHaveMissedDeletion) {

@@ -18,7 +18,8 @@
 //   Reads        a consumer or follower cannot read past a point in a partition
 //   Note         no problem by itself
 //   Wrapper      a Problem whose cause is another message, often the exception in the same entry
-//   Waiting      like Startup, but its cause may be another message
+//   Waiting      something waits in vain, as a start does for its quorum, and the cause may be another message
+//   Fallback     only the exception is known; this table has no such row
 // `runEffect` says what one line means for the rest of the run:
 //   (none)       the line counts while it is recent or recurs; if it is fatal, Kafka's own "Fatal error" shows that
 //   Transient    healthy clusters log it for a moment, so it is a problem only if it persists

@@ -623,8 +623,12 @@ std::span<const LogMessage> segmentMessages()
     return kSegmentMessages;
 }
 
-/// If the log has one of the `messages` (ids from any table) at the position of a finding that is among `leaves`, then
-/// `cause` becomes the cause of that finding, with the name of the server log as %1. The first act that fits wins.
+/// Lets a server log replace the likely cause of a finding by the real one. For example, a check finds a gap after
+/// segment 100 of orders-0, and the log says that recovery truncated that segment.
+///
+/// An act fits if the finding is among those that it `leaves` behind, and the log has one of its `messages` (ids from
+/// any table) for the same partition and the same segment or offset. Its `cause` then becomes that of the finding, with
+/// the name of the server log as %1. The first act that fits wins.
 std::span<const BrokerAct> brokerActs()
 {
     static constexpr FindingSet kTracesOfTruncation{.traits = Trait::DanglingEntry | Trait::BeyondLogEnd,
