@@ -10,6 +10,8 @@
 #include "core/base/typed_value.h"
 #include "core/format/control_layout.h"
 #include "core/format/record.h"
+#include "core/query/filter_reading.h"
+#include "core/schema/json_value.h"
 #include "core/segment/txn_outcomes.h"
 
 namespace core {
@@ -116,6 +118,35 @@ std::optional<std::int64_t> numberOf(std::string_view text)
     std::string digits(text);
     std::erase(digits, ',');
     return parseTypedNumber(digits);
+}
+
+std::string_view withoutOuterBlanks(std::string_view text)
+{
+    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+    return text.substr(0, text.find_last_not_of(" \t") + 1);
+}
+
+/// The position of the colon in `name: content`. A time of day and a URL have no name.
+std::optional<std::size_t> colonAfterName(std::string_view text)
+{
+    const std::size_t colon = text.find(':');
+    if (colon == std::string_view::npos || colon == 0 || text.substr(colon).starts_with("://")) {
+        return std::nullopt;
+    }
+    const bool startsWithDigit = text[0] >= '0' && text[0] <= '9';
+    const bool endsWord = colon + 1 == text.size() || text[colon + 1] == ' ';
+    return startsWithDigit && !endsWord ? std::nullopt : std::optional(colon);
+}
+
+/// The content of `name: content` is never a range. An object or array is compared without its spaces.
+FieldCondition equalsContent(const std::string& content, bool quoted)
+{
+    if (!quoted && (content.starts_with('{') || content.starts_with('['))) {
+        if (const Result<JsonDocument> document = readJsonDocument(content)) {
+            return {"=", document.value().json, true};
+        }
+    }
+    return {"=", content, quoted || !compareDecimals(content, "0").has_value()};
 }
 
 } // namespace
@@ -256,31 +287,54 @@ bool BatchFilter::test(const Step& step, const Facts& facts)
 /// Recursive descent over the text; steps are appended in postfix order.
 class BatchFilterParser {
 public:
-    explicit BatchFilterParser(std::string_view text)
+    struct Syntax {
+        bool anyNames = false;      // a name that the language does not have is a field of the records
+        bool signsEndWords = false; // a&&b is three tokens
+    };
+
+    BatchFilterParser(std::string_view text, Syntax syntax)
         : text_(text)
+        , syntax_(syntax)
     {
         next();
     }
 
     ParsedBatchFilter parse()
     {
-        ParsedBatchFilter parsed;
         if (token_.kind != Token::Kind::End) {
             anyOf(0);
             if (!fault_ && token_.kind != Token::Kind::End) {
                 fail({{CORE_TEXT("core", "Unexpected “%1”.")}, {arg::words(shown())}});
             }
         }
+        return result();
+    }
+
+    ParsedBatchFilter parseAsNamedContent(std::size_t colon)
+    {
+        const std::string content(withoutOuterBlanks(text_.substr(colon + 1)));
+        fault_.reset(); // of the first token, which means nothing here
+        addNamedContent(withoutOuterBlanks(text_.substr(0, colon)), equalsContent(content, false), text_);
+        reading_.add(Term::AnyFieldOrText, text_);
+        return result();
+    }
+
+private:
+    ParsedBatchFilter result()
+    {
+        ParsedBatchFilter parsed;
         if (fault_) {
             parsed.fault = fault_;
             parsed.faultAt = faultAt_;
         } else {
             parsed.filter.steps_ = std::move(steps_);
+            parsed.reading = reading_.asSentence();
+            parsed.guesses = std::move(guesses_);
         }
         return parsed;
     }
 
-private:
+    using Term = FilterReading::Term;
     using Field = BatchFilter::Field;
     using Step = BatchFilter::Step;
     struct Token {
@@ -321,6 +375,7 @@ private:
 
     void next()
     {
+        consumedTo_ = at_;
         while (at_ < text_.size() && (text_[at_] == ' ' || text_[at_] == '\t')) {
             ++at_;
         }
@@ -342,9 +397,12 @@ private:
                 while (at_ < text_.size() && text_[at_] == '=') {
                     ++at_;
                 }
+            } else if (isSeparateSignAt(from)) {
+                kind = Token::Kind::Word;
+                ++at_;
             } else {
                 kind = Token::Kind::Word;
-                while (at_ < text_.size() && !endsWord(text_[at_])) {
+                while (at_ < text_.size() && !endsWord(text_[at_]) && !isSeparateSignAt(at_)) {
                     ++at_;
                 }
             }
@@ -374,6 +432,27 @@ private:
     std::string shown() const { return escapeName(token_.text); }
     bool isWord(std::string_view word) const { return token_.kind == Token::Kind::Word && lower(token_.text) == word; }
 
+    bool isAnd() const { return isWord("and") || isWord("&&"); }
+    bool isOr() const { return isWord("or") || isWord("||"); }
+    bool isNot() const { return isWord("not") || token_.text == "!"; }
+    bool isComparing() const { return token_.kind == Token::Kind::Operator || isWord("contains") || isWord("matches"); }
+    std::string_view consumedFrom(std::size_t from) const { return text_.substr(from, consumedTo_ - from); }
+
+    bool isSeparateSignAt(std::size_t pos) const
+    {
+        return syntax_.signsEndWords && (text_.substr(pos, 2) == "&&" || text_.substr(pos, 2) == "||");
+    }
+
+    /// Reads the next token from `pos` on.
+    void continueAt(std::size_t pos)
+    {
+        at_ = pos;
+        next();
+    }
+
+    /// A parser that is one token ahead.
+    BatchFilterParser lookAhead() const { return {text_.substr(at_), syntax_}; }
+
     void fail(Text what)
     {
         if (!fault_) {
@@ -387,22 +466,24 @@ private:
     void anyOf(int depth)
     {
         allOf(depth);
-        while (!fault_ && isWord("or")) {
+        while (!fault_ && isOr()) {
             next();
             allOf(depth);
             add(Step::Kind::Or);
+            reading_.joinWithOr();
         }
     }
 
     void allOf(int depth)
     {
         one(depth);
-        while (!fault_ && token_.kind != Token::Kind::End && token_.kind != Token::Kind::Close && !isWord("or")) {
-            if (isWord("and")) {
+        while (!fault_ && token_.kind != Token::Kind::End && token_.kind != Token::Kind::Close && !isOr()) {
+            if (isAnd() || (syntax_.anyNames && isWord(","))) {
                 next();
             }
             one(depth);
             add(Step::Kind::And);
+            reading_.joinWithAnd();
         }
     }
 
@@ -410,10 +491,11 @@ private:
     {
         if (depth > kDeepest) {
             fail({{CORE_TEXT("core", "There are too many parentheses.")}, {}});
-        } else if (isWord("not")) {
+        } else if (isNot()) {
             next();
             one(depth + 1);
             add(Step::Kind::Not);
+            reading_.negate();
         } else if (token_.kind == Token::Kind::Open) {
             next();
             anyOf(depth + 1);
@@ -421,10 +503,9 @@ private:
                 fail({{CORE_TEXT("core", "A closing parenthesis is missing.")}, {}});
             }
             next();
-        } else if (token_.kind == Token::Kind::Word) {
-            term();
-        } else if (token_.kind == Token::Kind::Quoted) {
-            patternTest(Field::AnyText, Pattern::Kind::ContainsText);
+            reading_.parenthesize();
+        } else if (token_.kind == Token::Kind::Word || token_.kind == Token::Kind::Quoted) {
+            condition();
         } else if (token_.kind == Token::Kind::End) {
             fail({{CORE_TEXT("core", "The expression is incomplete.")}, {}});
         } else {
@@ -432,23 +513,163 @@ private:
         }
     }
 
+    void condition()
+    {
+        const std::size_t from = token_.at;
+        const std::size_t firstStep = steps_.size();
+        const std::size_t guesses = guesses_.size();
+        const bool quoted = token_.kind == Token::Kind::Quoted;
+        const std::optional<std::size_t> colon = colonAfterName(token_.text);
+        if (syntax_.anyNames && quoted && text_.substr(at_).starts_with(':')) {
+            namedContent(std::string(quoted_), at_);
+        } else if (quoted) {
+            patternTest(Field::AnyText, Pattern::Kind::ContainsText);
+        } else if (syntax_.anyNames && colon && !isNameOfComparison()) {
+            namedContent(token_.text.substr(0, *colon), from + *colon);
+        } else {
+            term();
+        }
+        if (!fault_) {
+            describe(steps_[firstStep], consumedFrom(from), guesses_.size() > guesses);
+        }
+    }
+
+    /// A path can have a colon, as in value.dc:title = Faust.
+    bool isNameOfComparison() const { return !token_.text.ends_with(':') && lookAhead().isComparing(); }
+
+    void describe(const Step& step, std::string_view typed, bool guessed)
+    {
+        if (step.field == Field::Decoded && step.pattern != nullptr) {
+            reading_.add(Term::AnyFieldOrText, typed);
+        } else if (step.field == Field::Decoded) {
+            reading_.add(guessed ? Term::AnyField : Term::DecodedField, typed);
+        } else if (step.field == Field::AnyText && step.pattern->kind() == Pattern::Kind::ContainsText) {
+            reading_.add(Term::Text, step.pattern->text());
+        } else if (step.field == Field::AnyText && step.pattern->kind() == Pattern::Kind::Regex) {
+            reading_.add(Term::Regex, step.pattern->text());
+        } else {
+            const bool ofRecord =
+                step.field >= Field::KeySize || step.field == Field::LogOffset || step.field == Field::Time;
+            reading_.add(ofRecord ? Term::Record : Term::Batch, typed);
+        }
+    }
+
+    /// `name: content`, as a row shows it. The prefixes of a search keep their meaning inside an expression.
+    void namedContent(std::string_view name, std::size_t colon)
+    {
+        const Token left = token_;
+        continueAt(colon + 1);
+        if (token_.kind != Token::Kind::Word && token_.kind != Token::Kind::Quoted) {
+            fail(sentence(CORE_TEXT("core", "A value is missing.")));
+            return;
+        }
+
+        const std::string_view prefix = left.kind == Token::Kind::Word ? name : std::string_view();
+        if (prefix == "key" || prefix == "header") {
+            patternTest(prefix == "key" ? Field::Key : Field::Header, Pattern::Kind::Equals);
+        } else if (prefix == "re") {
+            patternTest(Field::AnyText, Pattern::Kind::Regex);
+        } else if (prefix == "pid") {
+            valueTest(Field::Producer, "=", false);
+        } else {
+            const bool quoted = token_.kind == Token::Kind::Quoted;
+            const std::string content = quoted ? takeOperand() : takeUnquotedContent();
+            addNamedContent(name, equalsContent(content, quoted), consumedFrom(left.at));
+        }
+    }
+
+    std::string takeOperand()
+    {
+        std::string operand(token_.kind == Token::Kind::Quoted ? quoted_ : token_.text);
+        next();
+        return operand;
+    }
+
+    /// Rows show strings without quotes, so the content is all words up to the next condition.
+    std::string takeUnquotedContent()
+    {
+        const std::size_t from = token_.at;
+        if (std::size_t end = from; (text_[from] == '{' || text_[from] == '[') && readJsonDocument(text_, &end)) {
+            continueAt(end);
+            return std::string(withoutOuterBlanks(consumedFrom(from)));
+        }
+
+        do {
+            next();
+        } while (token_.kind == Token::Kind::Word && !isAnd() && !isOr() && !colonAfterName(token_.text) &&
+                 !lookAhead().isComparing());
+        std::string content(consumedFrom(from));
+        dropSeparatingComma(content);
+        return content;
+    }
+
+    /// Rows put commas between headers, and between the members of a nested object.
+    static void dropSeparatingComma(std::string& content)
+    {
+        if (content.size() > 1 && content.ends_with(',')) {
+            content.pop_back();
+        }
+    }
+
+    void addNamedContent(std::string_view name, FieldCondition condition, std::string_view typed)
+    {
+        const auto literal = std::make_shared<const Pattern>(Pattern::Kind::ContainsText, std::string(typed));
+        if (!literal->fault().empty()) {
+            fail(literal->fault());
+        }
+        steps_.push_back(fieldStep(name, std::move(condition), literal));
+        guessField(name, literal, unknownField(name));
+    }
+
+    static Step fieldStep(std::string_view name, FieldCondition condition, std::shared_ptr<const Pattern> literal)
+    {
+        return {.field = Field::Decoded,
+                .pattern = std::move(literal),
+                .decoded = std::make_shared<const FieldTest>(name, std::move(condition))};
+    }
+
+    static Text unknownField(std::string_view name)
+    {
+        return sentence(CORE_TEXT("core", "Unknown field “%1”."), {arg::words(escapeName(name))});
+    }
+
+    void guessField(std::string_view name, std::shared_ptr<const Pattern> literal, Text fault)
+    {
+        BatchFilter evidence;
+        evidence.steps_ = {fieldStep(name, FieldCondition(), std::move(literal))};
+        guesses_.push_back({.evidence = std::move(evidence), .fault = std::move(fault)});
+    }
+
+    /// `state = corrupt` is about batches, but no batch can have `state = refund`.
+    bool comparesWithWordOf(Field field) const
+    {
+        const bool equality = token_.text == "=" || token_.text == "==" || token_.text == "!=";
+        const BatchFilterParser ahead = lookAhead();
+        return equality && (ahead.token_.kind == Token::Kind::End || ahead.wordTest(field));
+    }
+
     void term()
     {
         const Token left = token_;
         const std::string word = lower(left.text);
         next();
-        if (token_.kind == Token::Kind::Operator || isWord("contains") || isWord("matches")) {
-            if (std::optional<FieldTest> test = FieldTest::ofPath(left.text)) {
-                decodedComparison(std::move(*test));
-                return;
-            }
-            const auto* const field = std::ranges::find(kFieldWords, word, &FieldWord::word);
-            if (field == kFieldWords.end()) {
+        const auto* const field = std::ranges::find(kFieldWords, word, &FieldWord::word);
+        const bool known = field != kFieldWords.end();
+        if (isComparing() && (known || !isNot())) { // in `lz4 !txn`, the sign begins the next term
+            if (FieldTest::namesPart(left.text)) {
+                decodedComparison(left.text);
+            } else if (known && (!syntax_.anyNames || !takesWords(field->field) || comparesWithWordOf(field->field))) {
+                comparison(field->field);
+            } else if (syntax_.anyNames) {
+                const Text fault = known ? sentence(CORE_TEXT("core", "“%1” is not a valid value for this field."),
+                                                    {arg::words(lookAhead().shown())})
+                                         : unknownField(left.text);
+                guessField(left.text, nullptr, fault);
+                decodedComparison(left.text);
+            } else {
                 token_ = left;
-                fail({{CORE_TEXT("core", "Unknown field “%1”.")}, {arg::words(shown())}});
-                return;
+                fail(unknownField(left.text));
             }
-            comparison(field->field);
             return;
         }
         if (const auto number = numberOf(word)) {
@@ -497,7 +718,7 @@ private:
         }
     }
 
-    void decodedComparison(FieldTest test)
+    void decodedComparison(std::string_view name)
     {
         const std::string_view sign = token_.text;
         const bool regex = isWord("matches");
@@ -513,13 +734,14 @@ private:
         }
         if (partial) {
             patternTest(Field::Decoded, regex ? Pattern::Kind::Regex : Pattern::Kind::ContainsText);
-            test.match(steps_.back().pattern);
-            steps_.pop_back();
+            steps_.back() = fieldStep(name, FieldCondition(steps_.back().pattern), nullptr);
         } else {
-            test.compare(sign, std::string(quoted ? quoted_ : token_.text), quoted);
-            next();
+            std::string operand = takeOperand();
+            if (!quoted && !FieldTest::namesPart(name)) {
+                dropSeparatingComma(operand);
+            }
+            steps_.push_back(fieldStep(name, FieldCondition(sign, operand, quoted), nullptr));
         }
-        steps_.push_back({.field = Field::Decoded, .decoded = std::make_shared<const FieldTest>(std::move(test))});
         if (sign == "!=") {
             add(Step::Kind::Not);
         }
@@ -603,17 +825,45 @@ private:
     }
 
     std::string_view text_;
+    Syntax syntax_;
     std::size_t at_ = 0;
+    std::size_t consumedTo_ = 0; // the end of the token before token_
     Token token_;
     std::string quoted_; // the content of a quoted token
     std::vector<Step> steps_;
+    FilterReading reading_;
+    std::vector<FilterGuess> guesses_;
     std::optional<Text> fault_;
     std::size_t faultAt_ = 0;
 };
 
 ParsedBatchFilter parseBatchFilter(std::string_view text)
 {
-    return BatchFilterParser(text).parse();
+    return BatchFilterParser(text, {}).parse();
+}
+
+ParsedBatchFilter parseRecordFilter(std::string_view text)
+{
+    // Signs end a word only if the filter is not valid otherwise, because `key = a&&b` asks for that very key.
+    if (ParsedBatchFilter parsed = parseBatchFilter(text); !parsed.fault) {
+        return parsed;
+    }
+    ParsedBatchFilter split = BatchFilterParser(text, {.anyNames = true, .signsEndWords = true}).parse();
+    if (!split.fault) {
+        return split;
+    }
+    ParsedBatchFilter whole = BatchFilterParser(text, {.anyNames = true}).parse();
+    return whole.fault ? std::move(split) : std::move(whole);
+}
+
+std::optional<ParsedBatchFilter> parseNamedContent(std::string_view text)
+{
+    text = withoutOuterBlanks(text);
+    const std::optional<std::size_t> colon = colonAfterName(text);
+    if (!colon || *colon + 1 == text.size()) {
+        return std::nullopt;
+    }
+    return BatchFilterParser(text, {.anyNames = true}).parseAsNamedContent(*colon);
 }
 
 } // namespace core

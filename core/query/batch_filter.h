@@ -4,7 +4,7 @@
 // The fields are listed in resources/docs/search.md.
 // Operators: = != < <= > >=; a value of = and != may be a range a..b. Offsets and bytes match a batch that holds one of
 // them. A number alone is an offset, a word alone a kind, a state or a codec. not, and, or, parentheses; terms that
-// stand side by side must all hold.
+// stand side by side must all hold. !, && and || are the same as not, and, or.
 
 #include <cstdint>
 #include <memory>
@@ -63,8 +63,8 @@ private:
         Flag,    // a kind or a state
         KeySize, // record fields from here on
         ValueSize,
-        Decoded,
-        Key, // with a pattern from here on
+        Decoded, // with a pattern, that text anywhere in the record passes too
+        Key,     // with a pattern from here on
         Value,
         Header,
         AnyText
@@ -93,12 +93,25 @@ private:
     SchemaDecoder schemas_;
 };
 
+/// A filter guesses that a word which it does not know comes from the records. It can also be a typing error.
+struct FilterGuess {
+    BatchFilter evidence; // the guess is right if any record matches this
+    Text fault;           // if none does
+};
+
 struct ParsedBatchFilter {
     BatchFilter filter;
     std::optional<Text> fault = {}; // what could not be read; the filter is then empty
     std::size_t faultAt = 0;        // byte of the text
+    Text reading = {};              // a sentence that says how it was understood
+    std::vector<FilterGuess> guesses = {};
 };
 
+/// Knows only the fields of the language, and paths that begin with key or value.
 ParsedBatchFilter parseBatchFilter(std::string_view text);
+/// Also takes any other name, in a comparison or as `name: content`, for a field of the value, key or headers.
+ParsedBatchFilter parseRecordFilter(std::string_view text);
+/// All of `text` as one `name: content`, whatever words and signs these have. Nothing unless it has that form.
+std::optional<ParsedBatchFilter> parseNamedContent(std::string_view text);
 
 } // namespace core

@@ -1,65 +1,114 @@
+// Plain JSON is tested in up to three steps, each slower than the one before: a search of its bytes rules most records
+// out, simdjson decides nearly all others, and the schema decoder takes the rest, as it does Avro and Protobuf.
+
 #include "core/query/field_test.h"
 
 #include <algorithm>
 
-#include "core/schema/json_value.h"
+#include "core/format/java_text.h"
+#include "core/query/ascii_search.h"
+#include "core/query/json_lookup.h"
+#include "core/schema/value_format.h"
+#include "core/schema/value_writer.h"
 
 namespace core {
 
-std::optional<FieldTest> FieldTest::ofPath(std::string_view word)
+namespace {
+
+/// "items", "0" and "sku" for items[0].sku.
+std::vector<std::string> stepsOfPath(std::string_view name)
 {
-    FieldTest test;
-    for (std::size_t at = 0; at < word.size();) {
-        const std::size_t end = std::min(word.find_first_of(".[]", at), word.size());
+    std::vector<std::string> steps;
+    for (std::size_t at = 0; at < name.size();) {
+        const std::size_t end = std::min(name.find_first_of(".[]", at), name.size());
         if (end > at) {
-            test.path_.emplace_back(word.substr(at, end - at));
+            steps.emplace_back(name.substr(at, end - at));
         }
         at = end + 1;
     }
-    if (test.path_.size() < 2 || (test.path_[0] != "key" && test.path_[0] != "value")) {
-        return std::nullopt;
-    }
-    test.part_ = test.path_[0] == "key" ? RecordPart::Key : RecordPart::Value;
-    test.path_.erase(test.path_.begin());
-    return test;
+    return steps;
 }
 
-void FieldTest::compare(std::string_view sign, std::string operand, bool quoted)
+bool mayBeArrayIndex(std::string_view step)
 {
-    quoted_ = quoted;
-    if (sign[0] == '<' || sign[0] == '>') {
-        (sign[0] == '<' ? high_ : low_) = std::move(operand);
-        exclusive_ = sign.size() == 1;
-        return;
-    }
-    const std::size_t dots = quoted ? std::string::npos : operand.find("..");
-    low_ = operand.substr(0, dots);
-    high_ = dots == std::string::npos ? operand : operand.substr(dots + 2);
-    if (dots != std::string::npos && low_->empty() != high_->empty()) { // open on that side
-        (low_->empty() ? low_ : high_).reset();
-    }
+    return step.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-bool FieldTest::accepts(std::string_view text) const
+} // namespace
+
+bool FieldTest::namesPart(std::string_view name)
 {
-    if (pattern_ != nullptr) {
-        return pattern_->matches(std::as_bytes(std::span(text)));
+    const Path path = stepsOfPath(name);
+    return path.size() >= 2 && (path[0] == "key" || path[0] == "value");
+}
+
+FieldTest::FieldTest(std::string_view name, FieldCondition condition)
+    : name_(name)
+    , condition_(std::move(condition))
+    , hasPlainName_(ValueWriter::memberName(name) == '"' + name_ + "\":")
+{
+    Path path = stepsOfPath(name);
+    if (namesPart(name)) {
+        part_ = path[0] == "key" ? RecordPart::Key : RecordPart::Value;
+        path.erase(path.begin());
     }
-    if (text == "null" && low_ != high_) {
-        return false;
+    if (!path.empty()) {
+        paths_.push_back(path);
     }
-    const auto isOn = [&](int side, const std::string& bound) {
-        const bool numeric = !quoted_ && compareDecimals(bound, "0");
-        const std::optional<int> order =
-            numeric ? compareDecimals(text, bound) : std::clamp(text.compare(bound), -1, 1);
-        return order && (*order * side > 0 || (*order == 0 && !exclusive_));
-    };
-    return (!low_ || isOn(1, *low_)) && (!high_ || isOn(-1, *high_));
+    if (!part_ && path != Path{name_}) {
+        paths_.push_back({name_});
+    }
+
+    // The content rules out more records than the name, which usually all of them have.
+    if (!condition_.onlyText().empty() && !condition_.mayAcceptContainers()) {
+        requiredText_ = condition_.onlyText();
+    } else if (hasPlainName_ && !path.empty() && !mayBeArrayIndex(path.back())) {
+        requiredText_ = path.back();
+    }
 }
 
 bool FieldTest::passes(const SchemaDecoder& schemas, const Record& record) const
 {
-    return schemas.anyField(record, part_, path_, [this](std::string_view text) { return accepts(text); });
+    if (part_) {
+        return passesIn(*part_, schemas, record);
+    }
+    return passesInHeaders(record) || passesIn(RecordPart::Value, schemas, record) ||
+           passesIn(RecordPart::Key, schemas, record);
+}
+
+bool FieldTest::passesInHeaders(const Record& record) const
+{
+    return std::ranges::any_of(record.headers, [this](const RecordHeader& header) {
+        return textOf(header.key) == name_ && condition_.accepts(header.value ? textOf(*header.value) : "null");
+    });
+}
+
+bool FieldTest::mayPassIn(std::string_view json) const
+{
+    return mayContain(json, requiredText_) || json.find('\\') != std::string_view::npos;
+}
+
+bool FieldTest::passesIn(RecordPart part, const SchemaDecoder& schemas, const Record& record) const
+{
+    const std::optional<Bytes>& payload = part == RecordPart::Key ? record.key : record.value;
+    if (!payload) {
+        return false;
+    }
+    const bool isPlain = !schemas.mayHaveSchema(record, part);
+    if (isPlain && (!mayPassIn(textOf(*payload)) || formatOfValue(*payload) != ValueFormat::Json)) {
+        return false;
+    }
+
+    const PathStart start = part_ ? PathStart::Root : PathStart::AnyDepth;
+    return std::ranges::any_of(paths_, [&](const Path& path) {
+        if (isPlain && hasPlainName_) {
+            if (const std::optional<bool> passed = lookUpInJson(textOf(*payload), path, start, condition_)) {
+                return *passed;
+            }
+        }
+        const auto accepts = [this](std::string_view text) { return condition_.accepts(text); };
+        return schemas.anyField(record, part, path, accepts, start);
+    });
 }
 
 } // namespace core

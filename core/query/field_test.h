@@ -1,33 +1,34 @@
 #pragma once
-// A test of a filter on a decoded field: value.customer.name = "Li", key.id > 5, value.items.sku contains x.
+// A test of a filter on a field: value.customer.name = "Li", key.id > 5, traceId contains b77.
 
-#include "core/query/pattern.h"
+#include "core/query/field_condition.h"
 #include "core/schema/schema_decoder.h"
 
 namespace core {
 
 class FieldTest {
 public:
-    /// Nothing unless `word` is "key." or "value." and a path.
-    static std::optional<FieldTest> ofPath(std::string_view word);
+    /// Whether `name` is "key." or "value." and a path. Such a path starts at the root of that part.
+    static bool namesPart(std::string_view name);
 
-    void match(std::shared_ptr<const Pattern> pattern) { pattern_ = std::move(pattern); }
-    /// Numbers are compared as numbers and all else as text, which suits dates. Without quotes, the operand of = may be
-    /// a range A..B.
-    void compare(std::string_view sign, std::string operand, bool quoted);
+    /// Any other name is that of a header, or a path that starts at any depth of the value or the key.
+    FieldTest(std::string_view name, FieldCondition condition);
 
     bool passes(const SchemaDecoder& schemas, const Record& record) const;
 
 private:
-    bool accepts(std::string_view text) const;
+    using Path = std::vector<std::string>;
 
-    RecordPart part_ = RecordPart::Value;
-    std::vector<std::string> path_;
-    std::shared_ptr<const Pattern> pattern_;
-    std::optional<std::string> low_;
-    std::optional<std::string> high_;
-    bool exclusive_ = false;
-    bool quoted_ = false;
+    bool passesIn(RecordPart part, const SchemaDecoder& schemas, const Record& record) const;
+    bool passesInHeaders(const Record& record) const;
+    bool mayPassIn(std::string_view json) const;
+
+    std::string name_;
+    FieldCondition condition_;
+    std::optional<RecordPart> part_; // nothing: the value, the key and the headers
+    std::vector<Path> paths_;        // a.b is a path of two steps, and can also be the name of one member
+    bool hasPlainName_ = false;      // JSON needs no escape for it
+    std::string requiredText_;       // JSON without escapes passes only if it contains this
 };
 
 } // namespace core

@@ -43,7 +43,7 @@ bool BatchFilter::needsSchemas() const
 std::size_t BatchFilter::firstMatchIn(Bytes value) const
 {
     for (const Step& step : steps_) {
-        if (step.field == Field::Value || step.field == Field::AnyText) {
+        if (step.pattern != nullptr && step.field != Field::Key && step.field != Field::Header) {
             if (const auto found = step.pattern->find(value)) {
                 return *found;
             }
@@ -56,6 +56,13 @@ bool BatchFilter::testRecord(const Step& step, const Record& record) const
 {
     const auto within = [&](std::int64_t value) { return value >= step.low && value <= step.high; };
     const auto found = [&](const std::optional<Bytes>& bytes) { return bytes && step.pattern->matches(*bytes); };
+    const auto foundAnywhere = [&] {
+        return found(record.key) || found(record.value) ||
+               std::ranges::any_of(record.headers, [&](const RecordHeader& header) {
+                   return found(header.key) || found(header.value);
+               });
+    };
+
     switch (step.field) {
     case Field::LogOffset:
         return within(record.offset.value);
@@ -66,7 +73,7 @@ bool BatchFilter::testRecord(const Step& step, const Record& record) const
     case Field::ValueSize:
         return within(record.value ? std::ssize(*record.value) : -1);
     case Field::Decoded:
-        return step.decoded->passes(schemas_, record);
+        return step.decoded->passes(schemas_, record) || (step.pattern != nullptr && foundAnywhere());
     case Field::Key:
         return found(record.key) || (topic_ && record.key && step.pattern->kind() == Pattern::Kind::Equals &&
                                      keyNames(*topic_, *record.key, step.pattern->text()));
@@ -76,10 +83,7 @@ bool BatchFilter::testRecord(const Step& step, const Record& record) const
         return std::ranges::any_of(record.headers,
                                    [&](const RecordHeader& header) { return headerMatches(header, *step.pattern); });
     default:
-        return found(record.key) || found(record.value) ||
-               std::ranges::any_of(record.headers, [&](const RecordHeader& header) {
-                   return found(header.key) || found(header.value);
-               });
+        return foundAnywhere();
     }
 }
 
@@ -88,8 +92,8 @@ bool BatchFilter::mayHoldMatch(const Step& step, Bytes log, const BatchHeader& h
     if (step.field == Field::LogOffset) { // a compressed legacy batch stores only its last offset
         return header.lastOffset.value >= step.low && (header.count < 0 || header.baseOffset.value <= step.high);
     }
-    return step.pattern == nullptr || step.field == Field::Header || header.codec() != CodecId::None ||
-           step.pattern->mayOccurIn(payloadOf(log, header));
+    return step.pattern == nullptr || step.field == Field::Header || step.field == Field::Decoded ||
+           header.codec() != CodecId::None || step.pattern->mayOccurIn(payloadOf(log, header));
 }
 
 } // namespace core

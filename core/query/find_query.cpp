@@ -1,5 +1,6 @@
 #include "core/query/find_query.h"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 
@@ -9,13 +10,24 @@ namespace core {
 
 namespace {
 
-std::string quotedLiteral(std::string_view text)
+bool containsAnyOf(std::string_view text, std::initializer_list<std::string_view> parts)
 {
-    std::string literal = "\"";
-    for (const char c : text) {
-        literal.append(c == '"' ? 2 : 1, c);
+    return std::ranges::any_of(parts, [text](std::string_view part) { return text.find(part) != text.npos; });
+}
+
+bool hasFilterOperator(std::string_view text)
+{
+    return containsAnyOf(text, {"=", "<", ">", "(", ")", "\"", " contains", " matches"});
+}
+
+/// The content of a field can have any sign, as in `url: /a?b=c`. Beside "and" or "or" a sign more likely belongs to a
+/// condition with a mistake, which must be reported.
+bool mayBeNamedContent(std::string_view text)
+{
+    if (hasFilterOperator(text.substr(0, text.find(':'))) || containsAnyOf(text, {"&&", "||"})) {
+        return false;
     }
-    return literal + '"';
+    return !hasFilterOperator(text) || !containsAnyOf(text, {" and ", " or "});
 }
 
 std::string hexLiteral(std::string_view bytes)
@@ -71,7 +83,7 @@ ParsedBatchFilter compileQuery(const FindQuery& query)
     case FindQuery::Mode::Filter:
         break;
     }
-    return parseBatchFilter(query.text);
+    return parseRecordFilter(query.text);
 }
 
 ParsedBatchFilter parseSearch(std::string_view typed)
@@ -79,11 +91,34 @@ ParsedBatchFilter parseSearch(std::string_view typed)
     if (const std::optional<FindQuery> query = parseFindQuery(typed)) {
         return compileQuery(*query);
     }
-    ParsedBatchFilter parsed = parseBatchFilter(typed);
-    const bool hasOperator = typed.find_first_of("=<>()\"") != std::string_view::npos ||
-                             typed.find(" contains") != std::string_view::npos ||
-                             typed.find(" matches") != std::string_view::npos;
-    return parsed.fault && !hasOperator ? compileQuery({.text = std::string(typed)}) : std::move(parsed);
+    ParsedBatchFilter parsed = parseRecordFilter(typed);
+    if (!parsed.fault) {
+        return parsed;
+    }
+
+    if (std::optional<ParsedBatchFilter> named = mayBeNamedContent(typed) ? parseNamedContent(typed) : std::nullopt) {
+        return std::move(*named);
+    }
+    if (hasFilterOperator(typed)) {
+        return parsed;
+    }
+    ParsedBatchFilter asText = compileQuery({.text = std::string(typed)});
+    asText.guesses.push_back({.evidence = asText.filter, .fault = *parsed.fault});
+    return asText;
+}
+
+ParsedBatchFilter parseFilterOption(std::string_view typed)
+{
+    return typed.starts_with('"') ? parseRecordFilter(typed) : parseSearch(typed);
+}
+
+std::string quotedLiteral(std::string_view text)
+{
+    std::string literal = "\"";
+    for (const char c : text) {
+        literal.append(c == '"' ? 2 : 1, c);
+    }
+    return literal + '"';
 }
 
 std::string filterLiteral(std::string_view bytes)

@@ -19,8 +19,13 @@ struct FindQuery {
 /// Recognises "text" in quotes and the prefixes re:, x:, key:, header:, pid: and filter:.
 std::optional<FindQuery> parseFindQuery(std::string_view typed);
 ParsedBatchFilter compileQuery(const FindQuery& query);
-/// Such a query, a filter, or else plain words without an operator, which are searched for as text.
+/// Such a query, a filter, one `name: content`, or else plain words without an operator, which are searched for as
+/// text.
 ParsedBatchFilter parseSearch(std::string_view typed);
+/// The same for --filter, where `"a" or "b"` is an expression and not one text in quotes.
+ParsedBatchFilter parseFilterOption(std::string_view typed);
+/// Text as a value in a filter.
+std::string quotedLiteral(std::string_view text);
 /// Arbitrary bytes as a value in a filter: quoted text, or x:00ff.
 std::string filterLiteral(std::string_view bytes);
 

@@ -7,6 +7,7 @@
 
 #include "core/base/escape.h"
 #include "core/format/java_text.h"
+#include "core/query/ascii_search.h"
 
 namespace core {
 
@@ -63,11 +64,29 @@ bool hasMatch(const re2::RE2& regex, std::string_view chars)
     return regex.Match({chars.data(), chars.size()}, 0, chars.size(), re2::RE2::UNANCHORED, nullptr, 0);
 }
 
+/// The longest part of `text` that only ASCII can match when case is ignored. Unicode also folds the Kelvin sign to k,
+/// and the long s to s.
+std::string_view longestAsciiOnlyPart(std::string_view text)
+{
+    std::string_view longest;
+    std::size_t start = 0;
+    for (std::size_t pos = 0; pos < text.size(); ++pos) {
+        const char c = text[pos];
+        if (static_cast<unsigned char>(c) >= 0x80 || c == 'k' || c == 'K' || c == 's' || c == 'S') {
+            start = pos + 1;
+        } else if (pos + 1 - start > longest.size()) {
+            longest = text.substr(start, pos + 1 - start);
+        }
+    }
+    return longest;
+}
+
 } // namespace
 
 Pattern::Pattern(Kind kind, std::string text)
     : kind_(kind)
     , text_(std::move(text))
+    , requiredText_(kind == Kind::ContainsText ? longestAsciiOnlyPart(text_) : std::string_view())
 {
     if (kind == Kind::Regex || (kind == Kind::ContainsText && isUtf8(text_))) {
         re2::RE2::Options options;
@@ -98,6 +117,9 @@ Text Pattern::fault() const
 std::optional<std::size_t> Pattern::find(Bytes bytes) const
 {
     const std::string_view chars = bytes.empty() ? std::string_view("") : textOf(bytes);
+    if (!mayContain(chars, requiredText_)) {
+        return std::nullopt;
+    }
     if (binaryRegex_ != nullptr && isBinaryData(chars)) {
         const std::optional<std::size_t> pos = firstMatch(*binaryRegex_, withStrayBytesAsCharacters(chars));
         return pos ? std::optional(originalPosition(chars, *pos)) : std::nullopt;
@@ -113,6 +135,9 @@ std::optional<std::size_t> Pattern::find(Bytes bytes) const
 bool Pattern::matches(Bytes bytes) const
 {
     const std::string_view chars = textOf(bytes);
+    if (!mayContain(chars, requiredText_)) {
+        return false;
+    }
     if (binaryRegex_ != nullptr && isBinaryData(chars)) {
         return hasMatch(*binaryRegex_, withStrayBytesAsCharacters(chars));
     }

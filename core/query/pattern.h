@@ -36,6 +36,7 @@ public:
 private:
     Kind kind_;
     std::string text_;
+    std::string requiredText_; // ContainsText only: a part that every match has in ASCII
     std::shared_ptr<const re2::RE2> regex_;
     std::shared_ptr<const re2::RE2> binaryRegex_; // Regex only
 };

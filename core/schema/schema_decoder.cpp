@@ -295,6 +295,17 @@ bool anyFieldBelow(JsonValue value, std::span<const std::string> path, const Fie
     return false;
 }
 
+bool anyFieldAtAnyDepth(const ValueWriter& writer, std::span<const std::string> path, const FieldVisitor& accepts)
+{
+    for (std::size_t node = 0; node < writer.nodes().size(); ++node) {
+        const JsonValue value(writer.json(), writer.nodes(), node);
+        if (value.isMember() && value.name() == path[0] && anyFieldBelow(value, path.subspan(1), accepts)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 } // namespace
 
 std::string_view schemaFormatName(SchemaFormat format)
@@ -386,7 +397,7 @@ Decoding SchemaDecoder::appendJson(std::string& out, const Record& record, Recor
 }
 
 bool SchemaDecoder::anyField(const Record& record, RecordPart part, std::span<const std::string> path,
-                             const FieldVisitor& accepts) const
+                             const FieldVisitor& accepts, PathStart start) const
 {
     std::string json;
     ValueWriter writer(json, true);
@@ -395,7 +406,21 @@ bool SchemaDecoder::anyField(const Record& record, RecordPart part, std::span<co
     if (!result.hasValue() && formatOfValue(payload) == ValueFormat::Json) {
         result = PayloadReader(writer, payload, Framing()).readBare(anyJson());
     }
-    return result.hasValue() && anyFieldBelow({writer.json(), writer.nodes()}, path, accepts);
+    if (!result.hasValue()) {
+        return false;
+    }
+    return start == PathStart::Root ? anyFieldBelow({writer.json(), writer.nodes()}, path, accepts)
+                                    : anyFieldAtAnyDepth(writer, path, accepts);
+}
+
+bool SchemaDecoder::mayHaveSchema(const Record& record, RecordPart part) const
+{
+    const std::optional<Bytes>& payload = part == RecordPart::Key ? record.key : record.value;
+    if (!payload || schemas_ == nullptr) {
+        return false;
+    }
+    return schemas_->given().byPart[static_cast<std::size_t>(part)] != nullptr ||
+           (mayHaveFraming(record, *payload) && framingOf(record, part, *payload).kind != FramingKind::None);
 }
 
 } // namespace core

@@ -51,6 +51,9 @@ struct Decoding {
 /// "Avro com.shop.Order, schema ID 17". `decoding` must have a format.
 Text decodedCaption(const Decoding& decoding);
 
+/// Where the first step of a path to a field is looked for. AnyDepth needs a path that is not empty.
+enum class PathStart : std::uint8_t { Root, AnyDepth };
+
 /// A scalar, or an object or array as JSON. Strings come without quotes and escapes.
 using FieldVisitor = std::function<bool(std::string_view text)>;
 
@@ -72,7 +75,10 @@ public:
     /// Whether `accepts` holds for a field at `path`. A step is a name or an index; arrays on the way stand for each of
     /// their elements. Plain JSON needs no schema.
     bool anyField(const Record& record, RecordPart part, std::span<const std::string> path,
-                  const FieldVisitor& accepts) const;
+                  const FieldVisitor& accepts, PathStart start = PathStart::Root) const;
+
+    /// False if the key or value names no schema and the user gave none, so that it has fields only as plain JSON.
+    bool mayHaveSchema(const Record& record, RecordPart part) const;
 
 private:
     Decoding decode(ValueWriter& writer, const Record& record, RecordPart part) const;

@@ -30,6 +30,14 @@ constexpr auto kFramingPrefixes = std::to_array<FramingPrefix>({
     {FramingKind::Container, "Obj\x01", 0, false, true},
 });
 
+constexpr auto kStartsFraming = [] {
+    std::array<bool, 256> starts = {};
+    for (const FramingPrefix& prefix : kFramingPrefixes) {
+        starts[static_cast<std::uint8_t>(prefix.magic[0])] = true;
+    }
+    return starts;
+}();
+
 Framing prefixFraming(Bytes bytes, bool inHeader)
 {
     Framing framing{
@@ -199,6 +207,15 @@ Framing framingOf(const Record& record, RecordPart part, Bytes payload)
         return apicurio;
     }
     return prefixFraming(ofConfluent.value_or(payload), ofConfluent.has_value());
+}
+
+bool mayHaveFraming(const Record& record, Bytes payload)
+{
+    const auto mayNameSchema = [](const RecordHeader& header) {
+        return textOf(header.key).starts_with("__") || textOf(header.key).starts_with("apicurio.");
+    };
+    return (!payload.empty() && kStartsFraming[static_cast<std::uint8_t>(payload[0])]) ||
+           std::ranges::any_of(record.headers, mayNameSchema);
 }
 
 Unpacked unpack(const Framing& framing)

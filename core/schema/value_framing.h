@@ -27,6 +27,8 @@ struct Framing {
 std::string_view framingName(FramingKind kind);
 
 Framing framingOf(const Record& record, RecordPart part, Bytes payload);
+/// False only if framingOf() finds none. It is much quicker, for filters that ask about every record.
+bool mayHaveFraming(const Record& record, Bytes payload);
 
 struct Unpacked {
     std::vector<std::byte> bytes = {};

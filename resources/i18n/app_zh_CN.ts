@@ -8004,6 +8004,74 @@
         <translation>未知字段“%1”。</translation>
     </message>
     <message>
+        <source>the batch condition “%1”</source>
+        <translation>批次条件“%1”</translation>
+    </message>
+    <message>
+        <source>the record condition “%1”</source>
+        <translation>消息条件“%1”</translation>
+    </message>
+    <message>
+        <source>the decoded field “%1”</source>
+        <translation>解码后的字段“%1”</translation>
+    </message>
+    <message>
+        <source>the field “%1” in the value, key or headers</source>
+        <translation>值、键或消息头中的字段“%1”</translation>
+    </message>
+    <message>
+        <source>“%1” (a field of the value, key or headers, or literal text)</source>
+        <translation>“%1”（值、键或消息头中的字段，或字面文本）</translation>
+    </message>
+    <message>
+        <source>the regular expression “%1”</source>
+        <translation>正则表达式“%1”</translation>
+    </message>
+    <message>
+        <source>the text “%1” (ignoring case)</source>
+        <translation>文本“%1”（不区分大小写）</translation>
+    </message>
+    <message>
+        <source>not %1</source>
+        <translation>非 %1</translation>
+    </message>
+    <message>
+        <source>Understood as a filter with many conditions.</source>
+        <translation>已理解为包含许多条件的筛选条件。</translation>
+    </message>
+    <message>
+        <source>Understood as %1.</source>
+        <translation>已理解为：%1。</translation>
+    </message>
+    <message>
+        <source>There are matches if it is read as a regular expression.</source>
+        <translation>按正则表达式理解时有匹配项。</translation>
+    </message>
+    <message>
+        <source>There are matches if the name is read as a field of the value.</source>
+        <translation>将该名称理解为值中的字段时有匹配项。</translation>
+    </message>
+    <message>
+        <source>There are matches for a part of the content, ignoring case.</source>
+        <translation>按部分内容匹配且不区分大小写时有匹配项。</translation>
+    </message>
+    <message>
+        <source>There are matches if it is read as several conditions.</source>
+        <translation>按多个条件理解时有匹配项。</translation>
+    </message>
+    <message>
+        <source>There are matches without the quotes.</source>
+        <translation>去掉引号后有匹配项。</translation>
+    </message>
+    <message>
+        <source>There are matches if it is read as literal text.</source>
+        <translation>按字面文本理解时有匹配项。</translation>
+    </message>
+    <message>
+        <source>The content occurs elsewhere in the records.</source>
+        <translation>该内容出现在消息的其他位置。</translation>
+    </message>
+    <message>
         <source>Expected pairs of hexadecimal digits, such as 00 0B FF.</source>
         <translation>应为成对的十六进制数字，例如 00 0B FF。</translation>
     </message>
@@ -27593,6 +27661,10 @@ should be %3.</source>
     <message>
         <source>Filter records</source>
         <translation>筛选记录</translation>
+    </message>
+    <message>
+        <source>Use that filter</source>
+        <translation>使用该筛选条件</translation>
     </message>
     <message>
         <source>Fields and examples (F1)</source>

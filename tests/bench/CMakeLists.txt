@@ -3,13 +3,14 @@ find_package(CLI11 REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(BENCH_CODECS REQUIRED IMPORTED_TARGET liblz4 libzstd libisal zlib)
 find_library(SNAPPY_LIBRARY snappy REQUIRED)
+find_library(SIMDJSON_LIBRARY simdjson REQUIRED)
 
 file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 add_executable(seglens_bench ${BENCH_SOURCES} ${PROJECT_SOURCE_DIR}/tests/support/batch_builder.cpp
   ${PROJECT_SOURCE_DIR}/tests/living/living_broker.cpp)
 seglens_unity(seglens_bench)
 target_link_libraries(seglens_bench PRIVATE
-  seglens_core seglens_test_paths CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY})
+  seglens_core seglens_test_paths CLI11::CLI11 fmt::fmt PkgConfig::BENCH_CODECS ${SNAPPY_LIBRARY} ${SIMDJSON_LIBRARY})
 
 if("bench" MATCHES "${SEGLENS_SUITES}" AND NOT SEGLENS_SANITIZE)
   add_test(NAME ${SEGLENS_TEST_PREFIX}bench.runs

@@ -51,6 +51,7 @@ void run(const bench::Options& options, const std::string& parent, const std::se
     section("restore", bench::measureRestore, dir.path());
     section("rehearsal", bench::measureRehearsal, dir.path());
     section("commands", bench::measureCommands, dir.path());
+    section("filter", bench::measureFilter, dir.path());
     section("static", bench::measureStatic, workloads);
     section("walk", bench::measureWalk, workloads);
     section("decode", bench::measureDecode, workloads);
@@ -83,7 +84,7 @@ int main(int argc, char** argv)
     std::set<std::string> only;
     app.add_option("--only", only, "Sections to run")
         ->check(CLI::IsMember({"memory", "scale", "logs", "lessons", "merge", "restore", "static", "walk", "decode",
-                               "check", "recovery", "kafka", "commands", "rehearsal"}));
+                               "check", "recovery", "kafka", "commands", "rehearsal", "filter"}));
     CLI11_PARSE(app, argc, argv);
     options.bytes = size << 20U;
     options.kafkaBytes = kafkaSize << 20U;

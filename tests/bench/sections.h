@@ -49,6 +49,8 @@ void measureRehearsal(const Options& options, const std::string& root);
 void measureLogs(const Options& options, const std::string& root);
 /// Whole commands on a copy of JSON records, and on an archive of it.
 void measureCommands(const Options& options, const std::string& root);
+/// A filter on a JSON field against decoding and a look-up by simdjson.
+void measureFilter(const Options& options, const std::string& root);
 /// The static program against the dynamic one.
 void measureStatic(const Options& options, const std::vector<Workload>& workloads);
 /// The command line against kafka-dump-log.

@@ -27,6 +27,25 @@ class TestRecordFilters : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void takesWhatARowShows()
+    {
+        const std::vector<test::Json> refunds = recordsWith({"--filter", "value.state = refunded"});
+        QCOMPARE(refunds.size(), 54U); // counted with Python's json module
+        for (const char* filter : {"state: refunded", "state == refunded && !tombstone"}) {
+            QVERIFY2(recordsWith({"--filter", filter}) == refunds, filter);
+        }
+    }
+
+    void refusesANameThatNoRecordHas()
+    {
+        for (const char* filter : {"colour = red", "colour != red", "colour: red", "tombstoen", "codec = lz5"}) {
+            for (const char* command : {"find", "records"}) {
+                QVERIFY2(test::runCli({command, demoPath("/orders-0"), "--filter", filter}).exitCode == 2, filter);
+            }
+        }
+        QCOMPARE(test::runCli({"records", demoPath("/orders-0"), "--filter", "state: absent"}).exitCode, 0);
+    }
+
     /// Each filter gives the rows of the whole listing that meet its condition.
     void filtersSelectRowsOfTheListing()
     {

@@ -18,8 +18,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     std::ranges::copy(value, log.begin() + core::kMinBatchBytesV2);
     const core::BatchRow batch{{.size = log.size(), .count = 1}};
 
-    const auto query = core::parseFindQuery(text);
-    const core::BatchFilter filter = (query ? core::compileQuery(*query) : core::parseBatchFilter(text)).filter;
+    const core::BatchFilter filter = core::parseSearch(text).filter;
     fuzz::require(!filter.matches(batch, record) || filter.mayMatch(log, batch), "no batch with a match is skipped");
     fuzz::require(filter.firstMatchIn(value) <= value.size(), "a match is inside the value");
     const auto literal = core::parseBatchFilter("key = " + core::filterLiteral(core::textOf(value)));

@@ -67,6 +67,9 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     , filter_(new FilterField(this))
     , help_(filter_->addAction(icon(QStringLiteral("info")), QLineEdit::TrailingPosition))
     , count_(new ElidedLabel(this))
+    , readingLine_(new QWidget(this))
+    , readingLabel_(new ElidedLabel(readingLine_))
+    , otherReadingButton_(newButton(readingLine_, "log.otherReading", [this] { useOtherReading(); }))
     , rows_(new ChoiceButtons(3, this))
     , columnsButton_(newButton(this, "log.columns", [this] { showColumnMenu(); }))
     , followButton_(newButton(this, "log.follow", [this] { context_.pages.toggleFollow(); }))
@@ -141,8 +144,13 @@ void LogView::layOut()
         bar->add(widget);
         widget->setMaximumHeight(scaled(24));
     }
-    layColumn(this, {bar, followBar_, {layRow(nullptr, {{table_, 1}, table_->listScrollBar()}), 1}});
-    setTabOrder(exportButton_, table_);
+
+    otherReadingButton_->setMaximumHeight(scaled(24));
+    layRow(readingLine_, {readingLabel_, otherReadingButton_}, {scaled(8), scaled(3), scaled(8), scaled(3)}, scaled(8))
+        ->addStretch(1);
+    layColumn(this, {bar, readingLine_, followBar_, {layRow(nullptr, {{table_, 1}, table_->listScrollBar()}), 1}});
+    setTabOrder(exportButton_, otherReadingButton_);
+    setTabOrder(otherReadingButton_, table_);
     setFocusProxy(table_);
 }
 
@@ -227,12 +235,17 @@ void LogView::stepMatch(int direction)
 bool LogView::isLoaded() const
 {
     return context_.document.hasGlance() && !unit_.isLoading() && !selectionMoved_ && !typing_.isActive() &&
-           !later_.isActive() && !counting_ && !keeping_ && table_->isLoaded();
+           !later_.isActive() && !counting_ && !seeksOtherReading_ && !keeping_ && table_->isLoaded();
 }
 
 QString LogView::countText() const
 {
     return count_->text();
+}
+
+QString LogView::readingText() const
+{
+    return readingLabel_->text();
 }
 
 /// Another partition or scope, or the same one read anew.
@@ -275,7 +288,9 @@ void LogView::changeReplicas()
 void LogView::applyListing(bool keepSelection)
 {
     typing_.stop();
-    const core::ParsedBatchFilter parsed = core::parseSearch(filter_->text().toStdString());
+    search_ = filter_->text().toStdString();
+    const core::ParsedBatchFilter parsed = core::parseSearch(search_);
+    reading_ = parsed.reading;
     fault_ = parsed.fault.value_or(core::Text());
     filter_->setState(parsed.fault            ? FilterField::State::Faulty
                       : parsed.filter.empty() ? FilterField::State::Empty
@@ -298,6 +313,7 @@ void LogView::count()
     counted_.reset();
     counting_ = true;
     countStopped_ = false;
+    lookForOtherReading(false);
     emit context_.pages.hitsChanged({}, {});
     context_.document.run<Tally>(
         this, QStringLiteral("count"), wanted && !small ? tr("Counting matches") : QString(),
@@ -320,14 +336,61 @@ void LogView::count()
                 counted_ = result.value().rows;
                 hasGaps_ = result.value().hasGaps;
                 emit context_.pages.hitsChanged(result.value().offsets, result.value().positions);
+                lookForOtherReading(counted_ == 0 && !reading_.empty());
             }
             showState();
         });
     showState();
 }
 
+/// A job that is not wanted only takes the place of the running one, which stops that.
+void LogView::lookForOtherReading(bool wanted)
+{
+    using Found = std::optional<core::OtherReading>;
+    otherReading_.reset();
+    if (!wanted && !seeksOtherReading_) {
+        return;
+    }
+    seeksOtherReading_ = true;
+    context_.document.run<Found>(
+        this, QStringLiteral("otherReading"), QString(),
+        [list = ScopeRecords::of(context_.document).list(), search = search_, rows = model_->listing().query.rows,
+         wanted](const core::RunContext& context) -> core::Result<Found> {
+            return wanted ? core::nearestReadingWithMatch(search, *list, rows, context) : Found();
+        },
+        [this](const core::Result<Found>& found) {
+            seeksOtherReading_ = false;
+            otherReading_ = found ? found.value() : Found();
+            showState();
+        });
+}
+
+void LogView::useOtherReading()
+{
+    if (otherReading_) {
+        filter_->setText(QString::fromStdString(otherReading_->search));
+        filter_->setFocus(); // the button is about to vanish
+        applyListing(false);
+    }
+}
+
+void LogView::showReading()
+{
+    QStringList sentences = {localized(reading_)};
+    if (otherReading_) {
+        sentences << localized(otherReading_->advice);
+        otherReadingButton_->setText(tr("Use that filter"));
+        otherReadingButton_->setToolTip(literalToolTip(QString::fromStdString(otherReading_->search)));
+    }
+    setInk(readingLabel_, Tints::current().color(otherReading_ ? Tint::Text : Tint::Text2));
+    readingLabel_->setText(paragraphOf(sentences));
+    otherReadingButton_->setVisible(otherReading_.has_value());
+    readingLine_->setVisible(!reading_.empty());
+}
+
 void LogView::showState()
 {
+    showReading();
     const RecordListModel::Listing& listing = model_->listing();
     const bool filtered = !listing.query.filter.empty();
     const bool complete = !model_->isReading() && model_->hasStart() && model_->hasEnd();

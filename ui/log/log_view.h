@@ -6,6 +6,7 @@
 
 #include <array>
 
+#include "core/query/other_readings.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
 #include "ui/log/record_list_model.h"
@@ -52,6 +53,8 @@ public:
     RecordTable* table() const { return table_; }
     FilterField* filterField() const { return filter_; }
     QString countText() const;
+    /// The line below the filter.
+    QString readingText() const;
 
 private:
     /// What is done once the rows of a jump have arrived.
@@ -66,7 +69,10 @@ private:
     void find(const QString& query);
     void stepMatch(int direction);
     void count();
+    void lookForOtherReading(bool wanted);
+    void useOtherReading();
     void showState();
+    void showReading();
     std::optional<core::ListPlace> selectedPlace() const;
     std::optional<core::Offset> selectedAbsent() const;
     int selectedRow();
@@ -93,6 +99,9 @@ private:
     FilterField* filter_;
     QAction* help_;
     ElidedLabel* count_;
+    QWidget* readingLine_;
+    ElidedLabel* readingLabel_;
+    QPushButton* otherReadingButton_;
     ChoiceButtons* rows_;
     QPushButton* columnsButton_;
     QPushButton* followButton_;
@@ -102,7 +111,11 @@ private:
     QTimer typing_;
     QTimer later_;
     PayloadForm form_ = PayloadForm::Json;
-    core::Text fault_; // of the filter
+    std::string search_;                             // the text of the filter that the list shows
+    core::Text fault_;                               // of the filter
+    core::Text reading_;                             // how it was understood
+    std::optional<core::OtherReading> otherReading_; // one with matches, if the filter has none
+    bool seeksOtherReading_ = false;
     std::optional<std::int64_t> counted_;
     bool counting_ = false;
     bool countStopped_ = false;

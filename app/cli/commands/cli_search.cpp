@@ -2,6 +2,7 @@
 
 #include "core/insight/record_range.h"
 #include "core/payload/internal_record.h"
+#include "core/query/find_query.h"
 
 namespace app {
 
@@ -18,14 +19,6 @@ std::optional<core::SearchTarget> askedFor(Session& session)
     const Arguments& arguments = session.arguments();
     if (arguments.key) {
         return core::KeyEquals{.key = bytesOfText(*arguments.key)};
-    }
-    if (arguments.filter) {
-        const core::ParsedBatchFilter parsed = core::parseBatchFilter(*arguments.filter);
-        if (parsed.fault) {
-            session.failUsage("--filter: %1", {core::arg::text(*parsed.fault)});
-            return std::nullopt;
-        }
-        return parsed.filter;
     }
     if (arguments.bytes.empty()) {
         return core::FromProducer{arguments.producer.value_or(-1)};
@@ -70,13 +63,71 @@ core::Text missingSchemaNote(Session& session, const core::PartitionDir& partiti
     return {};
 }
 
+/// Also true if the partition could not be read, because the guess may then be right.
+bool mayConfirm(Session& session, const core::PartitionDir& partition, const core::SchemaDecoder& schemas,
+                core::BatchFilter evidence)
+{
+    evidence.setSchemas(schemas);
+    bool found = false;
+    const auto stopAtFirst = [&found](const core::SearchHit&) {
+        found = true;
+        return false;
+    };
+    const auto gaps = core::searchRecords(partition, evidence, session.context().withoutProgress(), stopAtFirst);
+    return found || !gaps || gaps.value().unreadable;
+}
+
+/// A script must not take a mistyped name for "not found", or under "not" for a match of everything. So each name is
+/// looked for before the first row is printed; usually the first record has it. False after a failure.
+bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::FilterGuess> guesses)
+{
+    if (guesses.empty()) {
+        return true;
+    }
+    core::Text missingSchema;
+    forEachTarget(session, true, [&](const Target& target) {
+        const core::SchemaDecoder schemas = subject.schemasOf(target.partition);
+        std::erase_if(guesses, [&](const core::FilterGuess& guess) {
+            return mayConfirm(session, target.partition, schemas, guess.evidence);
+        });
+        if (!guesses.empty() && guesses.front().evidence.needsSchemas() && missingSchema.empty()) {
+            missingSchema = missingSchemaNote(session, target.partition, schemas);
+        }
+        return !guesses.empty();
+    });
+    if (guesses.empty() || session.failed() || session.mustEnd()) {
+        return true;
+    }
+
+    session.failUsage("--filter: %1", {core::arg::text(guesses.front().fault)});
+    if (!missingSchema.empty()) {
+        session.note(missingSchema);
+    }
+    return false;
+}
+
+std::optional<core::SearchTarget> filterAskedFor(Session& session, LazyCase& subject)
+{
+    const core::ParsedBatchFilter parsed = core::parseFilterOption(*session.arguments().filter);
+    if (parsed.fault) {
+        session.failUsage("--filter: %1", {core::arg::text(*parsed.fault)});
+        return std::nullopt;
+    }
+    if (!subject.readSchemaFiles(parsed.filter.needsSchemas()) || !confirmGuesses(session, subject, parsed.guesses)) {
+        return std::nullopt;
+    }
+    return parsed.filter;
+}
+
 } // namespace
 
 std::optional<core::SearchTarget> searchTargetOf(Session& session, LazyCase& subject)
 {
+    if (session.arguments().filter) {
+        return filterAskedFor(session, subject);
+    }
     std::optional<core::SearchTarget> wanted = askedFor(session);
-    const auto* const filter = wanted ? std::get_if<core::BatchFilter>(&*wanted) : nullptr;
-    if (wanted && !subject.readSchemaFiles(filter != nullptr && filter->needsSchemas())) {
+    if (wanted && !subject.readSchemaFiles()) {
         wanted.reset();
     }
     return wanted;

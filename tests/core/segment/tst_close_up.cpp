@@ -114,7 +114,7 @@ private Q_SLOTS:
     {
         QVERIFY(core::parseSearch("out of stock").filter.needsRecords());
         QVERIFY(!core::parseSearch("aborted").filter.needsRecords());
-        QVERIFY(core::parseSearch("colour = red").fault && core::parseSearch("value contains").fault);
+        QVERIFY(core::parseSearch("size = red").fault && core::parseSearch("value contains").fault);
     }
 };
 

@@ -2,6 +2,7 @@
 
 #include "core/query/find_query.h"
 #include "core/query/inspect.h"
+#include "core/query/other_readings.h"
 #include "core/report/tables/record_export.h"
 #include "tests/support/bytes.h"
 #include "tests/support/segment_builder.h"
@@ -40,6 +41,40 @@ QString offsets(const test::ByteVector& log, const std::string& filter)
     return found;
 }
 
+test::ByteVector orderLog()
+{
+    const test::BuiltBatch batch{
+        .records = {{"A-1",
+                     R"({"state": "refund", "customer": {"tier": "gold", "address": {"city": "Oslo"}}})",
+                     0,
+                     {},
+                     {{"traceId", "b7"}, {"app.name", "web"}}},
+                    {"a&&b", R"({"state":"paid","items":[{"qty":2},{"qty":1.50}],"note":"out of stock"})"},
+                    {R"({"state":"refund"})", "plain"},
+                    {"A-10", "Order STATE: Refund, see http://x"},
+                    {"A-2", R"({"state":"corrupt","first name":"Li","a.b":1,"url":"/a?b=c","size":5})"}}};
+    return test::SegmentBuilder().batch(batch).build();
+}
+
+/// The offsets that match what is typed into the window's filter.
+QString found(const test::ByteVector& log, const std::string& typed)
+{
+    const core::ParsedBatchFilter parsed = core::parseSearch(typed);
+    const auto directory = core::memoryDirectory({{"t-0/00000000000000000000.log", log}});
+    const auto partition = core::glancePartition(directory, "t-0", core::readRoot(*directory).value());
+    QString matches;
+    const auto gaps = core::searchRecords(partition.value(), parsed.filter, {}, [&](const core::SearchHit& hit) {
+        matches += QString::number(hit.place.offset.value);
+        return true;
+    });
+    return parsed.fault || !gaps ? QStringLiteral("fault") : matches;
+}
+
+bool valueMatches(const std::string& value, const char* typed)
+{
+    return found(test::SegmentBuilder().batch({.records = {{"k", value}}}).build(), typed) == u"0";
+}
+
 } // namespace
 
 class TestRecordQuery : public QObject {
@@ -70,6 +105,93 @@ private Q_SLOTS:
             for (const auto& [filter, expected] : cases) {
                 QVERIFY2(offsets(sampleLog(codec), filter) == QLatin1String(expected), filter);
             }
+        }
+    }
+
+    void takesWhatARowShows()
+    {
+        const std::pair<const char*, const char*> cases[] = {{"state: refund", "023"},
+                                                             {"state:refund", "02"},
+                                                             {"state = refund", "02"},
+                                                             {"value.state: refund", "0"},
+                                                             {"tier: gold", "0"},
+                                                             {R"("qty": 2)", "1"},
+                                                             {R"(address: {"city": "Oslo"})", "0"},
+                                                             {"state: paid  note: out of stock", "1"},
+                                                             {"first name: Li", "4"},
+                                                             {"a.b: 1", "4"},
+                                                             {"url: /a?b=c", "4"},
+                                                             {"traceId: b7", "0"},
+                                                             {"traceId = b7, app.name = web", "0"},
+                                                             {"customer.address.city == Oslo", "0"},
+                                                             {"qty = 1.5", "1"},
+                                                             {"city=Oslo||qty>1", "01"},
+                                                             {"state: refund && !(key:A-1 || key:A-10)", "2"},
+                                                             {"data !tier: gold", "1234"},
+                                                             {"state: refund && size >", "fault"},
+                                                             // Prefixes and the names of the language come first.
+                                                             {"key:A-1", "0"},
+                                                             {"key = a&&b", "1"},
+                                                             {"state = corrupt", ""},
+                                                             {"state: corrupt", "4"},
+                                                             {"size = 5", ""},
+                                                             {"size: 5", "4"},
+                                                             {"http://x", "3"}};
+        for (const auto& [typed, expected] : cases) {
+            QVERIFY2(found(orderLog(), typed) == QLatin1String(expected), typed);
+        }
+    }
+
+    void readsUnusualJsonExactly()
+    {
+        const std::string large = "{\"pad\":\"" + std::string(10 << 20, 'x') + "\",\"state\":\"refund\"}";
+        const auto nested = [](std::size_t depth) {
+            return R"({"state":"refund","a":)" + std::string(depth, '[') + std::string(depth, ']') + "}";
+        };
+        for (const char* typed : {"value.state = refund", "state: refund"}) {
+            QVERIFY(valueMatches(R"({"st\u0061te":"r\u0065fund"})", typed));
+            QVERIFY(valueMatches(R"({"state":"paid","state":"refund"})", typed));
+            QVERIFY(valueMatches(R"({"state":"refund","state":"paid"})", typed));
+            QVERIFY(valueMatches(R"({"n":123456789012345678901234567890,"s":"\ud800","state":"refund"})", typed));
+            QVERIFY(valueMatches(large, typed));
+            QVERIFY(valueMatches(nested(150), typed));
+            QVERIFY(!valueMatches(nested(10'000), typed));
+            QVERIFY(!valueMatches(R"({"state":"refund","a":tru})", typed));
+            QVERIFY(!valueMatches(R"({"state":"Refund"})", typed));
+            QVERIFY(!valueMatches("{\"note\":\"\\\"state\\\":\\\"refund\\\"\"}", typed));
+        }
+        QVERIFY(valueMatches(R"({"n":0.10000000000000000001})", "n > 0.1"));
+        QVERIFY(!valueMatches(R"({"n":0.10000000000000000001})", "n = 0.1"));
+        QVERIFY(valueMatches(R"({"n":1e2})", "n: 100"));
+        QVERIFY(valueMatches("20 \u212a in the long run", "20 k in")); // the Kelvin sign
+    }
+
+    void saysHowItUnderstoodAFilter()
+    {
+        const auto reading = [](const char* typed) { return core::english(core::parseSearch(typed).reading); };
+        QCOMPARE(reading("city = Oslo && !state = corrupt").c_str(),
+                 "Understood as the field “city = Oslo” in the value, key or headers and not the batch condition "
+                 "“state = corrupt”.");
+        QCOMPARE(reading("cust-1[0-9]").c_str(), "Understood as the text “cust-1[0-9]” (ignoring case).");
+        QCOMPARE(reading(R"(re:a\d)").c_str(), R"(Understood as the regular expression “a\d”.)");
+        QVERIFY(core::parseSearch("").reading.empty());
+    }
+
+    void suggestsTheNearestReadingWithAMatch()
+    {
+        const auto directory = core::memoryDirectory({{"t-0/00000000000000000000.log", orderLog()}});
+        const auto partition = core::glancePartition(directory, "t-0", core::readRoot(*directory).value());
+        const core::RecordList list({"t-0"}, [&](std::size_t, const core::RunContext&) {
+            return std::make_shared<const core::ListedPartition>("t-0", partition.value(), core::InternalDecoder("t"));
+        });
+        const std::pair<const char*, const char*> cases[] = {
+            {"A-1[0-9]", "re:A-1[0-9]"},        {"city: osl", R"(city contains "osl")"},
+            {"key:A-", R"(key contains "A-")"}, {"state = corrupt", R"(value.state = "corrupt")"},
+            {"town = Oslo", R"("Oslo")"},       {"key:A-1 && data", "filter:key:A-1 && data"},
+            {R"("tier: gold")", "tier: gold"},  {"absent", ""}};
+        for (const auto& [typed, expected] : cases) {
+            const auto other = core::nearestReadingWithMatch(typed, list, core::ListQuery::Rows::Records, {});
+            QCOMPARE(other ? other->search.c_str() : "", expected);
         }
     }
 

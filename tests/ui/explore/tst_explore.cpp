@@ -58,6 +58,27 @@ private Q_SLOTS:
         QCOMPARE(e.workspace().page(), u"log"_s);
     }
 
+    void saysHowTheFilterWasUnderstood()
+    {
+        Explorer e;
+        const auto* const view = e.child<ui::LogView>();
+        auto* const useOther = e.child<QPushButton>(u"log.otherReading"_s);
+        e.enter(Qt::Key_F, u"n: 1"_s);
+        QCOMPARE(e.countText(), u"4 matches"_s);
+        QCOMPARE(view->readingText(),
+                 u"Understood as “n: 1” (a field of the value, key or headers, or literal text)."_s);
+        QVERIFY(!useOther->isVisible());
+
+        e.enter(Qt::Key_F, u"k[23]"_s);
+        QCOMPARE(e.countText(), u"0 matches"_s);
+        QVERIFY(view->readingText().endsWith(u"if it is read as a regular expression."));
+        QVERIFY(useOther->isVisible());
+        e.click(useOther);
+        QCOMPARE(view->filterField()->text(), u"re:k[23]"_s);
+        QCOMPARE(e.countText(), u"3 matches"_s);
+        QVERIFY(!useOther->isVisible());
+    }
+
     void admitsAnIncompleteSearch()
     {
         Explorer e;

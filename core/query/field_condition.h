@@ -1,0 +1,41 @@
+#pragma once
+// What a filter asks of the content of a field: = paid, > 99.50, = 2..5, contains screw.
+
+#include "core/query/pattern.h"
+
+namespace core {
+
+class FieldCondition {
+public:
+    FieldCondition() = default; // accepts any content
+    explicit FieldCondition(std::shared_ptr<const Pattern> pattern);
+    /// Numbers are compared as numbers and all else as text, which suits dates. Without quotes, the operand of = may be
+    /// a range A..B.
+    FieldCondition(std::string_view sign, const std::string& operand, bool quoted);
+
+    /// `text` is a scalar, or an object or array as JSON. Strings come without quotes and escapes.
+    bool accepts(std::string_view text) const;
+    /// For a number whose digits were lost in rounding. Nothing if the answer depends on them.
+    std::optional<bool> acceptsRounded(double number) const;
+    /// False if no object or array as a whole is accepted.
+    bool mayAcceptContainers() const;
+    /// The only text that is accepted. Empty if there are several, as for a number, which has many spellings.
+    std::string_view onlyText() const;
+
+private:
+    struct Bound {
+        std::string text;
+        bool isNumber = false;
+        std::optional<double> rounded = {}; // nothing for a number outside the range of a double
+    };
+    static Bound boundOf(std::string text, bool quoted);
+    bool hasOnlyNumericBounds() const;
+
+    std::shared_ptr<const Pattern> pattern_;
+    std::optional<Bound> low_;
+    std::optional<Bound> high_;
+    bool exclusive_ = false;
+    bool isRange_ = false; // the bounds differ, or one side is open
+};
+
+} // namespace core

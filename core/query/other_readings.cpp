@@ -1,0 +1,100 @@
+#include "core/query/other_readings.h"
+
+#include <re2/re2.h>
+
+#include "core/query/find_query.h"
+
+namespace core {
+
+namespace {
+
+constexpr std::uint64_t kBytesSearchedPerReading = std::uint64_t{256} << 20;
+
+constexpr const char* kAsRegexText = CORE_TEXT("core", "There are matches if it is read as a regular expression.");
+constexpr const char* kAsFieldText =
+    CORE_TEXT("core", "There are matches if the name is read as a field of the value.");
+constexpr const char* kAsPartText = CORE_TEXT("core", "There are matches for a part of the content, ignoring case.");
+constexpr const char* kAsFilterText = CORE_TEXT("core", "There are matches if it is read as several conditions.");
+constexpr const char* kWithoutQuotesText = CORE_TEXT("core", "There are matches without the quotes.");
+constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if it is read as literal text.");
+constexpr const char* kElsewhereText = CORE_TEXT("core", "The content occurs elsewhere in the records.");
+
+bool hasRegexSyntax(std::string_view text)
+{
+    return text.find_first_of("[*+?^$|\\{") != std::string_view::npos;
+}
+
+/// For `name: content` and `name = content`.
+void addReadingsOfField(std::vector<OtherReading>& readings, const std::string& name, std::string content)
+{
+    if (content.size() > 2 && content.front() == '"' && content.back() == '"') {
+        content = content.substr(1, content.size() - 2);
+    }
+    const std::string literal = quotedLiteral(content);
+
+    // The language's own names, such as size, state and key, hide the fields that are called the same.
+    readings.push_back({"value." + name + " = " + literal, sentence(kAsFieldText)});
+    if (hasRegexSyntax(content)) {
+        readings.push_back({name + " matches " + literal, sentence(kAsRegexText)});
+    }
+    readings.push_back({name + " contains " + literal, sentence(kAsPartText)});
+    readings.push_back({literal, sentence(kElsewhereText)});
+}
+
+} // namespace
+
+std::vector<OtherReading> otherReadings(std::string_view typed)
+{
+    static const re2::RE2 kOneField(R"re(\s*([^\s:=!<>()"]+)\s*(?::|==?)\s*(.*\S)\s*)re");
+    const std::string text(typed);
+    const std::optional<FindQuery> prefixed = parseFindQuery(typed);
+    std::vector<OtherReading> readings;
+
+    if (prefixed) { // a prefix, or quotes at both ends, take all of the text: key:A-1 && txn, "a" or "b"
+        readings.push_back({"filter:" + text, sentence(kAsFilterText)});
+    }
+    if (prefixed && prefixed->mode == FindQuery::Mode::Substring) { // the Go field puts all words in quotes
+        readings.push_back({prefixed->text, sentence(kWithoutQuotesText)});
+    }
+
+    std::string name;
+    std::string content;
+    const bool isRegex = prefixed && prefixed->mode == FindQuery::Mode::Regex;
+    if (!isRegex && re2::RE2::FullMatch(text, kOneField, &name, &content)) {
+        addReadingsOfField(readings, name, content);
+    }
+    const std::string searched = prefixed ? prefixed->text : text;
+    if (!isRegex && hasRegexSyntax(searched)) {
+        readings.push_back({"re:" + searched, sentence(kAsRegexText)});
+    }
+    readings.push_back({'"' + searched + '"', sentence(kAsLiteralText)});
+
+    const std::string understood = english(parseSearch(typed).reading);
+    std::erase_if(readings, [&understood](const OtherReading& reading) {
+        const ParsedBatchFilter parsed = parseSearch(reading.search);
+        return parsed.fault || english(parsed.reading) == understood;
+    });
+    return readings;
+}
+
+std::optional<OtherReading> nearestReadingWithMatch(std::string_view typed, const RecordList& list,
+                                                    ListQuery::Rows rows, const RunContext& context)
+{
+    for (const OtherReading& reading : otherReadings(typed)) {
+        bool found = false;
+        const auto stopAtRecord = [&found](const ListEntry& entry) {
+            found = entry.record != nullptr; // corrupt parts are listed for any filter
+            return !found;
+        };
+        const ListQuery query{.filter = parseSearch(reading.search).filter, .rows = rows};
+        if (!list.read(query, {}, list.end(), context, stopAtRecord, kBytesSearchedPerReading)) {
+            break;
+        }
+        if (found) {
+            return reading;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace core
