@@ -24,7 +24,7 @@ namespace {
 /// An event with the name of the file that it is from.
 struct SourcedEvent {
     PartitionEvent event;
-    const std::string* source;
+    const std::string* source = nullptr;
 };
 
 struct PartitionLoss {
@@ -47,7 +47,7 @@ public:
     {
         switch (each.event.kind) {
         case RunEvent::RemovesLog: // it was deleted or reassigned, so its records are no longer expected here
-            loss_.reset();
+            isLost_ = false;
             end_ = 0;
             lastRun_ = nullptr;
             return;
@@ -55,8 +55,8 @@ public:
             takeCreation(each, run);
             break;
         case RunEvent::FetchesFromStart:
-            if (loss_ && end_ == 0) {
-                loss_->refetching = true;
+            if (isLost_ && end_ == 0) {
+                loss_.refetching = true;
             }
             break;
         default: // LoadsLog and ShowsLogEnd
@@ -66,8 +66,9 @@ public:
         lastRun_ = &run;
     }
 
-    /// Returns nothing unless the partition is lost now.
-    const std::optional<PartitionLoss>& loss() const { return loss_; }
+    bool isLost() const { return isLost_; }
+    /// Only meaningful while the partition is lost.
+    const PartitionLoss& loss() const { return loss_; }
     /// Returns the last log end offset that was logged since the partition was last created.
     std::int64_t end() const { return end_; }
     bool cameBack() const { return cameBack_; }
@@ -79,32 +80,34 @@ private:
         // A partition that was never seen with records counts only if all others vanished too.
         const bool counts = end_ > 0 || run.startedWithoutPartitions;
         // A broker without a volume loses the partition at every start. The largest loss is reported.
-        const bool isLargest = !loss_ || end_ > loss_->endBefore;
+        const bool isLargest = !isLost_ || end_ > loss_.endBefore;
         if (existedInEarlierRun && counts && isLargest) {
             loss_ = PartitionLoss{.creation = creation, .endBefore = end_, .wholeLogDir = run.startedWithoutPartitions};
+            isLost_ = true;
         }
         end_ = 0;
     }
 
     void takeLogEnd(const PartitionEvent& event)
     {
-        if (loss_) {
+        if (isLost_) {
             // Say the partition ended at offset 100 when it was lost. If a later start loads it with exactly 100,
             // someone has put the old files back, unless the run before had already shown 100: then producers wrote 100
             // new records. Any other end may be new records too. A follower, however, copies the leader's records, and
             // the leader may have got more meanwhile, so any end from 100 on counts.
-            const bool restored =
-                event.kind == RunEvent::LoadsLog && event.end == loss_->endBefore && end_ != event.end;
-            const bool caughtUp = loss_->refetching && event.end >= loss_->endBefore;
+            const bool restored = event.kind == RunEvent::LoadsLog && event.end == loss_.endBefore && end_ != event.end;
+            const bool caughtUp = loss_.refetching && event.end >= loss_.endBefore;
             if (restored || caughtUp) {
-                loss_.reset();
+                isLost_ = false;
                 cameBack_ = true;
             }
         }
         end_ = event.end;
     }
 
-    std::optional<PartitionLoss> loss_;
+    // With a std::optional here, GCC 12 warns of uninitialized values that are never read.
+    bool isLost_ = false;
+    PartitionLoss loss_ = {};
     std::int64_t end_ = 0;
     bool cameBack_ = false;
     const BrokerRun* lastRun_ = nullptr; // the last one in which the partition existed
@@ -149,7 +152,7 @@ LogQuote quoteOfLoss(std::string_view dir, const PartitionLife& life, const Brok
     // - The partition was fetching from a leader, so its records are the leader's.
     // - The broker shut down cleanly, which logs each partition's end, at offset 20. So files that reach 100 were put
     //   back afterwards.
-    const PartitionLoss& loss = *life.loss();
+    const PartitionLoss& loss = life.loss();
     const bool stoppedBelowOldEnd = lastRun.shutDown && life.end() < loss.endBefore;
     const LostLog lost{.endOffset = Offset{loss.endBefore},
                        .oldEndProvesReturn = loss.refetching || stoppedBelowOldEnd};
@@ -204,9 +207,9 @@ LostLogs lostLogsOf(const std::vector<const LogDigest*>& logs, const std::vector
         }
 
         found.cameBack = found.cameBack || life.cameBack();
-        if (life.loss()) {
+        if (life.isLost()) {
             quotes.push_back(quoteOfLoss(dir, life, runs.back()));
-            wholeLogDir = wholeLogDir || life.loss()->wholeLogDir;
+            wholeLogDir = wholeLogDir || life.loss().wholeLogDir;
         }
     }
 
