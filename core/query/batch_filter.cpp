@@ -453,6 +453,14 @@ private:
     /// A parser that is one token ahead.
     BatchFilterParser lookAhead() const { return {text_.substr(at_), syntax_}; }
 
+    /// Whether the current word is the name in a comparison. In `state:paid !txn`, the ! begins the next condition.
+    bool isFollowedByComparison() const
+    {
+        const BatchFilterParser ahead = lookAhead();
+        const bool isNegationAfterBlank = ahead.token_.text == "!" && ahead.token_.at > 0;
+        return ahead.isComparing() && !isNegationAfterBlank;
+    }
+
     void fail(Text what)
     {
         if (!fault_) {
@@ -535,7 +543,7 @@ private:
     }
 
     /// A path can have a colon, as in value.dc:title = Faust.
-    bool isNameOfComparison() const { return !token_.text.ends_with(':') && lookAhead().isComparing(); }
+    bool isNameOfComparison() const { return !token_.text.ends_with(':') && isFollowedByComparison(); }
 
     void describe(const Step& step, std::string_view typed, bool guessed)
     {
@@ -597,7 +605,7 @@ private:
         do {
             next();
         } while (token_.kind == Token::Kind::Word && !isAnd() && !isOr() && !colonAfterName(token_.text) &&
-                 !lookAhead().isComparing());
+                 !isFollowedByComparison());
         std::string content(consumedFrom(from));
         dropSeparatingComma(content);
         return content;
@@ -844,7 +852,7 @@ ParsedBatchFilter parseBatchFilter(std::string_view text)
 
 ParsedBatchFilter parseRecordFilter(std::string_view text)
 {
-    // Signs end a word only if the filter is not valid otherwise, because `key = a&&b` asks for that very key.
+    // && and || end a word only if the filter is not valid otherwise, because `key = a&&b` asks for that very key.
     if (ParsedBatchFilter parsed = parseBatchFilter(text); !parsed.fault) {
         return parsed;
     }

@@ -83,6 +83,7 @@ bool FieldTest::passesInHeaders(const Record& record) const
     });
 }
 
+/// An escape can spell any character, so JSON with a backslash cannot be ruled out by its bytes.
 bool FieldTest::mayPassIn(std::string_view json) const
 {
     return mayContain(json, requiredText_) || json.find('\\') != std::string_view::npos;

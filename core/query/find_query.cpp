@@ -102,6 +102,8 @@ ParsedBatchFilter parseSearch(std::string_view typed)
     if (hasFilterOperator(typed)) {
         return parsed;
     }
+
+    // Plain words can also be a mistyped keyword. The command line reports that fault if no record contains them.
     ParsedBatchFilter asText = compileQuery({.text = std::string(typed)});
     asText.guesses.push_back({.evidence = asText.filter, .fault = *parsed.fault});
     return asText;

@@ -46,6 +46,17 @@ private Q_SLOTS:
         QCOMPARE(test::runCli({"records", demoPath("/orders-0"), "--filter", "state: absent"}).exitCode, 0);
     }
 
+    void listsMatchesBesideAnUnreadableInput()
+    {
+        for (const char* filter : {"value.state = refunded", "state: refunded"}) {
+            const auto run =
+                test::runCli({"records", demoPath("/absent-0"), demoPath("/orders-0"), "--json", "--filter", filter});
+            const std::vector<test::Json> rows = run.json()["rows"];
+            QCOMPARE(rows.size(), 54U);
+            QCOMPARE(run.exitCode, 3);
+        }
+    }
+
     /// Each filter gives the rows of the whole listing that meet its condition.
     void filtersSelectRowsOfTheListing()
     {

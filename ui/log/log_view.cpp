@@ -343,7 +343,7 @@ void LogView::count()
     showState();
 }
 
-/// A job that is not wanted only takes the place of the running one, which stops that.
+/// Without `wanted`, this cancels a running search by starting an empty job in the same slot.
 void LogView::lookForOtherReading(bool wanted)
 {
     using Found = std::optional<core::OtherReading>;

@@ -67,10 +67,14 @@ public:
         if (!arguments.timestamp.empty()) {
             since_ = readTimeOption(session_, "--timestamp", arguments.timestamp);
         }
-        if (searches > 0) {
-            wanted_ = searchTargetOf(session_, case_);
+        const bool hasValidOptions = !session_.failed();
+        if (searches == 0) {
+            return hasValidOptions && case_.readSchemaFiles();
         }
-        return !session_.failed() && (wanted_ || case_.readSchemaFiles());
+
+        // Checking the names in a filter opens the inputs. If one is unreadable, the others must still be listed.
+        wanted_ = searchTargetOf(session_, case_);
+        return hasValidOptions && wanted_.has_value();
     }
 
     bool list(const Target& target)

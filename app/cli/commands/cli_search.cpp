@@ -63,7 +63,7 @@ core::Text missingSchemaNote(Session& session, const core::PartitionDir& partiti
     return {};
 }
 
-/// Also true if the partition could not be read, because the guess may then be right.
+/// Whether a record matches `evidence`. Also true if a segment is unreadable, because it could hold such a record.
 bool mayConfirm(Session& session, const core::PartitionDir& partition, const core::SchemaDecoder& schemas,
                 core::BatchFilter evidence)
 {
@@ -78,7 +78,7 @@ bool mayConfirm(Session& session, const core::PartitionDir& partition, const cor
 }
 
 /// A script must not take a mistyped name for "not found", or under "not" for a match of everything. So each name is
-/// looked for before the first row is printed; usually the first record has it. False after a failure.
+/// looked for before the first row is printed; usually the first record has it. False if no record has one of them.
 bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::FilterGuess> guesses)
 {
     if (guesses.empty()) {
@@ -95,6 +95,7 @@ bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::Filte
         }
         return !guesses.empty();
     });
+    // An input that could not be read may have the name. That failure already sets the exit code.
     if (guesses.empty() || session.failed() || session.mustEnd()) {
         return true;
     }

@@ -128,6 +128,8 @@ private Q_SLOTS:
                                                              {"city=Oslo||qty>1", "01"},
                                                              {"state: refund && !(key:A-1 || key:A-10)", "2"},
                                                              {"data !tier: gold", "1234"},
+                                                             {"state:paid !txn", "1"},
+                                                             {"note: out of stock !txn", "1"},
                                                              {"state: refund && size >", "fault"},
                                                              // Prefixes and the names of the language come first.
                                                              {"key:A-1", "0"},
