@@ -4,7 +4,7 @@
 // may never have been a log dir, so nothing is reported.
 //
 // With several such hosts, the count does not say which was which node. A host is then only reported if its name ends
-// in the ID of a missing node, as kafka-2 does. Nothing prevents two names that end alike from getting the same node.
+// in the ID of a missing node, as kafka-2 does. As a known limit, east-2 and west-2 would both be taken for node 2.
 //
 // `replicasOfUnseenNodes` has the missing nodes: for each that has no result, the number of replicas assigned to it.
 
@@ -89,9 +89,8 @@ void reportWipedHosts(const HostedLogDirs& logDirs, MergedCauses& causes)
         finding = withEmptyStart(std::move(finding), *node, &assignments);
         finding.input = static_cast<std::uint32_t>(folder->host); // in a merge, the input is the host
 
-        // No host has reported this finding, so it is added like one from the comparison of replicas. It is the only
-        // finding of its incident, and `comparedCount` says that it is to be listed, and is no mere explanation from a
-        // host.
+        // No host has reported this finding, so it is added like one from the comparison of replicas, as an incident of
+        // its own. The report lists only the first `comparedCount` findings of such an incident, which here is all.
         const std::vector findings{finding};
         MergedCause& cause =
             causes.addCompared(findings, incidentsOf(findings).front(), /*comparedCount=*/findings.size());

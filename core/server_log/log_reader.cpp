@@ -55,7 +55,8 @@ bool isPlainAscii(std::string_view line)
     return ((halves[0] | halves[1]) & kHighBits) == 0;
 }
 
-/// Whether the line may have a colour code, a no-break space or typographic characters (U+2000 and following).
+/// Whether the line may have a colour code, a no-break space or typographic characters (U+2000 and following). The byte
+/// 0xA0 finds a no-break space in both Latin-1 and UTF-8.
 bool needsPlainText(std::string_view line)
 {
     return !isPlainAscii(line) &&
@@ -191,10 +192,11 @@ void MessageScanner::selectContainer(std::string_view name)
 {
     constexpr std::size_t kLongestName = 200;
     container_ = name;
-    // Only the first log can get the lines of several containers: those of pasted text, and those beyond
-    // kMaxLogsInFile. Its reader needs the name to tell the starts of two brokers from a restart. It only compares the
-    // names at a start that it reads itself, so telling it of other logs' containers does no harm.
+    // Each container normally gets a log of its own. Where no log can be added, as in pasted text, the first log takes
+    // the lines of several. Its reader must then know that a start in kafka-1 and a start in kafka-2 are two brokers,
+    // and no restart. It is simply told every name, and ignores those under which it reads no start.
     logs_.front().setContainerOfLines(name);
+    // The digests keep the name, and their size must be limited whatever the input is.
     name = name.substr(0, kLongestName);
 
     // The first container shares the first log with any lines before it that have no prefix.
@@ -213,8 +215,8 @@ void MessageScanner::selectContainer(std::string_view name)
         currentLog_ = 0;
     }
 
-    // The first log takes the containers that cannot get their own. The stack trace of one must not join a line of
-    // another.
+    // The first log may now be shared, and a stack trace of this container must not join the last line of another. This
+    // also happens on a return to the first log's own container, since another may have written there in between.
     if (currentLog_ == 0 && !canAddLog()) {
         readerOf(0).endEntry();
     }
@@ -222,7 +224,9 @@ void MessageScanner::selectContainer(std::string_view name)
 
 void MessageScanner::passToReader(std::string_view line)
 {
-    // In the output of containers, the prefixes already tell the logs apart.
+    // A file that was joined with cat has its next log where the time goes back and a line names another broker or a
+    // start. takeLineOfSameLog() leaves such a line unread, and a new reader begins with it. In the output of
+    // containers, the prefixes already tell the logs apart.
     const bool mayBeAppendedLog = container_.empty() && canAddLog();
     if (!mayBeAppendedLog) {
         readerOf(currentLog_).takeLine(line);
@@ -280,6 +284,7 @@ LogDigest MessageScanner::readReversed() const
     for (const NumberedLine& line : inLoggedOrder(head_)) {
         scanner.reversedLine_ = line.number;
         scanner.splitIntoLines(line.text);
+        // A line comes without its "\n", so it has to be ended here.
         scanner.endPartialLine();
     }
     LogDigest digest = scanner.finish();
@@ -292,6 +297,8 @@ LogDigest MessageScanner::readUnwrapped(Wrapping wrapping) const
 {
     MessageScanner scanner;
     for (const UnwrappedLine& line : unwrapLines(head_, wrapping)) {
+        // A joined line is reported under the number of its first part. `lastLine` matters only after the loop, where
+        // the last entry must end at the true end of the text.
         scanner.lineNumber_ = line.firstLine;
         if (!line.text.empty()) {
             scanner.takeLine(line.text);
@@ -303,7 +310,8 @@ LogDigest MessageScanner::readUnwrapped(Wrapping wrapping) const
     return std::move(reader.digest());
 }
 
-/// Only the messages are replaced. The events and the printed facts stay those of the text as it is.
+/// Replaces the messages if joining the lines reveals more exact ones. isBetterReading() judges only the messages, so
+/// the events and the printed facts stay those of the text as it is.
 void MessageScanner::preferUnwrappedReading()
 {
     LogDigest& digest = logs_.front().digest();
@@ -330,6 +338,7 @@ LogDigest MessageScanner::finishAllLogs()
     std::set<std::optional<std::int32_t>> nodeIds = {digest.nodeId};
     for (std::size_t i = 1; i < logs_.size(); ++i) {
         LogDigest& other = digest.others.emplace_back(logs_[i].finish());
+        // The parts of a file that was joined with cat may well be logs of one broker, so they keep their IDs.
         if (other.container.empty()) {
             continue;
         }

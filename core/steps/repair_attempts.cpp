@@ -74,19 +74,22 @@ void limitToGroup(RepairRequest& request, const RepairTrials& trials, const Cand
 
 // The one lossless command, which covers all that it can.
 
-/// Whether --restore-bits is worth trying for the finding. Of several batches with a wrong CRC, the finding shows only
-/// whether one bit explains the first, so it takes a rehearsal to learn that about the others.
+/// Whether --restore-bits is worth trying for the finding. One finding can cover several batches with a wrong CRC, but
+/// only says whether a flipped bit explains the first. If it does, a rehearsal can try the others. Without a rehearsal
+/// the command must be sure to work, so the finding must have just that one batch.
 bool needsBitsRestored(const RepairTrials& trials, const Finding& finding)
 {
     if (trials.isRehearsed()) {
-        // The first test asks for CRC mismatches that would otherwise be removed, however many there are.
+        // mayHaveFlippedBits() holds for any finding with several such batches. The second test asks for a real sign of
+        // a flipped bit. As a known limit, the option is not tried if only a later batch has one.
         return mayHaveFlippedBits(finding) && isFirstCrcMismatchOneBit(finding);
     }
     return hasOneFlippedBit(finding); // there is only one mismatch, and one bit explains it
 }
 
-/// Whether a repair that is not automatic may still lose nothing. A rehearsal finds that out, so it tries every restore
-/// and every lost marker. Without one, only the catalogue says what a restore loses.
+/// Whether a repair that is not automatic may still lose nothing. A restore does so if the other replicas have all
+/// records, and a lost transaction marker if other files prove COMMIT or ABORT. A rehearsal finds that out, so it tries
+/// every restore and every lost marker. Without one, only the catalogue says what a restore loses.
 bool mayBeLossless(const RepairTrials& trials, const Finding& finding)
 {
     if (finding.repair.verb == RepairVerb::Restore) {
@@ -105,10 +108,9 @@ bool fitsLosslessRepair(const RepairTrials& trials, const RepairCandidate& candi
         return true;
     }
 
-    // The repair of another finding of the incident may save the batches, but only a rehearsal can show that.
-    // A header patch is reason enough to try. It is not part of mayBeLossless(), because offerAsLossless() names the id
-    // of every finding that passes that test, and naming an id asks for a repair that is not automatic. A patch that
-    // loses nothing is automatic, and is named anyway.
+    // The incident's first fix loses something, but the repair of another of its findings may make that fix needless.
+    // For example, a patched length field makes a batch readable again. Only a rehearsal can show whether that is
+    // enough. Patches are tested apart from mayBeLossless(), which is for repairs that are not automatic.
     const auto maySaveBatches = [&trials](const Finding& problem) {
         return mayBeLossless(trials, problem) || problem.repair.verb == RepairVerb::PatchHeader;
     };
@@ -124,9 +126,9 @@ bool mayOmitFindingIds(const RepairTrials& trials, const RepairRequest& request)
         return false;
     }
 
-    // Without ids, the command also repairs the notes in each log directory that it changes. So the ids stay if there
-    // is such a note. A request that restores from other replicas gets the short form all the same. It then repairs
-    // those notes too, which loses nothing.
+    // Without ids, the command also repairs the notes in each log directory that it changes. If there is such a note,
+    // the ids stay, so that the step changes only what it speaks of. That is tidiness and not safety, because those
+    // repairs lose nothing. A request that restores from other replicas is exempt, and may repair the notes in passing.
     const auto isRepairableNote = [](const Finding& finding) {
         return !isProblem(finding) && !finding.harmless && finding.repair.automatic;
     };
@@ -206,6 +208,7 @@ void attemptAcceptedLoss(RepairTrials& trials)
 {
     CandidateGroup group;
     for (RepairCandidate* const candidate : trials.repairable()) {
+        // With `mustLose`, no other repair can help, so this one is tried even without the permission `mayLose`.
         if (candidate->mustLose ||
             (candidate->mayLose && anyProblemIs(trials.problems().of(*candidate), repairConcernsBatches))) {
             group.push_back(candidate);

@@ -45,8 +45,8 @@ Severity severityOfAbsentFollower(const ComparedPartition& compared, const Repli
 /// other, so they do not show where the partition ended.
 bool mayHaveBeenLongestLog(const PartitionReplicas& partition, const ReplicaState& state)
 {
-    // A replica that is not absent here has an earlier topic's directory, so it never had a log of this topic. The
-    // metadata log has no ISR.
+    // `state.absent` means that there is no directory at all. Otherwise the directory is an earlier topic's, so the
+    // replica never had a log of this topic. The metadata log has no ISR.
     if (!state.absent || !partition.assignment || partition.isMetadataLog()) {
         return false;
     }
@@ -57,6 +57,7 @@ bool mayHaveBeenLongestLog(const PartitionReplicas& partition, const ReplicaStat
         const bool isInElr = std::ranges::count(assigned.elr, each.node) > 0;
         return !each.absent && (isInIsr || isInElr);
     };
+    // A replica that is not in the case may be in sync, so all must have been seen.
     return partition.hasAllReplicas() && std::ranges::none_of(partition.replicas, isPresentAndInSync);
 }
 
@@ -114,7 +115,8 @@ FindingDraft absentReplicaFinding(const ComparedPartition& compared, std::size_t
     // A running node must have its metadata log somewhere, so only a stopped one takes the first branch. A running one
     // stays a note, because cutIfElected() gives nothing for a running replica.
     if (compared.partition().isMetadataLog() && !state.running) {
-        // The node may only keep its metadata log in a metadata.log.dir that was not given, so the user must confirm.
+        // The metadata log may merely be in a metadata.log.dir that was not given, so the user must confirm that it is
+        // gone.
         compared.adviseOnMetadataLog(draft, replica);
         draft.variant("metadata-log-dir");
     } else if (const std::optional<Offset> cut = compared.outcome().cutIfElected(replica)) {

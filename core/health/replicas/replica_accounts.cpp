@@ -24,6 +24,8 @@ std::vector<OffsetSpan> uncleanedGapsBetweenSegments(const ReplicaFiles& replica
             gap.from = run->offsets.to;
         }
 
+        // Below its cleaner point, a replica is expected to lack batches that a less compacted replica still has.
+        // Copying those back could revive deleted keys, so such a gap is not considered here.
         const bool isUncleaned = !cleanerPoint || *cleanerPoint <= gap.from;
 
         // intactUntil() stops at the replica's next hole. If it gets past the gap, the survey has accepted the gap.
@@ -113,6 +115,8 @@ void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context)
 
         const Account account = accountOfCompacted(surveyed.files[i].files, context);
         for (const OffsetSpan gap : gaps) {
+            // The gap's first offset decides for all of it. That is a known limit: if the account calls only a later
+            // part of the gap missing, no hole is added here.
             const AccountRange* const range = account.at(gap.from);
             if (range != nullptr && range->state == OffsetState::Missing) {
                 const auto isLater = [gap](const SurveyedHole& hole) { return hole.offsets.from >= gap.to; };
@@ -131,12 +135,15 @@ void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, cons
     for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
         const PartitionDir& files = surveyed.files[i].files;
         ReplicaState& state = surveyed.partition.replicas[i];
+        // The cluster metadata would only help to rule out tiering and compaction, and this log is known to be tiered.
         GapCauses causes = gapCausesOf(files, settings, /*cluster=*/nullptr);
         addUploads(causes, files, uploads, context);
 
         // If the uploads end at offset 100 and the first local segment begins at 150, then 100 to 149 are nowhere. The
-        // account gives them as a range whose witness is the last upload. Unlike in addMissingSegments(), no index is
-        // consulted, and running brokers and copies are judged too.
+        // account gives them as a range whose witness is the last upload.
+        // Running brokers need no test here, unlike in addMissingSegments(): beginningOf() assumes that they have
+        // uploaded more in the meantime, and gives no such range. Copies are not skipped either. Their hole lies before
+        // their first segment, so it takes no batch away from what they can give.
         //
         // `state.start` is normally the base offset of the first segment. It is lower if the leader epochs or another
         // replica have shown a missing beginning, and then there is a hole for it already.

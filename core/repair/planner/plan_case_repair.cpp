@@ -226,7 +226,8 @@ Result<std::vector<RepairPlan>> planCaseRepair(const Case& files, const RepairRe
     if (!assessed) {
         return assessed.error();
     }
-    // The caller's assessment has not been tested for this.
+    // A repair depends on all replicas, so it is refused if some could not be read. assessForRepair() refuses that
+    // itself, but an assessment from the caller has not been through it.
     if (std::optional<Error> refusal = unreadReplicas(files, assessed.value())) {
         return std::move(*refusal);
     }
