@@ -66,6 +66,7 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
     : inputs_(std::move(inputs))
     , given_(std::move(given))
 {
+    // Tests count the cases, to show that the window does not open one needlessly.
     ++casesOpened;
 
     gatherEvidence(evidence, context);
@@ -156,7 +157,8 @@ StartOptions Case::startOptions(std::size_t logDir) const
     options.now = broker.time;
     options.place = placeOf(*logDirs_[logDir].directory);
 
-    // A question about some partitions is not one about meta.properties.
+    // With `checksIdentity`, a missing or foreign meta.properties makes the predicted startup fail. That concerns the
+    // log dir as a whole, so a user who asks about only some partitions gets them loaded all the same.
     const bool isWholeInView = !logDirs_[logDir].onlyDirs();
     options.checksIdentity = isWholeInView;
 

@@ -37,8 +37,9 @@ public:
 
     SortedPaths finish() &&
     {
-        // The reason of an empty folder describes a search that found nothing, for a user who has given no data at all.
-        // If other paths have data, the folder may just be an unmounted disk, and a short remark is enough.
+        // So far, `why` of an empty folder describes the search that found nothing. That helps a user who has given no
+        // data at all. If other paths have data, the folder may just be an unmounted disk, and a short remark is
+        // enough.
         for (GivenPath& given : sorted_.evidence.given) {
             if (given.role == Role::EmptyFolder && !sorted_.inputs.empty()) {
                 given.why = makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no Kafka data"),

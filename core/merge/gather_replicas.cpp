@@ -25,8 +25,10 @@ struct ReplicaRef {
     std::uint32_t index = 0; // among the replicas of that log dir
 };
 
-/// Whether the replica's log dir must have a checkpoint file: a high watermark comes from one, and so does a log start
-/// offset above the first base offset. A cleaner point proves nothing: it can also come from the batches.
+/// Whether the replica's log dir must have a checkpoint file. The report prints an scp command that fetches replicas
+/// from this host, and may only name the checkpoints there if they exist, or scp fails. That is inferred from the
+/// replicas: a high watermark comes from a checkpoint, and so does a log start offset above the first base offset. A
+/// cleaner point proves nothing, because it can also come from the batches.
 bool provesCheckpointFile(const ResultReplica& replica)
 {
     const ReplicaState& state = replica.state;
@@ -173,8 +175,11 @@ private:
     bool hasReplicaOfBroker(const GatheredPartition& partition, const HostedLogDir& logDir) const
     {
         return std::ranges::any_of(partition.replicas, [&](const ReplicaState& replica) {
-            // The gathered replica is from the first result that has this node, because the results come in order. The
-            // node ID is compared too, because one result can cover several brokers.
+            // Equal node IDs are not enough, because replicas without an ID would all seem to be of one broker. A host
+            // without an ID is its own `firstHostOfSameNode`, so the host tells those apart. The host is not enough
+            // either, because one result can cover several brokers.
+            // A known limit: if the first result of a node lacks the partition, its replicas in later results are not
+            // recognised as duplicates of each other.
             const bool isFromFirstResultOfNode = logDirs_.of(replica).host == logDir.firstHostOfSameNode;
             return isFromFirstResultOfNode && replica.node == logDir.info.broker.node;
         });
@@ -216,17 +221,19 @@ private:
             if (std::ranges::count(partition.replicas, std::optional(node), &ReplicaState::node) > 0) {
                 continue;
             }
-            // No result has this node, so nothing is known about its replica.
+            // No result has this node, so nothing is known about its replica. The count marks the node as a broker that
+            // is missing from the report: an empty folder may then be taken for its wiped disk, and the brokers are not
+            // known to be all stopped. A node that is only a controller must not have those effects.
             if (!cluster_.logDirOfNode.contains(node)) {
-                if (!isMetadataLog) { // a controller may have no log dir
+                if (!isMetadataLog) {
                     ++cluster_.replicasOfUnseenNodes[node];
                 }
                 continue;
             }
 
-            // The node has a result, but no replica was gathered from it. Only a newly formatted disk proves that the
-            // replica is absent. Otherwise it may be unusable, or in a directory that the host did not check, so
-            // nothing is added.
+            // The node has a result, but no replica was gathered from it. The replica may be unusable, or in a
+            // directory that the host did not check, so it is added as absent only with further evidence. For a topic's
+            // partition, that is a newly formatted disk. For the metadata log, see isKeptBesidePartitions().
             const std::size_t logDir = cluster_.logDirOfNode.at(node);
             const LogDirInfo& info = logDirs_.all[logDir].info;
             const bool isAbsent = isMetadataLog ? expectsMetadataLog : info.isNewDisk;
@@ -239,8 +246,9 @@ private:
         }
     }
 
-    /// A voter may have its metadata log in a metadata.log.dir that was not checked. So it counts as absent only if
-    /// another voter keeps it in a log dir with other partitions, and no copy of it was left out.
+    /// Whether a voter whose result has no metadata log can be taken to have lost it. It might instead keep the log in
+    /// a separate metadata.log.dir that was not checked. But if another voter keeps it in a log dir with other
+    /// partitions, this one is assumed to be configured alike. If a copy was left out, that may be this voter's.
     bool isKeptBesidePartitions(const GatheredPartition& metadataLog) const
     {
         const auto hasNeighbours = [this](const ReplicaState& copy) { return logDirs_.of(copy).replicas.size() > 1; };

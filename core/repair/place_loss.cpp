@@ -13,8 +13,9 @@ namespace core {
 
 namespace {
 
-/// The ways in which the original, which is side A, has intact records that the copy lacks. With FewerInBoth, each
-/// batch has records that the other lacks. With Records, the same offsets hold other records.
+/// The ways in which the original, which is side A, has intact records that the copy lacks. FewerInBoth means that the
+/// original's batch and the copy's each have records that the other lacks. Records means that the same offsets hold
+/// other records.
 constexpr RangeState kLossesOfOriginal[] = {RangeState::OnlyInA, RangeState::FewerInB, RangeState::FewerInBoth,
                                             RangeState::Records, RangeState::DamagedInB};
 
@@ -69,7 +70,8 @@ std::vector<LostRange> offsetsThatCopyLacks(const Comparison& compared, const st
         }
     }
 
-    // A loss beyond the listed ranges can be anywhere in the rest of the log, so all of that counts.
+    // A loss beyond the listed ranges can be anywhere in the rest of the log, so all of that counts. Ranges are only
+    // left out of a full list, so there is a last one.
     if (original.logEnd && hasUnlistedLoss(compared)) {
         const Offset firstUnlisted = compared.ranges.back().to + 1;
         appendLostRange(lost, {.from = firstUnlisted, .to = *original.logEnd, .bytes = unlistedBytes, .dir = dir},

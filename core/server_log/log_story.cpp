@@ -19,8 +19,8 @@ namespace core {
 
 namespace {
 
-/// One log, of which a file can have several. The digest of a file is that of its first log, and has the rest in
-/// `others`.
+/// One log in a file. The output of `docker compose logs` has several, one for each container. The digest of such a
+/// file is that of its first log, and has the rest in `others`.
 struct LogInFile {
     const LogDigest* log;
     std::string_view container; // empty unless its file has several
@@ -62,7 +62,8 @@ StoryAuthor authorOfLog(const LogInFile& each, const std::set<std::int32_t>& nod
     if (!log.ofBroker) {
         return {.path = log.source, .container = each.container};
     }
-    // Some files of a broker never name it, so they are taken for those of the only node in their folder.
+    // Some files of a broker never name it, so they are taken for those of the only node in their folder. One container
+    // among several is not, because it is a process of its own and may be another broker.
     if (nodesInFolder.size() == 1 && each.container.empty()) {
         return {.nodeId = *nodesInFolder.begin()};
     }

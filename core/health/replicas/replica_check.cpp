@@ -54,22 +54,28 @@ OffsetSet correctableLostOffsets(const SurveyedPartition& surveyed)
     return correctable;
 }
 
-/// Returns the transaction markers in the offsets that no replica has. Each replica that lacks such offsets is
-/// searched, because each may show other transactions. Where the offset of a marker is unknown, a search picks a free
-/// one. Two replicas could pick different offsets for one marker, which would then count twice. So picked offsets are
-/// taken only from the first replica, and there are none if its search fails. A marker with an exact offset may be
-/// returned twice, which is harmless, since only the set of the offsets is used.
+/// Returns the transaction markers in the offsets that no replica has. A repair can write such a marker again, so the
+/// findings do not count its offset as lost for good. Each replica that lacks offsets is searched, because each may
+/// show other transactions.
+///
+/// Where the offset of a marker is unknown, a search picks a free one in the hole. If one replica picked 104 and
+/// another 107 for the same marker, two offsets would seem to come back. So picked offsets are taken only from the
+/// first replica that is searched. If that search fails there are none, which is cautious and at worst overstates the
+/// loss. A marker with an exact offset may be returned twice, which is harmless, since only the set of the offsets is
+/// used.
 std::vector<LostMarker> markersInLostOffsets(const SurveyedPartition& surveyed, const RunContext& context)
 {
     std::vector<LostMarker> found;
     bool isFirstReplica = true;
     for (std::size_t i = 0; i < surveyed.comparison.needs.size(); ++i) {
         const std::vector<OffsetSpan>& lost = surveyed.comparison.needs[i].lost;
+        // A replica that shows no transaction has none whose marker could be missing.
         if (lost.empty() || !surveyed.partition.replicas[i].transactional) {
             continue;
         }
 
-        // The search is asked what it would find if a repair gave up these offsets.
+        // The search is asked what it would find if a repair gave up these offsets. Its witnesses are all replicas with
+        // a segment, in which it can look up how a transaction ended.
         MarkerSearch search{.witnesses = witnessesOf(surveyed)};
         for (const OffsetSpan& span : lost) {
             search.givenUp.push_back({span.from, span.to});
@@ -85,8 +91,11 @@ std::vector<LostMarker> markersInLostOffsets(const SurveyedPartition& surveyed, 
     return found;
 }
 
-/// Returns the escaped IDs of the groups in a partition of __consumer_offsets that has holes; otherwise none. A hole
-/// does not show whose commits it held, so these are all groups that the reference replica still has.
+/// Returns the escaped IDs of the groups in a partition of __consumer_offsets that has holes. The finding about an
+/// incomplete replica names them as those that may have lost commits. A hole does not show whose commits it held, so
+/// these are all groups that the reference replica still has.
+/// Without a hole, as when a replica has only lost its end, the partition is not read again and the list is empty. That
+/// only costs the names: a finding then speaks of committed offsets in general.
 std::vector<std::string> groupsAffectedByHoles(const SurveyedPartition& surveyed, const ListedCluster& cluster,
                                                const RunContext& context)
 {
@@ -133,9 +142,9 @@ public:
         reportUnseenBrokers(case_, cluster_, sink_);
         reportAbsences(case_, cluster_, reportedReplicas_, sink_);
 
-        // If the metadata log is corrupt, its comparison tells reportLostTopics() whether another voter has the corrupt
-        // batches intact. Null means that no copy lacks offsets, or that there was only one copy. A healthy comparison,
-        // which is here only because of `kept`, has the same effect as null.
+        // A corrupt metadata log forgets topics only if no voter has the corrupt batches intact, which its comparison
+        // shows. The log is not in `troubled` if no copy lacks offsets, and then nothing is reported. Nor is it there
+        // if there is only one copy, a case that reportLostTopics() recognises by itself.
         const auto metadataLog = std::ranges::find_if(
             troubled, [](const SurveyedPartition& each) { return each.partition.isMetadataLog(); });
         reportLostTopics(case_, cluster_, metadataLog == troubled.end() ? nullptr : &*metadataLog, context_, sink_);
@@ -231,6 +240,7 @@ SurveyedPartition surveyWithoutFindings(const Case& openedCase, const ListedClus
 std::vector<SurveyedPartition> checkReplicas(const Case& openedCase, const ReplicaCheckOptions& options,
                                              const RunContext& context, const RootSink& sink)
 {
+    // Brokers whose cluster ID is unknown share the empty one, and so are compared with each other.
     std::map<std::string, std::vector<const Broker*>> brokersByClusterId;
     for (const Broker& broker : openedCase.brokers()) {
         if (!isLeftBehindByItsBroker(broker)) {

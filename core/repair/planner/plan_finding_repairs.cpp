@@ -72,7 +72,8 @@ std::optional<Error> refusalOfEmptyRepair(const CaseRepair& repair, const Target
         return std::nullopt;
     }
 
-    // The user has accepted a loss, and so expects a change.
+    // The user has accepted a loss, and so expects a change. CaseRepair leaves the partitions of a running broker
+    // alone.
     const char* const why = job.subject.brokerOf(job.logDir).running
                                 ? CORE_TEXT("core", "the broker of %1 is running")
                                 : CORE_TEXT("core", "%1 has nothing that this repair can give up");

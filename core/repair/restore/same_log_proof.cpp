@@ -33,7 +33,8 @@ std::optional<CommonBatches> lastCommonBatches(const RestoreTarget& target, std:
     const std::vector<BatchRun>& sourceRuns = target.runsOf(source);
     const Offset divergence = firstEpochConflict(target.state(), target.stateOf(source)).value_or(Offset{INT64_MAX});
 
-    // Both lists are walked backwards until two runs overlap.
+    // Both lists are walked backwards until two runs overlap below the divergence. If two do not, the one that begins
+    // later is dropped, since it cannot overlap an even earlier run of the other replica there.
     auto targetRun = targetRuns.rbegin();
     auto sourceRun = sourceRuns.rbegin();
     while (targetRun != targetRuns.rend() && sourceRun != sourceRuns.rend()) {
@@ -65,11 +66,12 @@ bool hasExpectedTopicId(const RestoreTarget& target, std::size_t source)
     return !topicId.empty() && topicId == target.stateOf(source).topicId;
 }
 
-/// Nothing if the batches decide nothing. Refuses if they prove that the logs differ.
+/// Proof 2. Returns nothing if the batches decide nothing, and refuses if they prove that the logs differ.
 std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t source, const PieceLocator& locator)
 {
-    // The target has diverged or cannot be compared, and all that it could keep lies below the log start offset of the
-    // others. Its whole log is then replaced, so its batches need not match the source's.
+    // Say that the target diverged at offset 80, and the others have since deleted everything below 100. What it has
+    // below 80 is deleted by now, and the rest is of another history. Its whole log is replaced, so its batches need
+    // not match the source's. The same holds for a target that ends at 80 and whose leader epochs cannot be compared.
     if (target.keepsNothing()) {
         return std::nullopt;
     }
@@ -100,15 +102,16 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
     return std::nullopt;
 }
 
-/// Whether the source starts where the target ends or later, and retention has removed the leader epochs that would
-/// compare the two. A broker would not compare them either.
+/// Whether the source starts where the target ends or later, and has no leader epochs for the target's offsets. For
+/// example, the target ends at 100, and retention has deleted the source's log below 100. A broker trims its
+/// leader-epoch-checkpoint to the new log start offset, so nothing is left to compare, for a broker either.
 bool startsAfterTarget(const RestoreTarget& target, std::size_t source)
 {
     const ReplicaState& other = target.stateOf(source);
-    // The survey makes up epochs from the batches if the file is missing. Those always begin with the log, and show no
-    // deletion, so the file must be there. A broker trims that file to its log start offset when it deletes segments.
-    // If the file began earlier, it could still tell whether the two logs have one history.
+    // The epochs must come from that file. Without it, the survey makes them up from the batches. Those always begin
+    // with the first batch, so a copy of a few late segments would pass for a log that retention has shortened.
     const bool knowsItsEpochs = target.dirOf(source).leaderEpochs && !other.epochs.empty();
+    // A file that begins before the log may still cover the target's offsets, and must then be compared.
     return target.state().end <= other.start && knowsItsEpochs && other.epochs.front().startOffset >= other.start;
 }
 
@@ -119,7 +122,7 @@ bool agreeOnLastCommonEpoch(const ReplicaState& own, const ReplicaState& other)
     return own.epochAt(last) && own.epochAt(last) == other.epochAt(last);
 }
 
-/// The weaker proof, for replicas without a batch that can be compared.
+/// Proofs 3 and 4, which are weaker. They are for replicas without a batch that can be compared.
 std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size_t source)
 {
     // The partitions of a topic share its ID, and can have the same epochs. Only the name tells them apart.
@@ -130,18 +133,21 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
     const bool targetIsEmpty = target.runsOf(target.index).empty();
 
     if (hasExpectedTopicId(target, source)) {
-        // The leader epochs need not agree where they cannot be compared:
+        // The leader epochs need not agree where they cannot be compared. The cases overlap, and any one is enough.
+        // With a source that starts at offset 100:
         //   - The target has no intact batch.
-        //   - It is outdated: it ends before all sources start, and begins anew as a follower would.
-        //   - It ends before or exactly where this source starts. Unlike an outdated target, it keeps its batches.
-        //   - It keeps nothing, as proofByCommonBatch() explains.
+        //   - `outdated`: it ends at 80, before all sources start, and begins anew as a follower would.
+        //   - startsAfterTarget(): it ends at exactly 100, so it is not outdated and can be continued. This also covers
+        //     a target that ends at 80 while another source starts at 50.
+        //   - keepsNothing(): it may reach to 120, but has diverged at 80. See proofByCommonBatch().
         const bool hasNothingToCompare =
             targetIsEmpty || target.needs().outdated || startsAfterTarget(target, source) || target.keepsNothing();
         if (hasNothingToCompare) {
             return sentence(CORE_TEXT("core", "%2 is the same partition, with the topic ID %1."),
                             {arg::name(topicId), target.nameOf(source)});
         }
-        // If the target drops its tail, the comparison of the replicas has already found by the epochs where they part.
+        // For a target whose diverged end is replaced, "the same leader epochs" are those before the divergence. The
+        // comparison of the replicas has found that offset by the epochs, so they are not compared again.
         if (target.needs().mustReplaceDivergedEnd || agreeOnLastCommonEpoch(target.state(), target.stateOf(source))) {
             return sentence(
                 CORE_TEXT("core", "%2 is the same partition, with the topic ID %1 and the same leader epochs."),
@@ -149,6 +155,7 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
         }
     }
 
+    // Proof 4: with neither a batch nor a topic ID, the name is all there is to go by.
     if (targetIsEmpty && topicId.empty()) {
         return sentence(CORE_TEXT("core", "%1 is the same partition, and this replica has no batch to contradict it."),
                         {target.nameOf(source)});

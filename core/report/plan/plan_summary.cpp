@@ -16,9 +16,9 @@ bool canChangeRecords(const PlanStep& step)
     return step.kind != StepKind::Attributes && (isAboutDirectory || step.file.ends_with(".log"));
 }
 
-/// Marks as given up what is surely damaged, and what neither a correction nor a copy can bring back.
-/// This is the test for Prospect::NoCopy, applied to the ranges of one replica. isDamage() also holds for a gap that is
-/// only suspected, which damagedOffsets() leaves out.
+/// Marks as given up each range that is surely damaged and that neither a correction nor a copy can bring back. These
+/// are the ranges that `remaining` lists with Prospect::NoCopy, so the account stays in step with that list.
+/// isDamage() alone would also take a gap that is only suspected, which damagedOffsets() leaves out.
 void giveUpRangesWithoutCopy(Account& account)
 {
     const OffsetSet surelyDamaged = damagedOffsets(account);
