@@ -155,7 +155,8 @@ void Case::groupBrokers()
     }
 }
 
-/// Finds out whether the broker is running. Its time is then the present, and otherwise when it last ran.
+/// Finds out whether the broker is running. Its time is then the present, and otherwise when it last ran. The ages of
+/// its segments are judged at that time, so the answer about copied files does not change with the date.
 void Case::readClock(std::size_t broker, const RunContext& context)
 {
     bool running = false;
@@ -168,7 +169,8 @@ void Case::readClock(std::size_t broker, const RunContext& context)
     ownTimes_[broker] = running ? context.clock() : lastWrite;
 }
 
-/// Reads nothing and starts from given_, so it can be called again when the user's statements or the metadata change.
+/// Reads nothing and starts from what the user has stated (given_), so it can be called again when those statements or
+/// the metadata change.
 void Case::settleTimesAndSettings()
 {
     for (std::size_t i = 0; i < brokers_.size(); ++i) {
@@ -178,6 +180,7 @@ void Case::settleTimesAndSettings()
 
         broker.settings = given_.settings;
         if (broker.inView) {
+            // The only broker of a case also takes a single log or settings file that does not show its node ID.
             evidence_->addSettings(broker.settings, broker.nodeId, /*alone=*/brokers_.size() == 1);
         }
         chooseKafkaVersion(broker.settings, broker.writer);

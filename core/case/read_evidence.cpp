@@ -1,6 +1,14 @@
 // Opens a given path according to what it is, and hands it on: a file or a pipe to an EvidenceReader, and a folder or
 // an archive to the search (evidence_search.h). A pipe is looked for first, because it can only be read once. People
 // pass one with `<(kubectl logs kafka-0)`.
+//
+// The EvidenceOrigin tells the reader how much to believe of a text:
+//   GivenAsLog  a file or pipe given to `explain`. Any text is a log, even that of a client.
+//   Named       a file or pipe given to `check` or the like, including standard input. Its content decides what it is.
+//   Found       a file that the search meets in a folder or an archive. Its content decides too, also for `explain`.
+//
+// Only the functions for Named texts add to `evidence.paths`. That list tells these paths from the data among the
+// arguments, so that a printed `seglens repair` can be given the same logs and settings again.
 
 #include "core/case/read_evidence.h"
 
@@ -33,8 +41,9 @@ Status requireMoreLogsThan(std::size_t logsBefore, const CaseEvidence& evidence,
     return Done{};
 }
 
-/// The only file of an archive is what the user means, so it is taken for a log whoever wrote it. Returns false if the
-/// archive has other files too, or if the file cannot be opened.
+/// The search keeps only logs that it recognises as a broker's. But the only file of an archive must be what the user
+/// means, so it is treated as if it had been given itself. Returns false if the archive has other files too, or if the
+/// file cannot be opened.
 bool addOnlyFileAsLog(CaseEvidence& evidence, const ArchiveTree& archive, const RunContext& context)
 {
     const std::vector<std::string> files = archive.files();
@@ -60,6 +69,7 @@ Status addLogsOfArchive(CaseEvidence& evidence, const FileContent& content, cons
 
     const std::size_t logsBefore = evidence.logs.size();
     if (!addOnlyFileAsLog(evidence, *archive, context)) {
+        // "" is the top of the archive, which is searched as a plain folder and not opened as a log dir.
         addEvidenceIn(evidence, *archiveDirectory(archive, "", /*hasRootFiles=*/false), context);
     }
     if (archive->damage()) {
@@ -96,6 +106,7 @@ Status addPipe(CaseEvidence& evidence, int fd, const std::string& name, Evidence
         return addLogsOfContent(evidence, packed.value(), name, context);
     }
 
+    // finish() wants to know how the reading has ended. A read error has already been returned above.
     const bool isEvidence = reader.finish(/*read=*/Done{});
     if (!isEvidence) {
         return notTextError(name);
@@ -113,7 +124,8 @@ Status addNamedPipe(CaseEvidence& evidence, const std::string& path, EvidenceOri
     return addPipe(evidence, pipe.fd(), path, origin, context);
 }
 
-/// The file's time later helps `check` to tell whether the log precedes a repair.
+/// The file's time later helps `check` to tell whether the log precedes a repair. A pipe has no such time, and
+/// `explain` sees no data that could have been repaired, so neither notes one.
 bool addGivenFile(CaseEvidence& evidence, const std::string& path, const RunContext& context)
 {
     const std::string source = sourceNameOf(path);
@@ -134,6 +146,7 @@ bool addEvidenceFile(CaseEvidence& evidence, const std::string& path, const RunC
         return false;
     }
 
+    // The path may still turn out to be data, so reading it is not shown as progress.
     const RunContext quiet = context.withoutProgress();
     const bool added = isOfKind(path, PathKind::Pipe)
                            ? static_cast<bool>(addNamedPipe(evidence, path, EvidenceOrigin::Named, quiet))

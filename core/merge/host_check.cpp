@@ -62,15 +62,16 @@ public:
         addOwnPaths();
         HostProcedure steps = fetchSteps();
         const bool hasCopies = !steps.empty();
-        // The check needs a metadata log for the topic IDs. Whole log dirs include it, but single partition directories
-        // may lie on another disk than it does, so it is added to those. As a known limit, that is not done if copies
-        // are fetched. Such a check has only a metadata log that lies beside one of its paths.
+
+        // Whole log dirs include the host's metadata log anyway. A check with copies is a known limit: it gets a
+        // metadata log only if one lies beside its own partitions, or if a peer's is newer and so was fetched too.
         if (!hasCopies && !checksWholeLogDirs_) {
             addOwnMetadataLog();
         }
 
         // A stopped broker must stay so from the beginning. A running one is down for a shorter time if the copies are
-        // there first. In a merge, Step::brokers holds hosts.
+        // there first. It keeps running if its result only asks for another check, and no repair is expected there.
+        // In a merge, Step::brokers holds hosts.
         const Step stop{.kind = StepSpec::Stop, .brokers = {host_}};
         if (!isRunning()) {
             steps.insert(steps.begin(), stop);
@@ -97,14 +98,15 @@ private:
         return std::ranges::any_of(ownLogDirs_, [](const HostedLogDir* own) { return own->info.broker.running; });
     }
 
-    /// Whether the log dir is of another broker in the same cluster, so that replicas can be fetched from it. Two
-    /// results can describe one broker. Only the first of them counts then, or that broker's replica would be fetched
-    /// twice. `firstHostOfSameNode` is the host of the first result with the log dir's node ID, and usually its own.
+    /// Whether the log dir is of another broker in the same cluster, so that replicas can be fetched from it.
+    ///
+    /// Each result counts as a host, and two can have one node ID, as when a broker was checked twice. Say that hosts 0
+    /// and 2 are both node 1. The log dirs of both then have `firstHostOfSameNode` 0, which stands for that node. Other
+    /// hosts fetch from host 0 only, or they would get one replica twice. Hosts 0 and 2 never fetch from each other.
     bool isOfPeer(const HostedLogDir& other) const
     {
         const bool isFirstOfItsNode = other.host == other.firstHostOfSameNode;
         const auto isOtherNodeOfSameCluster = [&other](const HostedLogDir* own) {
-            // A node is identified by the host of its first result, which for `other` is its own host.
             const bool isOtherNode = own->firstHostOfSameNode != other.host;
             return isOtherNode && own->info.clusterId == other.info.clusterId;
         };
@@ -192,9 +194,9 @@ private:
                 continue;
             }
             const ListedDirs listed = lookUp(logDirs_[source], wanted);
-            // A broker that lacks the replicas still gets a folder, so that the check knows that they are not there.
-            // Only its meta.properties tells the check whose folder that is. Without a node ID there is no such file to
-            // fetch.
+            // A broker that lacks the replicas still gets a folder, or the check would ask the user for that broker's
+            // log dir. Only meta.properties tells the check whose folder it is, and a broker without a node ID has
+            // none.
             const bool showsAbsence = !listed.absent.empty() && logDirs_[source].info.broker.node;
             if (!listed.present.empty() || showsAbsence) {
                 steps.push_back(fetchStep(source, listed));
@@ -220,8 +222,8 @@ private:
         const HostedLogDir& source = logDirs_[sourceIndex];
         const std::string folder = folderFor(sourceIndex);
 
-        // The check must see a broker that has none of the replicas too, or it asks for that broker's log dir. So it
-        // gets an empty partition directory, such as the broker would create at startup.
+        // The check is given partition directories, and finds the root files beside them. If there is none to copy, an
+        // empty one is made, such as the broker would create at startup. One is enough to lead to the root files.
         const bool lacksAll = listed.present.empty();
         const std::vector<std::string> dirs = lacksAll ? std::vector{listed.absent.front()} : listed.present;
         for (const std::string& dir : dirs) {
@@ -269,6 +271,7 @@ private:
 
         // `progress` is the epoch and offset that a copy of the metadata log has reached. The source's copy is only
         // worth fetching if it is ahead of the host's own, whose ISR and leaders may then be out of date.
+        // ownLogDirs_ is not empty here, because a host without log dirs has no peer.
         const bool hasNewerMetadata = source.info.metadata.progress > ownLogDirs_.front()->info.metadata.progress;
         if (!isCopiedAnyway(kClusterMetadataDir) && hasNewerMetadata && hasMetadataLog(source)) {
             names.emplace_back(kClusterMetadataDir);

@@ -1,3 +1,12 @@
+// The words come from two tables, one for the states and one for the reservations of a missing range.
+//
+// An account is a list of ranges, each in one state. A readable range is special: it can contain offsets without a
+// record that are too many to list. `holes` is their number and `holeState` their state, but their places are unknown.
+// For example, the range 0 to 999 with 300 compacted holes is summed up as "700 readable, 300 removed by compaction".
+//
+// `inferred` says that a state is likely but not proven. That batches are readable is always proven, so in a readable
+// range the flag is about the state of the holes.
+
 #include "core/offsets/account_text.h"
 
 #include <algorithm>
@@ -65,8 +74,9 @@ const char* fateWordsOf(const Account& account, const AccountRange& range, Offse
     if (range.unless != AccountRange::Unless::Nothing) {
         return wordsOf(range.unless).fate;
     }
-    // Only the first gaps of a segment get ranges of their own. The others are counted as holes, so their ends are not
-    // known. The sentence calls them missing even if they are corrupt.
+    // Only the first gaps of a segment get ranges of their own, and the others are holes. The usual sentences for
+    // corrupt and missing offsets would give the ends of the whole readable range as those of the damage. So both get
+    // this one, which as a known limit says "missing" for either. The sentence for compaction names no ends, and fits.
     if (range.holes > 0 && state != OffsetState::Compacted) {
         return CORE_TEXT("core", "Offset %1 is missing, in a segment with more gaps than Seglens lists.");
     }
@@ -94,7 +104,7 @@ std::vector<SumPart> sumParts(const Account& account)
     };
 
     for (const AccountRange& range : account.ranges) {
-        // In a readable range, only the state of the holes can be inferred.
+        // A range adds to two terms: that of its own state, and that of its holes.
         add({.state = range.state,
              .unless = range.unless,
              .offsets = range.offsets.size() - range.holes,
@@ -120,8 +130,8 @@ Text partPhrase(const Account& account, const SumPart& part)
     }
     const Text phrase = sentence(words, {arg::count(part.offsets)});
 
-    // "Tiered" and "compacted" tell the user that a gap is harmless, so the summary says if that is only inferred. For
-    // a loss, the finding says how sure it is. Deleted and not sent offsets are never qualified.
+    // "Tiered" and "compacted" tell the user that a gap is harmless, and no finding follows. So the summary itself must
+    // say if that is only inferred. Missing offsets can be inferred too, but their finding says how sure it is.
     const bool excuses = part.state == OffsetState::Tiered || part.state == OffsetState::Compacted;
     return part.inferred && excuses ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(phrase)}) : phrase;
 }
@@ -141,6 +151,7 @@ Text sumSentence(const Account& account)
     if (account.ranges.empty()) {
         return sentence(CORE_TEXT("core", "Nothing shows that a record was ever written."));
     }
+    // end() is exclusive, and users are shown the last offset.
     return sentence(CORE_TEXT("core", "Offsets 0 to %1: %2."),
                     {arg::offset((account.end() + -1).value), arg::text(sumPhrase(account))});
 }
@@ -180,7 +191,7 @@ std::string_view offsetStateName(OffsetState state)
 
 std::string_view witnessName(Witness::Kind kind)
 {
-    // In the order of Witness::Kind.
+    // In the order of Witness::Kind. A new kind needs its name at the same position, which no compiler checks.
     constexpr std::array kNames{"next-batch",    "segment-name",    "offset-index",  "time-index",     "txn-index",
                                 "snapshot",      "emptied-segment", "cut-segment",   "high-watermark", "recovery-point",
                                 "leader-epochs", "last-upload",     "other-replica", "journal",        "cleanup-policy",

@@ -116,6 +116,7 @@ private:
 /// Whether a broker that loaded nothing has created a partition so early that the cluster must have had it before.
 bool isCreatedAtStart(const PartitionEvent& event, const BrokerRun& run)
 {
+    // `newMetadata` is set if the run found empty metadata or another cluster ID. Having no partitions is normal then.
     const bool startedEmptyInExistingCluster = run.startedWithoutPartitions && !run.newMetadata;
     if (event.kind != RunEvent::CreatesLog || !run.contains(event.at) || !startedEmptyInExistingCluster || !run.ready) {
         return false;

@@ -18,10 +18,10 @@ namespace core {
 
 namespace {
 
-/// A safeguard against phases that keep giving each other new work. The longest expected request has nine rounds:
-/// Correct, RestoreWithoutLoss, RestoreBit, RestoreWithoutLoss, RepairFindings, a phase with a loss,
-/// RestoreWithoutLoss, RepairFindings and ReplaceFiles. A compacted partition adds a round for each replica. The rest
-/// is a margin.
+/// A safeguard against phases that keep giving each other new work. A round runs its phase on all partitions, so their
+/// number does not matter. A phase can recur, as when a restored bit lets another replica copy that batch, and the
+/// longest expected request has nine rounds. A compacted partition needs more, because only one of its replicas is
+/// restored in a round (case_repair_restore.cpp). The rest is a margin.
 ///
 /// Reaching the limit is no error, and has no message of its own. Every round so far was guarded, so the plan is safe.
 /// It may leave problems, which another `repair` takes up.
@@ -29,10 +29,13 @@ constexpr int kMostRounds = 24;
 
 /// Tells whether the replica may have lost its first segments, of which only a much shorter replica still has records.
 ///
-/// Say that this replica's segments begin at offset 200, while its leader-epoch-checkpoint begins at 0. That 0 is its
-/// `possibleEarlierStart`, which is only set if the epochs begin before the segments. Another replica has the offsets 0
-/// to 150. If the epochs were rebuilt from the segments, retention would seem to have deleted everything below 200, and
-/// the other replica's records would be dropped as outdated.
+/// Say that this replica's segments begin at offset 200, and its leader-epoch-checkpoint is gone. Nothing tells where
+/// its log began, so its `possibleEarlierStart` is its checkpointed log start offset, here 0. (A running replica has
+/// one too, if its epochs begin before its segments.) Another replica has the offsets 0 to 150. If the epochs were
+/// rebuilt from the segments, retention would seem to have deleted everything below 200, and the other replica's
+/// records would be dropped as outdated.
+///
+/// That needs a gap between the two logs. If the other reached 200, they would join, and its records would stay wanted.
 bool mayLackWhatOnlyOthersHave(const SurveyedPartition& surveyed, std::size_t replica)
 {
     const ReplicaState& own = surveyed.partition.replicas[replica];
@@ -121,6 +124,7 @@ Status CaseRepair::beginRequest(const RepairRequest& request)
 
     // Whether a named finding can be repaired is judged by the rules of the phase that takes ordinary findings.
     phase_ = RepairPhase::RepairFindings;
+    // `unmet` is a callback, which a caller sets if it wants to hear of the named findings that cannot be repaired.
     if (events_.unmet) {
         reportUnmetIds();
     }
@@ -142,9 +146,10 @@ CaseRepair::Rules CaseRepair::rulesOfRequest(bool withCopies) const
     rules.inPlace = request_.output.empty();
     rules.mayLose = !request_.lossless && (request_.acceptLoss || request_.asksFirst);
 
-    // A manual repair must be asked for: by the finding's id, or by a plain `repair` of one directory. --accept-loss
-    // does not forbid manual repairs, but postpones them. RepairFindings comes before RestoreWithLoss and Salvage,
-    // which must deal with the batches first. ReplaceFiles then makes the manual repairs that cost no record.
+    // This rule is only about the phase RepairFindings. A manual repair must be asked for there: by the finding's id,
+    // or by a plain `repair` of one directory. With --accept-loss that phase makes none, because it comes before
+    // RestoreWithLoss and Salvage, which must deal with the batches first. The later phase ReplaceFiles does not look
+    // at this rule, and makes the manual repairs that cost no record.
     const bool repairsWholeDirectory = scope_ == Scope::OneDirectory && !withCopies;
     rules.takesManualRepairs = !request_.acceptLoss && (namesFindings || repairsWholeDirectory);
 
@@ -175,6 +180,9 @@ Result<CaseRepair::DirSet> CaseRepair::runFirstPhaseThatChangesAnything()
 {
     // If this object is a copy, as in a rehearsal, the index still points into the surveys of the other one.
     surveyIndex_ = SurveyIndex(surveys_);
+
+    // A restore needs a survey, and the assessment has none of a replica that is the only one in the case. Which of
+    // those need a restore follows from the findings, and each round changes them.
     surveyLoneReplicas();
 
     for (const RepairPhase phase : kRepairPhasesInOrder) {
@@ -223,6 +231,7 @@ bool CaseRepair::isRequested(const CaseDir& dir) const
     const CaseLogDir& logDir = original_.logDirs()[dir.logDir];
     const bool asksForAllPartitions = request_.partitions.empty();
     if (dir.isLogDirRoot()) {
+        // A log dir has a view for each input that asks about it. Without one it is only context.
         const bool isInView = !logDir.views.empty();
         return asksForAllPartitions && isInView;
     }
@@ -248,7 +257,8 @@ bool CaseRepair::mayGiveUp(const Finding& finding) const
         return true;
     }
 
-    // A confirmation at the terminal is not enough if a broker outside the case is known to have a replica.
+    // A confirmation at the terminal is not enough if a broker outside the case is known to have a replica. No value
+    // means that the assignment is unknown. No such broker is known then, so the person at the terminal decides.
     const auto brokersOutsideCase = unseenReplicasOf(original_, finding);
     return !brokersOutsideCase || brokersOutsideCase->empty();
 }
@@ -287,7 +297,8 @@ Status CaseRepair::recordOutcome(const CaseDir& dir, Result<RepairOutcome> outco
         return Done{};
     }
 
-    // What the repair of a finding leaves out, a later round may still do.
+    // What the repair of a finding leaves out, a later round may still do. The plan then must not call it left out, so
+    // a tentative omission is dropped when the next repair of that directory has a result.
     const bool omissionsAreTentative = runsRepairsOfFindings(phase_);
     const bool changedAnything = workOf(dir.logDir).add(dir.name, std::move(outcome).value(), omissionsAreTentative);
     if (changedAnything) {
@@ -325,6 +336,7 @@ LogDirWork& CaseRepair::workOf(std::size_t logDir)
 Settings CaseRepair::settingsOf(const CaseDir& dir) const
 {
     const std::optional<PartitionDirName> partition = parsePartitionDirName(dir.name);
+    // Not original_, because a repair of the metadata log can change the settings of a topic.
     const Broker& broker = current_.brokerOf(dir.logDir);
     return partition ? broker.settingsOf(partition->topic) : broker.settings;
 }

@@ -56,8 +56,8 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
 
         // A later log start offset has not come from this replica, so records were really deleted.
         // If this replica is shorter than the other, it may have been down during a real deletion. The other's line in
-        // log-start-offset-checkpoint looks the same after that as after adopting the offset. So any lag ends the
-        // search, since lowering the offset could bring deleted records back.
+        // log-start-offset-checkpoint looks the same after that as after adopting the offset. So if the other has such
+        // a line, any lag ends the search, since lowering the offset could bring deleted records back.
         const bool startsLater = other.logStart() > spread.adopted;
         const bool mayHaveMissedDeletion = other.logStartCheckpoint && surveyed.partition.replicas[i].end > own.end;
         if (startsLater || mayHaveMissedDeletion) {
