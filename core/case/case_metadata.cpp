@@ -118,7 +118,7 @@ void fillEmptyMetadata(const Case& subject, Broker& broker, const RunContext& co
 /// of the metadata ends is no stray: that copy lost its end, or was collected before the partitions.
 SharedMetadata withLaterReplicas(const SharedMetadata& own, const ClusterState& newest, std::int32_t node)
 {
-    // A copy that is still empty after step 3 has no voter that could fill it.
+    // A copy that is still empty after step 3 had no peer to fetch from, so this node learns of no replicas either.
     const bool ownCopyIsEmpty = own->asOf == Offset{0};
     if (newest.asOf <= own->asOf || ownCopyIsEmpty) {
         return own;
@@ -136,6 +136,7 @@ SharedMetadata withLaterReplicas(const SharedMetadata& own, const ClusterState& 
             if (merged == nullptr) {
                 merged = std::make_shared<ClusterState>(*own);
             }
+            // A topic that the own copy lacks is added whole. Of a known topic, only this partition is replaced.
             merged->topics.try_emplace(topicId, topic);
             merged->topics.at(topicId).partitions[number] = partition;
             merged->topicIdByName[topic.name] = topicId;
@@ -167,6 +168,7 @@ void Case::readMetadataAndVersion(Broker& broker, const RunContext& context) con
 {
     const RunContext quiet = context.withoutProgress();
 
+    // Step 1.
     broker.cluster = given_.cluster;
     for (const std::size_t i : broker.logDirs) {
         if (broker.cluster == nullptr) {
@@ -174,6 +176,7 @@ void Case::readMetadataAndVersion(Broker& broker, const RunContext& context) con
         }
     }
 
+    // Steps 2 and 3. A broker in ZooKeeper mode does not act on a metadata log, so it borrows none.
     if (broker.cluster == nullptr) {
         if (broker.kraft) {
             borrowMetadata(logDirs_, broker, quiet);

@@ -17,6 +17,7 @@ std::optional<std::string_view> unlessEmpty(std::string_view text)
     return text.empty() ? std::nullopt : std::optional(text);
 }
 
+/// Appends one record to the open array. Records get no brackets of their own, which keeps the result small.
 void writeNumbers(JsonWriter& json, std::span<const std::int64_t> numbers)
 {
     for (const std::int64_t number : numbers) {
@@ -97,6 +98,14 @@ void writeAssignment(JsonWriter& json, const Assignment& assignment, const std::
     json.endObject();
 }
 
+/// Writes what the merge needs to tell which offsets a damaged replica lacks, and whether another host has them:
+///   formerEnd      how far the log had come, by its checkpoints, indexes and leader epochs
+///   indexAhead     an index points beyond the log end, which only hints at a lost end
+///   recoveryCut    where log recovery will truncate the log, or null
+///   holes, tail    the gaps and corrupt bytes below the log end, and the bytes after the last intact batch
+///   givenUp        the gaps that earlier repairs left in a compacted log
+///   markers        the offsets of lost transaction markers that the host's other files prove
+/// `transactional` is among them because only a damaged replica can have lost a marker.
 void writeDamage(JsonWriter& json, const ResultReplica& replica)
 {
     const ReplicaState& state = replica.state;
@@ -121,8 +130,9 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     json.member("dir", replica.partition);
     json.member("topicId", unlessEmpty(state.topicId));
 
-    // A log end of null tells the reader that the replica is absent or unusable. An unknown log start is written as 0,
-    // which the reader cannot tell from a real 0.
+    // A replica is present, absent (assigned, but without a directory) or unusable (unreadable, or with too many
+    // holes). The last two have a log end of null, and the reader tells them apart by the member "absent".
+    // An unknown log start is written as 0, which the reader cannot tell from a real 0.
     const bool present = replica.usable && !state.absent;
     json.member("logStart", present ? std::optional(replica.logStart.value_or(Offset{}).value) : std::nullopt);
     json.member("logEnd", present ? std::optional(state.end.value) : std::nullopt);
@@ -130,8 +140,10 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);
     }
-    // From these two, the merge tells whether a running replica has lost its first segments: where its leader epochs
-    // say that the log began, and whether retention would keep its first segment.
+
+    // One host cannot always tell whether its first segments were lost or deleted by retention. So it writes where its
+    // log may have begun ("claimedStart"). The merge takes that for a loss if another replica still has those records,
+    // and retention would not remove them there ("keepsItsStart" of that replica). See confirmBeginnings().
     if (state.possibleEarlierStart) {
         json.member("claimedStart", state.possibleEarlierStart->value);
     }
@@ -164,6 +176,7 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
     json.key("metadata").beginObject();
     json.member("epoch", metadata.progress.epoch);
     json.member("offset", metadata.progress.offset);
+    // ElectionRules::asOf is a timestamp, unlike the offset of that name in ClusterState.
     json.member("time", valueOf(metadata.rules->asOf));
     json.member("eligibleLeaders", metadata.rules->eligibleLeaders);
     if (metadata.dynamicQuorum) {
@@ -191,15 +204,17 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
     json.member("path", unlessEmpty(info.path));
     json.member("cleanShutdown", info.broker.cleanShutdown);
 
-    // Either may stand where a disk was lost: "empty" is a folder that is not even formatted, and "unused" a newly
-    // formatted disk, to which the replicas that its broker lacks belong.
+    // A lost disk can leave two things behind: a folder that is not even formatted ("empty"), or a newly formatted disk
+    // ("unused"). The replicas that a broker lacks are taken to belong on its new disk. The keys differ from the names
+    // of the members, and must stay as they are for stored results.
     if (info.isUnformatted) {
         json.member("empty", true);
     } else if (info.isNewDisk) {
         json.member("unused", true);
     }
 
-    // The logs and settings that this check was given, as arguments, so that a check which the merge prints has them.
+    // The merge prints `check` commands for the user to run on a host. With these arguments, such a command gets the
+    // same server logs and settings as this check.
     if (!info.checkedWith.empty()) {
         json.member("checkedWith", info.checkedWith);
     }

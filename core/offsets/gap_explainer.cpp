@@ -18,7 +18,7 @@ namespace core {
 
 namespace {
 
-/// A fault takes batches away in a few places. This many gaps between intact batches are the work of the cleaner.
+/// A fault takes batches away in a few places. At least this many gaps between intact batches suggest the cleaner.
 constexpr std::uint64_t kGapsOfCleaner = 10;
 
 /// Whether a witness against compaction leaves no doubt: the topic's policy is known and is not "compact", or the log
@@ -54,6 +54,7 @@ GapExplainer::GapExplainer(const PartitionDir& partition, const OffsetTally& tal
 
 AccountRange GapExplainer::explain(OffsetSpan gap, AccountRange::Location location)
 {
+    // Steps 1 and 2.
     if (causes_.givenUp.covers(gap)) {
         return givenUpRange(gap, location);
     }
@@ -61,18 +62,22 @@ AccountRange GapExplainer::explain(OffsetSpan gap, AccountRange::Location locati
         return {.offsets = gap, .state = OffsetState::Compacted, .location = location};
     }
 
-    // The cleaner takes the other files of a segment away with it, so orphans show that a .log file was lost.
+    // Steps 3 and 4 both need the orphans. The cleaner takes the other files of a segment away with it, so an orphan
+    // shows that a .log file was lost.
     AccountRange missing{.offsets = gap, .state = OffsetState::Missing, .location = location};
     if (location == AccountRange::Location::BetweenSegments) {
         missing.witnesses = orphansIn(gap);
     }
 
-    // Only an index outweighs many gaps, because a clean shutdown also leaves snapshots where no segment starts.
+    // Step 3. An orphan is an index or a producer snapshot. Only an index outweighs many gaps, because a clean shutdown
+    // also leaves snapshots where no segment starts.
     const auto isIndex = [](const Witness& each) { return each.kind != Witness::Kind::Snapshot; };
     const bool looksCleaned = innerGapCount_ >= kGapsOfCleaner && std::ranges::none_of(missing.witnesses, isIndex);
     if (looksCleaned && !witnessAgainstCleaner(gap.from)) {
         return {.offsets = gap, .state = OffsetState::Compacted, .location = location, .inferred = true};
     }
+
+    // Step 4. With few gaps, or a witness against the cleaner, even a snapshot counts.
     if (!missing.witnesses.empty()) {
         return missing;
     }
@@ -144,7 +149,8 @@ std::optional<Witness> GapExplainer::witnessAgainstCleaner(Offset gapStart)
     return record;
 }
 
-/// The cleaner works from the beginning of the log, so a record that it has not reached only speaks for later gaps.
+/// Returns a record below `offset` that compaction would have removed. The cleaner works from the beginning of the log,
+/// so it has hardly made a gap above such a record. A gap below the record may still be its work.
 std::optional<Witness> GapExplainer::uncleanedRecordBelow(Offset offset)
 {
     if (!hasSampledRecords_) {

@@ -27,8 +27,10 @@ Offset historyEndOf(const ReplicaState& replica)
         return replica.end;
     }
 
-    // The records are gone, but leader-epoch-checkpoint still tells the epochs up to the start of its last entry. That
-    // entry may be of a leader that never wrote, so its first offset only counts if something shows a record there.
+    // The records are gone, but leader-epoch-checkpoint still tells the epochs up to the start of its last entry. It
+    // does not tell where that last epoch ended, so at most the epoch's first offset is added.
+    //
+    // The entry may be of a leader that never wrote, so even that offset only counts if something shows a record there.
     // Either a checkpoint or an index shows a longer log (`formerEnd`), or the first batch of that epoch was torn, and
     // its remains are the corrupt tail.
     const Offset lastStart = replica.epochs.back().startOffset;
@@ -55,23 +57,31 @@ public:
         }
 
         // If even the last common offset is in the cleaned part, the difference must be one that no late entry
-        // explains. Logs of equal length are then taken for one history in any case. That is a precaution, and a known
-        // limit: a real divergence between two such logs is not found here.
+        // explains. Two logs of equal length are not even tested, and are taken for one history. That is a known limit,
+        // which the reasoning about late entries does not require: a real divergence between such logs is not found.
+        // Without the exception, they would be reported as diverged wherever the difference is proven.
         const bool endsInCleanedPart = *last < cleanedBelow_;
         if (endsInCleanedPart && (a_.end == b_.end || !isConflictProvenAt(*last))) {
             return std::nullopt;
         }
 
-        // A difference that may be a late entry is tested again at `reliableFrom`. That is the cleaner point or, if the
-        // shorter log ends below that, the start of the shorter log's last epoch. For example, with the cleaner point
-        // at 100:
+        // The logs have diverged, and it remains to find where. Each start of an epoch is a candidate. A start at which
+        // the conflict is proven counts as it is. Any other is moved up to `reliableFrom`, and counts if the epochs
+        // differ there.
+        //
+        // Normally `reliableFrom` is the cleaner point, above which no entry is late. If the shorter log ends below
+        // that, it is the start of that log's last epoch. From there on its own epoch is certain, because it has no
+        // later entry that could be late. With the cleaner point at 100:
         //   A: epoch 0 from 0, epoch 3 from 50, ends at 80
         //   B: epoch 0 from 0, epoch 1 from 40, epoch 2 from 90, ends at 120
-        // At 40, A's entry for a later epoch may be late. At 50, A has epoch 3, which B never had, so the result is 50.
-        // If the last epoch has no records, `reliableFrom` is beyond `*last`, and only proven offsets lower the result.
+        // The difference at 40 is not proven, since A's epoch 3 may have begun earlier than noted. So 40 is moved up to
+        // 50, where A has epoch 3 and B has not, and the result is 50.
+        //
+        // The longer log's entry for that same epoch can still be late, and the result is then too early.
         const ReplicaState& shorter = a_.end < b_.end ? a_ : b_;
         const Offset reliableFrom = endsInCleanedPart ? shorter.epochs.back().startOffset : cleanedBelow_;
 
+        // The logs differ at `*last`, so a candidate beyond it has no effect.
         Offset conflict = *last;
         for (const ReplicaState* const replica : {&a_, &b_}) {
             for (const EpochEntry& entry : replica->epochs) {
@@ -100,6 +110,7 @@ private:
     /// with epoch 2 there does.
     std::optional<std::int32_t> highestPossibleEpochAt(const ReplicaState& replica, Offset offset) const
     {
+        // An entry that is noted exactly at the cleaner point can be late too, so that offset is included.
         const Offset lastBlurred = std::min(cleanedBelow_, historyEndOf(replica) + -1);
         return replica.epochAt(std::max(offset, lastBlurred));
     }

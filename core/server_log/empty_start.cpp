@@ -42,6 +42,7 @@ bool gotLaterGeneratedId(const LogStory& story)
 LogMatch* outageFromNewId(StoryDraft& draft)
 {
     const BrokerRun& run = draft.runs.back();
+    // Either of the first two ways will do, since older versions do not log "Loaded 0 logs".
     const bool startedWithoutLogs = run.startIsLogged && run.ready && !run.startedWithPartitions;
     if (!(run.zeroLogsLine || startedWithoutLogs) || !gotLaterGeneratedId(draft.story)) {
         return nullptr;
@@ -66,7 +67,7 @@ bool showsDeletedPartition(const LogStory& story)
     });
 }
 
-/// Sign 3.
+/// Sign 3. Its message calls the loss certain and quotes "Loaded 0 logs", so it needs that line.
 bool lostAllEarlierPartitions(const StoryDraft& draft)
 {
     const auto hadLogs = [](const BrokerRun& run) { return run.hadPartitions; };
@@ -79,6 +80,7 @@ bool lostAllEarlierPartitions(const StoryDraft& draft)
 void explainEmptyStart(StoryDraft& draft)
 {
     const BrokerRun& run = draft.runs.back();
+    // With this, the check of the settings adds its note about a generated broker ID (settings_check.cpp).
     draft.story.startedEmpty = run.zeroLogsLine.has_value();
 
     if (LogMatch* const outage = outageFromNewId(draft)) {
@@ -90,7 +92,7 @@ void explainEmptyStart(StoryDraft& draft)
     }
 
     // If lost partitions have come back, signs 3 and 4 are about a loss that is over. Sign 5 needs no such test, since
-    // it requires that the broker has no partition at all. `draft.logs` are the server logs.
+    // it requires that the broker has no partition at all.
     LostLogs lost = lostLogsOf(draft.logs, draft.runs);
     if (lost.match) { // sign 2
         draft.story.matches.push_back(*std::move(lost.match));

@@ -111,6 +111,7 @@ std::optional<DescribedPartition> partitionInLine(std::string_view line, std::st
         return std::nullopt;
     }
     std::string name = std::string(topic) + '-' + std::string(*number);
+    // A topic or a number that Kafka would not accept shows that the line is garbled.
     if (!parsePartitionDirName(name)) {
         return std::nullopt;
     }
@@ -152,8 +153,8 @@ bool readTopicsAndPartitions(SettingsEvidence& evidence, std::string_view text)
     return true;
 }
 
-/// The error can quote the line, which may hold a password. safeQuote() replaces each secret by "***", so that text
-/// shows that it has found one. Only the masked wording is then passed on.
+/// The error can quote the line, which may hold a password. safeQuote() replaces each secret by "***". If it has done
+/// so, only the masked text is passed on. Otherwise the original error is kept, with its translatable sentence.
 Error unreadLineOf(const SettingsFile& file, const Error& why)
 {
     const std::string masked = safeQuote(why.detail);

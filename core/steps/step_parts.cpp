@@ -1,4 +1,5 @@
-// What the members of a new Step cause:
+// Each function here builds the steps for one kind of advice, mostly from a fixed sentence. Apart from its text, the
+// members of a Step have these effects:
 // - `kind`: the default, Own, is plain advice. A Hold forbids starting any broker. A Start replaces the usual words for
 //   the start. A Fetch is ordered like advice, and only tells the output that the step brings a copy.
 // - `needsCluster` moves the step behind the start of the brokers.
@@ -18,7 +19,7 @@ namespace core {
 
 namespace {
 
-/// So many occurrences of one incident get a step instead of a repair. The next check lists the others.
+/// Each occurrence that the repairs leave gets a step of advice, up to this many. The next check lists the others.
 constexpr std::size_t kMostUnrepairedSteps = 5;
 
 /// Returns the brokers on which the incident occurs, as indexes of Case::brokers().
@@ -96,8 +97,8 @@ std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
 
 std::vector<Step> give::acceptLoss(const IncidentFacts& /*incident*/)
 {
-    // The first sentence says that no other replica has the records. The step has no command to paste, because the user
-    // must look for a backup first.
+    // %1 is the shared sentence that no other replica has the records. The step has no command to paste, because the
+    // user must look for a backup first.
     const Text text =
         sentence(CORE_TEXT("core", "%1 If there is no backup, repair with --accept-loss records the loss, "
                                    "and later checks no longer count it as a problem."),
@@ -220,8 +221,8 @@ void appendCatalogueStep(std::vector<Step>& steps, const StepSpec& spec, const F
         steps.push_back(give::check(incident).front());
         break;
     case StepSpec::Repair:
-        // The catalogue's list says itself where to stop and where to check. stepsOfFix() uses only rules that never
-        // give the catalogue's steps, so it does not come back here.
+        // The catalogue's list has its own Stop and Check steps, so those that come with the fix are dropped.
+        // stepsOfFix() uses only rules that never give the catalogue's steps, so it does not come back here.
         for (Step& step : stepsOfFix(incident)) {
             if (step.kind != StepSpec::Stop && step.kind != StepSpec::Check) {
                 steps.push_back(std::move(step));

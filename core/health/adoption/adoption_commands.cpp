@@ -86,7 +86,8 @@ std::string topicsToolOptionsFor(const NeededTopic& topic)
 
 std::size_t replicaCountOf(const AdoptedPartition& partition, const Adoption& adoption)
 {
-    // The test for a topic without partitions is only cautious: metadata can end between a topic's record and theirs.
+    // A topic can be without partitions if the metadata log ends between its TopicRecord and its PartitionRecords. It
+    // then shows no number of replicas, and is treated like a topic that does not exist.
     if (partition.newTopic != nullptr && !partition.newTopic->partitions.empty()) {
         if (partition.newPartition != nullptr) {
             return partition.newPartition->replicas.size();
@@ -100,8 +101,8 @@ std::size_t replicaCountOf(const AdoptedPartition& partition, const Adoption& ad
     constexpr std::size_t kUsualReplicas = 3;
     const std::size_t wanted = partition.oldReplicaCount > 1 ? partition.oldReplicaCount : kUsualReplicas;
 
-    // Kafka refuses more replicas than it has brokers. Brokers that have never started are not registered. But until
-    // the partition exists, `targets` has one log dir of each new broker that was given, and so counts them.
+    // Kafka refuses more replicas than it has brokers. The metadata misses the brokers that have never started, so the
+    // brokers in the case are counted too: until the partition exists, `targets` has one log dir of each new broker.
     const std::size_t registeredBrokers = adoption.metadata->quorum.brokers.size();
     const std::size_t brokers = std::max({registeredBrokers, partition.targets.size(), std::size_t{1}});
     return std::min(wanted, brokers);
@@ -147,6 +148,7 @@ std::string raiseEpochsCommand(const AdoptedPartitions& partitions, std::int64_t
     const std::set<std::string> topics = topicsOf(partitions);
     std::string topicOption;
     if (topics.size() <= kMostNamed) {
+        // --topic takes a regular expression, in which the tool reads a comma as "or".
         topicOption = " --topic " + shellWord(fmt::format("{}", fmt::join(topics, ",")));
     }
 
@@ -166,7 +168,8 @@ std::string skipProducerIdsCommand(std::int64_t highestOldId)
     // requests until the ID in a response is above the old ones.
     //   Request:  size 16, API key 22, version 1, correlation ID 0, no client ID, no transactional ID, timeout 0.
     //   Response: 14 bytes (size, correlation ID, throttle time, error code), the producer ID, 2 bytes of epoch.
-    // A refusal has the ID -1. The 300,000 extra attempts make the line give up after about a minute of refusals.
+    // Each request uses up one ID, so about `highestOldId` requests are enough. A refusal has the ID -1. The 300,000
+    // extra attempts make the line give up after about a minute of refusals.
     return fmt::format(
         R"py(python3 -c 'import socket,struct,sys; s=socket.create_connection(sys.argv[1].rsplit(":",1)); )py"
         R"py(sys.exit(not any(s.send(struct.pack(">ihhihhi",16,22,1,0,-1,-1,0)) and )py"

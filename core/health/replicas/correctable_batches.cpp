@@ -4,10 +4,12 @@
 //   - The length or the magic byte is wrong. The CRC covers neither, so it still matches the bytes up to the next run.
 //   - One bit is flipped in the CRC or in the bytes under it. The difference of the checksums tells which.
 //
-// A range can also be one valid batch that the survey has rejected, as for a wrong base offset or leader epoch, which a
-// repair can correct too. Its CRC matches as with the first fault, and it is accepted with the offsets in its header. A
-// wrong base offset makes those wrong. The caller keeps only the offsets that this replica and all others lack, so that
-// usually has no effect. As a known limit, wrong offsets that fall on another loss are called correctable.
+// The survey also counts a misplaced batch as corrupt: one with a valid CRC, but a wrong base offset or leader epoch. A
+// repair can correct that too, so it is accepted like the first fault, with the offsets that its header claims.
+//
+// That is a known limit if the base offset is wrong. Say that the batch of 50 to 59 claims 950 to 959. Then 950 to 959
+// are returned. The caller ignores them as long as some replica has them, or the log ends before. But if they are lost
+// as well, they are wrongly called correctable.
 //
 // Messages of magic 0 and 1 have another layout and checksum. They fail both tests, and their offsets count as lost.
 
@@ -43,12 +45,14 @@ std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std:
     header.magic = kMagicV2;
     header.size = kLogOverhead + static_cast<std::uint32_t>(load(corrupt.data(), v2::kBatchLength));
 
+    // The first fault: the length cannot be trusted, so all the corrupt bytes are tried as one batch.
     const bool isOneWholeBatch = computeBatchCrc(corrupt, kMagicV2) == header.crc;
     if (isOneWholeBatch) {
         const bool lengthIsRight = header.size == corrupt.size();
         const bool magicIsRight = load(corrupt.data(), v2::kMagic) == kMagicV2;
-        // If both are right, this is the valid batch that the survey has rejected. If both are wrong, the CRC still
-        // vouches for the records, so giving up is mere caution: the offsets are reported as lost.
+        // If both are right, the batch is misplaced. If both are wrong, its records are intact too, but the check of a
+        // log recognises a wrong length only with a right magic byte (log_damage.cpp). The offsets count as lost then,
+        // so that no correction is promised that may not come.
         if (!lengthIsRight && !magicIsRight) {
             return std::nullopt;
         }
@@ -56,6 +60,7 @@ std::optional<BatchHeader> correctableBatchAt(Bytes log, std::uint64_t pos, std:
         return header;
     }
 
+    // The second fault: the one flipped bit is elsewhere, so the length must be right. More batches may follow.
     const bool lengthIsPossible = header.size >= kMinBatchBytesV2 && header.size <= corrupt.size();
     if (!lengthIsPossible) {
         return std::nullopt;
@@ -83,14 +88,15 @@ public:
 
     OffsetSet search() &&
     {
+        // The runs are in the order of the segments, so one iterator goes through them all.
         auto run = replica_.runs.begin();
         for (const Segment& segment : replica_.files.segments) {
             std::uint64_t posAfterRun = 0;
             Offset offsetAfterRun = segment.base;
             for (; run != replica_.runs.end() && run->segment == segment.base; ++run) {
-                // If all bytes between two runs can be corrected, no batch is unaccounted for there. Any offsets that
-                // those batches skip are then taken for gaps that the cleaner has left, and not for a loss. Whether the
-                // log is compacted is not tested.
+                // The bytes before this run are searched. If corrected batches fill them completely, no batch is
+                // missing there, and all offsets between the two runs count. Those that the batches skip are taken
+                // for gaps of the cleaner, without a test of whether the log is compacted.
                 if (collectBatchesIn(segment, posAfterRun, run->pos)) {
                     correctable_.push_back({offsetAfterRun, run->offsets.from});
                 }

@@ -27,7 +27,8 @@ bool isBrokerScrubbed(const Case& openedCase, const Broker& broker)
 /// Tells whether the case has the real records of the replica on `peer`, so that they can be compared with `own`'s.
 bool canBeComparedWithPeer(const Case& openedCase, const Broker& own, const Broker& peer, const std::string& dir)
 {
-    // The records of a scrubbed copy are filler, which only another scrubbed copy can be compared with.
+    // The records of a scrubbed copy are filler, so beside real data the survey leaves that copy out, and the user must
+    // still fetch the real one. The opposite needs no test: a peer with real records is in the case and was read.
     if (!isBrokerScrubbed(openedCase, own) && isBrokerScrubbed(openedCase, peer)) {
         return false;
     }
@@ -96,6 +97,7 @@ ReplicaState brokerStateOf(const Case& openedCase, std::size_t logDir, const Roo
 
     for (const std::size_t other : openedCase.brokerOf(logDir).logDirs) {
         const Directory& directory = *openedCase.logDirs()[other].directory;
+        // A log dir that came without its root files, or cannot be read, says nothing about the shutdown.
         if (other == logDir || !directory.hasRootFiles()) {
             continue;
         }
@@ -146,6 +148,7 @@ std::optional<std::vector<std::int32_t>> unseenReplicasOf(const Case& openedCase
         return std::vector<std::int32_t>();
     }
 
+    // Of the assigned brokers, remove the finding's own and those whose replica could be compared with it.
     std::erase_if(unseen, [&](std::int32_t node) {
         return std::ranges::any_of(openedCase.brokers(), [&](const Broker& each) {
             const bool isThatNode = each.clusterId == own.clusterId && each.nodeId == node;
@@ -163,9 +166,12 @@ void proposeTopicIdOfReplicas(Finding& finding, const Case& openedCase)
         return;
     }
 
-    // The finding is about an outdated ID or a lost one. Only a row that has the variant for that can take the fix.
-    // A wrong ID that already has a repair is not called outdated, and leaves here, since its row has no variant for a
-    // lost ID. The rows that have "id-from-replicas" have "id-from-description" too.
+    // Two kinds of finding go on (partition_metadata_rows.cpp has their texts and variants):
+    //   - An outdated ID: partition.metadata differs from the output of --describe, as after a topic was recreated.
+    //     Such a mismatch has only advice so far (RepairVerb::None), and its row offers the variant "replicated".
+    //   - A lost ID: the file is missing or unreadable. These rows offer "id-from-replicas", and with it always
+    //     "id-from-description". If the check has already proposed an ID, that one stays.
+    // A mismatch that has a repair already keeps it: it is asked for "id-from-replicas", which its row does not offer.
     const bool hasOutdatedId = finding.has(Trait::ForeignTopicId) && finding.repair.verb == RepairVerb::None;
     if (!offersVariant(finding, hasOutdatedId ? "replicated" : "id-from-replicas") || hasProposedTopicId(finding)) {
         return;
@@ -178,6 +184,8 @@ void proposeTopicIdOfReplicas(Finding& finding, const Case& openedCase)
     const bool canBeFilledAgain = hasOutdatedId && describedId &&
                                   mayBeReplicatedUnderDescribedId(openedCase, finding, idsOfReplicas, *describedId);
 
+    // A variant replaces the finding's fix. If none is chosen, the finding keeps the fix that it has. A directory with
+    // an outdated ID is only moved away if the broker can then fetch the current topic from another replica.
     FindingDraft draft(std::move(finding));
     if (hasOutdatedId) {
         if (canBeFilledAgain) {

@@ -8,8 +8,8 @@
 // repair_phase.h in order, stops at the first that changes anything, and checks the result. `request_` has the user's
 // options, and `phase_` is the phase of this round.
 //
-// The guard (plan_guard.h) always tests that a broker which started before still starts. What else it compares after a
-// round depends on the phase:
+// The guard always tests that a broker which started before still starts. What else it compares after a round depends
+// on the phase:
 //
 //   Correct, RestoreBit, UseTieredCopy, ReplaceFiles  the number of readable offsets
 //   RepairFindings                                    the same; but with manual repairs the guard is not asked
@@ -37,18 +37,19 @@ bool isDescribedByOffsets(const LostRange& range)
     return !repeatsEarlierOffsets && range.from < range.to;
 }
 
-/// Tells whether the round may have kept a misplaced batch, one with a valid CRC and a wrong base offset. Say that a
-/// batch of another log claims the offsets 50 to 59, and lies before the log's own batch with those offsets. A salvage
-/// keeps the first of the two, so all offsets are still there, but with the wrong records.
+/// Tells whether the guard must make its extra test for misplaced batches, which have a valid CRC at offsets where they
+/// do not belong. Say that a batch of another log claims the offsets 50 to 59, and lies before the log's own batch with
+/// those offsets. A salvage keeps the first of the two, so all offsets are still there, but with the wrong records.
+///
+/// The test is made only if a replica has misplaced batches that no other replica can replace. It refuses the plan if
+/// the log grows beyond its former end, or if any intact record is gone, even one whose loss was announced.
 bool mayKeepMisplacedBatches(RepairPhase phase, bool withCopies)
 {
-    // The result turns on a test of the guard, which applies if any replica of the partition has misplaced batches that
-    // no other replica can replace (`restoreWouldDropBatches`).
+    // A salvage is what the test is for. For a restore with a loss it is a second safeguard, since the planner already
+    // refuses that restore if a broker's replica has such batches.
     //
-    // A restore with a loss among brokers is refused beforehand in that case (replicaWithWrongHeaders()), so the guard
-    // is only a second safeguard. With --replica (`withCopies`), the restore goes ahead if such batches are in one of
-    // the user's copies, which is never changed. The test stays off there, so that a fault of a copy cannot get the
-    // plan refused. A target with such batches is never restored.
+    // With --replica (`withCopies`), the batches may be in one of the user's copies. A copy is never changed, and its
+    // fault must not get the plan refused, so the test is off. A target that has such batches is never restored.
     const bool isLossyRestoreAmongBrokers = phase == RepairPhase::RestoreWithLoss && !withCopies;
     return phase == RepairPhase::Salvage || isLossyRestoreAmongBrokers;
 }
@@ -88,8 +89,8 @@ Status CaseRepair::guardRound(const DirSet& changed, const Case& after, Assessme
 
     // A manual repair is one that the user must ask for, because it is not automatic or loses something. It says in its
     // own words what it costs, such as a directory that is moved out, and lists no offsets that the guard could
-    // compare. findingRequest() is what this phase was allowed to do, and its `lossless` is what excludes manual
-    // repairs.
+    // compare. The guard would thus refuse what the user has asked for. This phase makes manual repairs unless its
+    // request, findingRequest(), is limited to lossless ones.
     const bool allowedManualRepairs = phase_ == RepairPhase::RepairFindings && !findingRequest().lossless;
     if (allowedManualRepairs) {
         return Done{};
@@ -116,7 +117,8 @@ Status CaseRepair::guardRound(const DirSet& changed, const Case& after, Assessme
         }
     }
 
-    // The assessment does not survey a replica that is alone.
+    // Each dir that is compared by offset needs a survey from after the round too. The check has made most of them, but
+    // it does not survey a replica that is alone. Those are added now, and the index is built again to include them.
     DirSet notSurveyed = comparedBySurvey;
     const SurveyIndex ofAssessment(assessedAfter.replicas);
     std::erase_if(notSurveyed, [&](const CaseDir& replica) { return ofAssessment.find(replica.key()) != nullptr; });
@@ -130,11 +132,12 @@ Status CaseRepair::guardRound(const DirSet& changed, const Case& after, Assessme
         std::ranges::copy(work.lost(), std::back_inserter(announced));
     }
 
+    // The guard takes one log dir at a time, and the first refusal counts for the whole round.
     const GuardedFiles beforeRound{current_, &surveyIndex_, findings_, &accounts_};
     const GuardedFiles afterRound{after, &surveysAfter, assessedAfter.findings, &accountsAfter};
     for (auto& [logDir, plan] : plans) {
         plan.announced = announced;
-        // The guard only has warnings about log recovery, which is not tested here, so there are none to keep.
+        // The returned warnings are always empty: they concern forced log recovery, which is tested only at the end.
         if (const auto safe = guardPlan(beforeRound, afterRound, plan, context_); !safe) {
             return safe.error();
         }
@@ -142,7 +145,9 @@ Status CaseRepair::guardRound(const DirSet& changed, const Case& after, Assessme
     return Done{};
 }
 
-/// What one of `replicas` gives up is no loss while another replica has it.
+/// Withdraws announced losses that are none. If a salvage drops the corrupt offsets 50 to 59 on broker 1, and broker 2
+/// has them intact, the plan must not list them as lost. `replicas` only selects the partitions to look at; their
+/// losses are withdrawn in every log dir.
 void CaseRepair::forgetLossesThatOthersHave(const DirSet& replicas, const SurveyIndex& surveysAfter)
 {
     std::map<std::string, const SurveyedPartition*> withSeveralReplicas; // by partition

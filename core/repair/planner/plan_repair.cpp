@@ -26,7 +26,8 @@ namespace {
 /// take them for lost.
 Status refusePartlySentPartitions(const Case& subject, const RepairTarget& target, RepairRequest::Verb verb)
 {
-    // Of a whole log dir, `repair` leaves such partitions out by itself. The other verbs would change them too.
+    // For a whole log dir, the verb Findings (`seglens repair`) leaves such partitions out by itself. The other verbs
+    // would change them too.
     std::vector<std::string> dirs = target.dirs;
     if (dirs.empty() && verb != RepairRequest::Verb::Findings) {
         // If the log dir cannot be listed, the verb reports that.
@@ -100,7 +101,8 @@ Result<RequestedPlan> planIndexRebuild(const TargetedRequest& job)
         return plan.error();
     }
 
-    // The old indexes may be the only evidence that the log has lost records.
+    // The old indexes may be the only evidence that the log has lost records. The rebuild erases it, so the plan lists
+    // those offsets as lost, and its journal keeps them.
     if (const Status announced = announceErasedLoss(plan.value(), partition.value(), job.subject, job.context);
         !announced) {
         return announced.error();
@@ -128,6 +130,7 @@ Status checkDowngrade(const StartOptions& start)
     }
 
     // A version that does not know the cluster's metadata.version fails to start whatever meta.properties says.
+    // kLevelCheck is the ID of that fault.
     if (start.cluster != nullptr) {
         for (const NodeFault& fault : nodeFaults(*start.cluster, start.settings, {})) {
             if (fault.check == kLevelCheck) {

@@ -40,7 +40,8 @@ std::uint64_t LiteralIndex::pieceAt(std::string_view text, std::size_t at) const
 
 void LiteralIndex::finish()
 {
-    // Pieces that many literals have are probably common in logs too, and would often have to be confirmed.
+    // Pieces that many literals have are probably common in logs too, and would often have to be confirmed. They are
+    // counted by hash. A collision can only lead to a slower piece, never to a wrong result.
     std::vector<std::uint16_t> counts(kBuckets);
     const auto countAt = [&](const Literal& literal, std::size_t at) -> std::uint16_t& {
         return counts[hashOf(pieceAt(literal.text, at)) % kBuckets];
@@ -107,6 +108,7 @@ void LiteralIndex::find(std::string_view text, std::vector<Hit>& hits) const
 {
     for (std::size_t i = firstOfBucket_[hashOf(bytes) % kBuckets]; i != 0; i = pieces_[i].next) {
         const Piece& piece = pieces_[i];
+        // Skip another piece in the same bucket, and one whose literal would have to start before the text.
         if (piece.bytes != bytes || piece.at > at) {
             continue;
         }
