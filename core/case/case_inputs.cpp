@@ -3,6 +3,8 @@
 //   2. Each input is taken apart into log dirs. A log dir that several inputs lead to is added once, with a view for
 //      each of them. The other log dirs of the same folder or archive are added without a view, as context.
 //   3. The empty folders, and all that could not be read, are listed, so that nothing is skipped without a word.
+// The constructor of Case calls them in this order. It then groups the log dirs into brokers, and only after that calls
+// addOtherDisksOfFirstBroker().
 //
 // Case is declared in case.h, and addEvidenceAround() in open_case.h. Each input is an `Opened`, the result of opening
 // one path. Its `directory` is a log dir, or a LogDirSet, which presents several log dirs (its members) as one
@@ -60,7 +62,9 @@ std::string partitionAskedFor(const LogDirSet::Member& member, const Opened& ope
     if (inputHasNoSet) {
         return opened.partitionDir;
     }
-    // The result only serves identityOfLogDir() to tell members without root files apart, for which one name is enough.
+    // In a set, the member itself says which partitions it was joined for. `opened.partitionDir` is only what is in
+    // view, and viewOfMember() handles that. The result just serves identityOfLogDir() to tell members without root
+    // files apart, for which one name is enough.
     return member.partial && !member.partitions.empty() ? member.partitions.front() : "";
 }
 
@@ -80,6 +84,8 @@ std::optional<CaseView> viewOfMember(const LogDirSet::Member& member, std::size_
         return view;
     }
 
+    // `prefix` is the path of the log dir within the input, such as "b1". Above it stays empty, because there the input
+    // is the log dir itself.
     const bool inputIsWholeSet = opened.directory.get() == &top;
     if (inputIsWholeSet) {
         CaseView view{.input = input, .prefix = member.path};
@@ -127,6 +133,8 @@ void addEvidenceAround(CaseEvidence& evidence, const std::vector<CaseInput>& inp
         if (hasDataInFolder && searched.insert(identityOfLogDir(*folder, /*partitionDir=*/"")).second) {
             addEvidenceIn(evidence, *folder, context);
         }
+        // The user may have extracted an archive and opened just one log dir of it. The archive's list of the broker's
+        // files then lies in a parent folder, outside `surroundings`. It tells files that were not sent from lost ones.
         addFileListAbove(evidence, *input.opened.directory, context);
     }
 }
@@ -171,7 +179,8 @@ void Case::addLogDirsOf(std::size_t input, LogDirsByIdentity& added)
     }
 }
 
-/// The user has stated that these are disks of the first broker, so they are not grouped by their meta.properties.
+/// Adds the log dirs of --log-dir, by which the user states that the broker has these disks too. So they are not
+/// grouped by their meta.properties. They get no view, and are only context.
 void Case::addOtherDisksOfFirstBroker(LogDirsByIdentity& added)
 {
     if (brokers_.empty()) {
@@ -185,8 +194,10 @@ void Case::addOtherDisksOfFirstBroker(LogDirsByIdentity& added)
     }
 }
 
-/// Fills emptyDirs_, which users see in findings. A folder within a set is named by its path in the set, like the set's
-/// log dirs, and any other by its full path. empty_disks.cpp handles both forms. `realPaths` only finds duplicates.
+/// Fills emptyDirs_, the folders that may be wiped or unmounted disks. empty_disks.cpp later gives each to the broker
+/// whose log dirs have the most similar path, and users see them in findings. So a folder is named like the log dirs
+/// beside it: within a set by its path there ("broker-1/data2"), and otherwise in full ("/mnt/data2").
+/// Only the folders that the user gave are tested for duplicates. One that two inputs both find is listed twice.
 void Case::listEmptyDirs()
 {
     std::set<std::string> realPaths;

@@ -201,6 +201,7 @@ HostMetadata readMetadata(const JsonNode& json)
 
 LogDirInfo readLogDirInfo(const JsonNode& json)
 {
+    // The keys `unused` and `empty` are the format's names for a new disk and for one that is not formatted.
     LogDirInfo info{.clusterId = textOf(json["clusterId"]),
                     .path = textOf(json["path"]),
                     .isNewDisk = isTrue(json["unused"]),
@@ -217,6 +218,7 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
     if (const JsonNode metadata = json["metadata"]; metadata.is_object()) {
         info.metadata = readMetadata(metadata);
     }
+    // A command that is too long is dropped, because a part of it would do something else.
     if (!untrusted::isOverlongCommand(json["checkedWith"])) {
         info.checkedWith = textOf(json["checkedWith"], untrusted::kMaxCommandBytes);
     }

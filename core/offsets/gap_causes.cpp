@@ -220,6 +220,7 @@ void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads&
 Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context)
 {
     const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    // logStart() is an optional. Without a value it compares as less than any offset, so nothing is replaceable.
     if (partition.segments.empty() || epochs.empty() || epochs.front().startOffset > partition.logStart()) {
         return {}; // without the epoch of an offset, the broker cannot find its remote segment
     }
@@ -262,6 +263,7 @@ bool segmentsWereNotSent(const Case& openedCase)
             if (!files || std::ranges::any_of(files.value(), mayHoldSegment)) {
                 return false;
             }
+            // Other files without a .log file suggest a filtered copy. An empty directory shows no such filter.
             if (!files.value().empty()) {
                 ++partitionsWithoutLogs;
             }

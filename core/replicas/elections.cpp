@@ -60,6 +60,8 @@ bool isElectableWithElr(const PartitionReplicas& partition, std::int32_t node)
     //   - The controller fences 3 first. The ISR still has two members, so 3 does not enter the ELR.
     //   - It fences 2 and then 1. Both enter the ELR, and 1 is the last known leader.
     //   - 1 and 2 register as unclean and leave the ELR. No candidate is left, so 1 is elected.
+    // That case needs no test of the ELR, which Kafka keeps empty while the ISR has its minimum size. Kafka also caps
+    // that minimum at the number of replicas.
     const std::int64_t minIsr = std::min<std::int64_t>(partition.assignment->minIsr, std::ssize(state.replicas));
     const std::int64_t uncleanInIsr = std::ranges::count_if(state.isr, mayBeUnclean);
     const bool allCandidatesAreUnclean = uncleanInIsr == std::ssize(state.isr) && noCleanElr;

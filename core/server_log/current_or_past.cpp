@@ -20,6 +20,13 @@
 //
 // delaysStart() means Startup or Waiting, and isCatchAll() means Waiting, Wrapper or Fallback. In a log without
 // timestamps every time is 0, so every line passes the tests for being recent.
+//
+// The limits for being recent are rules of thumb. The less a message says by itself, the later it must have come:
+//
+//   an ordinary error                    in the last hour of the log (isCurrent)
+//   ... if the log would show a repeat   also in the last ten minutes of its span, unless it persists or is Lasting
+//   a Transient one, with many lines     in the last ten minutes of the log (transientIsCurrent)
+//   a Transient one, with few lines      in the last minute of its span
 
 #include "core/server_log/current_or_past.h"
 
@@ -74,7 +81,8 @@ bool persistsUntil(const LogMessage& message, const Recurrence& seen, std::int64
     return (isRetried || seen.minutes >= kFewestMinutes) && seen.goesOnAt(until);
 }
 
-/// Whether the message becomes no more than a note unless it persists, so that it need not recur to be current.
+/// Whether the message informs and raises no alarm, so that one line of it is worth showing. A Deletion is intended, as
+/// by retention, but it tells the user where records went. A known INFO line is only a note unless it persists.
 bool isOnlyInformation(const LogMatch& match)
 {
     const Impact impact = match.message->impact;
@@ -137,9 +145,9 @@ void CurrentOrPast::findCalmSpan()
     // It ends where the cluster is shut down, which is when other nodes stop shortly before this one. If this one runs
     // on, their stop is an outage, and its errors count.
     for (const LogMoment& stop : cluster_.stops) {
-        // A stop before the last node became ready is taken for part of a restart, and does not end the calm.
-        // `calm_.from` is that readiness plus the settling time, which is taken off again here. If no other node became
-        // ready during this run, none was added, and stops from 5 seconds before its own readiness pass too.
+        // A node that stopped before the last one became ready was only restarting, as in a rolling restart just before
+        // the shutdown. Such a stop would end the calm before it begins. `calm_.from - kSettlingMs` is the time of that
+        // last readiness. If no other node became ready, it is 5 seconds before this broker did.
         const bool isAfterLastReady = stop.time > calm_.from.time - kSettlingMs;
         // If this broker runs on, running_.to is kEndOfTime, and no stop is part of its shutdown.
         const bool isPartOfShutdown = stop.time >= running_.to.time - kWholeShutdownMs;
@@ -152,7 +160,9 @@ void CurrentOrPast::findCalmSpan()
 void CurrentOrPast::findLastJoin()
 {
     for (const LogMoment& join : cluster_.joins) {
-        // The timeline has this node's readiness in the place of a registration that its log does not show.
+        // If this node's log shows no registration, the timeline has its readiness instead. But the node has registered
+        // earlier, and the election that this caused would fall outside a span that begins at readiness. So `lastJoin_`
+        // stays at the start of the run.
         const bool isOwnReadiness = join == run_.ready;
         if (!isOwnReadiness && join.time <= endTimeOf(running_)) {
             lastJoin_ = std::max(lastJoin_, join);
@@ -168,7 +178,9 @@ LogSpan CurrentOrPast::spanThatCounts(const LogMatch& match) const
     // The controller tries to elect a leader again whenever a broker joins, so only its last attempt counts.
     if (isLasting && message.impact == Impact::Unavailable) {
         LogSpan span{.from = lastJoin_, .to = calm_.to};
-        // Without the logs of the other nodes, an outage in the last minute before a stop is taken for their shutdown.
+        // When a whole cluster is shut down, partitions lose their leaders shortly before this node stops. `calm_.to`
+        // only shows that if the other nodes' logs are in the case, so the last minute before a stop never counts. An
+        // excerpt is spared, because someone has chosen its lines.
         if (run_.orderlyStop() && !excerpt_) {
             span.to = std::min(span.to, LogMoment{.time = running_.to.time - kLastMinuteMs});
         }
@@ -182,7 +194,9 @@ LogSpan CurrentOrPast::spanThatCounts(const LogMatch& match) const
     return dependsOnPeers(message) ? calm_ : running_;
 }
 
-/// An excerpt cannot show that a failure to connect lasts, but it ends with the lines that worry its reader.
+/// Whether an excerpt ends with a warning about waiting for another node, which then counts as persisting. An excerpt
+/// is too short to show that the wait lasts, but it ends with the lines that worry its reader. That does not hold if
+/// the process got a signal such as SIGTERM, or has failed: it is then no longer waiting.
 bool CurrentOrPast::endsExcerpt(const LogMatch& match) const
 {
     constexpr std::int64_t kLastMs = 30'000;
@@ -265,6 +279,7 @@ bool CurrentOrPast::transientIsCurrent(const LogMatch& match, const Counted& cou
     // logs that it is ready, the user has probably cut the text out for these very lines, so one is enough. That holds
     // for a text of any length, whereas `excerpt_` is true only for a short one.
     const bool areMany = !run_.ready || seen.count >= kMoreThanUsual;
+    // A process can survive a failed log directory. But like a failed run, that has a cause of its own to report.
     const bool stillRuns = !run_.orderlyStop() && !run_.dirFailed;
     return areMany && stillRuns && seen.last + kLastTenMinutesMs >= end_.time;
 }
@@ -296,8 +311,8 @@ bool CurrentOrPast::isRoutineWaiting(const LogMatch& match) const
     return !counts;
 }
 
-/// Whether an error that lasts would be in this log again. That takes the whole log of a broker that ran on, with
-/// times.
+/// Whether an error that lasts would be in this log again, so that its silence means that it is over. That takes the
+/// whole log, with times, of a broker that ran on. `ofBroker_` is false for the log of a client or another program.
 bool CurrentOrPast::wouldShowRecurrence() const
 {
     const bool isWholeLog = ofBroker_ && !excerpt_;

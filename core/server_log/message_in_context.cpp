@@ -3,7 +3,7 @@
 // one such situation from the earlier lines, and replaces the message with one that names it.
 //
 // Last, the stack trace can name a more exact message (stack_frames.h): an OutOfMemoryError in the log cleaner's
-// constructor means that its buffer exceeds the heap. The rules above it are for lines whose frames add nothing.
+// constructor means that its buffer exceeds the heap. The other rules are for lines whose frames add nothing.
 //
 // This runs for every entry, so the messages that are compared with are looked up only once. A replacement is a row of
 // a table, found by its id, or a constant. The two forms work alike.
@@ -117,6 +117,9 @@ const LogMessage* messageInContext(const EntryMatch& found, const LoggedEntry& e
         return awaitsLeader ? leaderChanged : fetcherGaveUp;
     }
 
+    // Retention logs two kinds of line. `deletedByTime` has no timestamp of the records, and looks ordinary, so only
+    // the partition's age can show that they were deleted too early. `deletedOnArrival` shows an old timestamp by
+    // itself and blames the records, which is wrong if a damaged time index has supplied it.
     if (found.message == deletedByTime && deletesNewRecords(found, entry, digest)) {
         return &kDeletedWhenNew;
     }

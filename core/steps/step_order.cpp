@@ -7,9 +7,10 @@
 //      and start; and what needs the running cluster. The start of the last turn follows the closing check.
 // While any step forbids a start, no other step asks for one without a condition.
 //
-// A step of the kind Own is advice, perhaps with a command. Stop, Repair and Check are marks without words. A list is
-// expected to have at most one Stop, and a Check or Start after it. A second Stop would be printed as an empty step,
-// and without any Check or Start no step starts the brokers of the last turn.
+// A step of the kind Own is advice, perhaps with a command. A Hold forbids starting any broker yet, and an Export saves
+// records. Stop, Repair and Check are marks without words. A list is expected to have at most one Stop, and a Check or
+// Start after it. A second Stop would be printed as an empty step, and without any Check or Start no step starts the
+// brokers of the last turn.
 
 #include "core/steps/step_order.h"
 
@@ -77,10 +78,12 @@ Stage stageOf(const std::vector<Step>& steps, std::size_t index)
         return Stage::Prepare;
     }
 
-    // What remains is neither before a Stop nor before a Repair. In a list with a Stop, it is work on the files of a
-    // stopped broker, and follows the repairs. In a list without one, plain advice such as making room on the disk
-    // comes before the repairs, even if it stands behind a Repair mark. A command comes after them, with all that
-    // follows it, because it could change the files on which they were rehearsed.
+    // What remains is neither before a Stop nor before a Repair:
+    //   - In a list with a Stop, it is work on the files of a stopped broker, and follows the repairs.
+    //   - In a list without one, plain advice such as making room on the disk comes before the repairs, even if the
+    //     list has it after a Repair mark.
+    //   - A command, and every step after it, follows the repairs, because it could change the files on which they were
+    //     rehearsed.
     const auto hasCommand = [](const Step& each) { return !each.command.empty(); };
     const bool isPlainAdvice =
         !indexOfKind(steps, StepSpec::Stop) && std::ranges::none_of(std::span(steps).first(index + 1), hasCommand);
@@ -348,8 +351,8 @@ private:
         return {all.begin(), all.end()};
     }
 
-    /// Whether the case has several brokers of the cluster, and none runs. The steps then speak of them all.
-    /// The turn only says which cluster is meant, so its first broker is enough.
+    /// Whether the turn's first broker has peers, and no broker of the case runs. The steps then speak of "the
+    /// brokers". A running broker of another cluster makes this false too, and the steps then name their brokers.
     bool isClusterDown(const Turn& turn) const
     {
         return brokers_[turn.front()].hasPeers && std::ranges::none_of(brokers_, &StepBroker::running);

@@ -198,7 +198,8 @@ private:
             }
         }
 
-        // Each other broker gets at most one target, however many log dirs it has.
+        // Each other broker gets at most one target, however many log dirs it has. One without a node ID gets none,
+        // since it cannot be looked up in an assignment.
         for (const std::size_t logDir : cluster_.logDirs) {
             const Broker& broker = case_.brokerOf(logDir);
             const std::size_t brokerIndex = case_.logDirs()[logDir].broker;
@@ -312,6 +313,8 @@ std::optional<Adoption> adoptionOf(const Case& kafkaCase, std::vector<CaseInput>
         triedClusterIds.insert(broker.clusterId);
         const NewCluster cluster = readNewCluster(kafkaCase, broker.clusterId);
 
+        // Without --adopt, the old files may be those of other brokers in view that have lost their metadata, or else
+        // -stray directories.
         if (oldInputs.empty()) {
             oldInputs = logDirsOfOrphanedBrokers(kafkaCase, cluster);
         }

@@ -51,8 +51,9 @@ bool ComparedPartition::isDamaged(std::size_t replica) const
     if (startsEmpty(replica) || needs(replica).mustReplaceDivergedEnd) {
         return false;
     }
-    // The finding about damage offers a restore. needsRestoring() is false for a follower that is only behind, and for
-    // damage that a restore cannot help, which the check of the replica's own files reports.
+    // The finding about damage offers a restore, so there must be one to offer. There is none for a follower that will
+    // catch up by itself. Nor is there one for damage that a restore cannot help, such as a gap in the metadata log
+    // that no node can fill. The check of the replica's own files reports that.
     if (!needs(replica).lacksAny() || !needsRestoring(partition_, comparison_, replica)) {
         return false;
     }
@@ -61,9 +62,13 @@ bool ComparedPartition::isDamaged(std::size_t replica) const
     // not matter.
     const bool hasHole = !needs(replica).outdated && firstLackedBy(replica) < state(replica).end;
 
-    // Without a hole or a lost end, the replica is only behind, and needs restoring because it can be elected. That is
-    // no damage. A metadata log that is only behind needs no restoring, and has left above. One that gets here is
-    // empty, which weakens the quorum as damage does (adviseOnMetadataLog()).
+    // Not every replica that needs restoring is damaged. Say broker 1 is intact up to 90, the others end at 100, and
+    // broker 1 can be elected. It needs restoring so that the others do not truncate, but it has lost nothing, and is
+    // reported as behind.
+    //
+    // A metadata log is never restored for being behind, because voters compare their logs. So one that gets here
+    // without a hole or a lost end is empty. It could vote for a node that lacks committed records, and therefore
+    // counts as damaged.
     return hasHole || state(replica).lostItsEnd() || partition_.isMetadataLog();
 }
 
@@ -115,7 +120,8 @@ bool ComparedPartition::hasIntact(std::size_t replica, OffsetSpan offsets) const
     return std::min(intactEnd, endOfHistory) >= offsets.to;
 }
 
-/// Returns the replicas of which each has intact everything that `targets` can get back.
+/// Returns the replicas of which each has intact everything that `targets` can get back. A target needs no excluding,
+/// because it lacks its own fills.
 std::vector<std::size_t> ComparedPartition::completeSourcesFor(const std::vector<std::size_t>& targets) const
 {
     std::vector<std::size_t> sources;
@@ -143,12 +149,15 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
         return sentence(CORE_TEXT("core", "No other replica has them intact."));
     }
 
-    // `targets` are either the damaged replicas or one replica that starts empty, so the first tells which.
-    //
-    // Say broker 1 has lost its directory, its checkpoint shows a high watermark of 100, and broker 2 is intact but
-    // ends at 90. No replica counts as damaged, so `recordsIntactNowhere` is empty, although offsets 90 to 99 are gone.
-    // outcome_.lost() has them, because it covers all replicas. But if the damaged replicas have a loss, every finding
-    // about the partition names that one, so that they agree.
+    // `targets` are either the damaged replicas or one replica that starts empty, so the first tells which. The offsets
+    // that the sentence excepts depend on that:
+    //   - For damaged replicas, they are `recordsIntactNowhere`.
+    //   - For one that starts empty, that set can be too small, because it only covers what damaged replicas lack. Say
+    //     broker 1 has lost its directory, its checkpoint shows a high watermark of 100, and broker 2 is intact but
+    //     ends at 90. No replica counts as damaged, yet 90 to 99 are gone. outcome_.lost() has them, and has
+    //     correctable offsets too, since those are not intact either.
+    //   - But if damaged replicas have also lost offsets for good, the finding about the empty one names the same
+    //     offsets as theirs, so that the two agree.
     const bool asksWholePartition = lostForGood_.empty() && startsEmpty(targets.front());
     const OffsetSet exceptions = asksWholePartition ? outcome_.lost() : recordsIntactNowhere;
     if (!exceptions.empty()) {
@@ -193,7 +202,8 @@ void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, 
         draft.variant("discard").plural(acknowledged.size());
     }
 
-    // The ISR may have changed since the metadata was written, so the finding says when that was (`asOf`). `rules` is
+    // The callers have ruled out a replica that cannot be elected, so `electable` is either true or unknown. The
+    // variant says "According to the metadata of ...", because the ISR may have changed since then (`asOf`). `rules` is
     // null without cluster metadata, as when the ISR comes from --describe.
     const bool isIsrKnown = needs(replica).electable.has_value();
     if (isIsrKnown && partition_.rules != nullptr && partition_.rules->asOf) {
@@ -228,7 +238,9 @@ void ComparedPartition::adviseOnMetadataLog(FindingDraft& draft, std::size_t rep
         return;
     }
 
-    // Log recovery truncates at corrupt bytes, and the node then fetches the rest. A gap without such bytes stays.
+    // Log recovery truncates at corrupt bytes, and the node then fetches the rest. So does a node whose log is absent,
+    // empty or short, and has no holes. But a node only fetches the end of its log, so a gap without corrupt bytes
+    // stays, and stops it at startup.
     const bool recoversByItself = std::ranges::all_of(state(replica).holes, &SurveyedHole::isCorrupt);
     draft.severity = Severity::Degraded;
     draft.variant(recoversByItself ? "voter" : "voter-gap");

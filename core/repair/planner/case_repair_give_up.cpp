@@ -11,10 +11,11 @@
 //
 //   mayChangeLog(replica)   the request covers the replica, and its broker is stopped
 //   awaitsRestore(replica)  another replica has batches that this one needs, or --replica has named a wrong copy
-//   mayGiveUp(finding)      the request covers the finding, and has --accept-loss. A question at the terminal does as
-//                           well, unless a broker outside the case is known to have a replica.
-//   beginAttempt(replica)   notes that this phase tries the replica, and is false if it has done so before. These two
-//                           phases try a replica once in a request, so this is asked after the tests that can change.
+//   mayGiveUp(finding)      the request covers the finding, and the user consents to a loss: by --accept-loss, or by
+//                           confirming the plan at the terminal. The latter is not enough if a broker outside the case
+//                           is known to have a replica.
+//   beginAttempt(replica)   uses up the one try that this phase has at the replica, and is false if it is used up. It
+//                           is asked after awaitsRestore(), so that a replica that waits keeps its try for later.
 //   rules_.withCopies       the command has --replica
 //   rules_.inPlace          the command has no --output
 
@@ -58,9 +59,13 @@ Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
             continue;
         }
 
-        // With --replica, a salvage is the last resort: the copies must be damaged at the same offsets, and the request
-        // must not have restored or removed any batch yet. The second test is cautious, since it covers all partitions
-        // of the request. What it leaves is salvaged if the command is run again.
+        // With --replica, the user has asked to get records back from the copies. So a salvage, which gives records up,
+        // is only the last resort:
+        //   - The replica must be damaged where no copy has the records either.
+        //   - The request must not have restored or removed a batch yet. This is only cautious, since it covers all
+        //     partitions. If orders-0 was restored and orders-1 needs a salvage, the plan keeps to orders-0, and
+        //     running the command again salvages orders-1.
+        // A replica that fails here has used up its try, and is not salvaged by this request.
         const SurveyedPartition* const surveyed = surveyIndex_.find(replica.key());
         if (rules_.withCopies) {
             const bool isLastResort = !restoredOrRemovedBatches_ && surveyed != nullptr && isLostInCopies(*surveyed);
@@ -83,7 +88,9 @@ Result<CaseRepair::DirSet> CaseRepair::salvageLogs()
 bool CaseRepair::asksForSalvage(const Finding& finding) const
 {
     // The repair of corrupt bytes after the last batch is usually a truncation, so needsBatchesRemoved() does not cover
-    // them. If the earlier phases have left them, --accept-loss removes them here.
+    // them. If the earlier phases have left them, they are removed here. That takes --accept-loss itself, whereas
+    // mayGiveUp() is also content with a confirmation at the terminal. A finding is `harmless` if it shows a healthy
+    // state that only looks odd, and such a tail stays.
     const bool isAcceptedCorruptTail = request_.acceptLoss && finding.has(Trait::CorruptTail) && !finding.harmless;
     return (needsBatchesRemoved(finding) || isAcceptedCorruptTail) && mayGiveUp(finding);
 }

@@ -48,6 +48,7 @@ Result<PlanOutcome> checkFilesAfterPlans(const Case& before, Case after, std::sp
 Result<PlanOutcome> planOutcome(const RepairPlan& plan, const Case& subject, const std::vector<std::string>& dirs,
                                 const AssessOptions& options, const RunContext& context)
 {
+    // Without an argument, indexOf() gives the first log dir in view.
     const CaseLogDir& logDirInView = subject.logDirs().at(subject.indexOf());
     const auto logDirAfter = directoryAfter(plan, logDirInView.directory);
     if (!logDirAfter) {
