@@ -60,7 +60,8 @@ void addLoggedTopics(Settings& stated, const LogStory& story)
 
 const LogStory* CaseEvidence::storyOf(std::optional<std::int32_t> nodeId, bool alone) const
 {
-    // The log of a client must not keep that of the only broker from being the only one.
+    // The user may have added the log of a client. It is no candidate beside a broker's log, which would otherwise no
+    // longer be the only one and so match no broker.
     const bool hasBrokerLogs = std::ranges::any_of(stories, &LogStory::ofBroker);
     std::vector<const LogStory*> candidates;
     for (const LogStory& story : stories) {

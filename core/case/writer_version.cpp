@@ -93,7 +93,8 @@ bool hasCleanShutdownFileWithContent(const std::shared_ptr<const Directory>& log
 
 std::optional<WriterVersion> zooKeeperWriter(const BrokerLogDirs& logDirs, const StartIdentity& identity)
 {
-    // Without a node ID, only a log dir that has run without any meta.properties counts, as under the oldest versions.
+    // A log dir without a node ID shows no version, with one exception. The oldest versions write no meta.properties,
+    // so a log dir that has none and has been used, as its recovery points show, may be theirs.
     const bool hasRecoveryPointFile = identity.recoveryPoints;
     const bool ranWithoutMetaProperties = identity.file == StartIdentity::File::Absent && hasRecoveryPointFile;
     if (!identity.nodeId && !ranWithoutMetaProperties) {
@@ -158,9 +159,9 @@ std::optional<WriterVersion> kraftWriter(const StartIdentity& identity, const Cl
         return registered;
     }
 
-    // Since 3.7, formatting and every startup add a directory.id.
-    // `identity.kraft` is false for a broker that has metadata and still the meta.properties of ZooKeeper mode, as in a
-    // migration.
+    // Since 3.7, formatting and every startup add a directory.id, so a node without one is older. That is not concluded
+    // if the cluster uses a feature level that 3.6 cannot run. Nor is it if the broker still has the meta.properties of
+    // ZooKeeper mode, as in a migration: `identity.kraft` is then false.
     const WriterVersion before37 = atMost("3.6");
     const std::optional<RequiredRelease> required = requiredRelease(cluster);
     const bool metadataAllowsThat = !required || required->release <= before37.release;

@@ -1,6 +1,13 @@
 // Advice and its order are those of a check of files: the steps come from the finding's row in the catalogue, and
 // orderSteps() makes one list of all procedures. Two things differ in a merge. A command must say on which host it
 // runs, and the final check is not one command, but collecting and merging the results again.
+//
+// A merge has only the results of the hosts and not their files, so it cannot plan a repair. A host's procedure is
+// therefore of one of two kinds:
+//   - checkOnHost() (host_check.h) has the user fetch copies of the other replicas to the host, and run a check there.
+//     That check prints the repair.
+//   - adviceFor(), in this file, gives the catalogue's steps for a finding that gets no such check.
+// Both kinds are put in order here. A Hold is a step that forbids starting any broker yet.
 
 #include "core/merge/host_steps.h"
 
@@ -14,14 +21,14 @@ namespace {
 
 void addCatalogueStep(HostProcedure& steps, const StepSpec& spec, const Finding& finding, const HostedLogDir& logDir)
 {
-    // These two are marks without words, which orderSteps() fills in.
+    // Stop and Check are marks without words. orderSteps() words the Stop, and orderedSteps() below the Check.
     if (spec.kind == StepSpec::Stop || spec.kind == StepSpec::Check) {
         steps.push_back({.kind = spec.kind, .brokers = {logDir.host}});
         return;
     }
 
-    // There is no step if the finding lacks a fact that the text names, or for a Repair mark, since a merge has no
-    // repair commands.
+    // There is no step if the finding lacks a fact that the text names. The third mark, Repair, is dropped here too: it
+    // has no text, and a merge has no repair command to put in its place.
     std::optional<Step> step = stepOfRow(spec, finding, RowPaths{logDir.commandPath()});
     if (!step) {
         return;
@@ -33,8 +40,12 @@ void addCatalogueStep(HostProcedure& steps, const StepSpec& spec, const Finding&
     steps.push_back(std::move(*step));
 }
 
-/// Whether the procedure says itself how to start the brokers, or that they must not start yet. The Hold step of
-/// checkOnHost() has a command and does not count: that check tells whether its broker may start.
+/// Whether the procedure says itself how to start the brokers, or that they must not start yet. The final check then
+/// does not offer a start, which would contradict it.
+///
+/// A Hold with a command is the step of checkOnHost(): "check these copies, but start no broker yet". It only holds the
+/// brokers until the repairs that this check prints are done. No other step would start them afterwards, so that Hold
+/// must not keep the final check from offering the start.
 bool decidesAboutStart(const HostProcedure& procedure)
 {
     return std::ranges::any_of(procedure, [](const Step& step) {
@@ -64,12 +75,13 @@ std::vector<Step> orderedSteps(std::span<const HostProcedure> procedures,
 
     for (Step& step : steps) {
         // orderSteps() takes each procedure for an incident, but here an incident has one for each host or partition.
+        // The indexes are ascending and the procedures of an incident are adjacent, so std::unique needs no sorting.
         for (std::size_t& index : step.incidents) {
             index = incidentOfProcedure[index];
         }
         step.incidents.erase(std::unique(step.incidents.begin(), step.incidents.end()), step.incidents.end());
 
-        // A check that needs the cluster comes after the brokers have started.
+        // A check with `needsCluster` is made when the brokers run again, so there is no start left to offer.
         if (step.kind == StepSpec::Check) {
             step.text = finalCheckText(mustOfferStart && !step.needsCluster);
         }
@@ -98,7 +110,9 @@ HostProcedure adviceFor(const Finding& finding, const HostedLogDir& logDir)
         return steps;
     }
 
-    // A row without steps has only its sentence on the fix. For a loss or worse, no broker may start before it.
+    // A row without steps has only its sentence on the fix, which becomes the one step. If there is something to fix,
+    // and the severity is Fatal, Offline or Loss, that step is a Hold: no broker may start before it is done. Otherwise
+    // it is plain advice (Own).
     const bool holdsBrokers = finding.repair.verb != RepairVerb::None && finding.severity <= Severity::Loss;
     steps.push_back(
         {.text = finding.repair.how, .kind = holdsBrokers ? StepSpec::Hold : StepSpec::Own, .partition = finding.dir});
@@ -113,6 +127,7 @@ void orderOnHosts(Assessment& assessment, std::span<const std::vector<HostProced
     std::vector<std::size_t> incidentOfProcedure;
     for (CaseIncident& incident : assessment.incidents) {
         const std::vector<HostProcedure>& own = proceduresByIncident[incident.index];
+        // `first` is the incident's first occurrence, which speaks for all.
         if (incident.first.kind == Incident::Kind::Problem) {
             ofProblems.insert(ofProblems.end(), own.begin(), own.end());
             incidentOfProcedure.insert(incidentOfProcedure.end(), own.size(), incident.index);

@@ -4,6 +4,9 @@
 //     harmless causes, such as a swap in progress or offsets below the log start offset.
 //   - isGapDoubtful() takes any sign, without ruling those out. That is safe, because a doubt only counts if another
 //     replica confirms it.
+//
+// uncleanedRecord() gives a third kind of evidence. The cleaner works from the beginning of the log, so a record that
+// it would have removed shows that it has not made any later gap.
 
 #include "core/offsets/compacted_gaps.h"
 
@@ -51,7 +54,7 @@ bool hasOffsetIndexIn(const PartitionDir& partition, OffsetSpan gap)
 
 std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Segment& segment, Offset from)
 {
-    const Offset to = *segment.nextBase;
+    const Offset to = *segment.nextBase; // a closed segment always has a successor
     const auto missingFrom = [to](Offset first, Witness witness) {
         return AccountRange{.offsets = {first, to},
                             .state = OffsetState::Missing,
@@ -63,8 +66,8 @@ std::optional<AccountRange> indexedLoss(const PartitionDir& partition, const Seg
     if (isEmptied(partition, segment)) {
         return missingFrom(from, {Witness::Kind::EmptiedSegment, segment.base});
     }
-    // The .log file has batches, but its time index names a later offset, and is no leftover from before a compaction.
-    // An empty file was fully judged above.
+    // The .log file has batches, but its time index names a later offset. isCutOff() rules out that the index is a
+    // leftover from before a compaction. An empty file was fully judged above.
     if (segment.log.size > 0 && isCutOff(partition, segment, from)) {
         return missingFrom(from, {Witness::Kind::CutSegment, segment.base});
     }
@@ -107,6 +110,7 @@ std::optional<Witness> uncleanedRecord(const PartitionDir& partition, const RunC
 
     std::set<std::size_t> keyHashes;
     std::optional<Witness> found;
+    // Returns whether to read on.
     const auto searchOn = [&](const BatchHeader& header, const Record& record) {
         if (header.isControl()) { // all transaction markers of one kind have the same key
             return true;

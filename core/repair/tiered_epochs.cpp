@@ -46,8 +46,9 @@ bool usesTieredStorage(const RepairWork& work)
         return false;
     }
 
-    // For a log that is not tiered, a broker only checkpoints a log start offset above the first base offset, and so
-    // never 0. Such an entry can fall below the first segment later, but a clean shutdown brings it up to date.
+    // A tiered log starts before its first local segment. A local log can seem to do so too, if retention has deleted
+    // segments since the checkpoint was written. Two things rule that out. A clean shutdown brings the checkpoint up to
+    // date. And a local log never has the entry 0, because the broker only writes one above its first base offset.
     const Offset logStart = *onDisk.value().logStartCheckpoint;
     const bool startsBeforeLocalSegments = logStart < onDisk.value().segments.front().base;
     return startsBeforeLocalSegments && (root.value()->cleanMarker || logStart == Offset{0});
@@ -182,8 +183,8 @@ std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const Partition
     }
 
     // The local entries begin with the first valid batch, which can be after the first base offset if batches are
-    // corrupt or compacted away. If the log starts in a local segment, only those lack an epoch, and no remote segment
-    // is at risk.
+    // corrupt or compacted away. Say that the log and its first segment start at 500, and the first valid batch at 520.
+    // Only 500 to 519 then lack an epoch. They are local offsets, so no remote segment is at risk.
     if (candidates.logStart() >= partition.segments.front().base) {
         return local;
     }

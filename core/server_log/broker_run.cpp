@@ -130,9 +130,9 @@ bool opensNextRun(RunEvent event, const BrokerRun& current)
     if (!beginsRun(step)) {
         return false;
     }
-    // In ZooKeeper mode, two lines of one startup stand for StartingServer: "starting" and "Connecting to zookeeper". A
-    // controller logs its line only once, so `event` is tested and not `step`. After a failure or a signal the process
-    // is on its way out, and the line must be from the next one.
+    // In ZooKeeper mode, two lines of one startup stand for StartingServer: "starting" and "Connecting to zookeeper".
+    // So a second one begins no run, unless the process has failed or got a signal since the first. This exception is
+    // not for a controller's line, which is logged once per start. That is why `event` is tested and not `step`.
     const bool repeatsStep = event == RunEvent::StartingServer && current.lastStep == RunEvent::StartingServer;
     if (repeatsStep && !current.failed && !current.signal) {
         return false;
@@ -155,7 +155,8 @@ std::vector<BrokerRun> runsOf(std::vector<LogDigest::Event> events)
     std::vector<BrokerRun> runs(1);
     std::set<std::tuple<std::int64_t, RunEvent>> seen;
     for (const LogDigest::Event& event : events) {
-        // The console output repeats server.log, with the same times.
+        // The console output repeats server.log, with the same times. In a log without timestamps every time is 0, so a
+        // repeat cannot be told from a new event.
         if (event.at.time != 0) {
             const auto [entry, isNew] = seen.emplace(event.at.time, event.kind);
             if (!isNew) {

@@ -94,8 +94,8 @@ LogMatch& matchForUnknownError(const LoggedEntry& entry, const RunTracker& runs,
     return errors.emplace_back(LogMatch{.message = &kUnknownError, .kind = std::move(kind)});
 }
 
-/// A burst also ends where the broker starts, joins its cluster, becomes ready, begins to stop or fails, the last of
-/// which is at phaseBegan(). A line of the startup or shutdown is judged differently from one in between.
+/// A burst also ends where the broker starts, joins its cluster, becomes ready, begins to stop or fails, because a line
+/// of the startup or shutdown is judged differently from one in between. phaseBegan() is the latest such event so far.
 void addToBursts(std::vector<LogBurst>& bursts, const LogMoment& at, const RunTracker& runs)
 {
     constexpr std::int64_t kPauseMs = 5'000;
@@ -124,9 +124,11 @@ bool echoesError(const LoggedEntry& entry, const LogQuote& previous)
 }
 
 /// Searching an entry for its partition is slow, and a log can consist of INFO lines about rebalances and connections.
-/// This shortcut for speed skips such lines. The tables have no flag for them, so they are recognised by their rows: no
-/// finding about the files can confirm them, and their impact is the unspecific Problem, Wrapper or Waiting. The other
-/// impacts are searched even as INFO, since "Deleting segment" (Deletion) is useless without its partition.
+/// So an INFO line is not searched if the answer would name no partition for it. The tables have no flag for that, but
+/// such a message has two marks:
+///   - It lists no finding about the files that could confirm it.
+///   - Its impact is unspecific: Problem, or one that leaves the cause to another message.
+/// Other impacts are searched even as INFO. "Deleting segment", for example, is useless without its partition.
 bool needsPlace(const LogMessage& message, LogLevel level)
 {
     const bool answerNamesNoPartition =
@@ -199,6 +201,7 @@ void countOccurrence(LogMatch& match, EntryMatch found, const LoggedEntry& entry
 
 std::optional<std::size_t> addPlaceTo(LogMatch& match, const LogPlace& place)
 {
+    // A new place gets the index after the last. If that equals the limit, the list is full.
     const auto index = static_cast<std::size_t>(std::ranges::find(match.places, place) - match.places.begin());
     if (index == kMostPlacesOfMatch) {
         match.morePlaces = true;
@@ -236,6 +239,7 @@ void MatchCounter::trackLeaders(const EntryMatch& found, LogDigest& digest)
         // they never erase the empty name.
         leaderless_.insert(leaderless_.size() < kMaxLeaderless ? place.dir : "");
     } else if (found.message == elected && leaderless_.erase(place.dir) > 0) {
+        // The match exists, because only a no-leader line puts a partition into `leaderless_`.
         LogMatch& outage = *std::ranges::find(digest.matches, noLeader, &LogMatch::message);
         std::erase(outage.places, place);
         outage.over = leaderless_.empty();

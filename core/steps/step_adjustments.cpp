@@ -1,6 +1,15 @@
-// Three things about a Step matter here. The kind Own is plain advice. A Check is the closing check of the procedure,
-// whereas a Recheck is a step with words of its own, such as "start the broker and check its new log". `needsCluster`
-// moves a step behind the start of the brokers.
+// An incident's list of steps comes from one rule. step_rules.cpp then passes it through these functions, in the order
+// of this file. It calls each only under the condition that the header gives as "Only for", so the functions do not
+// test that again. In the end, orderSteps() merges the lists of all incidents into one procedure:
+//
+//   confirm, stop the brokers, repair, closing check, start the brokers, steps for the running cluster
+//
+// These things about a Step matter here:
+//   - The kind Own is plain advice.
+//   - A Check is the closing check of that procedure. A Recheck is a step with words of its own, such as "start the
+//     broker and check its new log".
+//   - A Hold in any list forbids the start for the whole procedure.
+//   - `needsCluster` moves a step behind the start of the brokers.
 
 #include "core/steps/step_adjustments.h"
 
@@ -38,14 +47,15 @@ bool dealsWithLossAtStartup(const Step& step)
 
 void appendVerification(const IncidentFacts& incident, std::vector<Step>& steps)
 {
+    // The closing check verifies the fix. It cannot verify steps that come after it, so only a Check at the end counts.
     if (steps.back().kind == StepSpec::Check) {
         return;
     }
 
     std::vector<Step> verification;
     appendCatalogueStep(verification, checkRow(incident.fix().id).verify, incident.fix(), incident);
-    // A problem from a server log is verified in the broker's new log. If the case has repairs, that log is written
-    // only after the start that follows them.
+    // A problem from a server log is verified in the broker's new log. If the case also has repairs, the broker must
+    // not start before them, so the verification waits for the common start.
     if (incident.isLoggedBesideRepairs()) {
         markAsNeedingCluster(verification);
     }
@@ -99,6 +109,9 @@ void namePartition(const IncidentFacts& incident, std::vector<Step>& steps)
 
 void holdBeforeCheck(const IncidentFacts& incident, std::vector<Step>& steps)
 {
+    // The repairs were tried on an overlay, and a simulated start after them still lost records. The closing check
+    // would be followed by that start, so the Hold goes before it. `rehearsed` tells the reader of the JSON report that
+    // the loss was simulated, and is no generic warning.
     const Text text = sentence(CORE_TEXT("core", "Do not start a broker yet. In a rehearsal, a start "
                                                  "after these repairs still lost records: %1"),
                                {arg::text(incident.lossAfterRepairs())});
@@ -113,8 +126,8 @@ void turnAdviceIntoHold(const IncidentFacts& /*incident*/, std::vector<Step>& st
     }
 
     // No new sentence is needed, because the advice itself says what must happen before the start.
-    // One Hold anywhere forbids the start, and the last piece of advice is the nearest to it. A list without advice
-    // stays as it is, and then nothing in it holds the start.
+    // One Hold anywhere forbids the start, and the last piece of advice is the nearest to it. As a known limit, a list
+    // without advice stays as it is, and then nothing in it holds the start.
     const auto isAdviceBeforeStart = [](const Step& step) { return step.kind == StepSpec::Own && !step.needsCluster; };
     const auto lastAdvice = std::find_if(steps.rbegin(), steps.rend(), isAdviceBeforeStart);
     if (lastAdvice != steps.rend()) {
@@ -129,9 +142,10 @@ void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps
         return;
     }
 
-    // On the broker whose log directory is replaced, the steps were worked out for files that will be gone or
-    // elsewhere. Work on the files of other brokers waits too, because one repair command covers all brokers. A list
-    // works on files if it stops a broker.
+    // Say that broker 1 must format a log directory, and this incident is a corrupt index on broker 2. Its repair is
+    // part of one command for all brokers, which was worked out with broker 1's files as they are now. So all work on
+    // files waits for the next check, and a list works on files if it stops a broker. On broker 1 itself, mere advice
+    // waits too, because it is about files that will be gone or elsewhere.
     const bool worksOnFiles = stopsBroker(steps);
     if (worksOnFiles || incident.isOnBrokerWithReplacedLogDir()) {
         const Text text = sentence(CORE_TEXT("core", "Do not start a broker yet. A log directory must be moved or "

@@ -8,6 +8,10 @@
 //
 // A digest is a hash over the batches in the offsets that all replicas have (SurveyOptions::digested). A location is
 // `absent` if its broker should have the partition dir and has not. Such a replica takes part with an empty log.
+//
+// `earlier` is set for the check after such a round. It has the surveys from before the round, the segments that the
+// round has `changed`, and `onlyCopied` if the round did nothing but copy batches from one replica to another. Using it
+// only saves time: whenever a function below declines to, the replica is read in full.
 
 #include "core/health/replicas/cluster_survey.h"
 
@@ -52,9 +56,10 @@ const SurveyedPartition* reusableSurveyOf(const ReplicaKey& replica, const Surve
     return before != nullptr && differOnlyInExtent(*before) ? before : nullptr;
 }
 
-/// The digested offsets normally end with the shortest log. A restore makes that log longer, so all digests would have
-/// to be computed again from all segments. But if a repair has only copied batches between replicas that agreed, the
-/// copies need no comparison. The earlier span of offsets is then kept, and with it the earlier digests.
+/// Saves reading all replicas again after a restore. Say that broker 1 had offsets 0 to 499 and broker 2 had 0 to 999,
+/// so the digests cover 0 to 499. After 500 to 999 are copied to broker 1, the digests would have to cover 0 to 999,
+/// and be computed anew from all segments. But the new batches are copies of broker 2's, so comparing them can show
+/// nothing. The span 0 to 499 is therefore kept, and with it the earlier digests.
 void keepEarlierDigestedOffsets(SurveyOptions& options, const ReplicaKey& replica, const EarlierReading* earlier)
 {
     if (earlier == nullptr || !earlier->onlyCopied) {
@@ -75,8 +80,10 @@ std::optional<EarlierSurvey> earlierSurveyOf(std::size_t logDir, const std::stri
         return std::nullopt;
     }
 
-    // A running broker changes its files unnoticed. Digests over other offsets are useless, but an only replica's are
-    // never compared.
+    // The replica is read again in two cases. A running broker may have changed files that `earlier->changed` does not
+    // list. And digests over another span of offsets cannot be compared with those of the other replicas, which does
+    // not matter if there is no other.
+    // `state` is always found, because `before` was looked up by this replica.
     const std::vector<ReplicaState>& states = before->partition.replicas;
     const auto state = std::ranges::find(states, logDir, &ReplicaState::logDir);
     const bool needsNewDigests = before->digested != options.digested && states.size() > 1;
@@ -92,17 +99,18 @@ std::optional<EarlierSurvey> earlierSurveyOf(std::size_t logDir, const std::stri
     return reusable;
 }
 
-/// Tells whether the replica's own leader epochs cannot show that its oldest segments are missing. Those of a running
-/// broker can lag behind retention.
-/// Its first segments may then be lost or just deleted, and only the other replicas can tell which.
+/// Tells whether only the other replicas can show that this one has lost its oldest segments. Normally its leader
+/// epochs show that, by beginning before its first segment. But on a running broker they also do so just after
+/// retention has deleted a segment, and a replica without leader-epoch-checkpoint has no epochs to ask.
 bool isLogStartInDoubt(const ReplicaFiles& replica)
 {
     const bool isRunning = replica.files.root->lock == LockState::Held;
     return isRunning || hasLostItsEpochs(replica.files);
 }
 
-/// Returns when any of the brokers last ran, by the newest of their root files. Retention has deleted nothing since. A
-/// running broker writes its high watermarks every few seconds, so its files are current.
+/// Returns the last time at which one of the brokers ran, by the newest of their root files. Retention is judged as of
+/// then, because it has deleted nothing since, however long ago the files were copied. A running broker writes its high
+/// watermarks every few seconds, so its files are current.
 ///
 /// Copying can make the files look newer than they are. That error is the safe one: more records then seem old enough
 /// for retention, so fewer missing segments are called a loss.
@@ -133,8 +141,7 @@ std::vector<std::size_t> orderOfPreferenceAsSource(const std::vector<ReplicaFile
 
 } // namespace
 
-/// The uploads to tiered storage and the topics' settings belong to the whole cluster, so any broker serves to look
-/// them up. For the default settings, the brokers are assumed to be configured alike.
+/// The uploads to tiered storage belong to the whole cluster, so any broker serves to look them up.
 ClusterSurvey::ClusterSurvey(const Case& openedCase, const ListedCluster& cluster, const RunContext& context,
                              const RootSink& sink)
     : case_(openedCase)
@@ -153,6 +160,8 @@ SurveyedPartition ClusterSurvey::survey(const std::string& dir, const std::vecto
 {
     const ClusterState* const metadata = cluster_.metadata.get();
     const std::string topic = parsePartitionDirName(dir).value_or(PartitionDirName()).topic;
+    // A topic's own settings are the same on every broker. For the defaults, the brokers are assumed to be configured
+    // alike, so the first one speaks for all.
     const Settings settings = settingsOfTopic(cluster_.brokers.front()->settings, metadata, topic);
     SurveyedPartition surveyed{.partition = {.name = dir,
                                              .assignment = assignmentIn(case_, metadata, dir, settings),
@@ -285,7 +294,8 @@ void ClusterSurvey::compareAndReportConflicts(SurveyedPartition& surveyed, const
     }
 }
 
-/// Returns ReplicaState::cleanShutdown. It is kept, because it takes the root files of all the broker's log dirs.
+/// Returns the broker epoch of the broker's clean shutdown, or nothing if it did not stop cleanly. The result is
+/// cached, because it takes the root files of all the broker's log dirs and is asked for every partition.
 std::optional<std::int64_t> ClusterSurvey::cleanShutdownOf(std::size_t logDir)
 {
     if (!cleanShutdownByLogDir_.contains(logDir)) {

@@ -1,3 +1,9 @@
+// This file has three groups of functions, none of which reads a whole segment:
+//   - glanceReplica() and its parts tell where a log begins and ends, and how far it once reached.
+//   - absentPartition() and absentReplica() let a replica whose directory is gone take part in a comparison.
+//   - The last three tell lost first segments from those that retention has deleted. The files look alike in both
+//     cases, so it takes the leader epochs, which a broker trims when it deletes segments, or another replica.
+
 #include "core/health/replicas/replica_glance.h"
 
 #include <algorithm>
@@ -17,7 +23,8 @@ ReplicaState stateOfBroker(const RootState& root)
     state.running = root.lock == LockState::Held;
     state.node = root.meta ? nodeIdOf(*root.meta) : std::nullopt;
 
-    // `root.marker` is the parsed content of the file, and `state.cleanShutdown` becomes the broker epoch in it.
+    // `root.cleanMarker` says that the clean shutdown file exists, and `root.marker` is its content if that could be
+    // parsed. `state.cleanShutdown` becomes the broker epoch in it.
     const bool hasCleanShutdownFile = root.cleanMarker;
     if (hasCleanShutdownFile) {
         constexpr std::int64_t kNoBrokerEpoch = -1; // older versions of Kafka write none into the clean shutdown file
@@ -84,6 +91,7 @@ ReplicaState absentReplica(const PartitionDir& partition, const std::optional<As
 
 Offset formerLogEndOf(const PartitionDir& partition, const ReplicaState& state)
 {
+    // endOfCutLog() has a result only if both indexes of the active segment name offsets beyond its last batch.
     const Offset byIndexes = endOfCutLog(partition, state.end).value_or(state.end);
     const Offset byLeaderEpochs = state.epochs.empty() ? Offset{} : state.epochs.back().startOffset;
     return std::max({byIndexes, checkpointedEnd(partition), byLeaderEpochs});
@@ -117,8 +125,10 @@ std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tri tiere
     if (!hasRootFiles || partition.dir == kClusterMetadataDir) {
         return std::nullopt;
     }
-    // For a stopped broker, beginningOf() would take the checkpoints for final and draw conclusions from them, such as
-    // that the log is tiered. Only what the leader epochs say is wanted here, so the broker is passed off as running.
+    // `claimedStart` is where the leader epochs begin, if that is before the first segment. For a broker that stopped
+    // cleanly, beginningOf() may not get as far as the epochs: it takes a log start checkpoint below the first segment
+    // as proof of tiering. It draws no such conclusion for a running broker, whose checkpoints can be outdated. So
+    // StillRunning is passed for every broker, and the caller decides whether the claim is a loss.
     return beginningOf(partition, {.brokerStop = BrokerStop::StillRunning, .tiered = tiered}).claimedStart;
 }
 
@@ -133,11 +143,16 @@ bool hasLostItsEpochs(const PartitionDir& partition)
 void addRetentionFacts(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
                        TimestampMs now)
 {
+    // `possibleEarlierStart` is a suspicion: the log may have lost the offsets from there to its first segment. It
+    // becomes a hole only if another replica `keepsItsStart`, which means that retention would spare its first segment,
+    // and that replica has those offsets.
+    //
     // The replica is            Its log may have begun
-    // running                   at its first leader epoch, which can lag behind retention; unknown without epochs
+    // running                   at its first leader epoch, unless the epochs just lag behind a deletion by retention;
+    //                           without epochs, nothing is suspected
     // stopped, with epochs      nowhere else: a survey has already made its missing beginning a hole
     // stopped, without epochs   at its log start checkpoint, unless tiered storage may have the first offsets
-    // absent                    nowhere: it has no segments, so hasLostItsEpochs() is false
+    // absent                    nowhere, running or not: its whole log is missing, and neither branch applies
     const Tri tiered = tieringOf(settings, topicKnown);
     if (state.running && !state.absent) {
         state.possibleEarlierStart = claimedLogStartOf(partition, tiered);
@@ -146,6 +161,7 @@ void addRetentionFacts(ReplicaState& state, const PartitionDir& partition, const
         state.possibleEarlierStart = partition.logStartCheckpoint.value_or(Offset{});
     }
 
+    // Without the topic's own settings its retention is unknown, so the replica proves nothing about the others.
     state.keepsItsStart = topicKnown && !state.absent && keepsFirstSegment(partition, settings, now);
 }
 

@@ -11,13 +11,16 @@
 // options, and `phase_` is the phase of this round. The phases of this file, in their order:
 //
 //   Correct         wrong batch headers and file names, and missing segments that tiered storage has
-//   RestoreBit      flipped bits; follows the restore without a loss
+//   RestoreBit      flipped bits in batches that no other replica could give back
 //   UseTieredCopy   corrupt segments that tiered storage has
 //   RepairFindings  all other findings, such as a corrupt index
 //   ReplaceFiles    corrupt checkpoints and the like; only with --accept-loss, after batches were given up
 //
-// The first three are the lossless corrections (isLosslessCorrection()). A manual repair is one that is not marked as
-// automatic, or that loses something, such as the content of a checkpoint. `rules_` follows from the command:
+// The first three are the lossless corrections (isLosslessCorrection()). Between them and after them come phases of
+// other files, which restore batches from other replicas or give them up.
+//
+// A repair is automatic if it is marked so and loses nothing, as the rebuild of an index. Any other is manual, as the
+// replacement of a corrupt checkpoint, whose content is then lost. `rules_` follows from the command:
 //
 //   takesManualRepairs  it names findings, or repairs one directory without --replica; never with --accept-loss
 //   takesNonProblems    it has neither --accept-loss nor --replica
@@ -135,19 +138,20 @@ FindingRepairRequest CaseRepair::findingRequest() const
         wanted.topicId = request_.topicId;
     }
 
-    // `wanted.lossless` is not the option --lossless. It tells repairFindings() to leave out the manual repairs, and is
-    // false only in these two situations, and never with --lossless:
-    //   - In ReplaceFiles, which exists for manual repairs, and only gets findings that pass costsNoRecord().
-    //   - In RepairFindings, if the command asks for manual repairs. That ends once the request has restored or removed
-    //     batches. Such a plan promises to lose only the offsets that it lists, and the guard does not check a round of
-    //     RepairFindings with manual repairs.
+    // `wanted.lossless` means "only automatic repairs", and is set more often than the option --lossless. Manual
+    // repairs are made in two phases, and never with that option:
+    //   - ReplaceFiles exists for them, and only gets findings that pass costsNoRecord().
+    //   - RepairFindings makes them if the command asks for them, and no earlier round has restored or removed batches.
+    //     After such a round, the plan promises to lose only the offsets that it lists. A manual repair may lose
+    //     whatever its own description says, so the guard skips its round and could not vouch for that promise.
     const bool commandAsksForManualRepairs = rules_.takesManualRepairs && !restoredOrRemovedBatches_;
     const bool phaseTakesManualRepairs =
         phase_ == RepairPhase::ReplaceFiles || (commandAsksForManualRepairs && !isLosslessCorrection(phase_));
     wanted.lossless = request_.lossless || !phaseTakesManualRepairs;
 
-    // A bit that is very likely right is better than a lost batch. But a batch from another replica is certain, so
-    // without --restore-bits this waits for its own phase, which follows the restore.
+    // A restored bit is very likely right, but a batch from another replica is certain. So a bit is restored at once
+    // only if the user asks for it with --restore-bits. Otherwise it is the last resort of a plan that would give up
+    // the batch: in the phase RestoreBit, after the other replicas were tried.
     wanted.restoreBits = request_.restoreBits || (phase_ == RepairPhase::RestoreBit && rules_.mayLose);
 
     // No finding selects --downgrade, so it would otherwise be made in whichever phase comes first.
@@ -180,23 +184,25 @@ bool CaseRepair::isWanted(const Finding& finding) const
 
 bool CaseRepair::belongsToCurrentPhase(const Finding& finding) const
 {
-    // The repair of these findings leaves records to tiered storage, which a copy for --output does not have. A missing
-    // segment can be left to it at once. A corrupt one may have been uploaded with its damage, so another replica
-    // comes first.
+    // These findings are about offsets that were uploaded, and their repair leaves the records to tiered storage. That
+    // only works in place: the broker's tiered storage does not serve a copy made with --output. A missing segment is
+    // left to it at once. A corrupt one may have been uploaded with its damage, so it waits for UseTieredCopy, after
+    // the other replicas were tried.
     const bool isLeftToTieredStorage = lastUploadedOffset(finding).has_value();
     if (isLeftToTieredStorage) {
         const RepairPhase itsPhase = isCorruptButUploaded(finding) ? RepairPhase::UseTieredCopy : RepairPhase::Correct;
         return rules_.inPlace && phase_ == itsPhase;
     }
 
-    // Misdirected batches are not repaired here. Their finding goes along so that it holds back other repairs.
+    // A finding whose repair is a restore belongs to the restore phases, which are not in this file.
+    //
+    // Correct and RestoreBit do not repair misdirected batches. They take that finding only so that
+    // holdBackHarmfulRepairs() sees it.
     const bool needsOtherReplica = finding.repair.verb == RepairVerb::Restore;
     switch (phase_) {
     case RepairPhase::Correct:
-
-        // With --restore-bits the user trusts such a correction, so it is made before anything is copied from another
-        // replica. Otherwise the finding waits for RestoreBit, and is taken there only if the plan may lose records:
-        // the bit is very likely right, but not certain.
+        // These are the two ways to a restored bit that findingRequest() explains: here with --restore-bits, and
+        // otherwise in RestoreBit.
         if (mayHaveFlippedBits(finding)) {
             return request_.restoreBits;
         }
@@ -216,6 +222,7 @@ bool CaseRepair::belongsToCurrentPhase(const Finding& finding) const
 /// the metadata disagrees. Replacing them would contradict the fix of the metadata log, so the user must ask.
 bool CaseRepair::mustKeepTopicIds() const
 {
+    // With a topic ID or with named findings, the user says what to change, and repairFindings() keeps to that.
     const bool mayBeAskedFor = !request_.topicId.empty() || !request_.ids.empty();
     return !mayBeAskedFor && anyHasTrait(findings_, Trait::ConcernsBroker);
 }
@@ -277,10 +284,14 @@ Status CaseRepair::shareRootFindingsWithPartitions(std::size_t logDir, FindingsB
     return Done{};
 }
 
-/// Removes from `findings` those whose repair would do harm while other damage in the directory remains.
+/// Removes from `findings` those whose repair would do harm while other damage in the directory remains. The four rules
+/// are independent, and each only removes findings, so their order does not matter. The last three all keep the
+/// evidence of a loss, in different situations: only the indexes show it, --lossless cannot resolve it, or another
+/// replica may still make it good.
 void CaseRepair::holdBackHarmfulRepairs(const CaseDir& dir, std::vector<Finding>& findings) const
 {
-    // Files that are derived from misdirected batches would confirm them. The repair of the batches rebuilds those.
+    // An index or snapshot that is rebuilt from misdirected batches would agree with them, and make them look right.
+    // The repair that later removes the batches rebuilds these files anyway.
     if (anyHasTrait(findings, Trait::Misdirected)) {
         std::erase_if(findings, [](const Finding& finding) {
             const bool dependsOnBatches =
@@ -298,7 +309,8 @@ void CaseRepair::holdBackHarmfulRepairs(const CaseDir& dir, std::vector<Finding>
     }
 
     // A corrupt end with acknowledged records, and the checkpoints and snapshots beyond it, are the evidence of a loss.
-    // --lossless keeps them until the records are restored or given up.
+    // --lossless keeps them until the records are restored or given up. A request that names findings is exempt,
+    // because only the named ones are repaired, and the user has chosen those.
     if (request_.lossless && request_.ids.empty() && hasCorruptAcknowledgedEnd(findings)) {
         std::erase_if(findings,
                       [](const Finding& finding) { return finding.has(Trait::BeyondLogEnd | Trait::CorruptTail); });

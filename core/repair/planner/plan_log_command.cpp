@@ -1,7 +1,3 @@
-// `job_.target` is what the user named: one partition dir, several, or a whole log dir. `work_` (log_dir_work.h)
-// collects the changes on an overlay of that log dir. Its made().after is the log dir with those changes, and its
-// made().lost are the losses that the plan will announce.
-//
 // `recover`, `truncate`, `salvage` and `clean` are planned in the same steps:
 //
 //   1. Make the change on an overlay. `recover` simulates a startup once for the whole target. The other commands go
@@ -10,6 +6,19 @@
 //   3. Refuse a salvage that would leave a gap in the metadata log of a node that has other voters.
 //   4. Make the plan from the overlay.
 //   5. Guard it (plan_guard.h), so that it loses no more than it announces.
+//
+// Every failure goes through addFailure(). What it does to the request:
+//
+//   failure                                     with a handler (command line)     without one (window)
+//   a partition is refused or cannot be listed  it is left out, the others go on  the same
+//   any other error, such as one of I/O         the plan has what came before it  the request fails
+//   the user has cancelled                      the request fails                 the same
+//
+// The request also fails if nothing has succeeded, so any failure of a single partition fails it.
+//
+// `job_.target` is what the user named: one partition dir, several, or a whole log dir. `work_` (log_dir_work.h)
+// collects the changes on an overlay of that log dir. Its made().after is the log dir with those changes, and its
+// made().lost are the losses that the plan will announce.
 
 #include "core/repair/planner/plan_log_command.h"
 
@@ -27,6 +36,8 @@ namespace {
 
 class LogCommandPlanner {
 public:
+    /// With `namesPartitions`, the plan's omissions name a file as "orders-0/FILE" instead of "FILE". A plan for
+    /// several partitions needs that, and the caller can ask for it with `namesFromRoot`.
     explicit LogCommandPlanner(const TargetedRequest& job)
         : job_(job)
         , work_(job.subject, job.target.logDir,
@@ -140,6 +151,8 @@ private:
 
     void addOutcome(const std::string& dir, Result<RepairOutcome> outcome)
     {
+        // Every change ends here, so this one test notices a cancellation after any of them. The outcome is dropped,
+        // whether it is a success or an error.
         if (job_.context.stopRequested()) {
             addFailure(kWholeTarget, {Errc::Cancelled, "planning was cancelled"}, AfterFailure::Stop);
             return;
@@ -150,9 +163,9 @@ private:
             return;
         }
 
-        // A refusal is about one partition, so planning goes on with the others. Any other error while a partition is
-        // changed, such as one of I/O, ends the planning. The second half of `goesOn` matters only for a single
-        // partition, and does not change the result there: nothing has succeeded, so the request fails either way.
+        // A refusal is about one partition, so planning goes on with the others. Any other error ends the planning. For
+        // a single partition the value of `goesOn` has no effect: there is no next one, and since nothing has
+        // succeeded, the request fails.
         const bool isRefusal = outcome.error().code == Errc::Refused;
         const bool goesOn = isRefusal && (!job_.isForOnePartition() || hasFailureHandler());
         addFailure(dir, outcome.error(), goesOn ? AfterFailure::TryNextPartition : AfterFailure::Stop);
@@ -192,6 +205,8 @@ private:
     /// omissions.
     Status checkGapInMetadataLog()
     {
+        // Reading the metadata log is skipped if this plan cannot have made a gap in it. A gap that is already there is
+        // no reason to refuse the salvage of a single other partition.
         const bool leavesGaps = verb() == Verb::Salvage && !work_.made().lost.empty();
         const bool mayIncludeMetadataLog = !job_.isForOnePartition() || job_.target.dirs.front() == kClusterMetadataDir;
         if (!leavesGaps || !mayIncludeMetadataLog) {
@@ -222,17 +237,20 @@ private:
     {
         GuardedPlan guarded{.logDir = job_.logDir, .announced = plan.lost};
 
-        // The guard compares the logs in `comparedByOffset` before and after the plan. That is skipped for `salvage`,
-        // the only command for which isCopy() is true: it writes a copy and leaves the original as it is, so it can
-        // lose nothing. (checkGapInMetadataLog() still applies to it, because the copy is made to replace the
-        // original.)
+        // The guard compares the logs in `comparedByOffset` before and after the plan. isCopy() is true for `salvage`,
+        // which writes a copy and leaves the original as it is, so there is nothing to compare. The copy is meant to
+        // replace the original later, which is why checkGapInMetadataLog() applies to it nevertheless.
         if (!job_.request.isCopy()) {
             guarded.comparedByOffset = dirsWithChangedLogs(plan);
         }
+
         // A truncation can force log recovery at the next startup, by touching the clean shutdown file or the recovery
-        // points. The broker then also truncates at corruption elsewhere. The user of `truncate` has asked for a loss,
-        // so that gets only a warning. The other commands are not tested for it: `recover` is itself that recovery,
-        // `salvage` changes nothing in place, and `clean` is only compared in the logs that it changes.
+        // points. The broker then also truncates other partitions at their corruption. With MayDiscard, the guard warns
+        // of the intact records that this would cost. It does not refuse the plan, because the user of `truncate` has
+        // asked for a loss.
+        //
+        // The other commands are not tested for this: `recover` is itself that recovery, `salvage` changes nothing in
+        // place, and `clean` is only compared in the logs that it changes.
         if (verb() == Verb::Truncate && work_.mayForceRecovery()) {
             guarded.recovery = GuardedPlan::Recovery::MayDiscard;
         }
