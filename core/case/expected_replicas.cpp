@@ -97,11 +97,13 @@ public:
 
     AbsentReplicas run() &&
     {
+        // This must come first, because absenceOfAssigned() reads it.
         found_.unused = broker_.nodeId && !broker_.running &&
                         std::ranges::all_of(broker_.logDirs, [this](std::size_t i) { return isUnused(i); });
 
         forEachAssignment(case_, cluster_, [this](const std::string& dir, const ClusterPartition& state) {
-            // No replica is assigned to -1. So a broker without an ID skips steps 1 and 2, which may rely on the ID.
+            // No replica is assigned to -1. So a broker without an ID never gets to addAssigned(), which dereferences
+            // the ID.
             if (state.hasReplica(broker_.nodeId.value_or(-1)) && isAbsent(dir)) {
                 addAssigned(dir, state);
             }
@@ -112,6 +114,10 @@ public:
             }
         }
 
+        // `logDirs` says where a replica would belong, and not that it must be restored. So it includes the Lingering
+        // ones, which get no finding of their own. If the user brings a copy of such a partition, `repair --replica`
+        // accepts it for that log dir (replica_copies.cpp). `merge` lists the replica as absent there
+        // (replica_collector.cpp).
         for (const auto& [dir, absence] : found_.all) {
             if (absence.kind != Absence::Kind::Elsewhere) {
                 found_.logDirs.emplace(dir, absence.logDir);
@@ -132,8 +138,9 @@ private:
     /// Tells whether the settings or the metadata list a log dir of the broker that was not given.
     bool lacksListedDisks() const { return disks_.unseen.value_or(0) > 0; }
 
-    /// Tells whether no broker has run on the log dir since it was formatted. A repair may have restored some of its
-    /// replicas since, so partition dirs alone do not disprove that.
+    /// Tells whether no broker has run on the log dir since it was formatted. It must have no high watermarks, and with
+    /// metadata it must also be either bare or newly formatted, as defined below. A repair may have restored some of
+    /// its replicas since, so partition dirs alone do not prove a use.
     bool isUnused(std::size_t logDir) const
     {
         const ListedLogDir& listed = listings_.at(logDir);
@@ -141,7 +148,10 @@ private:
             return false;
         }
         // Without metadata, as in ZooKeeper mode, no registration shows whether the disk is new, and the lack of high
-        // watermarks decides. The exception is a metadata log that could not be read: a KRaft node may have run here.
+        // watermarks decides. As a known limit, a used log dir that has merely lost that checkpoint passes too.
+        //
+        // A __cluster_metadata-0 shows a KRaft node whose metadata is not at hand, and which may have run here. That is
+        // cautious if the directory has no segments: formatting leaves it so, but so does a loss of its files.
         if (cluster_ == nullptr) {
             return !listed.has(kClusterMetadataDir);
         }
@@ -161,7 +171,9 @@ private:
         return isBare || isNewlyFormatted;
     }
 
-    /// Returns the absence from the first log dir whose high watermark checkpoint names the partition.
+    /// For a replica that is assigned to the broker, returns the absence from the first log dir whose high watermark
+    /// checkpoint names it. The kind is Assigned, since the checkpoint only tells the place. Checkpointed is for step
+    /// 3, where it is the only evidence.
     std::optional<Absence> absenceByCheckpoint(const std::string& dir) const
     {
         const PartitionDirName name = parsePartitionDirName(dir).value_or(PartitionDirName());
@@ -176,7 +188,8 @@ private:
     /// Returns the absence of a replica whose disk a newly formatted log dir has replaced.
     Absence absenceWithReplacedDisk() const
     {
-        // Nothing tells which of several new disks replaces the replica's, so the first is taken.
+        // Nothing tells which of several new disks replaces the replica's, so the first is taken. If none is known to
+        // be new, the caller has found all log dirs of the broker unused, and any of them will do.
         const std::size_t logDir = disks_.formatted.empty() ? broker_.logDirs.front() : disks_.formatted.front();
         // A log dir can look newly formatted only because the metadata at hand is older than its registration. If it
         // has high watermarks, the broker has used it, and the replica is an ordinary missing one.
@@ -214,7 +227,9 @@ private:
             return byCheckpoint;
         }
 
-        // The broker tells the controller the directory only after it has created the replica.
+        // The broker tells the controller the directory only after it has created the replica. This test comes after
+        // the one for a replaced disk, so beside a new disk such a replica is reported as lost, although it may never
+        // have existed.
         if (directoryId == kUnassignedDirectory) {
             return std::nullopt;
         }
@@ -253,6 +268,7 @@ private:
         const ListedLogDir& listed = listings_.at(logDir);
         for (const PartitionOffset& entry : listed.root->highWatermarks.entries) {
             const std::string dir = entry.topic + '-' + std::to_string(entry.partition);
+            // With a high watermark of 0, nothing shows that the replica ever had a committed record to lose.
             const bool hadRecords = entry.offset > Offset{0};
             // What kafka-topics.sh has described was decided in step 1, and may have left this broker.
             const bool isDescribed = broker_.nodeId && case_.evidence().partitions.contains(dir);
@@ -323,6 +339,7 @@ std::optional<Offset> loggedEndOf(const Case& subject, const Broker& broker, con
     // The broker may have several log files. Find the last thing that any of them says about the replica.
     const PartitionEvent* last = nullptr;
     for (const LogDigest& log : subject.evidence().logs) {
+        // A log without a node ID matches a broker without one, and no other.
         if (log.nodeId != broker.nodeId || !log.partitionEvents.contains(dir)) {
             continue;
         }

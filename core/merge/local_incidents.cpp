@@ -1,7 +1,7 @@
 // A local incident that the comparison has left standing is reported as its host described it. Its steps can be:
 //
 //   - a new check on that host, if the host's steps would repair something. The host chose that repair without the
-//     other replicas, so the merge does not repeat it;
+//     other replicas, so takeSteps() (result_findings.cpp) has dropped all its steps, advice included;
 //   - the host's own advice, such as aborting a hanging transaction;
 //   - the finding's sentence on how to fix it, if the result has no steps for the incident.
 
@@ -20,9 +20,8 @@ namespace {
 /// The advice for one cause is printed for this many hosts. Once those are fixed, the next merge has it for the others.
 constexpr std::size_t kMostAdvisedHosts = 5;
 
-/// In AdvisedHosts, advice that is the same on all hosts is noted under this number, so that it is given only once. 0
-/// is also a real host, but the two never meet in one set: the incidents of a cause have the same kind of finding, so
-/// either all of them use this number or none does.
+/// Stands for the host in AdvisedHosts if the advice is to be given only once. It cannot be confused with the real host
+/// 0, because isSameOnAllHosts() is the same for all incidents of one cause.
 constexpr std::size_t kAllHosts = 0;
 
 /// By cause, the hosts for which its advice was already given.
@@ -44,8 +43,9 @@ void fillInMissingTexts(HostIncident& incident)
     }
 }
 
-/// Takes the host's advice out of the incident. Without any, the fix of the finding serves, unless a check will give
-/// the steps.
+/// Takes the host's advice out of the incident. If there is none, the finding's sentence on how to fix it serves,
+/// unless a check will give the steps. An incident that gets a check never has advice left, because takeSteps() has
+/// cleared it.
 HostProcedure takeAdvice(HostIncident& incident, bool getsCheck)
 {
     const Finding& cause = incident.cause();
@@ -57,7 +57,8 @@ HostProcedure takeAdvice(HostIncident& incident, bool getsCheck)
     return std::move(incident.advice);
 }
 
-/// Whether every host would give the same advice, as for a note, a topic or a client.
+/// Whether the advice of one host is enough. Advice about a topic or an open transaction is carried out once for the
+/// whole cluster. A note needs no action, so one host serves as an example, even if its advice names a local path.
 bool isSameOnAllHosts(const Finding& cause)
 {
     return !isProblem(cause) || cause.has(Trait::Topic | Trait::OpenTransaction);
@@ -67,16 +68,20 @@ void reportLocalIncident(LocalIncident incident, const std::string& hostName, Me
                          AdvisedHosts& advised)
 {
     const std::size_t host = incident.host();
-    // `need` is what the host's own steps would have done. Anything but plain advice is replaced by a new check.
+    // `need` is what the host still needs from the user: Nothing if its steps were only advice, Check if they did more
+    // than advise, and StopAndCheck if they also stopped the broker.
     const bool getsCheck = isProblem(incident.cause()) && incident.need != HostIncident::Need::Nothing;
     if (getsCheck) {
-        // This says what the check on the host must cover, and whether it needs copies and a stopped broker.
+        // A host gets one check for all its causes. `hostsToCheck` below orders that check, and noteTrouble() shapes
+        // it: the check names this partition, and is preceded by fetching the other replicas or stopping the broker if
+        // these flags say so. For `otherHostsToCheck`, partition_incidents.cpp has already made this call.
         causes.noteTrouble(host, lastName(incident.cause().partition()),
                            {.otherReplicas = std::ranges::any_of(incident.findings, concernsOtherReplicas),
                             .stoppedBroker = incident.need == HostIncident::Need::StopAndCheck});
     }
 
-    incident.findings.resize(1); // only the cause is reported
+    // Only the cause, which is the first finding, is reported. The others were still needed for noteTrouble().
+    incident.findings.resize(1);
     fillInMissingTexts(incident);
     HostProcedure advice = takeAdvice(incident, getsCheck);
     // Advice that is the same everywhere is given once, under the name of the first host that has it.
@@ -121,6 +126,8 @@ std::vector<IncidentOnReplica> LocalIncidents::on(const std::string& partition, 
     for (auto [entry, end] = byPartition_.equal_range(partition); entry != end; ++entry) {
         const auto& [name, index] = *entry;
         LocalIncident& incident = incidents_[index];
+        // An incident is matched by its host alone. If two brokers on one host have the partition, the incidents of
+        // both are paired with the first of those replicas. That is a known limit.
         const auto replica = std::ranges::find(replicas, incident.host(), hostOf);
         if (replica != replicas.end() && !incident.superseded) {
             found.push_back({.incident = &incident, .replica = &*replica});
@@ -142,8 +149,9 @@ void LocalIncidents::supersede(const std::string& partition, std::span<const Rep
 void LocalIncidents::reportRemaining(MergedCauses& causes, std::span<HostSummary> hosts) &&
 {
     // A host reports what its metadata says about brokers that are down, such as unavailable partitions
-    // (kWaitsForBrokers). It cannot see that they are stopped like all the others, in which case there is nothing to do
-    // about them.
+    // (kWaitsForBrokers). It cannot see that the whole cluster is stopped, in which case there is nothing to do about
+    // them. Such an incident is only left out of the list. As a known limit, the host's summary keeps its recommended
+    // action, even if that was for this incident.
     const bool clusterIsStopped = areAllBrokersSeenStopped();
 
     AdvisedHosts advised;

@@ -297,7 +297,9 @@ private:
     /// Only other records at the same offsets can show that the logs are unrelated. Missing records cannot.
     Status checkRecords(const Comparison& compared, const std::string& dir) const
     {
-        // RangeState::Records counts the batches whose records differ. With RangeState::Epoch, only the epoch differs.
+        // RangeState::Records counts the batches whose records differ. With RangeState::Epoch, only the epoch differs,
+        // and with SameRecords only the way in which the records are put into batches. Differing records always give a
+        // `divergence`, so the second test only guards its use below.
         if (batchesOfOriginal(compared, RangeState::Records) == 0 || !compared.divergence) {
             return Done{};
         }

@@ -10,8 +10,11 @@
 // 5. The matches are put in order, the failures first, and the runs are listed for the timeline.
 //
 // The role of a match is the outcome: Current is a problem, Past is a note, and the other roles name a match as the
-// cause of a failure. A run isStarting() if it logged its start, and then neither readiness nor a failure.
-// obstacleToStart() only looks up what such a run keeps waiting for, such as the quorum, and changes nothing.
+// cause of a failure. A run isStarting() if it logged its start, and then neither readiness nor a failure. Of a run,
+// `failed` is when the process failed, `dirFailed` when a log directory did, and firstFailure() covers both.
+//
+// obstacleToStart() looks up what a starting run keeps waiting for, such as the quorum. It returns a match that other
+// callers change, which is the only reason why two queries here take a draft that is not const.
 
 #include "core/server_log/tell_story.h"
 
@@ -39,7 +42,8 @@ std::size_t indexOfRunToJudge(StoryDraft& draft)
     const BrokerRun& before = draft.runs[lastIndex - 1];
     const bool isUndisturbedStart = last.isStarting() && !last.signal && !last.dirFailed;
     const bool hasOnlyBegun = isUndisturbedStart && obstacleToStart(draft, last) == nullptr;
-    // A failed log directory does not count here or in kindOfRunEnd(), because the process survives it.
+    // A failed log directory gives the last run something to report. But the process survives it, so it does not make
+    // the run before part of a restart loop, and it is no end in kindOfRunEnd().
     const bool wentWrongBefore = before.failed || before.isStarting();
     return hasOnlyBegun && wentWrongBefore ? lastIndex - 1 : lastIndex;
 }
@@ -110,6 +114,8 @@ LoggedRun::End kindOfRunEnd(const BrokerRun& run, bool hasNextRun)
     if (run.shutDown) {
         return LoggedRun::End::ShutDown;
     }
+    // A run without a logged start is only the time before the first start. No broker need have been running then, so
+    // the lack of a shutdown does not show a kill.
     return run.startIsLogged && hasNextRun ? LoggedRun::End::Killed : LoggedRun::End::Unknown;
 }
 
@@ -127,8 +133,9 @@ std::vector<LoggedRun> runsForTimeline(const StoryDraft& draft)
         // The first run always stands for the time before the first logged start. If no match lies in that time, `from`
         // equals `to`. Unless a signal shows that a broker was running then, there is nothing to draw.
         const bool showsNothing = !run.startIsLogged && hasNextRun && from >= to && !run.signal;
+        // A log without timestamps has the time 0.
         const bool hasTimes = from > 0 && from <= to;
-        // A log without timestamps has the time 0. A tool such as kafka-storage logs the first line of a start too.
+        // A tool such as kafka-storage logs the first line of a start too, but is no run of the broker.
         if (hasTimes && !showsNothing && !run.isOnlyTool()) {
             listed.push_back(
                 {.from = from, .to = to, .started = run.startIsLogged, .end = kindOfRunEnd(run, hasNextRun)});
@@ -175,6 +182,7 @@ void sortFailuresFirst(std::vector<LogMatch>& matches)
 LogStory tellStory(StoryDraft draft, const ClusterTimeline& cluster)
 {
     judgeMatches(draft, cluster);
+    // This comes before dropOrdinarySignal(), so a signal's match can still be the earliest time of the first run.
     draft.story.runs = runsForTimeline(draft);
     mentionUnlistedErrors(draft);
     dropOrdinarySignal(draft.story.matches);

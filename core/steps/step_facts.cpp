@@ -7,7 +7,7 @@
 //   RepairCandidate           one occurrence of an incident, with what the rehearsal found: `resolved` if the offered
 //                             repairs end it, and `startLoses` if the start after them would still lose records
 //
-// Severities are ordered with the worst first, so "<= Severity::Loss" means a loss or worse.
+// The rules that ask for these facts are in step_rules.cpp. A name in quotes below is that of a rule there.
 
 #include "core/steps/step_facts.h"
 
@@ -92,7 +92,8 @@ bool FindingFacts::isLostForGood() const
 
 bool FindingFacts::isLossProven() const
 {
-    // This is only asked about findings of missing records, so one that the files prove is a proven loss.
+    // The caller must know that the finding is about missing records, as lacksRecordsForGood() does. Only then is a
+    // finding that the files prove a proven loss.
     if (!finding_.inferred) {
         return true;
     }
@@ -113,9 +114,13 @@ bool FindingFacts::repairHidesDamage() const
     return finding_.has(Trait::LeaderEpochs) && std::ranges::any_of(assessment_.findings, isCorruptionOfSameReplica);
 }
 
+/// If this is true, no repair that loses records is offered, and the user is asked for a full check or a copy of
+/// another replica first.
 bool FindingFacts::waitsForReplicas() const
 {
     // A restore is proposed because the case has other replicas. What it would lose depends on all their batches.
+    // Brokers outside the case need no test here. If one may have the lost offsets, askForUnreadReplicas()
+    // (compared_partition.cpp) has replaced the restore with the advice to add that broker's log dir.
     const bool isEverythingRead = assessment_.verdict.complete;
     if (finding_.repair.verb == RepairVerb::Restore) {
         return !isEverythingRead;
@@ -133,6 +138,7 @@ bool FindingFacts::waitsForReplicas() const
 /// transaction index without it, so the transaction would hang, whereas the broker still serves its outcome now. That
 /// price is only worth paying if corrupt bytes must go.
 /// Corruption in any replica of the partition counts, because --accept-loss acts on a partition on all its brokers.
+/// Partitions are matched by name alone, so a namesake in another cluster of the case counts too.
 bool FindingFacts::isBetterLeft() const
 {
     const auto isCorruptionOfSamePartition = [this](const Finding& other) {
@@ -142,6 +148,9 @@ bool FindingFacts::isBetterLeft() const
            std::ranges::none_of(assessment_.findings, isCorruptionOfSamePartition);
 }
 
+/// Say that a corrupt batch has destroyed offsets 100 to 109 on the only replica. The incident's fix asks for those
+/// records, which nobody has. If this is true, the cause takes over as the fix, and the removal of the corrupt bytes is
+/// rehearsed instead.
 bool leavesOnlyCorruption(const Case& subject, const Assessment& assessment, const Incident& incident)
 {
     const Finding& cause = assessment.findings[incident.cause];
@@ -213,6 +222,8 @@ IncidentFacts::IncidentFacts(const CaseFacts& ofCase, std::size_t index, const C
     }
 }
 
+/// Damage to a log can leave a group or topic in need of steps of its own. Those follow the incident's steps, once the
+/// cluster runs. "Client" stands for the group or the topic.
 const Finding* IncidentFacts::affectedClient() const
 {
     for (const std::size_t i : occurrences().front()->related) {
@@ -253,7 +264,9 @@ bool IncidentFacts::isFixedOnCluster() const
     return fix().has(Trait::Topic | Trait::OpenTransaction) && !fix().has(Trait::Logged | Trait::DependsOnSettings);
 }
 
-/// Whether records are missing that only another replica or a backup has, and that no repair of this case restores.
+/// Whether records are missing that only another replica or a backup has, and that no repair of this case restores. The
+/// catalogue's general advice to look for a replica is then replaced, if the case shows that there is none ("lost for
+/// good") or which one to fetch ("on an unseen replica").
 bool IncidentFacts::lacksRecordsWithoutRepair() const
 {
     const Finding& missing = fix();
@@ -263,6 +276,10 @@ bool IncidentFacts::lacksRecordsWithoutRepair() const
     if (missing.has(Trait::Replicas | Trait::HealedByQuorum) || areRecordsInCompressedFiles(missing)) {
         return false;
     }
+
+    // Severities are ordered with the worst first, so this means a loss or worse. A milder finding keeps the
+    // catalogue's advice. If it counted, the user could be told to accept a loss, or to stop the broker and fetch a
+    // copy.
     return missing.severity <= Severity::Loss && missing.has(Trait::MissingRecords) && !hasRepair(missing);
 }
 
@@ -278,17 +295,26 @@ bool IncidentFacts::lacksRecordsOfUnseenReplica() const
     return lacksRecordsWithoutRepair() && !ofCase_.factsOf(fix()).unseenReplicas().empty() && !isCaseReadOnly();
 }
 
+/// The verdict says that the broker can simply be started, and its log recovery fixes this incident. The user is then
+/// told to start it, and gets no repair command.
 bool IncidentFacts::isRepairedByStartup() const
 {
     return ofCase_.assessment().verdict.action.advice == Advice::LetTheBroker && fix().effect == BrokerEffect::Repairs;
 }
 
+/// A partition is unavailable because broker 2 is down, say, and the catalogue would say to start that broker. If
+/// another incident forbids the start, the user is only told to check again once the brokers run.
 bool IncidentFacts::waitsForHeldBroker() const
 {
     // These are the findings about unavailable partitions and open reassignments.
     return kWaitsForBrokers.contains(fix().id) && ofCase_.hasStepsThatControlStart();
 }
 
+/// No rehearsal covers moving or formatting a log directory, so the three facts about that work together:
+///   - isAnyLogDirReplaced() keeps repair commands from being tried.
+///   - This one selects the incidents that may have to wait. The one whose own steps do the move keeps its steps.
+///   - Of those, an incident waits if its steps stop a broker, or if isOnBrokerWithReplacedLogDir(). Its steps are then
+///     replaced by one that says not to start a broker before the next check.
 bool IncidentFacts::isLogDirReplacedByOther() const
 {
     return isAnyLogDirReplaced() && !replacesLogDir(fix());
@@ -299,7 +325,8 @@ bool IncidentFacts::isOnBrokerWithReplacedLogDir() const
     const auto& logDirs = ofCase_.subject().logDirs();
     for (const Incident* const occurrence : occurrences()) {
         const std::size_t logDir = ofCase_.finding(occurrence->fix).logDir;
-        if (logDir >= logDirs.size()) { // the finding belongs to no log directory
+        // Finding::logDir has no value for "none" and is 0 by default, so this only guards a case without log dirs.
+        if (logDir >= logDirs.size()) {
             continue;
         }
         for (const Finding* const replacement : ofCase_.logDirReplacements()) {
@@ -334,11 +361,14 @@ bool IncidentFacts::isEndedByOtherRepairs() const
     return areAllEnded && !fix().has(Trait::Logged);
 }
 
+/// A problem from a server log is verified in the log that the broker writes at its next start. If the case has
+/// repairs, the broker must not start before them, so that verification is moved behind the start that follows them.
 bool IncidentFacts::isLoggedBesideRepairs() const
 {
     return fix().has(Trait::Logged) && caseHasRepairs_;
 }
 
+/// The user then gets a hint before the repair: if there is a replica on another broker, restore from that instead.
 bool IncidentFacts::losesWithoutKnowingReplicas() const
 {
     const FindingFacts ofFix = ofCase_.factsOf(fix());
@@ -356,6 +386,7 @@ Text IncidentFacts::lossAfterRepairs() const
     return {};
 }
 
+/// The steps must then keep the user from starting the broker, which mere advice would not do.
 bool IncidentFacts::startLosesWithoutRepair() const
 {
     std::set<const Incident*> repaired;
@@ -380,6 +411,9 @@ OccurrenceFacts::OccurrenceFacts(const CaseFacts& ofCase, const RepairCandidate&
 {
 }
 
+/// This is only asked about an occurrence that the rehearsed repairs have left. So no lossless repair has helped, and
+/// `mayLose` is false if a rule has withheld the others. What remains is to fetch the replica of a broker outside the
+/// case, and to restore from that.
 bool OccurrenceFacts::needsCopyOfUnseenReplica() const
 {
     return !candidate_.mayLose && !ofCase_.factsOf(fix()).unseenReplicas().empty();

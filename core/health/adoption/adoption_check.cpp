@@ -1,9 +1,10 @@
 // An obstacle is a problem that would cost records if the old files were placed now, so `place --adopt` refuses while
-// there is one. The check looks for them in the order in which the user must remove them:
+// there is one. The user must remove the obstacles of step 1 before those of step 2:
 //   1. Problems that no preparation of the new cluster solves: the old files are scrubbed or corrupt, or the new
 //      partition has other records. These findings have their own advice, and hide the obstacles of step 2.
-//   2. What the new cluster lacks: the topics, producer IDs and leader epochs above the old ones, and a retention that
-//      keeps the old records. These findings share one list of steps, because the order of the steps matters.
+//   2. What the new cluster lacks: the topics, producer IDs above the old ones, a retention that keeps the old records,
+//      and high enough leader epochs. These findings share one list of steps (kPrepareForAdoption), which alone decides
+//      in which order the user acts.
 //   3. Without an obstacle, replicas that are still empty get the step to run `place --adopt`.
 // Problems that need not stop `place` follow the obstacles. Most of them are in adoption_warnings.cpp.
 //
@@ -224,14 +225,16 @@ private:
         files.highWatermark = partition.best.lastBatch->nextOffset();
         files.cleanerPoint.reset();
 
+        // The first broker stands for all. As a known limit, a shorter default retention on another one goes unseen.
         const Broker& broker = case_.brokerOf(adoption_.logDirs.front());
         const Settings settings = settingsOfTopic(broker.settings, &metadata_, partition.key.topic, broker.nodeId);
         const Result<RetentionForecast> forecast = retentionForecast(files, settings, broker.time, context_);
 
         // The records below the log start offset had been deleted in the old cluster already.
         const auto isLost = [](const SegmentFate& fate) { return fate.goes && fate.rule != RetentionRule::LogStart; };
-        // A forecast that fails is no obstacle, since it names no records to keep. Old files that cannot be read are
-        // reported as corrupt in step 1.
+        // A forecast that fails is no obstacle, since it names no records to keep. Old files that lie apart and cannot
+        // be read were reported as corrupt in step 1. Copied-in ones are in the log dirs, and are left to their
+        // ordinary check.
         if (!forecast || std::ranges::none_of(forecast.value().segments, isLost)) {
             return std::nullopt;
         }
@@ -249,7 +252,8 @@ private:
         }
         addObstacle("adopt-leader-epoch", Severity::Wrong, ahead, addEpochFacts);
 
-        // One election more than the difference takes the new epoch above the old ones.
+        // An epoch equal to the highest old one would pass this check. One more election goes beyond it, so that new
+        // batches do not share an epoch with old ones.
         const AdoptedPartition* const furthestAhead =
             std::ranges::max(ahead, {}, [](const AdoptedPartition* each) { return epochsAheadOf(*each); });
         preparation_["raiseEpochs"] = raiseEpochsCommand(ahead, epochsAheadOf(*furthestAhead) + 1);
@@ -300,11 +304,12 @@ private:
 
     void addSteps(std::vector<FindingDraft>& findings, const FindingText& steps, const StepCommands& commands) const
     {
-        // The steps of kMoveAdoptedOut begin with "Confirm that these files were copied in", so advise() marks the
-        // finding as inferred. An inferred finding ranks below every proven problem, whose steps then come first and
-        // may start the cluster on the old files. That rank is kept only if the whole conclusion rests on a single
-        // partition that looks copied in. With several, or with old files that lie apart, there is no doubt that this
-        // is an adoption.
+        // Besides adding the steps, this sets what ranks the findings among the other problems of the case.
+        //
+        // advise() marks a finding as inferred if its texts ask the user for a confirmation, as kMoveAdoptedOut does.
+        // Proven problems then come first, and their steps may start the cluster on the old files. So the mark is kept
+        // only if all the evidence is a single partition that looks copied in. With several, or with old files that lie
+        // apart, this is surely an adoption.
         const bool isDoubtful = adoption_.isCopiedIn() && adoption_.partitions.size() == 1;
 
         for (FindingDraft& finding : findings) {

@@ -135,7 +135,8 @@ std::string AdoptionPaths::arguments(const std::vector<CaseInput>& oldInputs) co
 
 std::string AdoptionPaths::quotedPathOf(const CaseInput& input) const
 {
-    // Each path of --adopt is an input of its own, so there is no second path.
+    // An input has no path if the check itself has found the old log dir among those of the case (adoption.cpp).
+    // Otherwise it has exactly one, since each path of --adopt is an input of its own.
     const bool wasNamedByUser = !input.paths.empty();
     return wasNamedByUser ? shellPath(input.paths.front()) : quotedPathOf(*input.opened.directory);
 }

@@ -92,6 +92,8 @@ private:
             foundBatch_ = true;
         }
 
+        // Producers can set the timestamp. As a known limit, an old batch that is dated after the creation of the new
+        // cluster is taken for a new one, and its producer ID and epoch are not counted.
         const bool isFromOldCluster = !options_.clusterCreated || batch.maxTimestamp < *options_.clusterCreated;
         if (isFromOldCluster) {
             replica_.highestProducerId = std::max(replica_.highestProducerId, highestProducerIdIn(batch, log));
@@ -207,6 +209,7 @@ ScannedReplica chooseBestOldReplica(const std::vector<PartitionDir>& replicas,
     }
 
     // If the topic was deleted and created again, the later topic counts. That is the one with the newest record.
+    // Replicas without a topic ID count as one more topic.
     const ScannedReplica& newest = *std::ranges::max_element(scanned, {}, &ScannedReplica::newestTimestamp);
     const std::string latestTopicId = topicIdIn(newest.files);
     const auto isOfLatestTopic = [&](const ScannedReplica& each) { return topicIdIn(each.files) == latestTopicId; };

@@ -17,8 +17,9 @@ namespace {
 /// The key only serves as an example in a finding.
 constexpr std::size_t kMostKeyBytes = 40;
 
-/// The beginning of the key of the record at `offset`, or nothing if the record has no key (a null key). A record that
-/// cannot be read is assumed to have one, and gives an empty string: the finding then names only the offset.
+/// Returns the beginning of the key of the record at `offset`, or nullopt if the record has a null key. A record that
+/// cannot be read is assumed to have a key. It gives an empty string, as a key of length 0 does, and the finding then
+/// names only the offset.
 std::optional<std::string> keyOfRecord(const PartitionDir& files, Offset offset, const RunContext& context)
 {
     const Segment* const segment = files.segmentOf(offset);
@@ -53,8 +54,12 @@ std::optional<std::string> keyOfRecord(const PartitionDir& files, Offset offset,
     return key;
 }
 
-/// Whether the closed segment that would hold `offset` is empty, or ends before it. The record may then have been lost
-/// with a file, rather than removed by the cleaner.
+/// Whether the closed segment that would hold `offset` is empty, or ends before it. A deleted or emptied .log file
+/// leaves such a gap. So does the cleaner if it removes the last records of a segment, so this only shows that a loss
+/// is possible.
+///
+/// A gap at the beginning of a segment does not count. Real logs often lose their first keys to tombstones, and each
+/// such case would be left to the user.
 bool liesBetweenSegments(const ReplicaFiles& replica, Offset offset)
 {
     const Segment* const segment = replica.files.segmentOf(offset);
@@ -71,6 +76,9 @@ bool followsPartitionHistory(const SurveyedPartition& surveyed, std::size_t repl
 
 bool hasSeenCleanedTombstones(const SurveyedPartition& surveyed, std::size_t replica)
 {
+    // Say that some replica is cleaned up to offset 500, and this one ends at 400. A tombstone at 450 may be gone from
+    // the others without ever having reached this one.
+    //
     // A cleaner checkpoint can lie beyond the end of all logs, as after a truncation. Without the cap, no replica would
     // then be long enough.
     const Offset cleanedBelow = std::min(surveyed.partition.cleanedBelowOnAny(), surveyed.comparison.end);
@@ -79,6 +87,7 @@ bool hasSeenCleanedTombstones(const SurveyedPartition& surveyed, std::size_t rep
 
 bool canTestifyAboutRecord(const SurveyedPartition& surveyed, std::size_t replica, Offset offset)
 {
+    // intactUntil() returns `offset` itself if that lies in a hole or outside the log.
     return followsPartitionHistory(surveyed, replica) &&
            intactUntil(surveyed.partition.replicas[replica], offset) > offset &&
            hasSeenCleanedTombstones(surveyed, replica);
@@ -98,9 +107,17 @@ std::optional<Offset> RecordComparisons::conflictOf(std::size_t a, std::size_t b
 bool RecordComparisons::thirdReplicaSidesWith(std::size_t replica, std::size_t against, Offset offset)
 {
     // Suppose that A (`replica`) and B lack a key, and C (`against`) has it. Either C missed the key's tombstone, or A
-    // and B have both lost the same segment. C can only have missed a tombstone that A has cleaned away, so only if C
-    // ends below A's cleaner point. If C does not, and the record would be where A may have lost a file, A and B must
-    // not outvote C. Only A's tombstones matter here, unlike in hasSeenCleanedTombstones().
+    // and B have both lost the same segment. If they outvote C, a repair replaces C's log, which in the second case
+    // destroys the last copy. Without a vote, the user has to decide. So the vote is withheld only if two signs of a
+    // lost segment come together:
+    //   - C reaches the offset below which A may have been compacted. A shorter C has an evident reason to lack the
+    //     tombstone. This sign alone would also stop the vote in the usual case, in which C missed the tombstone while
+    //     it was down, and has caught up since.
+    //   - A's gap reaches the end of a segment, as that of a lost file does. This sign alone would also stop the vote
+    //     against a C that is plainly behind, since the cleaner leaves such gaps too.
+    //
+    // The cleaner point is not capped as in hasSeenCleanedTombstones(). That is a known limit: if it lies beyond the
+    // end of all logs, the first sign is never seen, and C can be outvoted.
     //
     // If `replica` is the one that has the record, liesBetweenSegments() is false, and this exception does not apply.
     const std::vector<ReplicaState>& replicas = surveyed_.partition.replicas;
@@ -158,7 +175,9 @@ RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) c
     }
     const Comparison& result = compared.value();
 
-    // A divergence at the end of one log is a matter of leader epochs, which compareReplicas() judges.
+    // compareLogs() also reports a divergence if one log goes on after the other's end, and the shorter one's
+    // checkpoint has a newer leader epoch from there. No offset then has two different records, so that is no conflict.
+    // compareReplicas() judges it by the epochs.
     ComparedPair pair;
     if (result.divergence && result.divergence->place == RangePlace::Inside) {
         pair.conflict = result.divergence->offset;
@@ -169,8 +188,10 @@ RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) c
         const MissingRecords& missing = result.missing[side];
         Lack& lack = pair.lackOfSide[side];
 
-        // The comparison looks up only a limited number (`looked`) of the missing `records`. It skips batches that are
-        // out of order, which `copies` counts for each of the two logs, and it counts nothing after a conflict.
+        // The lookups are limited, so `looked` can be less than the number of missing `records`. The comparison also
+        // skips batches that are out of order, and counts nothing after a conflict. `copies` has the counters of the
+        // two logs. Only the other log's skipped batches matter here, because they can hide records that this side
+        // lacks.
         lack.isComplete =
             missing.looked == missing.records && result.copies[otherSide].outOfOrder == 0 && !pair.conflict;
 

@@ -4,15 +4,17 @@
 //   2. each requested replica that lacks something is restored, unless there is a reason against it. A refusal is
 //      noted, and the other replicas and partitions go on,
 //   3. if a leader lost its oldest segments, its followers have adopted its higher log start offset. These "adopters"
-//      get the former one back, or their retention would delete the restored records again (spread_log_start.h).
+//      get the former one back, or their retention would delete the restored records again (spread_log_start.h). They
+//      have nothing to do with `place --adopt`.
 //
 // CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. Each round tries the phases in order,
 // stops at the first that changes anything, and checks the result. RestoreWithoutLoss comes early, RestoreBit follows
 // it, and RestoreWithLoss is only reached when no earlier phase has anything left to do. `phase_` is the phase of this
 // round. beginAttempt() is false if this phase has tried the replica, and its partition has not changed since.
 //
-// `request_` has the user's options, and `rules_` what follows from them. `request_.asksFirst` says that a person will
-// confirm the plan at the terminal, and `rules_.withCopies` that the command has --replica.
+// `request_` has the user's options, and `rules_` what follows from them. A `request` without the underscore is the
+// RestoreRequest for one replica. `request_.asksFirst` says that a person will confirm the plan at the terminal, and
+// `rules_.withCopies` that the command has --replica. With --replica, beginRequest() turns `asksFirst` off.
 //
 // A restore may lose one of these (AllowedLoss). The plan lists every loss.
 //
@@ -68,9 +70,9 @@ std::optional<std::size_t> replicaWithWrongHeaders(const SurveyedPartition& surv
 
 Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
 {
-    // A restore rebuilds the indexes and snapshots of the segments that it writes. It also rebuilds those of the
-    // segments that are collected here, by replica. A finding without a segment adds nullopt, which stands for the
-    // active one.
+    // A restore rebuilds the derived files (indexes, snapshots and leader epochs) of the segments that it writes. It
+    // also does so for the segments that are collected here, by replica, because such a file has a problem. A finding
+    // without a segment adds nullopt, which stands for the active one.
     SuspectSegments suspect;
     for (const Finding& finding : findings_) {
         if (isProblem(finding) && finding.has(kOfDerivedFiles)) {
@@ -94,8 +96,11 @@ Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
             continue;
         }
 
-        // A restore leaves a gap only if no further replica could fill it. It learns that from hasAllReplicas() of the
-        // survey, which `noOtherCopies` forces to be true. The flag is set in two situations:
+        // While an unread replica might have the missing records, a restore keeps the evidence that they are missing.
+        // `noOtherCopies` forces hasAllReplicas() to be true, and so ends that caution. The restore then lowers
+        // checkpoints that lie beyond the log end, rebuilds the files that describe a lost end, and writes lost markers
+        // at the end again (restore.cpp, derived_files.cpp). With --replica, it also stops refusing corrupt bytes that
+        // no copy replaces. The flag is set in two situations:
         //   - Any loss is allowed, so the user has said so or will be asked.
         //   - The replica is alone in the case. Its corrupt bytes may have been a COMMIT or ABORT marker, which the
         //     restore can write again if other files prove the outcome. That needs no other replica, so the flag is set
@@ -169,7 +174,11 @@ Status CaseRepair::restorePartition(const SurveyedPartition& surveyed, AllowedLo
 
         // Once a compacted replica is whole, its keys may contradict the replica from which the next one would be
         // copied (see longestReplicasFirst()). So the others wait for the next round, in which the partition is
-        // compared again. RestoreWithLoss does not take this precaution, and restores all replicas by one comparison.
+        // compared again.
+        //
+        // RestoreWithLoss restores all replicas by one comparison, so it can miss such a contradiction. That is a known
+        // limit. Waiting there too would cost a round for each replica (see kMostRounds), and the earlier phases would
+        // run in between, while only some replicas have given up the lost offsets.
         if (phase_ == RepairPhase::RestoreWithoutLoss && state.facts.wasCleaned()) {
             break;
         }
@@ -194,7 +203,11 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
     const std::vector<CaseDir> adopters = requestedAdopters(surveyed, spread);
 
     // The restore calls spreadLogStart() itself, also with copies. If the offset has spread, it tells the user how to
-    // lower it by hand, unless `lowersLogStart` promises that this plan does so on every replica.
+    // lower it by hand, unless `lowersLogStart` says that this plan takes care of that. If nothing has spread, the flag
+    // is not read.
+    //
+    // hasAllReplicas() may be forced here (see restoreReplicas()). So with --accept-loss, a broker that was not read
+    // keeps its higher offset, and the user gets no instructions for it. That is a known limit.
     const bool reachesAllAdopters = adopters.size() == spread.adopters.size() && surveyed.partition.hasAllReplicas();
     request.lowersLogStart = !rules_.withCopies && reachesAllAdopters;
 
@@ -232,8 +245,9 @@ Result<bool> CaseRepair::restoreOneReplica(RestoreRequest request, DirSet& chang
 
 /// Returns the refusal if the restore must not even be tried. The error of the Result is for a failure to find out.
 ///
-/// A refusal can fail the whole command. One that --restore-bits would lift does not, because the plan names that
-/// option and the other repairs can go on. refusedForFlippedBit_ marks those replicas for refusalApartFromBits().
+/// The planning goes on after a refusal. But if it ends without having repaired any batch, a plain `repair` fails with
+/// that refusal, lest the plan look like a cure (plan_case_repair.cpp). A refusal that --restore-bits would lift is
+/// excepted, because the plan names that option. refusedForFlippedBit_ marks those replicas.
 Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& request, const SpreadLogStart& spread)
 {
     const CaseDir dir = dirOfReplica(request.surveyed, request.replica);
@@ -243,9 +257,13 @@ Result<std::optional<Error>> CaseRepair::whyNotRestore(const RestoreRequest& req
         return obstacle;
     }
 
-    // A batch with one flipped bit can be saved, so no restore may drop it before that was tried. With --accept-loss,
-    // the phase RestoreBit tries it. That phase lies between the two restores: RestoreWithoutLoss must still leave such
-    // a batch to it, whereas RestoreWithLoss only meets those that it has not saved.
+    // A batch with one flipped bit can be saved, so no restore may drop it before that was tried:
+    //   - With --restore-bits, the phase Correct has saved it before any restore, and the test below finds nothing.
+    //   - With --accept-loss or `asksFirst`, the phase RestoreBit tries it, between the two restores.
+    //     RestoreWithoutLoss must still leave the batch alone, whereas RestoreWithLoss only meets batches that were not
+    //     saved.
+    // Only --accept-loss gives those up. With `asksFirst` the test is repeated, which is cautious: a batch that one bit
+    // would still save leads to a refusal rather than to a question.
     const bool bitsWereTried = request_.acceptLoss && phase_ == RepairPhase::RestoreWithLoss;
     if (bitsWereTried) {
         return std::optional<Error>();
@@ -264,8 +282,9 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
 {
     const SurveyedPartition& surveyed = request.surveyed;
     if (rules_.withCopies) {
-        // Nothing is given up on the word of a copy that was named by mistake. Without --accept-loss, the restore
-        // itself refuses to give up corrupt bytes that the copies cannot replace.
+        // Nothing is given up on the word of a copy that was named by mistake. Only --accept-loss needs this test.
+        // Without it, allowedLoss() gives at most CorruptBytes, since `asksFirst` is off with copies, and
+        // requireCopiesCoverCorruptBytes() (restore.cpp) refuses to give up corrupt bytes that no copy replaces.
         //
         // The tests below are not needed with copies, where only one replica can change. Whether its broker is running
         // is left to the preconditions of the plan. If it has wrong headers, needsRestoring() has already kept it from
@@ -273,7 +292,9 @@ std::optional<Error> CaseRepair::obstacleAmongReplicas(const RestoreRequest& req
         return request_.acceptLoss ? wrongCopyAmong(surveyed) : std::nullopt;
     }
 
-    // A running broker may give batches, but its files are never changed.
+    // A running broker may give batches, but its files are never changed. A running adopter blocks the restore even if
+    // it is not requested and so would not be changed, which is cautious. A stopped one that is not requested is left
+    // to the user, with instructions (see `lowersLogStart`).
     std::vector<std::size_t> toChange = spread.adopters;
     toChange.insert(toChange.begin(), request.replica);
     for (const std::size_t replica : toChange) {

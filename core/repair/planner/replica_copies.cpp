@@ -127,9 +127,9 @@ std::set<std::string> absentDirsToCreate(const Case& files, std::size_t logDir, 
     // By naming the copy of just one partition, the user says that it belongs here. That does not overrule what the
     // broker's files say: emplace() keeps an entry for another of its log dirs, where this would make a duplicate.
     if (copies.size() == 1) {
-        // No checkpoint lists the metadata log, so mayBelongInLogDir() cannot judge it. It is taken only if it is the
-        // one copy, since it may belong in a metadata.log.dir. If the copy is of another partition, this entry is not
-        // used.
+        // No checkpoint lists the metadata log, so mayBelongInLogDir() cannot judge it. A copy of that log is accepted
+        // only as the sole copy, because the log may belong in a separate metadata.log.dir. Adding the entry whatever
+        // the copy is does no harm: only partitions that have a copy are restored.
         if (broker.kraft) {
             logDirByPartition.emplace(kClusterMetadataDir, logDir);
         }

@@ -165,7 +165,8 @@ private:
                                     : CORE_TEXT("core", "These bytes are corrupt, and no other replica was given."))};
     }
 
-    /// Lists the copied ranges, and gives the proof of each source once. The first of the pieces is a copied one.
+    /// Lists the copied ranges, and gives each source's proof once, which is the sentence that says why it is the same
+    /// log. The first of the pieces is a copied one.
     SegmentChangeText describeCopies(std::span<const RestorePiece> pieces) const
     {
         std::optional<Text> ranges;
@@ -173,7 +174,7 @@ private:
         std::set<std::size_t> provenSources;
         std::size_t next = 0;
         while (next < pieces.size()) {
-            // Consecutive pieces from one replica are one range.
+            // Consecutive pieces from one replica are one range. They either all stay or are all copied.
             const std::size_t first = next;
             const std::size_t source = pieces[first].replica;
             while (next < pieces.size() && pieces[next].replica == source) {
@@ -225,8 +226,11 @@ std::set<Offset> writeRestoredSegments(RepairWork& work, const RestoreTarget& ta
     for (const auto& [base, pieces] : layout) {
         work.stopIfAsked();
 
-        // A log is `replaced` if none of its segments stays, as when it is of an earlier topic or has a diverged end. A
-        // file with the same name is then no starting point: it is neither kept nor patched, but written anew.
+        // A log is `replaced` if none of its segments stays, as when it is of an earlier topic. One with a diverged end
+        // is put together anew too, from its batches before the divergence and those of the sources. A file with the
+        // same name is then neither kept nor patched, but written anew. Nor is it truncated: in such a log
+        // staysInItsSegment() is false for every piece, so the target's own batches are copied and described like any
+        // others.
         const Segment* const old = log.replaced ? nullptr : before.segment(base);
         if (old != nullptr && writer.isUnchanged(*old, pieces)) {
             continue;
