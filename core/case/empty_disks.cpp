@@ -18,6 +18,7 @@ namespace {
 /// Tells whether a broker has a known ID and is seen with all its partitions, so that an absent one means something.
 bool isSeenWhole(const Case& subject, const Broker& broker)
 {
+    // Without root files, such as meta.properties, the log dirs may be only a few partitions that someone has copied.
     // onlyDirs() has a value if the user asked about some partitions only. The first log dir stands for the others.
     return broker.rootFiles && broker.nodeId && !subject.logDirs()[broker.logDirs.front()].onlyDirs().has_value();
 }
@@ -67,8 +68,11 @@ bool lacksDescribedReplica(const Case& subject, const Broker& broker)
     });
 }
 
-/// Step 1. `unseen` counts the log dirs that the broker's settings or its registration list and that were not given. It
-/// has no value if neither lists them. A described replica without a directory then still proves one more disk.
+/// Step 1. Returns how many empty folders the broker may take. Each one that it takes gets a finding, and is part of
+/// the broker's predicted startup. That startup lies ahead only for a stopped broker.
+///
+/// `unseen` counts the log dirs that the broker's settings or its registration list and that were not given. It has no
+/// value if neither lists them.
 std::size_t countLackingDisks(const Case& subject, const Broker& broker)
 {
     if (!broker.inView || broker.running) {
@@ -77,6 +81,10 @@ std::size_t countLackingDisks(const Case& subject, const Broker& broker)
     if (broker.kraft) {
         return disksOf(subject, broker, broker.cluster.get()).unseen.value_or(0);
     }
+
+    // A ZooKeeper broker takes a folder only if --describe shows that it lacks a replica. Its settings then give the
+    // number of disks, and without them one is assumed. That the settings alone are not enough is a known limit: the
+    // folder then stays without an owner, even if log.dirs lists it.
     if (lacksDescribedReplica(subject, broker)) {
         return disksOf(subject, broker, broker.cluster.get()).unseen.value_or(1);
     }

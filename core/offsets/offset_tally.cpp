@@ -33,7 +33,8 @@ void OffsetTally::startSegment(const Segment& segment)
 
 void OffsetTally::addBatch(const BatchHeader& header, std::optional<Offset> first, TimestampMs firstTime)
 {
-    // A compressed message whose first offset is unknown is taken to follow the previous batch without a gap.
+    // A compressed message whose first offset is unknown is taken to follow the previous batch without a gap. It
+    // cannot begin after its own last offset, though.
     const Offset from = first.value_or(std::min(reached_, header.lastOffset));
 
     // The cleaner keeps the offset range of a batch when it removes records from it. Formats 0 and 1 have no such
@@ -148,9 +149,11 @@ void OffsetTally::endSegment()
 void OffsetTally::dropSegment()
 {
     // Misdirected batches show only at the end of a segment, so the caller then tallies it again, knowing where they
-    // are. Only the parts are taken back. The dropped batches still count for the limit on listed gaps, and as signs of
-    // the cleaner or of transactions. At worst the account then does not rule out compaction for a gap, or does not
-    // call its offsets records.
+    // are. It begins with startSegment(), which resets the state of the current segment.
+    //
+    // Only the parts are taken back. The dropped batches still count for the limit on listed gaps, and as signs of the
+    // cleaner or of transactions. At worst the account then does not rule out compaction for a gap, or does not claim
+    // that each readable offset is a record (Account::onlyRecords).
     while (!parts_.empty() && parts_.back().segment == segment_) {
         parts_.pop_back();
     }

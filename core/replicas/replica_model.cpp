@@ -68,7 +68,7 @@ private:
         std::optional<Offset> at = firstEpochConflict(replica, leader);
 
         // A leader that has written nothing in its epoch cuts off what others have from earlier epochs. But while it is
-        // stopped, it can still be given those records, so it only counts as behind.
+        // stopped, a restore can still give it those records, so it only counts as behind.
         if (!at && leader.running && endsWithBindingEmptyEpoch(leader)) {
             const std::optional<std::int32_t> epochThere = replica.epochAt(leader.end);
             if (epochThere && *epochThere < leader.epochs.back().epoch) {
@@ -167,6 +167,9 @@ std::vector<SurveyedHole>::const_iterator firstHoleEndingAfter(const ReplicaStat
 /// Whether a restore rewrites a replica although there is nothing to copy to it. It does so to give up offsets that no
 /// replica has, or to remove foreign batches, which the broker would serve as this log's records. Other corrupt bytes,
 /// which have displaced no offsets, need no other replica and are left to the repair of the single segment.
+///
+/// A log that is merely cut short counts too. It has no bytes to drop, but the restore announces its end as lost and
+/// lowers its checkpoints.
 bool dropsCorruptBytes(const PartitionReplicas& partition, const ReplicaState& replica, const ReplicaNeeds& needs)
 {
     const bool isCorruptOrCutShort =
@@ -229,7 +232,9 @@ void confirmBeginnings(std::vector<ReplicaState>& replicas)
             const bool canConfirm =
                 other.keepsItsStart && other.topicId == replica.topicId && other.end >= replica.start;
             if (canConfirm) {
-                // DeleteRecords moves the first leader epoch, and can leave the segment.
+                // Only offsets that both logs should have count as missing. Say DeleteRecords has removed everything
+                // below 50. The other replica can still have 0.log, but its first leader epoch now begins at 50, so
+                // this replica misses nothing below 50.
                 const Offset undeleted = other.epochs.empty() ? other.start : other.epochs.front().startOffset;
                 missingFrom = std::min(missingFrom, std::max({*replica.possibleEarlierStart, other.start, undeleted}));
             }
@@ -290,14 +295,21 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     const bool mayBeElected = needs.electable.value_or(true);
 
     // Two kinds of damaged replica cannot be helped by a restore. One would lose batches to it. The other is a metadata
-    // log that would keep a gap: a node cannot skip a record of that log, so the gap would stop it.
+    // log that would keep a gap: a node cannot skip a record of that log, so the gap would stop it. Offsets that
+    // are lost from `comparison.end` on leave no gap, because no record follows them.
     const bool leavesGap = !needs.lost.empty() && needs.lost.front().from < comparison.end;
     if (needs.restoreWouldDropBatches || (partition.isMetadataLog() && leavesGap)) {
         return false;
     }
-    if (needs.otherTopic) { // it starts empty, which only does harm if it is elected
+
+    // A replica of another topic starts empty, which only does harm if it is elected. Like one that is only behind
+    // (see the end), it needs nothing once its broker runs.
+    if (needs.otherTopic) {
         return !needs.fills.empty() && !state.running && mayBeElected;
     }
+
+    // Deleted keys and holes stay however long the broker runs, so a running replica can need a restore too. The
+    // planner then refuses to change its files until the broker is stopped.
     if (state.holdsKeysOthersDeleted() || needs.mustReplaceDivergedEnd) {
         return true;
     }
@@ -305,7 +317,8 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
         return dropsCorruptBytes(partition, state, needs);
     }
 
-    // Replication only appends, so it never repairs what lies below the log end offset.
+    // Replication only appends, so it never repairs what lies below the log end offset. The exception is an
+    // outdated replica, which discards its whole log, holes included, and fetches anew.
     const bool hasHoleToFill = !needs.outdated && needs.fills.front().offsets.from < state.end;
     if (state.lostItsEnd() || hasHoleToFill) {
         return true;
@@ -314,7 +327,8 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
     // The replica is only behind, or has nothing at all. A running one is fetching. A stopped one is restored
     //   - if it may be elected, because as the leader it would make the others truncate,
     //   - if it is an empty voter, because it could vote for a node that lacks committed records,
-    //   - if it is absent. One that cannot be elected could also fetch everything, and its finding says so.
+    //   - if it is absent, even if it cannot be elected. The restore is then possible but not necessary, and the
+    //     finding replica-absent says that the broker fetches the partition by itself.
     const bool isEmptyVoter = partition.isMetadataLog() && state.end == state.start;
     return !state.running && (state.absent || isEmptyVoter || mayBeElected);
 }

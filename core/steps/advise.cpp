@@ -27,10 +27,11 @@ namespace core {
 
 namespace {
 
-/// Say that a log has corrupt bytes, and no replica has the records that were there. The incident's cause is the
+/// Changes the fix of each occurrence whose records are lost for good, and returns those occurrences.
+///
+/// Suppose a log has corrupt bytes, and no replica has the records that were there. The incident's cause is the
 /// corruption, and its fix is the finding about the missing records, which nothing can repair. The cause then becomes
-/// the fix, because its repair at least removes the corrupt bytes. Returns the occurrences that were changed in this
-/// way.
+/// the fix, because its repair at least removes the corrupt bytes.
 std::set<const Incident*> settleForRemovingCorruption(const Case& subject, Assessment& assessment)
 {
     std::set<const Incident*> unrecoverable;
@@ -54,12 +55,16 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
             continue;
         }
 
+        // An incident that asks for no repair is a candidate too. Nothing is tried for it, but the rehearsal shows
+        // whether the repair of another problem ends it.
         const bool hasOwnRepair = incident.asksForRepair();
         for (const Incident* const occurrence : incident.occurrences()) {
             RepairCandidate candidate{.incident = i, .occurrence = occurrence, .hasNoOwnRepair = !hasOwnRepair};
             if (hasOwnRepair) {
-                // `mayLose` permits a repair that loses records. `mustLose` says that no other can help, and gets such
-                // a repair tried even without that permission.
+                // `mayLose` permits a repair that loses records. A rule withholds it if, for example, a replica that
+                // was not read may still have them. `mustLose` says that the records are known to be lost for good, so
+                // that no lossless repair can help. The rehearsal then tries --accept-loss whatever `mayLose` says.
+                // That is safe, because `mustLose` is only set if every replica is in the case and was read.
                 candidate.mayLose = !isLossBarred(OccurrenceFacts(facts, candidate));
                 candidate.mustLose = unrecoverable.contains(occurrence);
             }
@@ -70,8 +75,10 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
 }
 
 /// A broker does not start if its log directory also holds foreign directories, as at a mount point. One fix moves
-/// Kafka's data into a new subdirectory. Returns whether this check can be repeated after that move. The path of a
-/// partition in the log directory ceases to exist, and an archive does not change.
+/// Kafka's data into a new subdirectory. Returns whether the user's check command can be repeated after that move.
+/// It cannot
+///   - if the log directory has no path on disk, as in an archive. The archive would still show the old state.
+///   - if the user named a partition in the log directory, or a file of one. /data/orders-0 no longer exists then.
 bool inputsSurviveMove(const Case& subject, const Finding& fix)
 {
     const auto logDir = subject.logDirs()[fix.logDir].directory->diskPath();

@@ -3,6 +3,7 @@
 //   1. Finds the pairs of a controller and a broker where the controller's log has replaced the broker's.
 //   2. Chooses the best copy among those brokers.
 //   3. Reports on each of these nodes, with the command that gives the controllers that copy.
+// checkEmptiedControllers() is declared in lost_metadata.h.
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -58,6 +59,7 @@ std::vector<NodeWithMetadata> nodesToCompare(const Case& kafkaCase)
         }
     }
 
+    // A pair needs two metadata logs that were created at different times, and one node that is only a broker.
     const bool allHaveSameLog = std::ranges::all_of(candidates, [&](const Broker* node) {
         return node->cluster->quorum.created == candidates.front()->cluster->quorum.created;
     });

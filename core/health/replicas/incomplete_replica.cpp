@@ -111,7 +111,8 @@ private:
         }
     }
 
-    /// The message is about all damaged replicas, so the count is that of the worst election among them.
+    /// Returns the lowest offset to which the election of any damaged replica makes the others truncate. The message is
+    /// about all damaged replicas, so it counts the records that the worst of these elections discards.
     Offset lowestCutOfDamagedReplicas(Offset ownCut) const
     {
         Offset lowest = ownCut;
@@ -137,7 +138,7 @@ private:
 
         // A follower cannot fetch past its leader's corrupt batch. If that is at offset 100 of 500, the follower ends
         // at 100 and looks intact. An operator who copied it over the corrupt leader would lose all later records, so
-        // the finding warns of that.
+        // the finding warns of that. If no replica has anything after offset 100, there is nothing to warn of.
         std::vector<std::size_t> stuck;
         for (std::size_t each = 0; each < compared_.partition().replicas.size(); ++each) {
             const ReplicaState& other = compared_.state(each);
@@ -152,7 +153,8 @@ private:
     }
 
     /// Tells whether the replica becomes whole as a follower. Replication only appends, so all that it lacks must lie
-    /// beyond the end that log recovery leaves.
+    /// beyond the end that log recovery leaves. It must also be certain to follow, since a leader fetches nothing.
+    /// describeConsequence() has only ruled out the elections of stopped brokers, and this replica may be running.
     bool fetchesWhatItLacks() const
     {
         const Offset endAfterRecovery = state_.recoveryCut.value_or(state_.end);
@@ -169,10 +171,11 @@ private:
         const std::string& name = compared_.partition().name;
 
         if (lacksOnlyItsEnd && keepsCorruptTail(state_)) {
+            // The replica fetches its end again, but appends it behind the corrupt bytes, which stay in the log.
             draft_.variant("corrupt").fact("offset", state_.end);
         } else if (lacksOnlyItsEnd || fetchesWhatItLacks()) {
-            // A replica that lacks only its end may be electable. But describeConsequence() has already taken every
-            // election that discards records, so what is left is a replica that catches up.
+            // `lacksOnlyItsEnd` needs no test of electability, because only a stopped replica is known to have lost its
+            // end. If its election would discard records, describeConsequence() has chosen that warning instead.
             draft_.severity = Severity::Degraded;
             draft_.variant("follower");
         } else if (firstForeign != state_.holes.end()) {
@@ -214,10 +217,11 @@ private:
 
     void refineCauseAndFix()
     {
-        // A log that lacks only its end after an unclean shutdown has lost unflushed writes, or was copied from a
-        // running broker. If no other replica has the rest either, the user must confirm that it was not the latter.
-        // A damaged replica without holes lacks only its end. If it has no record at all, nothing points to unflushed
-        // writes in particular, and it keeps the general cause, which also names deleted files.
+        // A damaged replica without holes lacks only its end. After an unclean shutdown, both variants blame unflushed
+        // writes. But files that were copied from a running broker look the same. So if no other replica has the rest
+        // either, "copied-or-lost" also asks the user to confirm that the brokers were stopped.
+        //
+        // A replica without any record keeps the general cause, which also names deleted files.
         const bool hasRecords = state_.end > state_.start;
         if (state_.hasCrashed() && state_.holes.empty() && hasRecords) {
             draft_.variant(needs_.fills.empty() ? "copied-or-lost" : "unclean-end");
@@ -229,7 +233,8 @@ private:
             nameLostOffsets();
         }
 
-        // Filling the holes would leave the deleted keys in place.
+        // Filling the holes would leave the deleted keys in place, so the fix is to copy an intact replica as a whole.
+        // That fix announces no loss. If records are lost for good, the fix that names them must therefore stay.
         if (state_.holdsKeysOthersDeleted() && lost_.empty()) {
             draft_.variant("replace-whole");
         }

@@ -36,6 +36,7 @@ void CaseRepair::surveyLoneReplicas()
     }
 
     // Alone, a replica could only be restored by leaving a gap, and a gap in the metadata log stops the node.
+    // A replica that has a survey already needs no second one.
     std::erase_if(wanted, [this](const CaseDir& replica) {
         return replica.name == kClusterMetadataDir || surveyIndex_.find(replica.key()) != nullptr;
     });
@@ -65,7 +66,8 @@ bool CaseRepair::needsSurvey(const Finding& finding) const
 }
 
 /// Surveys each of `replicas` with its peers in `subject`, if it has any, and appends the results to `surveys`. The
-/// guard uses this too, for the case after a round.
+/// guard uses this too, for the case after a round. `earlier` may be null. Otherwise it has the surveys from before the
+/// changes, so that unchanged segments are not read again.
 void CaseRepair::addSurveys(const Case& subject, const DirSet& replicas, const EarlierReading* earlier,
                             std::vector<SurveyedPartition>& surveys) const
 {
@@ -82,8 +84,8 @@ void CaseRepair::addSurveys(const Case& subject, const DirSet& replicas, const E
     }
 }
 
-/// Surveys those of `partitions` that have copies. These are all requested partitions at the start, and the changed
-/// ones after a round. All other surveys are dropped, because only the copies that were named may give batches.
+/// Surveys those of `partitions` that have copies. At the start the caller passes all requested partitions, and after a
+/// round the changed ones. All other surveys are dropped, because only the copies that were named may give batches.
 Status CaseRepair::replaceWithSurveysOfCopies(const Case& subject, const std::set<std::string>& partitions,
                                               std::vector<SurveyedPartition>& surveys) const
 {

@@ -95,6 +95,7 @@ bool ownEpochFileFits(const RestoreTarget& target, const RestoredLog& log, const
     if (target.needs().otherTopic || !surveyAgreesWithFile || own.epochs.empty()) {
         return false;
     }
+    // An epoch that begins after the log end is one of records that the restored log does not have.
     if (own.epochs.back().startOffset > logEnd) {
         return false;
     }
@@ -135,13 +136,14 @@ void updateCheckpoints(RepairWork& work, const RestoreTarget& target, const Part
         if (!areOfOtherHistory) {
             nameLostEndStep(work); // announces the offsets from the log end to the checkpoints as lost
         }
-        // This corrects the high watermark and the cleaner point. It leaves the recovery point as `restored` has it.
+        // This corrects the high watermark and the cleaner point. The recovery point is corrected below.
         clampCheckpointsStep(work, logEnd);
     }
 
     // A clean shutdown leaves the recovery point at the log end, so it is also raised if the log has grown.
+    // `recoveryPoint` is an optional. Without a value it compares as lower than any offset, so the entry is added.
     const bool isBeyondEnd = restored.recoveryPoint > logEnd;
-    const bool lagsAfterCleanShutdown = restored.root->cleanMarker && restored.recoveryPoint < logEnd; // or is missing
+    const bool lagsAfterCleanShutdown = restored.root->cleanMarker && restored.recoveryPoint < logEnd;
     if ((isBeyondEnd && mayLower) || lagsAfterCleanShutdown) {
         setCheckpointLine(work, kRecoveryPointFile, logEnd,
                           sentence(CORE_TEXT("core", "The log end offset is now %1."), {arg::offset(logEnd.value)}));

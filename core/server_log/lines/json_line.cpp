@@ -20,14 +20,16 @@ namespace core {
 
 namespace {
 
-/// Appends what the escape sequence at `at` stands for, and moves behind it. A character follows its backslash.
+/// Appends what the escape sequence at `at` stands for, and moves behind it. The caller ensures that the
+/// backslash is not the last character of `json`.
 void appendEscaped(std::string& text, std::string_view json, std::size_t& at)
 {
     const char letter = json[at + 1];
     at += 2;
 
     if (letter == 'u') {
-        // Nearly all patterns are ASCII. The few in Chinese do not match if a layout escapes them, which is accepted.
+        // Anything but ASCII becomes '?'. Nearly all patterns of known messages are ASCII. The few in Chinese do not
+        // match if a layout escapes them, which is accepted.
         const std::string_view hex = json.substr(at, 4);
         unsigned code = 0;
         std::from_chars(hex.data(), hex.data() + hex.size(), code, 16);
@@ -196,8 +198,8 @@ JsonLogRecord recordIn(std::string_view line)
 
 std::optional<std::string> linesOfJsonRecord(std::string_view line)
 {
-    // Every line of a log comes here, and its first character rules out nearly all.
-    // That test is there only for speed.
+    // The test for '{' is implied by the other two, and is there for speed: every line of a log comes here, and its
+    // first character rules out nearly all.
     const bool startsWithKey = line.starts_with('{') && (line.starts_with("{\"") || line.starts_with("{ \""));
     if (!startsWithKey) {
         return std::nullopt;

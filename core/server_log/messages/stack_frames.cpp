@@ -32,7 +32,8 @@ constexpr auto kFrameRules = std::to_array<FrameRule>({
      .caller = "kafka.network.Processor",
      .exact = "request-exhausts-memory"},
     {.general = "invalid-setting", .frame = "getLogConfigs", .exact = "topic-setting-invalid"},
-    // A flush misses its directory if the partition was deleted or moved meanwhile, which is the race that this names.
+    // A flush misses its directory if the partition was deleted or moved meanwhile. segment-closed is the message for
+    // every such race, whether the file was closed or moved.
     {.general = "file-missing", .frame = "Utils.flushDir", .exact = "segment-closed"},
     {.general = "file-missing", .frame = "Utils.loadProps", .exact = "properties-unreadable"},
 });
