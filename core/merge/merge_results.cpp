@@ -64,7 +64,8 @@ std::vector<std::string> hostNamesOf(const std::vector<std::string>& files)
     return names;
 }
 
-/// Returns the partitions whose directory, by the host's own metadata, belongs to a deleted topic of the same name.
+/// Returns the partitions whose directory, by the host's own metadata, belongs to a deleted topic of the same name. A
+/// repair moves such a directory away, so the commands that are printed for the host must not name it.
 PartitionNames partitionsOfDeletedTopics(std::span<const HostIncident> incidents)
 {
     PartitionNames partitions;
@@ -159,6 +160,8 @@ public:
             HostedLogDir& logDir = logDirs_.add(std::move(packed), host, summary.name);
             // A broker has each partition in only one log dir, so all its log dirs can share the names.
             logDir.dirsOfDeletedTopics = dirsOfDeletedTopics;
+
+            // Two results describe one broker, as when a result was given twice under different names.
             if (logDir.firstHostOfSameNode != host) {
                 // The notes of a host are kept in English, like those that come from its result.
                 summary.notes.push_back("It has the same node ID as " + report_.hosts[logDir.firstHostOfSameNode].name +

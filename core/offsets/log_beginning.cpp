@@ -11,6 +11,14 @@
 // dir), the cleanup policy, whether the topic is tiered, and in `uploadedTo` the end of its finished uploads, if that
 // is known. A range is `inferred` if its state is likely but not proven. Its `unless` names a harmless explanation that
 // the files cannot rule out.
+//
+// A broker writes an entry to log-start-offset-checkpoint every minute and at a clean shutdown, but only for a log that
+// is tiered or whose log start offset is above its first base offset. So an entry below the first segment means one of
+// two things: the log is tiered, or segments were deleted after the entry was written.
+//
+// `claimedStart` passes on what the leader epochs say, whether or not a loss is reported here. For a running broker,
+// confirmBeginnings() holds it against the other replicas. The account names retention as the cause of a deletion only
+// if `claimedStart` does not contradict that.
 
 #include "core/offsets/log_beginning.h"
 
@@ -88,8 +96,9 @@ bool keepsItsFirstOffset(const GapCauses& causes)
     return topicKnown && causes.policy.compacts && !causes.policy.deletes;
 }
 
-/// Whether the leader epochs can lag behind a deletion. A broker renames the segments that it deletes, and removes them
-/// a minute later. The epochs follow within moments, so those of a stopped broker only lag while such files are there.
+/// Whether the leader epochs can lag behind a deletion. Retention renames segments to .deleted, trims the epochs
+/// moments later, and removes the renamed files after a minute. A broker that crashed before it trimmed the epochs has
+/// therefore left .deleted files. Without such files, the epochs of a stopped broker are up to date.
 /// This rule is only relied on for live data partitions. For other directories and the metadata log, the answer is a
 /// cautious yes, so that no loss is claimed.
 bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
@@ -111,7 +120,9 @@ bool mayBeDeleting(const PartitionDir& partition, const GapCauses& causes)
 Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& causes, OffsetSpan absent,
                             bool hasLogStartCheckpoint)
 {
-    // A tiered log keeps the epochs of its uploaded offsets, and has a checkpoint below its first segment.
+    // A tiered log keeps the epochs of its uploaded offsets, so they would claim a loss where there is none. A log that
+    // is known to be tiered does not get here. Where that is unknown, a checkpoint entry hints at it, because here any
+    // entry lies below the first segment.
     const bool mayBeTiered = causes.tiered != Tri::No && hasLogStartCheckpoint;
     const std::optional<Offset> claimedStart = mayBeTiered ? std::nullopt : std::optional(absent.from);
 
@@ -123,6 +134,7 @@ Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& caus
         // A partition dir without its log dir may be a copy of only the newest segments.
         missing.unless = AccountRange::Unless::NotCopied;
     } else if (causes.brokerStop != BrokerStop::Clean && !keepsItsFirstOffset(causes)) {
+        // The last two rows of the table. The third row takes none of the branches, and leaves `missing` as it is.
         if (mayBeTiered || mayBeDeleting(partition, causes)) {
             return {.logStart = absent.to, .claimedStart = claimedStart};
         }
@@ -158,8 +170,8 @@ Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
                 .claimedStart = epochsStart};
     }
 
-    // Here the checkpoint, if there is one, is below the first segment. In a log that is not tiered it would be
-    // outdated, and a clean shutdown leaves no outdated checkpoint. So after a clean shutdown, the log must be tiered.
+    // Step 3. A checkpoint entry is below the first segment here, so it is either outdated or that of a tiered log. A
+    // clean shutdown leaves no outdated entry. After one, the log counts as tiered even if its settings are unknown.
     const bool checkpointIsCurrent = checkpoint && causes.brokerStop == BrokerStop::Clean;
     if (causes.tiered == Tri::Yes || (causes.tiered == Tri::Unknown && checkpointIsCurrent)) {
         // A checkpoint that may be outdated gives way to the leader epochs, which follow the log start offset sooner.
@@ -182,8 +194,10 @@ bool keepsFirstSegment(const PartitionDir& partition, const Settings& settings, 
     const Segment& first = partition.segments.front();
     const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
     const Offset epochsStart = epochs.empty() ? Offset{} : epochs.front().startOffset;
-    // DeleteRecords has moved the log start offset beyond the start of the first segment and of the leader epochs.
-    // Other replicas may then rightly lack these records, whatever retention allows.
+    // Say that DeleteRecords has moved the log start offset to 50, and this replica's first segment still begins at 0.
+    // Other replicas may then rightly lack 0 to 49. Normally the leader epochs begin at 50 too, and confirmBeginnings()
+    // claims no loss below them. If they begin earlier or are gone, it would call the deleted records lost, so this
+    // replica must not serve as proof.
     if (partition.logStartCheckpoint && *partition.logStartCheckpoint > std::max(first.base, epochsStart)) {
         return false;
     }

@@ -2,13 +2,17 @@
 // restoreMarkersStep() then
 //   1. records each transaction without a proven marker as changed,
 //   2. corrects the lost ranges: a marker that is written again is no loss, but it can reveal other lost offsets,
-//   3. inserts the markers into their segments.
-// The other functions write nothing. Each announces the transactions that its caller is responsible for:
-//   transactionsCutOff()           log recovery        all, because nothing else in that plan reports any
-//   stateCutOffTransactionsStep()  a truncation        those at the log end, which is all that it has changed
-//   whyProducerFilesStay()         a rebuild of files  those that provably ended, since it erases that proof
-// In the names here, to "state" is to announce in the plan. Only two of the four functions test whether the Kafka
-// version has transactions at all. The other two search in any case.
+//   3. warns if the loss may have had the marker of a transaction whose records are in tiered storage,
+//   4. inserts the markers into their segments.
+//
+// Three other functions write no marker. They only announce ("state") changed transactions in the plan:
+//   function                       called for          announces the transactions
+//   transactionsCutOff()           log recovery        that lack a marker anywhere; no other step of that plan does
+//   stateCutOffTransactionsStep()  a truncation        whose marker was at the log end, the only part that it changes
+//   whyProducerFilesStay()         a rebuild of files  that provably ended, because the rebuild erases that proof
+//
+// The search reads the whole log. restoreMarkersStep() and stateCutOffTransactionsStep() skip it for Kafka before 0.11.
+// The other two search in any case, which does no harm: a log of such a version has no transaction to find.
 //
 // A LostMarker describes one transaction whose marker may have been in a gap, from `holeFrom` to `holeTo`:
 //   marker  is set if the outcome is proven, and is then the batch to write
@@ -51,6 +55,7 @@ ChangedTransaction changeOf(const LostMarker& lost, const std::string& dir)
 {
     Text text = lostMarkerText(lost, dir);
     if (lost.atEnd) {
+        // Replication only appends, so it can bring back a marker after the log end, but none inside the log.
         text = sentence(CORE_TEXT("core", "%1 A follower fetches the marker again if its leader has it."),
                         {arg::text(text)});
     }
@@ -101,9 +106,9 @@ void loseGuessedOffsets(RepairWork& work, const PartitionDir& partition, const s
         }
     }
 
-    // regainedOffsets(markers, gaps) returns the markers' offsets that hide no record: the offset is known exactly, or
-    // the markers fill their gap. It needs the gaps to judge the latter. It gets the markers' own gaps and not the
-    // announced losses, because a gap that was there before the repair need not be among those.
+    // regainedOffsets() returns the offsets that hide no record: the marker's offset is known exactly, or markers fill
+    // the whole gap. It gets the markers' own gaps here, and not the announced losses as in regainMarkers(), because a
+    // gap that was there before the repair need not have been announced.
     const OffsetSet guessed = OffsetSet(std::move(taken)) - regainedOffsets(markers, OffsetSet(std::move(gaps)));
     const OffsetSet notYetRecorded = guessed - offsetsGivenUpBy(work);
     for (const OffsetSpan& span : notYetRecorded.spans()) {
@@ -141,7 +146,8 @@ void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
                      {arg::path(work.dir()), arg::offset(lost.first().value)})});
 }
 
-/// Takes the offsets of the markers that are written again out of the lost ranges.
+/// Takes the offsets of the markers that are written again out of the lost ranges. A marker that only takes the first
+/// free offset of a larger lost range regains nothing, because a record may have had that offset.
 void regainMarkers(RepairWork& work, const std::vector<LostMarker>& markers)
 {
     const OffsetSet regained = regainedOffsets(markers, offsetsGivenUpBy(work));
@@ -243,6 +249,8 @@ std::set<Offset> restoreMarkersStep(RepairWork& work, const MarkerWitnesses& wit
             continue;
         }
         if (lost.atEnd) {
+            // `found` is in offset order, and each marker extends the log. If the log ends at 100 and markers are
+            // written at 102 and 105, the lost offsets are 100, 101, 103 and 104, but not 102.
             loseOffsetsBefore(work, lost.marker->offset, logEnd);
             logEnd = std::max(logEnd, lost.marker->offset + 1);
         }

@@ -9,7 +9,8 @@
 //
 // `comparison_.end` is how far any replica has the history intact, and `comparison_.committed` is the highest high
 // watermark. With `copiesMayBePartial`, the sources are copies that the user named with --replica, and may be only a
-// few segments. With `noOtherCopies`, the user has said that nobody has what they lack.
+// few segments. With `noOtherCopies`, the user has said that nobody has what they lack. A replica's `formerEnd` is
+// where its log once ended, by its checkpoints and indexes.
 //
 // Misplaced batches have a valid CRC and a wrong header. A restore drops them like any corrupt bytes, which is only
 // safe if a source supplies their records. Where that is not certain, the target is marked with
@@ -53,8 +54,11 @@ public:
 
     void run()
     {
-        // A follower that ends below its leader's log start offset discards its log and begins anew there. Copies that
-        // may be a few segments do not tell where that is.
+        // A follower that ends below its leader's log start offset discards its log, and fetches from that offset on.
+        // `newStart` stands for that offset: a target with 0 to 99 is outdated if the sources have 500 to 899. Partial
+        // copies may begin at 500 only because the user has named no earlier segments. So they never make the target
+        // outdated, and an empty target gets all that they have. A diverged target is not called outdated either: the
+        // rules for a divergence below decide whether its records may be replaced.
         const bool startsEmpty = target_.absent || needs_.otherTopic;
         const Offset lowestStart = lowestStartOfSources();
         const Offset newStart = partition_.copiesMayBePartial ? lowestStart : gaplessStartOfSources();
@@ -124,9 +128,9 @@ private:
         return start;
     }
 
-    /// A diverged replica that is elected makes the others truncate. If that would cost committed records, a restore
-    /// replaces its end first. Where the ISR is unknown, the user must have asked for that.
-    /// The files of a running broker are never replaced.
+    /// Decides `mustReplaceDivergedEnd`. A diverged replica that is elected makes the others truncate. If that would
+    /// cost committed records, a restore replaces its end first. `electable` is empty where the ISR is unknown, and the
+    /// end is then only replaced if the user has asked for it. The files of a running broker are never replaced.
     bool mustDropDivergedTail() const
     {
         if (!needs_.divergedAt || target_.running) {
@@ -135,6 +139,8 @@ private:
         // With --replica, the first replica is the one to be repaired, and --accept-loss sets `followsCopies`.
         const bool isReplicaUnderRepair = targetIndex_ == 0;
         const bool userAsked = partition_.followsCopies && isReplicaUnderRepair;
+
+        // The high watermark can lie beyond what any replica still has. An election cannot cost those records any more.
         const bool endangersCommitted = *needs_.divergedAt < std::min(comparison_.committed, comparison_.end);
         return needs_.electable.value_or(userAsked) && endangersCommitted;
     }
@@ -161,6 +167,7 @@ private:
             addLost(fill(wanted, target_), hole.bytes);
 
             // The hole lacks no offsets, so the misplaced batches would be dropped with nothing in their place.
+            // addLost() does not notice that, because nothing was wanted and so nothing is lost.
             if (hole.bytes.hasMisplacedBatches && hole.offsets.size() == 0) {
                 needs_.restoreWouldDropBatches = true;
             }
@@ -169,6 +176,8 @@ private:
 
     void fillEnd()
     {
+        // A target that is merely behind wants only what the others have, and has lost nothing itself. One that has
+        // lost its end also wants what it once had and what was committed. If no source has that, it is listed as lost.
         Offset wantedEnd = comparison_.end;
         if (target_.lostItsEnd()) { // then offsets existed that perhaps no replica has any more
             wantedEnd = std::max({comparison_.end, target_.formerEnd, comparison_.committed});
@@ -177,7 +186,7 @@ private:
 
         // The user may have named only some segments as copies. What those lack is no gap in the partition, unless the
         // user has said that there are no other copies. So the fills stop at the first gap, and only what the target
-        // itself once had counts as lost. `formerEnd` is where its log ended by its checkpoints and indexes.
+        // itself once had counts as lost.
         if (partition_.copiesMayBePartial && !partition_.noOtherCopies && !lost.empty()) {
             const Offset gap = lost.front().from;
             std::erase_if(needs_.fills, [gap](const ReplicaFill& each) { return each.offsets.from > gap; });

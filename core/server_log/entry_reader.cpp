@@ -122,6 +122,7 @@ bool LogEntryReader::readLine(std::string_view line, AppendedLog appended)
         entry_.hasException = true;
         entry_.frames.clear();
     }
+    // Even a full entry takes an exception, for which beginCause() has made room.
     if (isException || entry_.text.size() < kMaxEntryBytes) {
         entry_.text.append(line).push_back(' ');
     }
@@ -303,12 +304,13 @@ void LogEntryReader::endEntry()
 /// Whether the entry is worth reporting although it is no known message.
 bool LogEntryReader::isErrorEntry(RunEvent event) const
 {
-    // The line with which a broker halts is its last word, whatever its level. The other failures must pass the tests
-    // below.
+    // The line with which a broker halts is its last word, whatever its level. Any other event that fails a run, such
+    // as a failed start, must pass the tests below.
     if (event == RunEvent::Halted) {
         return true;
     }
-    // The further lines of an ERROR of several lines have its level, but are no errors of their own.
+    // The further lines of an ERROR of several lines have its level, but are no errors of their own, unless they have
+    // an exception or say that the run has failed.
     if (isErrorOrFatal(entry_.level)) {
         return entry_.hasOwnLevel() || entry_.hasException || failsRun(event);
     }

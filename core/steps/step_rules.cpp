@@ -2,8 +2,11 @@
 //   1. The first rule of kCaseRules that applies gives the list. If none does, the first of kFixRules does.
 //   2. Each of kAdditions that applies completes that list, unless the rule is final.
 //   3. For a problem, each of kSafeguards that applies keeps the user from a start or a repair that loses records.
-// The same rows say which repairs the rehearsal may try, so the reason for withholding a repair stands beside the steps
-// that replace it. If an earlier rule wins, the repair is still withheld, and the user gets that rule's steps.
+// kUnrepairedRules serves one of the steps: it says what the user is told about a problem that the repairs leave.
+//
+// Rules marked kBarsRepair or kBarsLoss also limit which repairs the rehearsal may try. So the reason for withholding a
+// repair stands beside the steps that replace it. If an earlier rule wins, the repair is still withheld, and the user
+// gets that rule's steps.
 //
 // The conditions are in step_facts.h. `If` asks about the whole incident, and `IfLeft` about one of its occurrences
 // that the repairs leave. The functions in `give` and `instead` make steps, and those in `adjust` change a list.
@@ -90,9 +93,10 @@ const StepRule kCaseRules[] = {
 /// The rows are in three groups: incidents that need no command, obstacles to a command, and the repair. A new obstacle
 /// goes into the second group, before those that the user can only deal with after it.
 const StepRule kFixRules[] = {
-    // No command is needed, so no obstacle matters. A note is no problem, and a remedy that changes no file (the second
-    // row) leaves the finding as it is, so a check after either would only find the same again. A manual fix changes
-    // files, and is checked. Only a note can have a repair that must be barred.
+    // These need no command, so no obstacle matters. A note is no problem, so the user is not asked to repair or check
+    // it. Its finding may still have a repair, which the rehearsal would try without kBarsRepair. The other two have no
+    // repair to bar. A remedy that changes no file leaves the finding as it is, so a check would only find the same
+    // again. A manual fix changes files, and is checked.
     {"note", &If::isNote, {give::advice}, kBarsRepair},
     {"no fix in the files", &If::hasNoFixInFiles, {give::advice}},
     {"manual fix", &If::hasOnlyManualFix, {give::advice, give::check}},
@@ -104,10 +108,13 @@ const StepRule kFixRules[] = {
     {"another problem first", &If::waitsForFirstProblem, {give::fixFirstProblem}, kBarsRepair},
     // The verdict says that the broker can simply be started, and its log recovery makes this very repair.
     {"left to startup", &If::isRepairedByStartup, {give::startToRepair, give::check}, kBarsRepair},
-    // Some step will have the user move or format a log directory. No rehearsal covers that, so only the check after it
-    // can tell what the files need, and the marks here stand for no command. The incident whose own step does the move
-    // keeps this list. For the others, the last row of kSafeguards replaces it.
+    // Some step will have the user move or format a log directory. No rehearsal covers that, so no repair command is
+    // worked out, and the check after the move tells what the files need. The row is there for kBarsRepair. Its steps
+    // are the usual frame of a repair, in which give::repair stays empty. An incident whose own fix does the move keeps
+    // them. For any other, postponeToNextCheck() in kSafeguards replaces them with a hold.
     {"log directory replaced", &If::isAnyLogDirReplaced, {give::stop, give::repair, give::check}, kBarsRepair},
+    // Nothing is in the way. The hint is only given before a repair that gives up records of a partition whose replicas
+    // are unknown: the user should rather restore from one of those.
     {"repair", kAlways, {give::stop, give::hintAtOtherReplica, give::repair, give::adviceForUnrepaired, give::check}},
 };
 
@@ -126,19 +133,26 @@ const UnrepairedRule kUnrepairedRules[] = {
 
 /// All that apply are made, in this order.
 const StepAdjustment kAdditions[] = {
+    // A list that does not end with the closing check gets the catalogue's way to see that the fix has worked. Only the
+    // steps for affected clients come after that.
     {"verification last", &If::fixesProblem, adjust::appendVerification},
-    // A problem from a server log, in a case with repairs: the broker's new log exists only after those and the start.
+    // A problem from a server log is normally verified by starting the broker and checking its new log. If the case
+    // also has repairs, the broker must not start before them, so that check waits for the start that follows them.
     {"new server log after the start", &If::isLoggedBesideRepairs, adjust::recheckAfterStart},
     // The cause is inferred and not proven by the files, so the user confirms it before acting on it.
     {"confirmation first", &If::needsConfirmation, adjust::prependConfirmation},
     // The fix is made with Kafka's tools, as when a transaction is aborted, so it waits until the brokers run.
     {"needs the running cluster", &If::isFixedOnCluster, adjust::moveToRunningCluster},
+    // The cause has consequences for a consumer group or a topic, whose own steps need the running cluster.
     {"affected clients afterwards", &If::affectsClient, adjust::appendStepsForClient},
     {"name the partition", kAlways, adjust::namePartition},
 };
 
 /// All that apply are made, in this order.
 const StepAdjustment kSafeguards[] = {
+    // A start can itself lose records, as when log recovery truncates a segment at a corrupt batch. The procedure ends
+    // with a start, so a hold must prevent it: if the start still lost records after the rehearsed repairs, or if no
+    // repair ends such a problem.
     {"hold before a start that loses despite the repairs", &If::startLosesAfterRepairs, adjust::holdBeforeCheck},
     {"hold before a start that loses without a repair", &If::startLosesWithoutRepair, adjust::turnAdviceIntoHold},
     // Another incident has the user move or format a log directory, after which this one may look different.

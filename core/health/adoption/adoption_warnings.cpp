@@ -90,6 +90,7 @@ private:
 
         const std::vector<std::int32_t> partitionsHere = newReplicas_.partitionsOf(kTransactionTopic);
         if (partitionsHere.empty()) {
+            // The files of the other brokers are not at hand, and the old state may have been copied there.
             const bool isOnOtherBrokers = metadata_.topicNamed(kTransactionTopic) != nullptr;
             return isOnOtherBrokers;
         }
@@ -165,6 +166,7 @@ private:
     /// Since Kafka 4.1 a commit has the topic ID, and consumers with group.protocol=consumer ignore one with another.
     void checkGroupCommits()
     {
+        // `created` is the time of the new cluster's first metadata record. It is unknown once that was deleted.
         if (!metadata_.quorum.created) {
             return; // old commits cannot be told from those of a topic that this cluster has created twice
         }

@@ -64,7 +64,7 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
     const std::optional<Offset> cut = compared.outcome().cutIfElected(replica);
     const Offset acknowledgedEnd = acknowledgedEndOf(state);
     const bool isAboveHighWatermark = divergedAt >= acknowledgedEnd;
-    // This is never set for the metadata log.
+    // Never set for the metadata log, which therefore cannot take the branch for an unclean election below.
     const bool electsUncleanly = partition.assignment && partition.assignment->uncleanElection;
     const bool checkpointMayLag = !state.cleanShutdown.has_value(); // the broker runs, or left no clean shutdown file
 

@@ -102,6 +102,8 @@ std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOpt
     // A transaction that began in tiered storage may have no batch in the local segments.
     // openBeforeFirstSegment() gives the transactions that were open at that point.
     state.transactional = state.transactional || !openBeforeFirstSegment(files).empty();
+
+    // Only now is the end of the intact batches known, against which the other files can show a lost end.
     state.formerEnd = formerLogEndOf(files, state);
     state.indexAhead = isIndexAhead(files, state.end);
     return state;

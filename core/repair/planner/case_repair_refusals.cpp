@@ -1,12 +1,16 @@
 // How CaseRepair tells the user what it has not repaired. Nothing here changes a file. There are three channels:
 //   - before the rounds, RepairEvents::unmet gets the findings that were named and are absent or cannot be repaired,
-//   - after the rounds, the plan gets an omission, a line of text, for each directory in which a problem stays,
+//   - after the rounds, the plan gets an omission, a line of text, for each directory in which a problem stays, and for
+//     a copy that was probably named by mistake,
 //   - the caller asks for the refusals, and decides whether one of them fails the command.
 //
-// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. `request_` has the user's options, and
-// `request_.ids` the findings that were named. `findings_` and `surveys_` describe the files with the changes so far,
-// which `work_` has by log dir. `refusals_` has the last refusal of each directory, unless a later repair has settled
-// it.
+// CaseRepair (case_repair.h) plans `seglens repair` on an overlay, in rounds. These of its members are used here:
+//   request_, rules_     the user's options, and what follows from them. `request_.ids` are the named findings
+//   scope_               OneDirectory for the repair of a single log dir or partition dir, as opposed to a whole case
+//   original_            the case before any change
+//   work_                the changes so far, by log dir
+//   findings_, surveys_  the state of the files with those changes
+//   refusals_            the last refusal of each directory, unless a later repair has settled it
 
 #include <algorithm>
 
@@ -29,6 +33,9 @@ bool isLeftToRestoreOrSalvage(const Finding& finding, bool acceptsLoss)
     if (needsBatchesRemoved(finding) && (acceptsLoss || finding.has(Trait::LostMarker))) {
         return true;
     }
+
+    // A difference between replicas is mended from another replica, and not from the directory's own files. Whether
+    // that works is only known in the rounds, so the finding is not refused in advance.
     const bool isDifferenceBetweenReplicas = finding.has(Trait::Replicas);
     return finding.repair.verb == RepairVerb::Restore || isDifferenceBetweenReplicas;
 }
@@ -95,6 +102,8 @@ void CaseRepair::explainWhatStays()
     DirSet explained;
     for (const Finding& finding : findings_) {
         const CaseDir dir = CaseDir::of(finding);
+        // asksForRepair(): the finding has a remedy in the files, and is not harmless. isRequested(): the user's paths
+        // and --partition include its directory.
         const bool wasToBeRepaired = isProblem(finding) && asksForRepair(finding) && isRequested(dir);
         if (!wasToBeRepaired || explained.contains(dir)) {
             continue;
@@ -111,9 +120,10 @@ void CaseRepair::explainWhatStays()
             continue;
         }
 
-        // The repair of one directory has tried every finding, and has said itself what it leaves out. Among several
-        // brokers, the plan may have a reason already too: a refusal, or what a finding's repair has left out. Both are
-        // kept as tentative omissions, so called because a later round that succeeds drops them.
+        // The user needs no second reason where the plan has one already:
+        //   - With Scope::OneDirectory every finding's repair was tried, and has said itself what it leaves out.
+        //   - In a whole case only some repairs are tried. One that was refused, or has left something out, has added
+        //     an omission. That is "tentative" because a later round that succeeds drops it.
         if (scope_ == Scope::OneDirectory || workOf(dir.logDir).hasTentativeOmissions(dir.name)) {
             continue;
         }
@@ -169,8 +179,8 @@ std::optional<Error> CaseRepair::refusalApartFromBits() const
 /// look like success.
 std::optional<Error> CaseRepair::refusalOfUnusedCopies() const
 {
-    // The first flag is set by a restore or a salvage. The second is set by any change to a .log file, so also by a
-    // correction that has made the copies unnecessary.
+    // The command has not been in vain if a restore or a salvage has changed anything. Nor has it if a .log file was
+    // changed in another way, as by correcting a batch header, which can make the copies unnecessary.
     if (!rules_.withCopies || restoredOrRemovedBatches_ || changedLogFile_) {
         return std::nullopt;
     }
@@ -193,8 +203,9 @@ std::optional<Error> CaseRepair::refusalOfUnusedCopies() const
     //   - The log ends at offset 80, its high watermark is 100, and the copy ends at 80 too. The checkpoints are
     //     lowered.
     //   - Both lack the segment with the offsets 40 to 59. The gap is listed as lost, for the journal.
-    // Any change or listed loss is taken for one of these, without looking closer. The command fails if there is none
-    // and nothing is lost, as for a healthy replica, or if a copy is of another topic and so shows nothing.
+    // Any change is taken for one of these, without looking closer. So is damage that the copies cannot mend
+    // (isLostInCopies()), even if the plan is empty. The command fails if there is neither, as for a healthy replica.
+    // It also fails if a copy is of another topic, because such a copy shows nothing about these records.
     const auto& [logDir, work] = *work_.begin(); // a repair with copies has one log dir
     const bool hasChangeOrLoss = !work.isEmpty() || isLostInCopies(surveyed);
     const bool allAreOfOneTopic = std::ranges::none_of(surveyed.comparison.needs, &ReplicaNeeds::otherTopic);
