@@ -79,8 +79,9 @@ Case Case::viewing(const std::map<std::size_t, std::optional<std::vector<std::st
         if (!logDirs.contains(i)) {
             logDir.views.clear();
         } else if (const std::optional<std::vector<std::string>>& partitionDirs = logDirs.at(i)) {
-            // The first view is reused, so that the partitions keep the names that they have in its input.
-            // A log dir that was only context gets a new view, without a prefix.
+            // One view is enough to check the listed partitions. The first is reused, so that they keep the names that
+            // they have in its input, and those of other inputs are dropped. A log dir that was only context gets a new
+            // view, without a prefix.
             logDir.views.resize(1);
             logDir.views.front().dirs = partitionDirs;
             logDir.views.front().file.clear(); // whole partitions, as in narrowedTo()
@@ -105,6 +106,8 @@ Case Case::showing(CaseInput part) const
     if (!part.opened.partitionDir.empty()) {
         view.dirs = {part.opened.partitionDir};
     }
+    // If a log dir was opened twice, indexOf() has found it by its path, and `part` has another Directory object than
+    // the case. The copy takes that of `part`, as a case opened from it would.
     copy.logDirs_[logDir].directory = part.opened.directory;
     copy.logDirs_[logDir].views = {std::move(view)};
     copy.inputs_ = {std::move(part)};
@@ -142,9 +145,9 @@ Case Case::afterChanges(const std::map<std::size_t, std::shared_ptr<const Direct
     return copy;
 }
 
-/// The form of afterChanges() for a command that works on one log dir, which is the first in view. It also narrows that
-/// log dir's view to `dirs`; an empty `dirs` means all partitions here. The caller does not say what has changed, so
-/// the metadata is read again to be safe.
+/// The form of afterChanges() for a command that works on one log dir, which is the first in view. Unlike that
+/// function, it also replaces the log dir's views: `dirs` are then in view, under their bare names, and an empty `dirs`
+/// means all partitions. The caller does not say what has changed, so the metadata is read again to be safe.
 Case Case::afterChange(std::shared_ptr<const Directory> changed, const std::vector<std::string>& dirs,
                        const RunContext& context) const
 {

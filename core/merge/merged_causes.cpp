@@ -25,7 +25,8 @@ constexpr std::size_t kMostProcedures = 500; // of all causes
 /// The step that says to merge again is a procedure too, so it needs room above that limit.
 constexpr std::size_t kMostProceduresWithReminders = 2 * kMostProcedures;
 
-/// Stands for the steps that a limit has left out. If those are for a loss or worse, no broker may start before them.
+/// Stands for the steps that a limit has left out. If those are for a loss or worse (the lesser Severity is the worse),
+/// the reminder is a hold, so that no broker starts before them. Otherwise it is an ordinary step.
 HostProcedure mergeAgainProcedure(Severity severity)
 {
     const Step reminder{
@@ -106,7 +107,8 @@ MergedCause& MergedCauses::add(HostIncident incident, bool fromComparison)
         cause = newCause(incident, kept.size(), fromComparison);
     }
 
-    // An incident of the comparison has findings on several hosts, and each counts for its own.
+    // An incident of the comparison has findings on several hosts, and each counts for its own. In a merged report,
+    // Finding::input is the index of the host, and `report_.sources` has one entry for each finding in `kept`.
     for (std::size_t i = 0; i < incident.findings.size(); ++i) {
         const std::size_t host = incident.findings[i].input;
 
@@ -207,6 +209,7 @@ void MergedCauses::addChecks(MergedCause& cause)
     for (const std::size_t host : cause.hostsToCheck) {
         if (!checks_.contains(host)) {
             if (checks_.size() == kMostCheckedHosts) {
+                // The remaining hosts are skipped. Any of them that has a check keeps it under an earlier cause.
                 addProcedure(cause, mergeAgainProcedure(cause.incident.first.severity));
                 return;
             }

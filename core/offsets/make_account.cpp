@@ -159,8 +159,9 @@ private:
         }
 
         // The lowest batches can be in a segment whose name is too high, as when 0.log was renamed to 50.log. The names
-        // then suggest that offsets 0 to 49 are gone, although they are there. So the log starts at its first batch,
-        // unless the log start offset came from the checkpoint and not from that name.
+        // then suggest that offsets 0 to 49 are gone, although they are there. So all that was concluded from the name
+        // is dropped, including the missing ranges, and the log starts at its first batch. Only a log start offset that
+        // equals the checkpoint's is kept, since it does not depend on the name.
         if (!partsByOffset_.empty() && partsByOffset_.front()->offsets.from < partition_.segments.front().base) {
             const bool isCheckpointed = beginning.logStart == partition_.logStartCheckpoint;
             return {.logStart = isCheckpointed ? beginning.logStart : partsByOffset_.front()->offsets.from};
@@ -218,10 +219,13 @@ private:
 
     void addCorruptPart(const SegmentPart& part)
     {
-        // Corrupt bytes at the end of a file stand for the offsets up to the next segment. But an index without a .log
-        // file among those offsets shows that a whole segment is missing too, so they end where that one began.
-        // A snapshot is no such proof, because a clean shutdown also leaves one where no segment starts. Only the first
-        // orphan is looked at. If that is a snapshot, all the offsets count as corrupt, which is damage as well.
+        // Corrupt bytes at the end of a file stand for the offsets up to the next segment. Say 0.log is corrupt from
+        // offset 80 on, the next segment is 200.log, and 100.index has no .log file. Then only 80 to 99 are corrupt.
+        // The rest is a missing segment, which addGapUpTo() explains before the next part. Corrupt bytes in the middle
+        // of a file do not reach the next segment, and no other segment can have begun among their offsets.
+        //
+        // A snapshot proves no missing segment, because a clean shutdown also leaves one where no segment starts. Only
+        // the first orphan is looked at. If that is a snapshot, all the offsets count as corrupt, which is damage too.
         const std::vector<Witness>& orphans = explainer_.orphans();
         const auto orphan = std::ranges::upper_bound(orphans, end(), {}, &Witness::offset);
         const bool hasOrphanIndex =
@@ -237,9 +241,11 @@ private:
                            next != nullptr ? next->firstTime : kNoBatchTime);
     }
 
-    /// The tally lists only the first gaps of a part, but `gapOffsets` counts the offsets of all. A listed gap gets a
-    /// range of its own unless compaction explains it, and is then subtracted from that count. What remains of the
-    /// count becomes the `holes` of the last readable range.
+    /// Appends the part as readable ranges, split at each listed gap that compaction does not explain.
+    ///
+    /// The tally lists only the first gaps of a part, but `gapOffsets` counts the offsets of all. `countedOffsets` are
+    /// those that get no range of their own: the compacted gaps, and the gaps that are not listed. They all become the
+    /// `holes` of the part's last readable range, wherever in the part they were, and `countedState` is their state.
     void addIntactPart(const SegmentPart& part)
     {
         std::int64_t countedOffsets = part.gapOffsets;
@@ -292,6 +298,8 @@ private:
             return;
         }
         const Segment* const before = partition_.segmentOf(offsets.from);
+        // Step 1 normally covers all offsets below the first segment. It leaves some if that segment's name is too
+        // high, and its batches begin after the checkpointed log start offset.
         if (before == nullptr) {
             account_.append({.offsets = offsets, .state = OffsetState::Missing, .location = Location::Beginning});
             return;
@@ -304,6 +312,7 @@ private:
         }
 
         const TimestampMs nextBatchTime = next != nullptr ? next->firstTime : kNoBatchTime;
+        // A local segment is gone between two others. As far as it was uploaded, tiered storage still has its records.
         if (causes_.uploadedTo && *causes_.uploadedTo > offsets.from) {
             account_.appendGap({.offsets = {offsets.from, std::min(*causes_.uploadedTo, to)},
                                 .state = OffsetState::Tiered,
@@ -315,7 +324,8 @@ private:
         AccountRange rest = explainer_.explain({end(), to}, Location::BetweenSegments);
         if (rest.state == OffsetState::Compacted) {
             // The cleaner empties and joins segments, so the gap alone shows no loss. Two things still can: indexes
-            // that name records in the gap, and a cleaner point below the gap. `rest` gets what they leave.
+            // that name records in the gap, and a cleaner point below the gap. Both calls may move end(). `rest` still
+            // spans the whole gap, and appendGap() takes only what they have left of it.
             const Segment& after = next != nullptr ? *partition_.segment(next->segment) : partition_.segments.back();
             const GapBetweenSegments gap{.offsets = rest.offsets,
                                          .before = indexOf(*before),
@@ -364,8 +374,10 @@ private:
             return;
         }
 
-        // Without a later batch, the loss is only claimed up to the next segment. For an empty first segment, the
-        // intact checkpoint speaks for the whole gap.
+        // Suppose 0.log is followed only by an empty 100.log and the empty active 200.log. No batch shows that the log
+        // went on, so to be cautious only the offsets below 100 are called lost. `before` has a `nextBase`, because at
+        // least the active segment follows it. For an empty first segment, the intact checkpoint speaks for the whole
+        // gap.
         const Offset to = gap.isFollowedByBatches || isInEmptyFirstSegment ? gap.offsets.to : *before.nextBase;
 
         // This loss is never proven. At best it is inferred, if all segments were read. A segment that was not read can
@@ -386,11 +398,13 @@ private:
     ///   0.log with batches, an empty 100.log, 200.log               yes
     ///   0.log with batches, an empty 100.log and 150.log, 200.log   no
     ///   an empty 100.log, and then only an empty active segment     no
+    /// In the last case there is no batch in or after the gap, and so too little to claim a loss.
     bool looksLikeOneLostSegment(const GapBetweenSegments& gap) const
     {
         const Segment& before = partition_.segments[gap.before];
         const bool beginsWithSegment = gap.before > 0 && before.base == gap.offsets.from;
         const std::size_t lastWithBatches = beginsWithSegment ? gap.before - 1 : gap.before;
+        // Neighbouring segments differ by 1 in their index, so a difference of 2 leaves room for one empty file.
         const bool hasAtMostOneFileBetween = gap.after <= lastWithBatches + 2;
 
         const bool fitsOneSegment = gap.offsets.size() < INT32_MAX; // offsets in a segment are relative, with 32 bits
@@ -429,6 +443,8 @@ private:
         }
 
         for (const Witness& witness : endWitnessesOf(partition_)) {
+            // The checkpoints come first, and then the snapshots by offset. Those beyond the limit do not extend the
+            // range either, so after the loss of so many segments only the checkpoints give its full length.
             if (!isPlausibleEnd(witness.offset) || range.witnesses.size() >= kMostWitnesses) {
                 continue;
             }
@@ -445,7 +461,8 @@ private:
     /// Returns the end of the offsets that a repair gave up right after the last batch, or else end(). A log without a
     /// recovery point may have only its indexes to show that it has lost its end. A repair replaces those, and the
     /// offsets would then vanish from the account. So the repair's journal stands in for them, but only while the
-    /// broker has not run since (`fresh`), because it then gives these offsets to new records.
+    /// broker has not run since (`fresh`), because it then gives these offsets to new records. A log with a recovery
+    /// point is judged by that, in witnessedEnd().
     Offset journaledEnd() const
     {
         if (partition_.recoveryPoint || !causes_.givenUp.fresh) {
@@ -500,6 +517,8 @@ Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const
 Account glanceAccount(const PartitionDir& partition, const GapCauses& causes, const RunContext& context,
                       std::optional<Offset> wanted)
 {
+    // `unsent` are segments that a file list shows and this copy lacks, anywhere in the log. `notSent`, which
+    // addLostEnd() reads, is only about the end of the log.
     if (!causes.unsent.empty()) {
         return accountOfPartialCopy(partition, causes, /*readsSentSegments=*/wanted.has_value(), context);
     }

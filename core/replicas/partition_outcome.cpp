@@ -15,8 +15,9 @@ constexpr Offset kNoTruncation{INT64_MAX};
 Offset truncationIfElected(const ReplicaState& replica, const ReplicaNeeds& needs)
 {
     // The replica has none of the offsets that the other logs have now: it has no directory, or an earlier topic's, or
-    // it ends before they start (`outdated`). So everything that a restore would copy to it is discarded. The old
-    // records of an outdated replica are still part of the history, which is why intactOffsetsOf() counts them.
+    // it ends before they start (`outdated`). So everything that a restore would copy to it is discarded, from its
+    // first fill on. Without fills, the others have nothing to lose. The old records of an outdated replica are still
+    // part of the history, which is why intactOffsetsOf() counts them.
     if (replica.absent || needs.otherTopic || needs.outdated) {
         return needs.fills.empty() ? kNoTruncation : needs.fills.front().offsets.from;
     }
@@ -68,16 +69,17 @@ PartitionOutcome outcomeOf(const PartitionReplicas& partition, const ReplicaComp
         const ReplicaNeeds& needs = comparison.needs[i];
         const OffsetSet own = intactOffsetsOf(replica, needs);
 
-        // Retention has deleted what lies before the start of a log, with two exceptions. A copy from --replica may be
-        // only a few segments. And a replica that may have lost its first segments only proves a deletion up to where
-        // it may have begun.
+        // Retention has deleted what lies before the start of a log, with three exceptions. A replica without intact
+        // offsets may be absent or of another topic, so its start is not trusted. A copy from --replica may be only a
+        // few segments. And a replica that may have lost its first segments only proves a deletion up to where it may
+        // have begun.
         const bool mayBeOnlySomeSegments = partition.copiesMayBePartial && replica.isCopy();
         if (!own.empty() && !mayBeOnlySomeSegments) {
             outcome.retainedFrom = std::max(outcome.retainedFrom, replica.possibleEarlierStart.value_or(replica.start));
         }
 
         // No broker starts on a copy, so its records only count once they are restored to a replica. Offsets that only
-        // a copy has are not in `needs.lost` either, so they do not appear in lost().
+        // a copy has can still be restored, so they are not in `needs.lost` either, and do not appear in lost().
         if (!replica.isCopy()) {
             outcome.intact = outcome.intact | own;
             outcome.existed = outcome.existed | own | OffsetSet(needs.lost);

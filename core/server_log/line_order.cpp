@@ -18,7 +18,8 @@ namespace core {
 
 namespace {
 
-/// Returns what a line says without what was put around it. Of a JSON record, it returns the first line.
+/// Returns a line without colour codes and without the prefix that a tool such as journalctl has put before it. Of a
+/// JSON record, it returns the first line.
 std::string ownWordsOf(std::string_view line)
 {
     constexpr std::size_t kLookedAt = 4'096;
@@ -82,7 +83,8 @@ bool areEntriesUpright(const std::vector<OrderClues>& lines)
         }
         first = end + 1;
     }
-    // Without evidence either way, the simpler form is assumed. If every line has a time, both give the same result.
+    // Without evidence either way, every line is taken to be reversed, as by tac. If every line has a time, both forms
+    // give the same result.
     return votes > 0;
 }
 
@@ -134,7 +136,8 @@ bool isNewestFirst(std::string_view start)
 
 std::vector<NumberedLine> inLoggedOrder(std::string_view text)
 {
-    // No line that says anything is shorter, and the list of lines must not outgrow the text by much.
+    // No line that says anything is shorter. Without this limit, the list for a text of very short lines would take
+    // many times the memory of the text.
     constexpr std::size_t kShortestLine = 8;
 
     std::vector<NumberedLine> lines;

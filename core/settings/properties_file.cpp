@@ -89,13 +89,14 @@ std::set<std::string> collectProperties(SettingsFile& file)
     std::set<std::string> unusable;
     for (const auto& [name, written] : readMetaProperties(bytesOf(file.text)).properties) {
         const std::string value = canonicalSetting(name, written);
-        // The marks of a placeholder also occur in valid text, such as a password.
+        // Step 1 has noted only one placeholder, and none that a config provider resolves. Here all are found, since
+        // the value is unknown either way. Their marks also occur in valid text, such as a password.
         const bool isUnfilled = isPlaceholder(value) && !expectedInsteadOf(name, value).empty();
 
-        // Of controller.quorum.*, the checks also ask whether bootstrap.servers is set.
         if (file.invalid.contains(name) || isUnfilled) {
             unusable.insert(name);
         } else if (isUsedSetting(name) || name.starts_with("controller.quorum.")) {
+            // Of controller.quorum.*, the checks also ask whether bootstrap.servers is set.
             keepProperty(file, name, value);
         } else if (file.mistaken.size() < kMostMistakes && !settingMeantBy(name).empty()) {
             file.mistaken.insert(name);
@@ -106,9 +107,8 @@ std::set<std::string> collectProperties(SettingsFile& file)
 
 /// Step 3. Returns the text with an empty line for each of these settings, so that the other lines keep their numbers.
 /// Steps 1 and 2 use the full parser of Java properties, which does not say on which line a setting was. So the name is
-/// found here in a simpler way, as the text before "=" or ":". A setting with only a blank after its name is not
-/// blanked, nor are the continuation lines of a value. That is accepted, since readConfigFile() skips what it cannot
-/// use.
+/// found here in a simpler way, as the text before "=" or ":". A setting written as "name value" is not blanked, nor
+/// are the continuation lines of a value. That is accepted, since readConfigFile() skips what it cannot use.
 std::string withoutSettings(const std::string& text, const std::set<std::string>& names)
 {
     std::string kept;

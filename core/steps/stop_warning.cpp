@@ -16,7 +16,8 @@ struct PlannedStop {
     bool leavesRunning(std::int32_t other) const { return other != node && !alreadyStopped.contains(other); }
 };
 
-/// A KRaft quorum works only while more than half of its voters run.
+/// A KRaft quorum works only while more than half of its voters run. The result is also true if the majority is gone
+/// already, and stopWarning() then names the nodes to bring back.
 bool endsQuorumMajority(const ClusterState& cluster, const PlannedStop& stop)
 {
     const auto& voters = cluster.quorum.voters;
@@ -42,8 +43,8 @@ Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, co
     for (const auto& [id, topic] : cluster.topics) {
         const std::int64_t minIsr = minIsrOf(topic.name);
         for (const auto& [number, partition] : topic.partitions) {
-            // min.insync.replicas is capped at the replication factor, or a partition with fewer replicas would always
-            // be listed.
+            // Kafka caps min.insync.replicas at the replication factor. Without that, a partition with fewer replicas
+            // would always be listed.
             const std::int64_t neededInSync = std::min<std::int64_t>(minIsr, std::ssize(partition.replicas));
             const std::int64_t leftInSync = std::ranges::count_if(partition.isr, keepsRunning);
             const bool isNodeInSync = std::ranges::count(partition.isr, stop.node) > 0;

@@ -3,7 +3,8 @@
 //   - The broker's checkpoints say that the partition was empty when the broker last saw it.
 //   - The directory has a topic ID that the cluster does not know, and its high watermark is 0.
 //   - The batches have a leader epoch or a producer ID that the controller has not given out yet.
-// looksCopiedIn() looks for that cheaply, to decide whether to scan the logs. isProvenCopiedIn() judges the scan.
+// looksCopiedIn() looks for that cheaply, to decide whether to scan the logs. isProvenCopiedIn() judges the scan. The
+// proof is strict, because one proven partition makes the caller treat all that look copied in as copied.
 
 #include "core/health/adoption/copied_in.h"
 
@@ -16,15 +17,18 @@ namespace core {
 
 namespace {
 
-/// A running broker writes its checkpoints only now and then, so there they can be 0 although it has taken records.
+/// The checkpoints are in the root of the log dir, so copying a partition dir leaves them at 0, beside a log that has
+/// records. That is no sign on a running broker, which writes its checkpoints only now and then.
 bool wasEmptyAtLastCheckpoint(const PartitionDir& partition)
 {
     const bool brokerIsRunning = partition.frozen != nullptr; // only then is the list of files frozen for reading
     return partition.highWatermark == Offset{0} && partition.recoveryPoint == Offset{0} && !brokerIsRunning;
 }
 
-/// The directory was copied with its partition.metadata, over a new partition that had no committed records.
-/// A broker never writes a topic ID that its cluster lacks, so one checkpoint is enough here, even of a running broker.
+/// The directory was copied with its partition.metadata, over a new partition that had no committed records. An unknown
+/// topic ID alone does not show that, since a deleted topic of the same name can leave one too. The high watermark of 0
+/// adds that the broker knew this partition as empty. With these two signs, the recovery point is not asked, and the
+/// broker may be running.
 bool replacesEmptyPartition(const PartitionDir& partition, const ClusterState& metadata)
 {
     const std::string topicId = topicIdIn(partition);
@@ -76,6 +80,8 @@ bool seemsAheadOfCluster(const PartitionDir& partition, const ClusterPartition& 
         return true;
     }
 
+    // The leader epochs may not have been copied. So two batch headers are sampled, one near each end of the log. This
+    // can miss a sign that a scan would find.
     for (const Segment* const segment : {&partition.segments.front(), &partition.segments.back()}) {
         const std::optional<BatchHeader> batch = glanceSegment(partition, *segment).firstBatch;
         if (batch && (batch->partitionLeaderEpoch > state.leaderEpoch || batch->producerId >= nextProducerId)) {
@@ -105,9 +111,15 @@ bool looksCopiedIn(const PartitionDir& partition, const ClusterState& metadata)
 
 bool isProvenCopiedIn(const ScannedReplica& replica, const ClusterPartition& state, const ClusterState& metadata)
 {
+    // A batch from before the cluster has an epoch or a producer ID that the cluster has not reached even now. One such
+    // batch is a proof, whatever was appended later.
     if (replica.highestEpoch > state.leaderEpoch || replica.highestProducerId >= metadata.nextProducerId) {
         return true;
     }
+
+    // The checkpoints are weaker evidence: they are also 0 if the broker took records and crashed before it wrote them
+    // again. A record from the cluster's lifetime would fit that, so there must be none. Complete metadata always has
+    // `created`.
     const bool allRecordsAreOlder = replica.newestTimestamp < *metadata.quorum.created;
     return allRecordsAreOlder && contradictsCheckpoints(replica.files, metadata);
 }

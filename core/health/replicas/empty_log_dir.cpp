@@ -25,7 +25,8 @@ const std::vector<std::int32_t>& leaderCandidatesOf(const ClusterPartition& stat
 }
 
 /// Tells whether the partition waits for this node and elects it whatever its log has, and has other replicas that
-/// would then truncate.
+/// would then truncate. Only this certain case counts. With several candidates, the empty node may still win, but that
+/// depends on the order in which the brokers stop and start, and the finding does not claim a loss.
 bool erasesOtherReplicas(const ClusterPartition& state, std::int32_t node)
 {
     return state.replicas.size() > 1 && leaderCandidatesOf(state) == std::vector{node};
@@ -57,8 +58,8 @@ std::vector<Text> topicsErasedBy(std::int32_t node, const ClusterState& cluster)
 Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
                            std::int64_t replicas)
 {
-    // An empty folder is no log dir of the case, so the finding is attached to one that is, and points out of it.
-    // The path assumes that the two are siblings. The fact "folder" has the real path.
+    // Every finding belongs to a log dir of the case, and its file is relative to that. The empty folder is not one of
+    // those log dirs, so its file is "../name", as if it lay beside one. The fact "folder" has the real path.
     const std::string file = "../" + lastName(folder);
     FindingDraft draft = draftOfLogDir("replica-log-dir-empty", Severity::Degraded, /*dir=*/{}, file);
     draft.phrase("broker", nodesPhrase({node})).fact("folder", folder).plural(replicas);
@@ -79,7 +80,7 @@ Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* c
         return finding;
     }
 
-    // A reopened finding has forgotten its phrases, and the variants need this one.
+    // The texts of the variants contain {broker}. A finished finding does not keep such phrases, so it is set again.
     FindingDraft draft(std::move(finding));
     draft.phrase("broker", nodesPhrase({node}));
 

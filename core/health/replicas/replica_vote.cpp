@@ -4,11 +4,15 @@
 //   2. The other batch headers are read side by side, always the lowest offset first, as in a merge. A batch is
 //      confirmed if any other replica has it too. Against the rest, each replica's BatchVoter collects evidence.
 //   3. The evidence against each group of unconfirmed batches is weighed:
-//        areOutvoted()   Two replicas agree against them, or they sit in the place of another's batches: foreign.
+//        areOutvoted()   Two replicas agree against them, or they displace another's batches: foreign. For example, all
+//                        other logs end at 500, and a batch with offset 9000 lies where those have 200 to 299.
 //        areSuspect()    One replica contradicts them, and so do their own files, by corrupt bytes beside them or by
 //                        leader-epoch-checkpoint: foreign, unless that replica is distrusted there too.
 //        areDisputed()   One replica contradicts them, and no election explains that: they stay, marked as disputed.
 //      Any other difference may come from an election, and is left to the comparison of leader epochs.
+//
+// Where replicas may differ, the caller votes on the whole log, and step 1 keeps that cheap. It passes a `from` above 0
+// only if it has no doubt about the digested offsets, but a restore may copy batches from beyond them.
 //
 // A foreign batch has a valid CRC, but belongs to another log. The replica is surveyed again without it. A disputed
 // batch stays in its log, but no restore copies it to another replica.
@@ -39,7 +43,8 @@ public:
                 hasBatchesBefore_ |= run.offsets.from < surveyed.digested.from;
                 hasBatchesAfter_ |= run.offsets.to > surveyed.digested.to;
             }
-            // A block has several parts if a segment ends in it.
+            // A block has several parts if a segment ends in it. A digest is a sum of the hashes of batches, so the
+            // parts add up to the same value wherever a replica has rolled its segments.
             for (const BlockDigest& part : replica.blocks) {
                 std::vector<std::uint64_t>& row = digestsByBlock_[part.block];
                 row.resize(replicas.size());
@@ -131,13 +136,13 @@ bool voteOnAllBatches(std::vector<BatchVoter>& voters, const OffsetSet& agreed, 
             }
         }
 
-        // Either call moves the voter on to its next batch. If all other logs end before the batch, none can contradict
-        // it, and this replica may simply be the longest. But a misdirected page with high offsets looks the same. So
-        // the voter then tests whether the batch skips offsets for which the others have batches. Below `cleanedBelow`,
-        // compaction can explain such a skip.
+        // Either call moves the voter on to its next batch.
         if (confirmed) {
             voters[*owner].confirmCurrent();
         } else {
+            // A voter at its end can still have a counterpart: its last batch, which was voted on just before this one.
+            // Without any, all other logs end before the batch. This replica may simply be the longest, or have a
+            // misdirected page with high offsets. The flag makes doubtCurrent() tell these apart.
             const bool isBeyondOtherLogs = othersHaveEnded && counterparts.empty();
             voters[*owner].doubtCurrent(counterparts, isBeyondOtherLogs, cleanedBelow);
         }
@@ -181,6 +186,8 @@ bool recordResultOfVote(ReplicaFiles& replica, const BatchVoter& voter, const Of
         }
     }
 
+    // The caller votes again after each new survey. Batches found foreign earlier are no longer in the runs, so their
+    // list grows. Disputed batches take part in every vote, so the last result replaces the one before.
     replica.disputed = OffsetSet(std::move(disputed));
     if (foundForeign) {
         std::ranges::sort(replica.foreign);
@@ -206,6 +213,7 @@ std::vector<std::size_t> findForeignBatches(SurveyedPartition& surveyed, Offset 
     std::vector<BatchVoter> voters;
     voters.reserve(replicas.size());
     for (const std::size_t i : replicas) {
+        // A voter keeps a counter for each other voter. Any upper bound on their number will do.
         const std::size_t mostVoters = surveyed.files.size();
         voters.emplace_back(i, surveyed.files[i], mostVoters, from, agreed);
     }

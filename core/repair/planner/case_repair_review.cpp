@@ -69,7 +69,7 @@ AccountIndex CaseRepair::accountsByReplica(std::vector<ReplicaAccount> accounts)
 
 Status CaseRepair::reviewRound(const DirSet& changed)
 {
-    // With this, the check takes over what it has read of the segments that have not changed. `onlyCopied` also spares
+    // `earlier` lets the check reuse what it has read of the segments that have not changed. `onlyCopied` also spares
     // it from comparing the new batches with the other replicas, from which they were just copied. Every other phase
     // can remove or alter batches, so its result is compared.
     EarlierReading earlier{.surveys = surveyIndex_, .onlyCopied = phase_ == RepairPhase::RestoreWithoutLoss};
@@ -147,6 +147,7 @@ void CaseRepair::limitCheckOfLargeLogs(EarlierReading& earlier, const DirSet& ch
 {
     for (const CaseDir& replica : changed) {
         if (isLargeLog(current_, replica)) {
+            // If no file of a segment has changed, this set is empty, and the check reads only the active segment.
             earlier.checked[replica.key()] = earlier.changed[replica.key()];
         }
     }
@@ -190,12 +191,15 @@ Result<Case> CaseRepair::caseWithAllChanges() const
     }
 
     Case after = original_.afterChanges(changedLogDirs, metadataChanged, context_);
+    // The journals tell the check which offsets were given up, so that it does not report them as a new loss.
     after.assumeChanges(original_, plans);
     return after;
 }
 
 /// Returns what to check again. For each changed log dir, `dirsByLogDir` has either a list of partition dirs, which may
-/// be empty, or nullopt for the whole log dir.
+/// be empty, or nullopt for the whole log dir. `partitions` reach across brokers: their replicas are compared again,
+/// their surveys are replaced, and their earlier attempts may be retried. The root of a log dir adds its empty name
+/// there, which matches no partition.
 CaseRepair::Recheck CaseRepair::chooseRecheck(const DirSet& changed, const Case& after) const
 {
     Recheck recheck;
@@ -213,7 +217,8 @@ CaseRepair::Recheck CaseRepair::chooseRecheck(const DirSet& changed, const Case&
         recheck.partitions.insert(dir.name);
     }
 
-    // A root file that has now changed may have been the reason for a refusal.
+    // A root file that has now changed, such as a checkpoint, may have been the reason for a refusal. Listing the
+    // partition gets it a new survey, and isWorthRetrying() then allows its restore another attempt.
     for (const auto& [refused, why] : refusals_) {
         if (changed.contains(CaseDir::rootOf(refused.logDir))) {
             recheck.partitions.insert(refused.name);
@@ -242,6 +247,8 @@ void CaseRepair::replaceFindings(const std::vector<Finding>& fresh, const DirSet
     std::erase_if(findings_, [&](const Finding& finding) {
         return isRechecked(finding) || isAboutRemovedRootFile(finding, original_, after);
     });
+    // The new check also reports findings about a whole broker or topic. Outside the rechecked directories the earlier
+    // findings were kept, so those would be there twice.
     std::ranges::copy_if(fresh, std::back_inserter(findings_), isRechecked);
 }
 
@@ -271,17 +278,20 @@ bool CaseRepair::isWorthRetrying(const Attempt& attempt, const Recheck& recheck)
     }
 
     // A salvage removes all corrupt batches of a log at once, and GiveUpGaps lists all its gaps. What the first turn
-    // has left, a second would leave too, so these get one turn in a request.
+    // has left, a second would leave too, so these get one turn in a request. That holds even if another phase changes
+    // the log afterwards. The next request begins without attempts.
     if (attempt.phase == RepairPhase::Salvage || attempt.phase == RepairPhase::GiveUpGaps) {
         return false;
     }
 
-    // The attempt was of a phase that runs the repairs of findings, so the answer depends on what this round has
-    // changed. A correction, a restore, a salvage or a gap that was given up changes the findings of that partition.
+    // What remains are attempts to repair findings: Correct, RestoreBit, UseTieredCopy, RepairFindings and
+    // ReplaceFiles. They are worth retrying if this round can have brought new findings. A round that has worked on a
+    // log changes the findings of that partition.
     if (isAimedAtLogFiles(phase_)) {
         return isOfRecheckedPartition;
     }
-    // This round was RepairFindings or ReplaceFiles. Only the latter makes new work: a checkpoint in the root has a
+    // This round was RepairFindings or ReplaceFiles. RepairFindings has had its turn at the findings of each directory,
+    // and does not get another from its own changes. ReplaceFiles makes new work for it: a checkpoint in the root has a
     // line for each partition, so once it was recreated, the check can have a new finding for any of them.
     return phase_ == RepairPhase::ReplaceFiles && attempt.phase == RepairPhase::RepairFindings;
 }

@@ -87,6 +87,8 @@ bool CompactedSources::hasSameIndexes(std::size_t source, OffsetSpan offsets) co
         const std::string name = segmentFileName(piece.run.segment, ".index");
         const Result<FileContent> own = openFile(target_.dirOf(target_.index), name);
         const Result<FileContent> theirs = openFile(target_.dirOf(source), name);
+        // Only a segment that begins in the hole was lost as a whole. The index of an earlier one is also about batches
+        // outside the hole, and is not taken as a proof.
         const bool segmentBeginsInHole = piece.run.segment >= offsets.from;
         if (!segmentBeginsInHole || !own || !theirs) {
             return false;
@@ -135,8 +137,8 @@ bool CompactedSources::appendsCleanedBatches() const
         const Offset from = fill.offsets.from;
         return from >= ownEnd && from < cleanedBelow_ && !hasEveryOffsetFrom(fill.source, from);
     };
-    // These are the fills that the comparison proposed. The restore may since have moved the start of one back from the
-    // log start offset to that of a batch or segment (extendAtLogStart()), but their sources and ends are the same.
+    // The comparison's fills serve as well as the caller's here. Those differ only in that one may start a little
+    // earlier, at the batch or segment that has the log start offset.
     // A target that keeps no records has no value that could miss its tombstone.
     const bool keepsRecords = ownEnd > target_.state().start;
     return keepsRecords && std::ranges::any_of(target_.needs().fills, isCleanedAndAppended);
@@ -189,6 +191,10 @@ bool CompactedSources::canReplaceTarget(std::size_t source) const
     // later start proves no deletion.
     const bool startsInTime = other.start <= target_.state().start || !target_.surveyed.partition.copiesMayBePartial;
     const bool isUndamaged = other.holes.empty() && !other.holdsKeysOthersDeleted();
+
+    // Asking for the offsets up to `cleanedEnd` rules out a source that ends before it: if the cleaner has reached 100
+    // somewhere and the source ends at 80, compacted batches of another replica might have to follow its own. A cleaner
+    // point can lie beyond all intact batches, and no source can reach further than those.
     const Offset cleanedEnd = std::min(cleanedBelow_, target_.surveyed.comparison.end);
     return startsInTime && isUndamaged && hasIntact(source, {other.start, std::max(other.end, cleanedEnd)});
 }
@@ -213,9 +219,10 @@ ReplacementLog CompactedSources::chooseReplacement() const
 {
     RecordComparisons records(target_.surveyed, context_);
 
-    // Way 2. A segment that is missing from a compacted log leaves no hole, so a source that looks undamaged can still
-    // lack keys. It is proven complete if it has every key of the target. It is also proven if a third replica has the
-    // same keys as the source: two replicas then agree that the target's extra keys were deleted.
+    // Way 2. A segment that is missing from a compacted log only becomes a hole if something shows the loss, such as a
+    // leftover index. Otherwise it looks like the cleaner's work, so a source without holes can still lack keys. It is
+    // proven complete if it has every key of the target. It is also proven if a third replica has the same keys as the
+    // source: two replicas then agree that the target's extra keys were deleted.
     std::optional<std::size_t> firstUnproven;
     std::optional<ExtraKeys> keysAtRisk;
     for (std::size_t source = 0; source < target_.replicaCount(); ++source) {
@@ -244,8 +251,8 @@ ReplacementLog CompactedSources::chooseReplacement() const
         return {.fills = fillsForCopyOf(*firstUnproven), .unproven = keysAtRisk};
     }
 
-    // Way 3. A splice that begins with the target's own batches loses none of its keys, because all that follows them
-    // is not compacted.
+    // Way 3. First, only the target may give compacted batches. Such a splice loses none of its keys, because each fill
+    // is either the target's own or has a record at every offset.
     if (std::optional<std::vector<ReplicaFill>> fills = spliceBeginningWith(target_.index)) {
         return {.fills = std::move(*fills)};
     }
@@ -261,6 +268,7 @@ ReplacementLog CompactedSources::chooseReplacement() const
             continue;
         }
         const RecordComparisons::Lack lack = records.lackOf({.lacking = firstSource, .holder = target_.index});
+        // A splice is empty if all its offsets are lost on every replica.
         const Offset endOfBeginning = fills->empty() ? Offset{} : fills->front().offsets.to;
         const bool lacksKeysInBeginning = lack.keys && lack.keys->firstOffset < endOfBeginning;
         if (lack.isComplete && !lacksKeysInBeginning) {
@@ -333,8 +341,9 @@ std::optional<std::vector<ReplicaFill>> CompactedSources::spliceBeginningWith(st
 
 void CompactedSources::requireOneCompactionState(const std::vector<ReplicaFill>& fills) const
 {
-    // A change of source is harmless from `cleanedBelow_` on, or if the new source has a record at every later offset.
-    // The tombstones for the values of the earlier fills are then all still there.
+    // The fills are in the order of their offsets, as the comparison proposed them. A change of source is harmless from
+    // `cleanedBelow_` on, or if the new source has a record at every later offset. The tombstones for the values of the
+    // earlier fills are then all still there.
     for (std::size_t i = 1; i < fills.size() && fills[i].offsets.from < cleanedBelow_; ++i) {
         const ReplicaFill& previous = fills[i - 1];
         const ReplicaFill& fill = fills[i];
@@ -343,9 +352,9 @@ void CompactedSources::requireOneCompactionState(const std::vector<ReplicaFill>&
         }
 
         // The two sources are in the same state if this one fits the hole at which the previous one stopped. In
-        // practice that takes a hole with corrupt bytes, whose size can be compared. For a missing segment,
-        // fitsExactly() looks for the leftover indexes on the target and not on the previous source, so the restore is
-        // refused.
+        // practice that takes a hole with corrupt bytes, whose size can be compared. A missing segment is a known
+        // limit: fitsExactly() looks for its leftover indexes on the target and not on the previous source, so a
+        // restore that might be safe is refused.
         const auto isFilledExactly = [&](const SurveyedHole& hole) {
             return hole.offsets.from == fill.offsets.from && fitsExactly(fill.source, hole);
         };
