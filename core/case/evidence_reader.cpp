@@ -4,6 +4,9 @@
 //   3. A log or a file list is then passed on to its reader in constant memory. Settings are held whole, up to a limit.
 //      For anything else, reading stops.
 //   4. At the end the result is added to the evidence. Whatever was left out is listed in CaseEvidence::unread.
+//
+// The origin of a text says how much it must prove. A text that was Found in a folder or an archive is usually no
+// evidence. One that the user has Named as a path gets the benefit of the doubt. One that is GivenAsLog is a log.
 
 #include "core/case/evidence_reader.h"
 
@@ -107,8 +110,8 @@ void EvidenceReader::decideKind()
     const bool hasOnlyZeros = bytes_ > 0 && heldText_.empty();
     isText_ = startsAsText(heldText_) && !hasOnlyZeros;
 
-    // Someone who names all files of Kafka's logs folder must not get an error for the empty ones.
-    // The third origin, GivenAsLog, needs neither this exception nor the next, since any text is then a log.
+    // Someone who names all files of Kafka's logs folder must not get an error for the empty ones. The origin
+    // GivenAsLog needs neither this rule nor the next, since any text is then a log.
     const bool isNamed = origin_ == EvidenceOrigin::Named;
     if (heldText_.empty() && isNamed && isNameOfOftenEmptyLog(source_)) {
         kind_ = EvidenceKind::Log;
@@ -116,7 +119,8 @@ void EvidenceReader::decideKind()
         kind_ = kindOfEvidence(std::string_view(heldText_).substr(0, kEvidenceSampleBytes), origin_);
     }
 
-    // The broker's lines may begin after the sample, as behind the long output of a start script.
+    // The broker's lines may begin after the sample, as behind the long output of a start script. Such a text is
+    // scanned to its end as a MaybeLog, and finish() drops it if it does not turn out to be a broker's log.
     const bool isLongUnknownText = kind_ == EvidenceKind::None && isText_ && heldText_.size() > kEvidenceSampleBytes;
     if (isLongUnknownText && (isNamed || isNamedLikeEvidence(source_))) {
         kind_ = EvidenceKind::MaybeLog;
@@ -180,6 +184,7 @@ void EvidenceReader::listIfExpected(const Status& read)
 
 void EvidenceReader::addLog(LogDigest log)
 {
+    // A log with the newest line first must be held in memory to be turned round, so its length is limited.
     if (log.oldestLeftOut) {
         evidence_.unread.push_back(makeError(
             Errc::Unsupported, CORE_TEXT("core", "%1 has its newest line first, so only its first %2 were read"),

@@ -56,13 +56,16 @@ bool hasGapAboveCleaned(PartitionDir partition)
 /// Looks for what passes for retention or compaction on one host, but can be a lost segment beside another replica.
 bool mayLackSegments(const PartitionDir& partition, const ReplicaState& state, const Settings& settings)
 {
-    // Retention moves the start of the first leader epoch along with the log start. An epoch that begins before the
-    // first segment hints at a lost one, unless the checkpointed log start offset explains the missing records.
+    // Retention moves the start of the first leader epoch along with the log start. Say that the first segment is 500
+    // (`state.start`) and the first epoch begins at 100. That hints at a lost segment, unless the checkpointed log
+    // start offset is 500 or more, so that the records below were deleted on purpose.
     const bool epochsBeginEarlier =
         !state.epochs.empty() && !state.segments.empty() && state.epochs.front().startOffset < state.segments.front();
     if (epochsBeginEarlier && partition.logStartCheckpoint < state.start) { // also true without a checkpoint
         return true;
     }
+    // Only a compacted log needs this search, since elsewhere a gap between segments is a finding already. The files of
+    // a running broker can change while they are read, so a gap among them would prove nothing.
     return !state.running && cleanupPolicyOf(partition, settings).everCompacted && hasGapAboveCleaned(partition);
 }
 
@@ -102,6 +105,7 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
                  const RunContext& context)
 {
     std::array onlyReplica{ReplicaFiles{checked.files}};
+    // Without the topic's metadata, tiering stays unknown, and offsets before the first segment may be remote ones.
     const Tri tiered = tieringOf(checked.settings, /*topicKnown=*/replica.assignment.has_value());
     const SurveyOptions options = surveyOptionsFor(onlyReplica, checked.settings, tiered);
     ReplicaFiles& files = onlyReplica.front();
@@ -113,7 +117,10 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
     replica.usable = surveyed && surveyed->holes.size() <= kMaxListedHoles;
     replica.state = surveyed.value_or(replica.state);
 
-    // In a compacted log the survey may take a given-up gap for the cleaner's work, so it is listed by itself.
+    // In a compacted log, one host may take a given-up gap for a hole and another for the cleaner's work. The second
+    // would then seem to have the records, and the merge would ask to restore the first from it. So the gap is listed
+    // by itself, and alignGivenUpGap() makes the replicas agree. A gap in which this replica has a batch is left out,
+    // since the replica does not lack all of it.
     for (const OffsetSpan& gap : givenUp.spans()) {
         if (options.facts.compacted && replica.givenUp.size() < kMaxListedHoles && !hasBatchIn(files, gap)) {
             replica.givenUp.push_back({.offsets = gap});
@@ -138,6 +145,7 @@ std::string evidenceArguments(const Case& checkedCase)
 
 HostMetadata hostMetadataOf(const ClusterState& cluster)
 {
+    // The merge uses the newest copy of the metadata. With an unknown epoch, an incomplete copy loses to any whole one.
     const std::int64_t epoch = cluster.isWhole() ? cluster.lastEpoch : MetadataProgress::kUnknown;
     return {.progress = {.epoch = epoch, .offset = cluster.asOf.value},
             .rules = std::make_shared<const ElectionRules>(electionRulesOf(cluster)),
@@ -148,6 +156,9 @@ HostMetadata hostMetadataOf(const ClusterState& cluster)
 
 bool concernsOtherReplicas(const Finding& finding)
 {
+    // These problems lose no batch, but their repair depends on the other replicas too: which topic ID is right,
+    // whether another replica has the marker, or which of the differing replicas to keep. The merge then has the host
+    // fetch the other replicas before it checks and repairs.
     constexpr Traits kShared = Trait::PartitionMetadata | Trait::ForeignTopicId | Trait::LostMarker | Trait::Replicas;
     return isProblem(finding) && (mayShowLostBatches(finding) || finding.has(kShared));
 }
@@ -166,13 +177,15 @@ void ReplicaCollector::add(const PartitionChecked& checked)
         return;
     }
 
+    // A replica that is not `usable` is listed, but the merge leaves it out of the comparison.
     ResultReplica replica{.partition =
                               escapeName(partition.name->topic) + "-" + std::to_string(partition.name->partition),
                           .usable = checked.coverage.unreadable.empty(),
                           .state = glanceReplica(partition),
                           .logStart = partition.logStart()};
-    // An index that points beyond the log helps the merge to tell a log that was cut short from one that only lags. The
-    // index is read for this only after a crash, when unflushed records can be gone.
+    // An index that points beyond the log helps the merge to tell a log that was cut short from one that only lags. For
+    // the quick state, the index is read only after a crash, when unflushed records can be gone. A replica that is
+    // surveyed below has its index read in any case.
     replica.state.indexAhead = replica.state.hasCrashed() && isIndexAhead(partition, replica.state.end);
     const ClusterState* const cluster = case_.brokerOf(checked.logDir).cluster.get();
     replica.assignment = assignmentIn(case_, cluster, partition.dir, checked.settings);
@@ -270,6 +283,7 @@ void ReplicaCollector::markNewDisks(const Broker& broker, bool allDisksAreNew)
         return;
     }
 
+    // `formatted` are the log dirs that were formatted after the broker last ran, each in place of a lost disk.
     const std::vector<std::size_t> newDisks =
         allDisksAreNew ? broker.logDirs : disksOf(case_, broker, broker.cluster.get()).formatted;
     for (const std::size_t logDir : newDisks) {

@@ -83,9 +83,11 @@ OffsetSpan offsetsBeforeLocalSegments(const PartitionDir& replica, Tri tiered)
         return {std::max(checkpointedStart, epochs.front().startOffset), firstLocal};
     }
 
-    // There are no usable epochs, so the checkpoint alone must tell. For a log that is not tiered, a broker only writes
-    // an entry above the first base offset, and so never 0. That entry can fall below the first segment later, but a
-    // clean shutdown brings it up to date.
+    // There are no usable epochs, so the checkpoint alone must tell. An entry below the first segment shows tiering
+    // unless it may just be outdated. It cannot be outdated in two cases:
+    //   - The shutdown was clean, which brings the entry up to date.
+    //   - The entry is 0. For a log that is not tiered, a broker only writes an entry that is above the first base
+    //     offset, and so never 0.
     const bool checkpointShowsTiering =
         replica.logStartCheckpoint && (replica.root->cleanMarker || checkpointedStart == Offset{0});
     return checkpointShowsTiering ? OffsetSpan{checkpointedStart, firstLocal} : OffsetSpan();

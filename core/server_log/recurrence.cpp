@@ -43,6 +43,7 @@ Recurrence recurrenceOf(const std::vector<LogBurst>& bursts, const LogSpan& span
 {
     constexpr std::int64_t kLongPauseMs = 15 * kOneMinuteMs;
     Recurrence episode;
+    // A burst that reaches across an empty span would pass the test in the loop, and count as at least one line.
     if (span.from >= span.to) {
         return episode;
     }
@@ -79,6 +80,8 @@ void mergeBursts(std::vector<LogBurst>& all, const std::vector<LogBurst>& more)
 
     all.clear();
     for (const LogBurst& burst : sorted) {
+        // Only times are compared, since line numbers differ between files. So in logs without timestamps, all bursts
+        // overlap and become one.
         const bool overlaps = !all.empty() && burst.first.time <= all.back().last.time;
         // If they overlap only in part, the larger count is too low. That is safer than counting lines twice.
         if (overlaps) {

@@ -9,8 +9,8 @@ namespace core {
 
 namespace {
 
-/// So many losses are named, followed by the number of the others, and so many transactions, without such a number. The
-/// plan lists them all.
+/// The most losses that the text names, and also the most transactions. Further losses are only counted, whereas
+/// further transactions are left out silently. The plan lists all of both.
 constexpr std::size_t kMostNamedLosses = 20;
 
 /// What all replicas of one partition lose, by the four kinds of LostRange.

@@ -58,7 +58,8 @@ std::optional<Offset> metadataEndAfterRestore(Offset corruptAt, const SurveyedPa
     return std::max(corruptAt, lost.first());
 }
 
-/// Replays each copy up to `end`, and returns the state that keeps the most topics. Nothing if no copy can be read.
+/// Replays each copy up to `end`, and returns the state that keeps the most topics. The states can differ, because a
+/// copy may end or be corrupt before `end`. Returns nothing if no copy can be read.
 std::optional<ClusterState> metadataKeptUpTo(Offset end, const std::vector<std::size_t>& copies, const Case& openedCase,
                                              const RunContext& context)
 {
@@ -172,8 +173,9 @@ void reportLostTopics(const Case& openedCase, const ListedCluster& cluster, cons
         return;
     }
 
-    // If one copy can be corrected, only that gets the finding. Once it is intact, the next check offers to restore the
-    // others from it.
+    // If one copy can be corrected, only that gets the finding. It is still a loss, since a start would forget the
+    // topics now, but the variant advises `repair --restore-bits` instead of a backup or an adoption. Once that copy is
+    // intact, the next check offers to restore the others from it.
     for (const std::size_t logDir : copies) {
         if (metadataCopyHasOnlyFlippedBits(openedCase, cluster, logDir, context)) {
             FindingDraft draft = draftOfLostTopics(forgotten, *end);
@@ -195,9 +197,10 @@ void notePartialMetadata(Finding& finding, const Case& openedCase)
         return;
     }
 
-    // The comparison of replicas takes the best copy in the case, which is intact if any is. So corrupt records in this
-    // broker's copy do not affect its findings, whereas records of an unknown type are skipped in every copy.
-    // Trait::Replicas marks the findings of that comparison. `unknownCount` is a part of `skippedCount`.
+    // A record is skipped because it is corrupt, or because Seglens does not know its type (`unknownCount`).
+    //   - A record of an unknown type is skipped in every copy, so it puts every finding in doubt.
+    //   - A corrupt record only affects the findings that rest on this broker's copy. The comparison of replicas
+    //     (Trait::Replicas) instead takes the best copy in the case, which is intact if any is.
     const bool restsOnBestCopy = finding.has(Trait::Replicas);
     if (metadata->unknownCount > 0 || !restsOnBestCopy) {
         FindingDraft draft(std::move(finding));

@@ -6,8 +6,12 @@
 //   2. OffsetSequence compares each remaining batch with its neighbours. It holds one back until it has seen the next.
 //   3. addIntactBatch() adds a batch that is in sequence to the runs and the digests, and notes signs of compaction.
 //
-// Beside that, MisdirectedFinder sees all batches and corrupt bytes, and names foreign batches at the end of a segment.
-// After a simulated repair, the runs of unchanged segments are taken from the earlier survey instead.
+// Beside that, MisdirectedFinder sees all batches and corrupt bytes. It can name foreign batches only at the end of a
+// segment, when they may already be in the runs. So they are returned as `newlyForeign`, and surveyReplica() reads the
+// replica again, this time with those batches known to stage 1.
+//
+// After a simulated repair, the replica is surveyed once more to check the result. The runs of unchanged segments are
+// then taken from the survey before the repair (`earlier`), which spares reading them.
 //
 // The three stages run for every batch of logs of any size, so they must not allocate or read for an ordinary batch.
 //
@@ -87,6 +91,8 @@ public:
             rest = rest.subspan(count);
         }
 
+        // The finder also names the batches that an earlier pass has found. Returning those would ask for another pass,
+        // without end.
         std::erase_if(rejected_.newlyForeign, [this](const SegmentSpan& span) {
             return isKnownForeign({span.segment, span.pos});
         });
@@ -112,9 +118,9 @@ private:
         return intactBytes == segment.log.size ? runs : std::span<const BatchRun>();
     }
 
-    /// Has the effect of reading the segment, whose batches are all in `runs`. There are no signs of compaction to
-    /// note, and the digests still fit, because the caller of readBatchRuns() passes an earlier survey only if both
-    /// hold.
+    /// Has the effect of reading the segment, whose batches are all in `runs`. Runs do not keep the signs of compaction
+    /// that addIntactBatch() notes, which is why the caller passes no earlier survey of a cleaned log. Nor do they tell
+    /// which segment has transactional batches, so that flag is taken from the earlier replica as a whole.
     void reuseRuns(const Segment& segment, std::span<const BatchRun> runs)
     {
         runs_.insert(runs_.end(), runs.begin(), runs.end());
@@ -183,8 +189,11 @@ private:
             return true;
         }
 
-        // A compressed message of magic 0 or 1 has only its last offset in its header, so it always seems to jump. For
-        // simplicity no message of those formats is screened. Stage 2 still sees them.
+        // A batch jumps if it does not begin where the last valid one ended. That alone is no damage, since compaction
+        // leaves gaps, so it takes one of two proofs to reject it.
+        //
+        // A compressed message of magic 0 or 1 has only its last offset in its header, so it would always seem to jump.
+        // For simplicity no message of those formats is screened. Stage 2 still sees them.
         const Offset expected = std::max(offsetAfterLastValid_, segment.base);
         const bool jumps = !header.isLegacy() && header.baseOffset != expected;
         if (jumps && (beginsBeyondSegment(segment, header) || endsLogWithFlippedBit(segment, header, expected))) {
@@ -216,8 +225,10 @@ private:
             return header.baseOffset >= *segment.nextBase;
         }
 
-        // The checkpoints usually lag behind the active segment. They are its end after a clean shutdown. They also
-        // rule out a later batch whose leader epoch had already ended at that offset.
+        // The active segment has no next segment to limit it. The log is known to have reached `checkpointedEnd_`, but
+        // is usually longer, because checkpoints are written only now and then. So a batch beyond that offset is
+        // rejected only if the checkpoints are final, or if its leader epoch contradicts its offset. For example, a
+        // batch of epoch 3 cannot be at offset 9000 if leader-epoch-checkpoint says that epoch 4 began at 500.
         if (header.baseOffset < checkpointedEnd_) {
             return false;
         }
@@ -287,9 +298,11 @@ private:
 
         state_.transactional = state_.transactional || header.isTransactional();
 
-        // Compaction shows as a batch with fewer records than offsets, or as a gap between batches that touch.
-        // The CRC covers the count, so the first sign is a proof, whatever the topic's settings are now. A gap can also
-        // be damage, so it only counts where compaction is possible.
+        // Compaction shows as a batch with fewer records than offsets, or as a gap between batches that touch in the
+        // file. The CRC covers the count, so the first sign is a proof, whatever the topic's settings are now. A gap
+        // can also be damage, so it only counts where compaction is possible. In the first case the removed records lay
+        // inside the batch, so the log is gapless only from the batch's end on. In the second it is gapless from its
+        // start.
         const bool lacksRecords = !header.isLegacy() && header.count != std::int64_t{header.lastOffsetDelta} + 1;
         if (lacksRecords) {
             noteCompaction(segment, header, offsets.to);
@@ -297,6 +310,7 @@ private:
             noteCompaction(segment, header, offsets.from);
         }
 
+        // Only the offsets that all replicas span are digested, so that one that merely lags has the same digest.
         if (offsets.from >= digested_.from && offsets.to <= digested_.to) {
             addToDigests({.segment = segment.base,
                           .block = header.lastOffset.value / BlockDigest::kOffsets,
@@ -346,6 +360,7 @@ private:
         state_.facts.advanceOwnCleanerPoint(segment.nextBase.value_or(header.nextOffset()));
     }
 
+    /// Digests are sums of the batches' hashes, so `part` can be a single batch or a reused block of many.
     void addToDigests(const BlockDigest& part)
     {
         replica_.digest += part.digest;

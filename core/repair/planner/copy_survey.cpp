@@ -5,6 +5,14 @@
 //   4. decides whether the copies are the whole partition or a part of it,
 //   5. runs the same comparison as among brokers,
 //   6. marks the holes that have an explanation in the case, such as tiered storage, and so are no damage.
+//
+// Three flags of PartitionReplicas tell the comparison (find_fills.cpp) and the restore how far to trust the copies:
+//   - `copiesMayBePartial`, nearly always set: what the copies lack may well exist on a broker. So the restore does not
+//     give up corrupt bytes that no copy replaces, and does not extend the log past a gap in the copies. Nor does it
+//     discard a replica as outdated because the copies begin after its end.
+//   - `noOtherCopies`: nobody has what the copies lack. That lifts the first two of those limits, and lets an empty
+//     replica take a copy that begins late. The restore then also lowers checkpoints that lie beyond the log end.
+//   - `followsCopies`: where the replica has diverged from the copies, their batches replace its own.
 
 #include "core/repair/planner/copy_survey.h"
 
@@ -84,9 +92,10 @@ Error whyNotSurveyed(const ReplicaFiles& files, const RunContext& context)
 Result<std::vector<ReplicaState>> readReplicaAndCopies(ReplicaWithCopies& listed, std::size_t logDir,
                                                        const SurveyOptions& options, const RunContext& context)
 {
-    // Unless its topic is known to be tiered, missing first segments of the replica count as a hole, so that it takes
-    // them if a copy has them. The copies keep Unknown, since a copy may be just a few segments, and a missing
-    // beginning is no damage there.
+    // Say that the leader epochs begin at offset 100 and the first segment is 500. While tiering is Unknown, the survey
+    // can take 100 to 499 for offsets in tiered storage, and so for no hole. For the replica, Unknown therefore becomes
+    // No: the offsets count as a hole, and are restored if a copy has them. The copies keep Unknown, since a copy may
+    // be just a few segments, and a missing beginning is no damage there.
     SurveyOptions ownOptions = options;
     if (options.facts.tiered == Tri::Unknown) {
         ownOptions.facts.tiered = Tri::No;
@@ -137,18 +146,19 @@ std::string currentTopicId(const PartitionReplicas& partition, const Broker& bro
     return ownId.empty() || isConfirmed ? inMetadata->topicId : ownId;
 }
 
-/// Tells whether the restore may act as if no further replica had what the copies lack.
+/// Decides `noOtherCopies`: whether the restore may act as if no further replica had what the copies lack.
 bool mayAssumeNoOtherCopies(const std::vector<ReplicaState>& states, const RepairRequest& request)
 {
     if (request.acceptLoss) {
         return true;
     }
-    // A damaged replica of a transactional partition may have lost only a COMMIT or ABORT marker. The restore can write
-    // that again if other files prove the outcome, which it tests itself. But without this assumption it would first
-    // refuse to touch corrupt bytes that no copy replaces, and ask for a further replica.
+    // With --lossless, the assumption is made for the sake of transaction markers. Say that the only corrupt batch is a
+    // COMMIT marker, and no copy has it. The restore can write it again if other files prove the outcome, but without
+    // the assumption it would refuse before it tries, and ask for a further replica. If the bytes turn out to have held
+    // records, --lossless still makes the restore refuse.
     //
-    // That is safe with --lossless, under which the restore refuses to give up any record. The assumption is not made
-    // for every --lossless run, because it also switches off the refusal in judgeExtentOfCopies().
+    // Other --lossless runs do not get the assumption, because it would also let an empty replica be filled with only
+    // the later part of its partition (judgeExtentOfCopies()).
     const bool mayLackMarker =
         hasHolesOrLostEnd(states[kOwnReplica]) && std::ranges::any_of(states, &ReplicaState::transactional);
     return request.lossless && mayLackMarker;
@@ -181,7 +191,7 @@ CopyStart copyStartOf(const ReplicaState& copy, const PartitionDir& dirOfCopy)
 }
 
 /// Sets PartitionReplicas::copiesMayBePartial, and refuses to fill an empty replica with a known part of its partition.
-/// `copiesMayBePartial` means that the copies are treated as if they might be only some segments of their replicas.
+/// Both depend on whether the earliest copy starts where the partition does.
 Status judgeExtentOfCopies(SurveyedPartition& surveyed)
 {
     PartitionReplicas& partition = surveyed.partition;
@@ -232,6 +242,7 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
 
     const Broker& broker = subject.brokerOf(logDir);
     const Settings settings = broker.settingsOf(listed.files[kOwnReplica].files);
+    // Only the metadata or the output of --describe (`settings.topics`) can show that a topic is not tiered.
     const bool topicSettingsKnown = broker.cluster != nullptr || settings.topics != nullptr;
     const SurveyOptions options = surveyOptionsFor(listed.files, settings, tieringOf(settings, topicSettingsKnown));
     if (options.facts.compacted) {
@@ -249,11 +260,11 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
     partition.replicas = std::move(states).value();
 
     // No set of copies proves that every replica was read, so the partition is assigned to a broker that is not here.
+    // That keeps hasAllReplicas() false unless `noOtherCopies` is set.
     partition.assignment = Assignment{.state = {.replicas = {kBrokerNotAtHand}, .isr = {}, .directories = {}},
                                       .topicId = currentTopicId(partition, broker, settings, request)};
 
-    // If the replica has diverged from the copies, `followsCopies` lets the restore replace its diverged end by their
-    // batches. That loses valid records, so it needs --accept-loss.
+    // Replacing a diverged end loses valid records, so it needs --accept-loss.
     partition.followsCopies = request.acceptLoss;
     partition.noOtherCopies = mayAssumeNoOtherCopies(partition.replicas, request);
     if (const Status usable = judgeExtentOfCopies(surveyed); !usable) {

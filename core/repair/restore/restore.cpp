@@ -1,5 +1,6 @@
 // The order of a restore's steps, which restore.h lists, and what it may lose. A loss is refused as soon as it is
-// certain. Some are known only after the files are written, and makeRepair() then takes all changes back.
+// certain. Some are known only after the files are written. refuse() throws, and makeRepair() then takes all changes
+// back and returns the error.
 //
 // The comparison of the replicas has found what the target `needs()`. Three things can be lost:
 //   - `needs().lost`: offsets that no replica has intact. They need AllowedLoss::CorruptBytes.
@@ -104,7 +105,8 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
                           const RestoredLog& log)
 {
     const PartitionDir before = work.partition();
-    // The .swap and .cleaned files of an interrupted compaction decide at the next startup which segments count.
+    // The next startup completes or rolls back an interrupted compaction, and could replace restored segments in doing
+    // so. A replica with .swap or .cleaned files is therefore refused.
     requireNoSwap(before);
 
     const RestoredLayout layout = layOutRestoredLog(target, log, before, request.settings);
@@ -125,10 +127,11 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
         stale.insert(activeBase);
     }
 
-    // A log that gets its first segment from a source also needs that source's partition.metadata, producer snapshots
-    // and checkpoint entries, which are its "beginning". Every segment that was created, rewritten or deleted is stale.
-    // So without a stale one, the log was at most patched in place, and all its other files are still right.
+    // Every segment that was created, rewritten or deleted is stale. So without a stale one, the log was at most
+    // patched in place, and all its other files are still right.
     if (!stale.empty()) {
+        // A log that gets its first segment from a source also needs that source's partition.metadata, producer
+        // snapshots and checkpoint entries, which are its "beginning".
         takeBeginningFromSource(work, target, log, before, request.lowersLogStart);
         rebuildFilesOfRestoredLog(work, target, log, before, stale);
     }
