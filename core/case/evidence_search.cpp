@@ -3,7 +3,7 @@
 // The folder can be a support bundle with thousands of unrelated files, or hold terabytes of segments. So:
 //   - Among Kafka's data, only files that are named like evidence are opened, and partition dirs are not entered.
 //   - Elsewhere any file is sampled, up to a budget. Files that are named like evidence have a budget of their own, so
-//     that a server.log is still found after the other one is spent.
+//     that a server.log is still found after unrelated files have spent theirs.
 //   - An archive in the folder is only unpacked if its name promises logs, and an archive within that is not.
 // When a limit is reached, the user is told, since the case is then not fully checked.
 
@@ -224,6 +224,7 @@ private:
             return;
         }
         const auto tree = std::make_shared<const ArchiveTree>(std::move(read).value());
+        // The search of the archive has budgets of its own.
         EvidenceSearch(evidence_, *archiveDirectory(tree, "", /*hasRootFiles=*/false), context_, source).run();
         if (tree->damage()) {
             evidence_.unread.push_back(*tree->damage());

@@ -28,7 +28,7 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
             CORE_TEXT("core", "Replicas were compared by topic ID, leader epochs and offsets, not by content.")));
     }
 
-    // A note has a plural and a singular form, and is left out if its count is 0.
+    // A note has a plural form, and a singular one if its count can be 1. It is left out if its count is 0.
     const auto note = [&notes](std::uint64_t count, Sentence forms, TextArgs args = {}) {
         if (count > 0) {
             notes.push_back({forms, std::move(args), static_cast<std::int64_t>(count)});
@@ -181,6 +181,7 @@ void writeClusterSummary(JsonWriter& json, const ClusterReport& report)
     json.member("partitions", report.counts.partitions);
     json.member("replicas", report.counts.replicas);
     std::vector<std::string> notes;
+    // readable() is English too. It writes counts as 2,463,488, so the notes read as they do in the text.
     std::ranges::transform(replicaNotes(report), std::back_inserter(notes), readable);
     writeStrings(json, "notes", notes);
     json.endObject();
@@ -193,8 +194,10 @@ void writeClusterText(DocumentWriter& document, const ClusterReport& report, std
     const auto originOf = [&report](const Finding& finding) {
         return FindingOrigin{report.hosts[finding.input].name, finding.dir};
     };
-    // All problems are listed. A limit would hide the steps of the later problems, and so could hide a fetch whose copy
-    // a listed check needs.
+    // All problems are listed, because their steps depend on each other. The step that checks a host can need a copy of
+    // a replica that a step of a later problem fetches, and a limit would hide that step.
+    // `read` is the summary of what was read. `findingsListed` keeps answerLines() from mentioning the notes, which are
+    // written below.
     const AnswerLayout layout{.originOf = originOf,
                               .read = {say(assessment.summary)},
                               .columns = columns,

@@ -5,8 +5,9 @@
 //   2. the texts and steps in `incidents` are attached to the finding that leads each entry,
 //   3. incidentsOf() groups the findings again. This also works for a result that ends before `incidents`.
 //
-// The merge takes over none of a host's repairs, because the host chose them without seeing the other replicas. It only
-// keeps the incident's `need`: whether the user must run a new check on that host, and stop its broker first.
+// The merge takes over no step that repairs, because the host chose it without seeing the other replicas. Instead, the
+// incident's `need` says whether the report sends the user to a new check on that host, and stops its broker first
+// (local_incidents.cpp). Of a finding's own fix, only the sentence `repair.how` is kept.
 
 #include "core/merge/result_findings.h"
 
@@ -60,6 +61,8 @@ void takeSteps(HostIncident& incident, std::span<const JsonNode> steps)
     for (const JsonNode& step : steps) {
         const std::string kind = textOf(step["kind"]);
         const bool needsCluster = isTrue(step["needsCluster"]); // such a step comes after the brokers have started
+        // Whatever its kind, such a step counts as advice. So "Check again with the broker's new log" goes into the
+        // report as it is, and does not ask for a check of the host before the start.
         const bool isAdvice = kind == "advice" || needsCluster;
         // Advice goes into the merged report as it is. A command that was cut could do something else, so an overlong
         // one is left to a new check on the host, like every kind of step that is not advice.
@@ -119,6 +122,8 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.repair.how = storedTextOf(json["repair"]["how"]);
     finding.variantTraits = traitsOfVariant(finding.id, title);
 
+    // A finding about replicas that limits the check says that the host has not seen the other brokers. The merge has
+    // seen them, so result_reader.cpp drops the note with this sentence from the host's verdict.
     const bool saysReplicasWereNotSeen = finding.has(Trait::Replicas) && finding.has(Trait::LimitsCoverage);
     if (saysReplicasWereNotSeen) {
         sentenceOnUnseenReplicas_ = textOf(json["sentence"]);
@@ -142,11 +147,14 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
         return;
     }
     const std::size_t cause = indexAtPosition_.at(*position);
+    // An inferred cause is one that the files do not prove. The report ranks it below the proven ones.
     findings_[cause].inferred = textOf(incident["certainty"]) == "inferred";
 
     HostIncident& described = incidentOfCause_[cause];
-    // The "title" of an incident says what follows from it, whereas that of a finding names its kind. The repeats in
-    // other partitions get no texts, because the report takes those of the first.
+    // The "title" of an incident says what follows from it, whereas that of a finding names its kind.
+    // If orders-0 and orders-1 have the same incident, only orders-0 gets texts and steps here. The report shows only
+    // the texts of the first. But orders-1 also keeps the `need` that add() assumed. That errs on the cautious side: if
+    // its finding has a fix, the report stops the broker and checks the host, even if advice was enough for orders-0.
     described.consequence = storedTextOf(incident["title"]);
     for (const JsonNode& reason : elementsOf(incident["why"])) {
         if (described.why.size() < kMaxReasonsOfIncident) {

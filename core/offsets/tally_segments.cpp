@@ -47,6 +47,7 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
                 isAmongMisdirected(header, knownMisdirected)) {
                 continue;
             }
+            // What lies between two accepted batches is corrupt, including the batches that were rejected above.
             if (static_cast<std::uint64_t>(header.pos.value) != talliedBytes) {
                 tally.addCorruptBytes();
             }
@@ -60,6 +61,7 @@ std::vector<MisdirectedBatches> tallySegmentOnce(const std::vector<MisdirectedBa
         return true;
     };
     const auto wasRead = [](const Segment&, const Result<WalkSummary>& summary) { return static_cast<bool>(summary); };
+    // `wasRead` is called at the end of the segment, also if the file could not be read. False ends the walk.
     const Status walked =
         walkPartition(partition, std::span(&segment, 1), context.withoutProgress(), takeBlock, wasRead);
 
@@ -86,7 +88,8 @@ Offset likelyEndOfSegment(const PartitionDir& partition, const Segment& segment)
     }
 
     // The batches do not lead to the end of the file, or name impossible offsets. Others may follow them, so the
-    // segment is taken to have all that it can have.
+    // segment is taken to have all that it can have. It is not empty, so that is at least one offset, even if the
+    // checkpoints are behind.
     const Offset most = segment.nextBase ? *segment.nextBase : checkpointedEnd(partition);
     return std::max(most, segment.base + 1);
 }

@@ -161,6 +161,7 @@ std::string renameBackCommand(const Case& kafkaCase, const Broker& broker, const
 std::optional<Finding> checkSwitchToKraft(const Case& kafkaCase, const Broker& broker, const std::string& workingDir,
                                           const RunContext& context)
 {
+    // Step 1. A metadata log only counts as a sign if it is complete.
     const std::string kraftSettings = sourceOfKraftSettings(kafkaCase, broker);
     if (kraftSettings.empty() && !isCompleteMetadata(broker.cluster.get())) {
         return std::nullopt; // nothing shows that this is more than an ordinary ZooKeeper broker
@@ -188,7 +189,7 @@ std::optional<Finding> checkSwitchToKraft(const Case& kafkaCase, const Broker& b
         return std::nullopt;
     }
 
-    // Without any metadata log, the -stray directories are not the work of a start in KRaft mode.
+    // Step 3. Without any metadata log, the -stray directories are not the work of a start in KRaft mode.
     const std::int64_t renamed = broker.cluster != nullptr ? countPartitionsWith(strays, isOld) : 0;
     if (renamed > 0) {
         FindingDraft finding = draftMetadataReset(kafkaCase, broker, "zookeeper-set-aside", renamed);
@@ -196,6 +197,8 @@ std::optional<Finding> checkSwitchToKraft(const Case& kafkaCase, const Broker& b
         return std::move(finding).finish();
     }
 
+    // This finding is about the next start, and only the settings say in which mode that is. A metadata log alone shows
+    // no more than an earlier start.
     const std::int64_t atRisk = countPartitionsWith(live, isOld);
     if (atRisk > 0 && !kraftSettings.empty()) {
         FindingDraft finding = draftMetadataReset(kafkaCase, broker, "zookeeper", atRisk);

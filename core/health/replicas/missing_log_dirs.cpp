@@ -47,7 +47,9 @@ bool wasEmptyFolderGiven(const Case& openedCase, const std::string& folder)
     });
 }
 
-/// Returns the nodes that have replicas and are not in the case. With metadata, only registered brokers count.
+/// Returns the nodes that have replicas and are not in the case. `replicasByNode` is from the metadata, or else from
+/// the output of --describe. With metadata, a node that is not registered is not taken for a broker of the cluster, so
+/// no log dir is expected of it.
 std::vector<std::int32_t> unseenNodesOf(const ListedCluster& cluster,
                                         const std::map<std::int32_t, std::int64_t>& replicasByNode)
 {
@@ -139,8 +141,8 @@ void reportUnseenBrokers(const Case& openedCase, const ListedCluster& cluster, c
         return;
     }
 
-    // replica-not-checked says that the check does not cover these brokers. The verdict about a single broker says by
-    // itself that it covers no others.
+    // replica-not-checked says that the check does not cover these brokers. With only one broker in the case it is left
+    // out, because the verdict then says that by itself.
     if (!unseen.empty() && cluster.brokers.size() > 1) {
         FindingDraft draft = draftOfLogDir("replica-not-checked", Severity::Info, /*dir=*/{}, /*file=*/{});
         draft.phrase("others", nodesPhrase(unseen));

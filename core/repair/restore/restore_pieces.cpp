@@ -62,11 +62,13 @@ private:
     {
         const ReplicaNeeds& needs = target_.needs();
 
-        // Suppose the target has diverged at offset 40, which is then keptUntil(), and the others have deleted all
-        // below 60. Their leader epochs no longer show whether the target's offsets 0 to 39 are of their history, so it
-        // keeps nothing, and the fills for its holes down there are useless. keepsNothing() is only true if a later
-        // fill remains. That fill was proposed to continue the target's log, and must now begin a log. In the other
-        // cases below, the comparison has already proposed fills from the sources' log start offset on.
+        // A target that keeps nothing is the one case in which the proposed fills do not suit a new log. Suppose it has
+        // diverged at offset 40, which is then keptUntil(), and the others have deleted all below 60. Their leader
+        // epochs no longer show whether its offsets 0 to 39 are of their history, so those are dropped. The comparison
+        // has proposed its fills as if they stayed.
+        //
+        // So the fills for holes below 40 go, and the first of the others must now begin the log. keepsNothing() is
+        // only true if there is such a fill.
         if (target_.keepsNothing()) {
             std::erase_if(fills_, [this](const ReplicaFill& fill) { return fill.offsets.to <= target_.keptUntil(); });
             extendToSourcesStart(fills_.front());
@@ -93,15 +95,17 @@ private:
             return;
         }
 
-        // The target's end is of another history, so only its batches before the divergence go into the new log.
+        // The target's end is of another history, so only its batches before the divergence go into the new log. They
+        // become fills whose source is the target itself.
         if (needs.mustReplaceDivergedEnd) {
             log_.replaced = true;
             addOwnBatches(fills_, target_, target_.state().start);
         }
     }
 
-    /// Lets a new log begin where its source does, if that is intact, because the producer snapshot comes with the
-    /// source's first segment.
+    /// Lets a new log begin where its source does. The producer snapshot, which tells what transactions are open at the
+    /// start of a log, can then be copied with the source's first segment. If the source is damaged before the fill,
+    /// that part cannot be copied, and the fill only moves down to the start of its first batch.
     void extendToSourcesStart(ReplicaFill& fill) const
     {
         const ReplicaState& source = target_.stateOf(fill.source);
@@ -109,7 +113,9 @@ private:
         fill.offsets.from = isIntactFromStart ? source.start : locator_.batchStartOf(fill.source, fill.offsets.from);
     }
 
-    /// Extends a fill that begins at a replica's log start offset, unless the target keeps a segment before it.
+    /// A log start offset need not be a place at which a log's files can begin. So a fill that begins at one is
+    /// extended downwards, to the start of the source's batch or segment. A fill behind a segment that the target keeps
+    /// does not begin the log. It stays as it is, since the target may have the offsets below it.
     void extendAtLogStart(ReplicaFill& fill) const
     {
         const ReplicaState& own = target_.state();
@@ -137,7 +143,8 @@ private:
         fill.offsets.from = locator_.batchStartOf(fill.source, from);
     }
 
-    /// A copy of one side of a dispute would later count as a second vote, and overrule the other side.
+    /// A copy of one side of a dispute would later count as a second vote, and overrule the other side. The target's
+    /// own batches are exempt: they stay on the same replica, and so still count once.
     void requireUndisputedRecords(const ReplicaFill& fill) const
     {
         const OffsetSet disputed =

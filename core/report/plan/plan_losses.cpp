@@ -24,8 +24,8 @@ enum class KindOfLoss : std::uint8_t {
     OnlyOnThisReplica  // `records` that a restore drops, such as the diverged end of this replica's log
 };
 
-/// A LostRange does not store its kind. `records` is set only if the offsets do not count what is lost, and of those
-/// two kinds only the repeating batches come with a size.
+/// A LostRange does not store its kind. `records` is set only if the offsets do not count what is lost, which holds for
+/// RepeatingBatches and OnlyOnThisReplica. Of these two, only RepeatingBatches also has `bytes`.
 KindOfLoss kindOfLoss(const LostRange& lost)
 {
     if (lost.records == 0) {

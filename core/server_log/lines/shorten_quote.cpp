@@ -106,9 +106,14 @@ void dropMiddle(std::string& quote, std::string_view decisive)
         return;
     }
 
-    // The result is "[the first 60 bytes] ... [50 bytes][the words][50 bytes] ...", and at least the first 190 bytes
-    // are spared by the cut at the end. A cut is only made if it saves over 50 bytes. The end goes first, so that the
-    // position of the words still holds for the start.
+    // The result is "[the first 60 bytes] ... [50 bytes][the words][50 bytes] ...".
+    //
+    // kAround is the context on each side of the words, and the least that a cut must save. It is also taken off the
+    // usual limits, to make room for that context: the start keeps 110 - 50 bytes, and the cut at the end begins at
+    // byte 240
+    // - 50 or later.
+    //
+    // The end is cut first, so that the position of the words still holds for the cut at the start.
     constexpr std::size_t kAround = 50;
     const std::size_t keptEnd = std::max(words + decisive.size() + kAround, kLongestQuote - kAround);
     if (keptEnd + kAround < quote.size()) {
