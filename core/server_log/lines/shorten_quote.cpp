@@ -110,8 +110,7 @@ void dropMiddle(std::string& quote, std::string_view decisive)
     //
     // kAround is the context on each side of the words, and the least that a cut must save. It is also taken off the
     // usual limits, to make room for that context: the start keeps 110 - 50 bytes, and the cut at the end begins at
-    // byte 240
-    // - 50 or later.
+    // byte 240 - 50 or later.
     //
     // The end is cut first, so that the position of the words still holds for the cut at the start.
     constexpr std::size_t kAround = 50;
