@@ -87,6 +87,7 @@ std::optional<ListedEntry> listedEntryOf(const std::vector<std::string>& words)
     const auto modeColumn = static_cast<std::size_t>(mode - words.begin());
     const auto endColumn = static_cast<std::size_t>(linkArrow - words.begin());
     // One word before the mode, as from `ls -ls`, is read like the form of `ls`.
+    // A line without a mode has no words from the mode on, and so fails the second test.
     if (modeColumn > kModeColumnOfFind || endColumn - modeColumn < kFewestWordsFromMode) {
         return std::nullopt;
     }
@@ -136,6 +137,7 @@ void FileListReader::takeLine(std::string_view line)
     }
     ++fileLines_;
 
+    // `ls -R` prints names below a heading. `find` and `ls -l DIR/*.log` print whole paths.
     const bool isBareName = entry->name.find('/') == std::string::npos;
     const std::string path = isBareName ? joinPath(heading_, entry->name) : entry->name;
     // A directory's line from `ls` has no inode, and adds nothing. So only `find` shows a partition dir without files.

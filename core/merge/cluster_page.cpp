@@ -25,6 +25,7 @@ void addRiskOf(FrontPage& page, const ClusterReport& report, const CaseIncident&
 
     const std::vector<TimelineRow>& rows = report.timelines.at(partition);
     // Each row is one replica. riskOf() picks the worst range of the `harmed` ones, and here all are candidates.
+    // It gets no steps, so the risk never promises that a repair saves the records.
     if (std::optional<FrontPage::Risk> risk = riskOf(partition, /*harmed=*/rows, /*all=*/rows, /*steps=*/{})) {
         page.risks.push_back(std::move(*risk));
     }
@@ -55,10 +56,11 @@ void addProblems(FrontPage& page, const ClusterReport& report)
 
 void addSteps(FrontPage& page, const Assessment& assessment)
 {
-    // The page has room for only the first incidents, and leaves out the steps of the others. But it always lists the
-    // steps that stop and start brokers. So a hold such as "start no broker yet" could be left out, while the start
-    // that it forbids is shown. Step::isListed() keeps a step that is tied to no incident, so only plain advice
-    // (StepSpec::Own) stays tied to its own.
+    // The page has room for only the first incidents, and leaves out the steps of the others. It could then show "start
+    // the brokers" without the hold "start no broker yet" of a later incident.
+    //
+    // A step that belongs to no incident is always shown (Step::isListed()). So every step is detached from its
+    // incidents here, except for plain advice, which may be left out together with its incident.
     page.steps = assessment.steps;
     for (Step& step : page.steps) {
         const bool isPlainAdvice = step.kind == StepSpec::Own;

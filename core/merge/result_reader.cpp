@@ -107,9 +107,9 @@ public:
         if (isWholeResult) {
             rateWholeResult();
         } else {
-            // The verdict of such a result is dropped, and so are all log dirs with replicas. A log dir without
-            // replicas stays: the check of a wiped disk fails, but that the disk is empty is worth knowing. If the
-            // result did not reach its last line, nothing in it is taken as complete, and those log dirs go too.
+            // The host counts as not checked, so its verdict is dropped, and its replicas are not compared with those
+            // of other hosts. A log dir without replicas stays: the check of a wiped disk fails, but that the disk is
+            // empty is worth knowing. If the result did not reach its last line, even such a log dir is dropped.
             result_.summary = {.status = HostSummary::Status::NotChecked, .reason = whyNotChecked()};
             std::erase_if(result_.logDirs,
                           [this](const PackedLogDir& logDir) { return !sawEnd_ || logDir.replicas.size() > 0; });
@@ -124,6 +124,8 @@ private:
     /// Harmless findings and the settings are most of a result, and are not worth parsing. A skipped finding is still
     /// counted, because incidents refer to findings by position. A quote inside a JSON string is escaped, so no name
     /// can imitate these patterns. Returns false for all other lines.
+    ///
+    /// This is only a shortcut. A line that it misses, such as one that ends in CRLF, is parsed to the same effect.
     bool readWithoutParsing(const ResultLine& line)
     {
         const bool looksWhole = line.terminated && line.text.ends_with('}');

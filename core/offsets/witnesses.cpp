@@ -82,8 +82,9 @@ std::vector<Witness> endWitnessesOf(const PartitionDir& partition)
         ends.push_back({Witness::Kind::HighWatermark, *partition.highWatermark});
     }
 
-    // A broker names a producer snapshot after the log end offset at which it takes it. Indexes are not listed here,
-    // because the account judges those by their entries.
+    // A broker names a producer snapshot after the log end offset at which it takes it. One at or below the last base
+    // offset is left from the roll of a segment or an earlier stop, and says nothing about where the log ends now.
+    // Indexes are not listed here, because the account judges those by their entries.
     for (const NamedFile& file : partition.files) {
         const bool isSnapshot = file.name.kind == FileKind::ProducerSnapshot && isLiveSegmentFile(file.name);
         if (isSnapshot && (partition.segments.empty() || *file.name.base > partition.segments.back().base)) {
@@ -95,6 +96,9 @@ std::vector<Witness> endWitnessesOf(const PartitionDir& partition)
 
 Offset checkpointedEnd(const PartitionDir& partition)
 {
+    // Callers want one lower bound and no evidence to show, so unlike in endWitnessesOf() every snapshot counts, and so
+    // does the name of an index: 500.index shows that the log had reached 500, even if 500.log is gone. The name of the
+    // time index would show the same. It is not used, so the bound can be lower if only that file is left.
     Offset end = std::max(partition.highWatermark.value_or(Offset{}), partition.recoveryPoint.value_or(Offset{}));
     for (const NamedFile& file : partition.files) {
         const bool isWitness = file.name.kind == FileKind::ProducerSnapshot || file.name.kind == FileKind::OffsetIndex;
@@ -118,8 +122,9 @@ Offset indexedEnd(const PartitionDir& partition, const Segment& segment)
 
 std::optional<Offset> endOfCutLog(const PartitionDir& partition, Offset end)
 {
-    // A running broker has no clean shutdown file either, and its files are changing. If the root files were not given
-    // (`known`), nothing shows a crash, and the indexes are the only witness of the log end that there is.
+    // `crashed` also holds for a running broker, which has no clean shutdown file either. That is intended, because its
+    // files are changing. `known` says that the root files were given. Without them nothing shows a crash, and the
+    // indexes are believed, since they are the only witness of the log end.
     const bool crashed = partition.root->known && !partition.root->cleanMarker;
     if (partition.segments.empty() || partition.recoveryPoint || crashed) {
         return std::nullopt;

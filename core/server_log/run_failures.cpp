@@ -8,7 +8,7 @@
 // offline, if it has one. A failure usually has several such lines, of different matches. The firstFailure() of a run
 // is the moment of its failed log directory, or else of its first fatal line.
 //
-// These values of a message's `impact` and `runEffect` decide branches here:
+// These values of a message decide branches here. Transient is a RunEffect, and the others are an Impact.
 //
 //   Problem    an ordinary error, such as a full disk
 //   Startup    can keep a broker from becoming ready, and names the cause: ZooKeeper is unreachable
@@ -69,6 +69,9 @@ CauseRank rankOfEnding(const LogMatch& match, const BrokerRun& run, const LogSto
     // Say a KRaft broker logs "Shutting down because we were unable to register with the controller quorum". That
     // cancels what its startup waits for, so "Fatal error during broker startup" follows with a CancellationException.
     // The second line has an exception, but the first is the cause.
+    //
+    // An error at or before firstFailure() is never taken for such a consequence, since the trouble of the run is
+    // counted from there. Mostly no known ending precedes such an error, and the first test changes nothing.
     const LogQuote& ending = *match.ending;
     const bool followsKnownFailure = ending.at > *run.firstFailure() && hasKnownEndingBefore(ending.at, run, story);
     return ending.cause.empty() || followsKnownFailure ? CauseRank::BareEnding : CauseRank::UnknownEnding;
@@ -171,6 +174,7 @@ LogMatch* chooseCauseOfFailure(StoryDraft& draft, const BrokerRun& run)
         }
     }
 
+    // The user is shown `last`. The message may have recurred later, but the line to quote is that of the failure.
     if (cause != nullptr && endedThatRun(*cause, run)) {
         cause->last = *cause->ending;
     }
@@ -184,9 +188,11 @@ LogMatch* obstacleToStart(StoryDraft& draft, const BrokerRun& run)
         return nullptr;
     }
 
+    // A signal ends the waiting. The shutdown can go on logging long after it, without the message.
+    const std::int64_t endTime = run.signal.value_or(draft.endOfLog(run)).time;
+
     // Of several such messages, the one that comes first in the tables of messages (rankOfMessage()) wins, since those
     // have the specific rows before the general ones.
-    const std::int64_t endTime = run.signal.value_or(draft.endOfLog(run)).time;
     LogMatch* obstacle = nullptr;
     for (LogMatch& match : draft.story.matches) {
         if (!holdsUpStart(match, run, endTime)) {
@@ -215,6 +221,7 @@ void explainFailure(StoryDraft& draft, std::size_t index)
         return;
     }
 
+    // If the cause is unknown or only a wrapper, the unknown errors keep their roles: one may be the real reason.
     if (cause.message == &kUnknownError) {
         if (givesNoReason(cause.last)) {
             cause.message = &kCauseMissing;
@@ -245,8 +252,10 @@ void explainUnfinishedStart(StoryDraft& draft, std::size_t index)
         return;
     }
 
-    // SIGKILL leaves no line, so the next start is its only trace.
+    // The start was waiting for nothing, so it was ended from outside, with or without a logged signal.
     const LogMessage& killed = run.isLoadingLogs() ? kKilledInRecovery : kKilledInStartup;
+
+    // SIGKILL leaves no line, so the next start is its only trace.
     if (!run.signal) {
         draft.conclude(
             killed, run.next, MessageRole::EndedStart,

@@ -7,6 +7,15 @@
 //     out of a copy, so all that raise the same question share one finding.
 // The question is left out if the user asked only about some partitions, or if questionAbout() has nothing to ask.
 //
+// Absence::Kind says how sure it is that the replica should be in the given files:
+//   WithItsDisk    its log dir was replaced by a newly formatted one
+//   Assigned       the partition is assigned to this broker, and the replica belongs in a given log dir
+//   Elsewhere      it may be in a log dir of this broker that was not given
+//   Checkpointed   only the checkpoints name it, so it may have been deleted or moved on purpose
+//   Lingering      likewise, and there are signs that the broker has removed it itself
+// Only the first two can be a loss. Of a broker's AbsentReplicas, `all` has every kind and `logDirs` all but Elsewhere.
+// Absence::others are the other brokers to which the partition is assigned.
+//
 // The texts of the variants are in core/health/catalogue/replica_rows.cpp. Variants add up: each replaces only the
 // texts that it has, and the last one wins where they overlap.
 
@@ -66,6 +75,7 @@ private:
     void judgeAbsencesOf(const Broker& broker)
     {
         const std::optional<std::size_t> logDirInView = wholeLogDirInView(case_, broker);
+        // To be cautious, a directory that a running broker lacks is not taken for removed: its files are changing.
         const bool looksCopiedWhole = !broker.running && lacksOnlyAFew(broker);
         const LoggedLoss logged = loggedLossOf(broker);
 
@@ -101,6 +111,7 @@ private:
 
     /// Tells whether less than a third of the broker's partitions are nowhere in the case. People often collect only
     /// some partitions, so a few absent ones are suspect and many are not.
+    /// The metadata log is not counted as present, because it is no partition of a topic.
     bool lacksOnlyAFew(const Broker& broker) const
     {
         std::ptrdiff_t present = 0;
@@ -203,7 +214,7 @@ private:
                 return std::nullopt;
             }
             return "other-disk";
-        case Kind::Checkpointed:
+        case Kind::Checkpointed: // asks for --describe, which shows whether the partition still belongs here
             return "checkpointed";
         case Kind::Lingering: // an entry in the high watermark checkpoint alone can outlast a deleted partition
             return std::nullopt;
@@ -212,6 +223,8 @@ private:
             break;
         }
 
+        // Another broker has segments that were not sent, and would delete them if this empty replica were elected. So
+        // the user is asked for them. This comes first, because the directory that was sent may look empty.
         if (hasUnsentSegmentsAnywhere(dir)) {
             return "others-not-sent";
         }

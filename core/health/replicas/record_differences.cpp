@@ -86,6 +86,8 @@ private:
         std::vector<std::size_t> comparable;
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             // A compacted replica can have deleted keys in its intact part even if it is damaged or has diverged.
+            // Without compaction, only a conflict is left to find, and judgePair() reports none for a damaged replica
+            // or after a divergence. Such a replica is therefore not read again.
             const bool hasBatchesOfTopic =
                 !surveyed_.comparison.needs[i].otherTopic && !surveyed_.files[i].runs.empty();
             const bool isSound = followsPartitionHistory(surveyed_, i) && isUndamaged(i);
@@ -104,8 +106,12 @@ private:
                 .logBytes = surveyed_.files[i].files.logBytes()};
     }
 
-    /// The digests end with the shortest log. If a third replica is far behind, they leave out offsets that the
-    /// cleaners of these two may have changed, and then prove nothing.
+    /// The digests end with the shortest log. Say that a third replica ends at 100, and these two are cleaned up to
+    /// 500. Their keys can then differ between 100 and 500 although the digests are equal, so the pair must be read.
+    ///
+    /// Above the cleaner point no key can have vanished, so the digests need not reach further. A conflict that lies
+    /// above both that point and the digests is not found here, which is a known limit. If a restore is due, the vote
+    /// in replica_contents.cpp compares those batches.
     bool digestsProveEqual(std::size_t a, std::size_t b) const
     {
         const Offset cleanedBelow =
@@ -117,7 +123,8 @@ private:
     {
         const std::optional<Offset> conflict = records_.conflictOf(replica, baseline);
         if (conflict && *conflict < std::min(keptUntil(replica), keptUntil(baseline))) {
-            // A damaged replica is reported for its damage.
+            // A damaged replica is reported for its damage. The keys are not judged in either case, because the
+            // comparison counts no records after a conflict.
             if (isUndamaged(replica) && isUndamaged(baseline)) {
                 conflicts_.push_back({.replica = replica, .other = baseline, .offset = *conflict});
             }
@@ -141,12 +148,16 @@ private:
         if (!keys) {
             return;
         }
+
+        // The lack needs no verdict if `without` has another reason for it, such as a known hole, or if `with` will
+        // discard the record anyway.
         const Offset first = keys->firstOffset;
         if (!canTestifyAboutRecord(surveyed_, without, first) || first >= keptUntil(with)) {
             return;
         }
 
         // If `with` has a record at every offset from the key on, a tombstone would be among them. So there was none.
+        // To be reliable, `with` must have no hole at all, since one at a later offset could have held the tombstone.
         const bool withIsReliable = canTestifyAboutRecord(surveyed_, with, first) && replicas_[with].holes.empty();
         const bool tombstoneIsRuledOut = withIsReliable && surveyed_.files[with].gaplessFrom <= first;
 
@@ -171,7 +182,7 @@ private:
     }
 
     /// The files of a running broker change while they are read, and a copy that the user names may be only a few
-    /// segments. With such copies, the first replica is the one to be restored.
+    /// segments. In a restore from such copies, replica 0 is the target and all others are the copies.
     bool canProveLossOn(std::size_t replica) const
     {
         const bool mayBePartialCopy = surveyed_.partition.copiesMayBePartial && replica > 0;

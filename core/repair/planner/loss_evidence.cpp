@@ -31,7 +31,7 @@ bool replacesFilesBesideLog(const RepairPlan& plan, const std::string& dir)
         if (isAboutDirectory || parseFileName(step.file).kind == FileKind::Log) {
             return false; // such a plan lists its own losses
         }
-        replacesAny = replacesAny || step.before.exists;
+        replacesAny = replacesAny || step.before.exists; // a file that is only created erases no evidence
     }
     return replacesAny;
 }
@@ -67,8 +67,9 @@ bool suggestsLoss(const PartitionDir& partition, const Broker& broker, const Run
             return false;
         }
 
-        // The account names an index as evidence of a gap only if the log is compacted. A compacted log whose segment
-        // was cut can look uncompacted from its last batches alone, so the indexes are consulted here too.
+        // In a log without compaction, a gap between segments is a loss by itself, so the account names no index for
+        // it. In a compacted log, the index may be the only proof. This glance can take a compacted log for one without
+        // compaction, so the indexes are consulted here too. A false alarm only costs the full reading.
         const Segment* const segment = partition.segmentOf(range.offsets.from);
         const bool isIndexed = segment != nullptr && indexedEnd(partition, *segment) > range.offsets.from;
         return isIndexed || isMissingByIndexOrSnapshot(range);
@@ -114,8 +115,9 @@ Result<OffsetSet> erasedLoss(const RepairPlan& plan, const PartitionDir& before,
         return Error{Errc::Cancelled, "planning was cancelled"};
     }
 
-    // A loss that other files still prove is left out. Listed offsets count as given up, so later checks would stop
-    // reporting them as a problem, although the user has accepted no loss.
+    // A loss that other files still prove after the plan is left out. Once the plan is executed, all offsets in
+    // `plan.lost` count as given up. Later checks would stop reporting that loss, although the user has not accepted
+    // it.
     const OffsetSet missingBefore =
         offsetsWhere(accountOf(before, tally, gapCauses, context), isMissingByIndexOrSnapshot);
     const OffsetSet missingAfter = offsetsWhere(accountOf(after.value(), tally, gapCauses, context), isMissing);

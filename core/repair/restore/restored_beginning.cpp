@@ -39,7 +39,7 @@ void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target,
 
 /// The copied segments can hold records below the source's log start offset, which must stay deleted. The checkpoint of
 /// an earlier topic of this name says nothing about this log, and is replaced even if it is higher.
-/// If the source has no entry, the target's is removed in that case, and the log starts at its first segment.
+/// If the source has no entry to replace it with, it is removed, and the log starts at its first segment.
 void takeLogStartOffset(RepairWork& work, const RestoreTarget& target, const PartitionDir& source,
                         const PartitionDir& before)
 {
@@ -77,6 +77,8 @@ void warnOfUnknownLogStart(RepairWork& work, const RestoreTarget& target, const 
 void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, const RestoredLog& log,
                              const PartitionDir& before, bool callerLowersOtherReplicas)
 {
+    // In a replaced log every piece counts as copied, even one of the target's own batches before a divergence. The
+    // target can then be its own source below.
     const bool beginsWithCopiedPiece = !log.pieces.empty() && !log.staysInItsSegment(log.pieces.front());
     if (!beginsWithCopiedPiece) {
         return;
@@ -87,6 +89,7 @@ void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, cons
     // A replaced log has none of its old segments, and may be less compacted than those. With the old cleaner point,
     // the cleaner would take it for clean, and could drop tombstones and keep the values before them. A log that keeps
     // its segments only got batches in its own state of compaction, so its cleaner point stays right.
+    // Without root files there is no entry to remove, and setCheckpointLine() would only add a warning about them.
     if (log.replaced && before.root->known) {
         setCheckpointLine(work, kCleanerPointFile, /*offset=*/std::nullopt,
                           sentence(CORE_TEXT("core", "The restored log may be less compacted.")));
