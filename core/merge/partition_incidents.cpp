@@ -5,7 +5,8 @@
 //   2. Local incidents that the comparison makes obsolete are superseded.
 //   3. The findings of the others are appended and rated again. Corrupt bytes are no loss if another replica has the
 //      records.
-//   4. The hosts are chosen on which a new check must decide about a repair, which takes the files.
+//   4. Hosts are chosen for a new check. A merge has only results and no files, so it cannot plan a repair. It tells
+//      the user to run `check` on these hosts beside copies of the other replicas, and that check offers the repair.
 //   5. incidentsOf() groups all findings. An incident whose cause comes from the comparison is reported, and supersedes
 //      the local incidents that it explains. The other local incidents are reported later (local_incidents.h).
 
@@ -59,6 +60,8 @@ public:
         supersedeObsoleteIncidents();
         addLocalFindings();
 
+        // A local incident that no finding of the comparison explains is reported later. If it then leads to a check on
+        // its own host, it must ask for the checks on the partition's other hosts too.
         chooseHostsToCheck();
         for (const auto& [cause, incident] : localByCause_) {
             incident->otherHostsToCheck = hostsToCheck_;
@@ -144,13 +147,12 @@ private:
             Severity worst = Severity::Info;
             for (Finding finding : incident->findings) {
                 finding.logDir = static_cast<std::uint32_t>(logDir);
-                // cap() lowers a finding's severity to that of the outcome, for example from a loss to a degraded
-                // replica if another replica has the records. It keeps the loss if startup discards records that the
-                // replica does not fetch again, and asks `cost.records` > 0 for that.
+                // The host has rated "offsets 100 to 199 are corrupt" as a loss. If another replica has them, cap()
+                // lowers that to a degraded replica. But if log recovery would discard records that the replica does
+                // not fetch again, the loss stands, and cap() knows that case by a count in `cost.records`.
                 //
-                // A host's result has no such count, but only `recoveryCut`: whether log recovery truncates the
-                // replica. So 1 stands for "some" here. No user sees that number, because these copies of the findings
-                // only serve to rate and group.
+                // A host's result only tells whether recovery truncates the replica, so 1 stands for "some records".
+                // No user sees that number, because these copies of the findings only serve to rate and group.
                 const bool discardsRecords = replica->recoveryCut && finding.has(Trait::CorruptLog);
                 finding.cost.records = discardsRecords ? 1 : 0;
                 if (outcome != nullptr && outcome->explains(finding)) {
@@ -180,8 +182,8 @@ private:
             }
         }
 
-        // A repair reaches only the broker on its own host. So once one is due, each stopped replica that the repair
-        // may change gets one too.
+        // The repair that a check offers changes only the broker on its own host. So once one host is checked, so is
+        // every other host whose replica may need a repair too. A running broker is not stopped for that alone.
         const bool isCheckDue = !hostsToCheck_.empty();
         const bool anyMayChange = mayDifferInContent(partition_);
         for (const ReplicaState& replica : partition_.replicas) {
@@ -192,10 +194,9 @@ private:
                 hostsToCheck_.insert(host);
             }
 
-            // noteTrouble() causes no check. It only says what a check on this host must cover, if the host gets one. A
-            // host that is checked for this partition needs copies of the other replicas and a stopped broker. A host
-            // whose replica only differs needs neither, but a check that it gets for another partition then names this
-            // one too.
+            // A host gets one check for all its partitions, and noteTrouble() adds this partition to those that the
+            // check names. With the flags set, the user is first told to fetch the other replicas and stop the broker.
+            // The call orders no check. A running broker whose replica differs, for example, may get none at all.
             const bool isChecked = hostsToCheck_.contains(host);
             if (differs || isChecked) {
                 causes_.noteTrouble(host, partition_.name, {.otherReplicas = isChecked, .stoppedBroker = isChecked});
@@ -211,7 +212,8 @@ private:
 
     void reportCompared(const Incident& incident)
     {
-        // A note leads to no check, so it must not hide the local incidents that need one.
+        // An incident replaces the local incidents that it explains. The exception is a note while a check is due:
+        // a note orders no check, so the local incidents must stay to order it. Routine incidents count as notes.
         const bool isNote = incident.kind != Incident::Kind::Problem;
         const bool isCheckDue = !hostsToCheck_.empty();
         if (!isNote || !isCheckDue) {
@@ -227,10 +229,9 @@ private:
             return;
         }
 
-        // The steps are either the checks on the hosts, or the catalogue's advice. reserveAdvice() counts this
-        // partition against the limit. Beyond the limit, it gives a problem one step that says to merge again for the
-        // rest.
         MergedCause& cause = causes_.addCompared(findings_, incident, comparedCount_);
+        // The steps are either the checks on the hosts, or the catalogue's advice. Once kMostAdvisedPartitions have
+        // advice, reserveAdvice() refuses, and gives a problem one step that says to merge again for the rest.
         if (!isNote && isCheckDue) {
             cause.hostsToCheck.insert(hostsToCheck_.begin(), hostsToCheck_.end());
         } else if (causes_.reserveAdvice(cause, kMostAdvisedPartitions)) {

@@ -181,9 +181,9 @@ Account accountOfPartialCopy(const PartitionDir& partition, GapCauses causes, bo
             unsent.push_back({segment.base, end});
         }
 
-        // `notSent` says that the end of the log was not sent, so that checkpoints beyond the last batch show no loss.
-        // Only the active segment can make it true, and that comes last. Even if the list shows it empty, a broker that
-        // has not stopped has written on since.
+        // `causes.notSent` tells accountOf() that the end of the log was not sent, so that checkpoints beyond the last
+        // batch show no loss. Each unread segment overwrites it, but only the active one, which comes last, can make it
+        // true. Even if the list shows that segment empty, a broker that has not stopped may have written on since.
         const bool hasEndOfLog = segment.isActive() && !lostSegment;
         const bool mayHaveBatches = segment.log.size > 0 || causes.brokerStop != BrokerStop::Clean;
         causes.notSent = !sent && hasEndOfLog && mayHaveBatches;

@@ -150,6 +150,7 @@ std::optional<Step> stepOfRow(const StepSpec& spec, const Finding& finding, cons
     // A Recheck must repeat the options of this check too, which the catalogue's command does not know.
     const std::optional<std::string> command =
         spec.kind == StepSpec::Recheck ? paths.check : commandOfRow(spec.command, finding, paths);
+    // A step that loses nothing has an empty `loses`, which binds to an empty text and does not drop the step.
     const std::optional<Text> loses = boundText({spec.loses}, finding);
     if (!text || !command || !loses) {
         return std::nullopt;
@@ -173,8 +174,9 @@ std::string CaseCommands::relativeToWorkingDir(const std::string& path) const
     return path == workingDir ? "." : path.substr(prefix.size());
 }
 
-/// Returns the paths of the case as the user gave them. If the case does not know that, they are where the data is on
-/// disk, and are shortened.
+/// Returns the paths of the case as the user typed them. When the window shows one log dir or partition of a case, that
+/// part is the only input, and nobody has typed its path. Case::paths() then has its full location on disk, which is
+/// shortened here.
 std::vector<std::string> CaseCommands::paths() const
 {
     std::vector<std::string> all = case_.paths();
@@ -205,7 +207,8 @@ std::string CaseCommands::check() const
 
 RepairRequest CaseCommands::request() const
 {
-    // Only the default depth has a limit, and a command needs no --depth for that. See AssessOptions::atDepth().
+    // Without --depth, records are decoded only up to a limit of bytes. Any --depth lifts that limit, even one that
+    // names the default (AssessOptions::atDepth()). So the command has the option only if this check had no limit.
     const bool isDefaultDepth = options_.decodeLimitBytes.has_value();
     return {.verb = RepairRequest::Verb::Findings,
             .depth = isDefaultDepth ? std::nullopt : std::optional(options_.depth),
@@ -217,7 +220,8 @@ std::string CaseCommands::repair(const RepairRequest& request) const
     std::vector<std::string> all = paths();
     std::erase(all, kStandardInputPath);
 
-    // `check` takes a single file, but `repair` takes its directory.
+    // `check` takes a single file, but `repair` takes its directory. So "orders-0/00000000000000000000.log" is replaced
+    // by "orders-0". To be found in `all`, the file must be spelled as paths() does it: as typed, or else shortened.
     for (const CaseInput& input : case_.inputs()) {
         const Opened& opened = input.opened;
         if (opened.what != Opened::What::File) {

@@ -77,6 +77,7 @@ bool isOrphanedBroker(const Case& kafkaCase, const Broker& broker, const Cluster
     const bool hasLostMetadata =
         broker.cluster != nullptr ? broker.cluster->topics.empty() : anyReplica(replicas, wasCreatedAgain);
 
+    // If the new metadata has the topic ID of these records, they are not orphaned, and there is nothing to adopt.
     return hasLostMetadata && anyReplica(replicas, hasLogBytes) && !knowsRecordsOf(&newMetadata, replicas);
 }
 

@@ -28,17 +28,17 @@ bool wasCutWithinAnEpoch(const ReplicaState& state, const ReplicaState& referenc
 /// lack acknowledged records, and the checkpointed high watermarks are too old to show that.
 bool mayHaveLostUnflushedRecords(const ComparedPartition& compared, std::size_t replica)
 {
-    // The node ID comes from meta.properties. A copy that lacks that file may lack the clean shutdown file too, and
-    // then only seems to have crashed.
     const ReplicaState& state = compared.state(replica);
-    // An outdated replica ends before the other logs even start, which is more than unflushed writes explain.
+    // A crash is not blamed in two cases. Without a node ID, the files lack meta.properties, so they may be a copy that
+    // also left out the clean shutdown file. And an outdated replica ends before the other logs even start, which is
+    // more than unflushed writes explain.
     if (!state.hasCrashed() || !state.node || compared.needs(replica).outdated) {
         return false;
     }
 
-    // An empty log of a new partition can have lost all its writes before any checkpoint showed them. If an empty log
-    // lacks committed records, the later branches of judgeLagOfCandidate() warn of that anyway, without blaming a power
-    // failure.
+    // A power failure takes the end of a log. It can take the whole log only if the partition is so new that no
+    // checkpoint has a high watermark beyond its start. An empty log beside committed records more likely has another
+    // cause. It is still reported for lacking them, but without the words about a power failure.
     const bool hasRecords = state.end > state.start;
     return hasRecords || state.end >= compared.comparison().committed;
 }
@@ -57,9 +57,11 @@ bool mayLackRecordsBeyondCheckpoints(const PartitionReplicas& partition, const R
     return checkpointsLag && !isInIsr;
 }
 
-/// Judges the lag of a replica that can be elected, or of which that is unknown.
-/// warnOfDiscard() makes the finding a loss, and counts the intact offsets from the given one on. The first three
-/// branches are about what is missing after the log end, and count from there.
+/// Judges the lag of a replica that can be elected, or of which that is unknown. The first branch that fits decides,
+/// so signs of a lost end give a loss even if the ISR is unknown.
+///
+/// warnOfDiscard() makes the finding a loss. Its last argument is the offset to which the other replicas would truncate
+/// after the election, and the finding tells how many intact records they have from there on.
 void judgeLagOfCandidate(FindingDraft& draft, const ComparedPartition& compared, std::size_t replica)
 {
     const ReplicaState& state = compared.state(replica);
@@ -98,11 +100,12 @@ std::optional<FindingDraft> laggingReplicaFinding(const ComparedPartition& compa
     const ReplicaFill& lastFill = needs.fills.back();
 
     // There are three cases without a finding:
-    //   - A running replica is still fetching.
-    //   - The replica has batches with a valid CRC and a wrong header, which the restore that this finding offers would
-    //     drop. The check of its own files reports those batches.
-    //   - All its fills are for holes, so it is not behind. It only gets here if no restore can make it whole, as a
-    //     metadata log with a gap that no voter can fill.
+    //   - `running`: the replica is still fetching.
+    //   - `restoreWouldDropBatches`: the replica has batches with a valid CRC and a wrong header, which the restore
+    //     that this finding offers would drop. The check of its own files reports those batches.
+    //   - Not `lacksItsEnd`: all its fills are for holes, so it is not behind. A replica with holes normally gets the
+    //     finding of incompleteReplicaFinding() instead. It comes here only if no restore can make it whole, as with a
+    //     metadata log that has a gap which no voter can fill.
     const bool lacksItsEnd = lastFill.offsets.to > state.end;
     if (state.running || needs.restoreWouldDropBatches || !lacksItsEnd) {
         return std::nullopt;

@@ -55,7 +55,8 @@ public:
             offset_ = run.offsets.to;
         }
 
-        // Even without an intact batch, the active segment shows by its name how far the log had come.
+        // Even without an intact batch, the active segment shows by its name how far the log had come. Before it, there
+        // can still be corrupt bytes at the end of earlier segments, or offsets that no segment has.
         const Segment& active = files_.segments.back();
         if (position_.segment < active.base || offset_ < active.base) {
             crossTo({active.base, 0}, active.base);
@@ -69,19 +70,22 @@ public:
     }
 
 private:
-    /// Say that the first segment is 500, which is `state_.start` so far, and the leader epochs begin at 100. Retention
-    /// would have cut the epochs too, so segments may be gone. On a stopped broker, 100 to 499 therefore become a hole,
-    /// which is filled as far as another replica still has it. On a running broker the epochs can lag behind retention,
-    /// so the start stays, and confirmBeginnings() adds the hole later if another replica bears it out.
+    /// The offset at which the cursor begins. On entry, `state_.start` is the base offset of the first segment.
+    ///
+    /// Say that this is 500, and the leader epochs begin at 100. Retention would have cut the epochs too, so segments
+    /// may be gone. On a stopped broker, 100 to 499 therefore become a hole, which is filled as far as another replica
+    /// still has it. On a running broker the epochs can lag behind retention, so the start stays, and
+    /// confirmBeginnings() adds the hole later if another replica bears it out.
     Offset firstOffsetItShouldHave() const
     {
         if (state_.running) {
             return state_.start;
         }
-        // claimedLogStartOf() returns where the epochs begin, unless tiered storage explains the offsets before the
-        // first segment. Told that the log is tiered (Tri::Yes), it would simply accept that explanation. With
-        // Tri::Unknown it also wants an entry in log-start-offset-checkpoint, which a log has once some offsets are
-        // only in tiered storage. So Tri::Yes is never passed, and a tiered log without that entry still gets its hole.
+
+        // A tiered log keeps the epochs of its uploaded offsets, so there 100 to 499 can be absent without any loss.
+        // The topic's setting alone is not accepted as proof of that. The log must also have an entry in
+        // log-start-offset-checkpoint, which a broker writes for tiered logs. Without one, the hole is made.
+        // claimedLogStartOf() asks for that entry only with Tri::Unknown, so Tri::Yes is passed as Tri::Unknown too.
         const bool mayBeTiered = state_.facts.tiered != Tri::No;
         return claimedLogStartOf(files_, mayBeTiered ? Tri::Unknown : Tri::No).value_or(state_.start);
     }
@@ -150,7 +154,8 @@ private:
             return false;
         }
 
-        // Kafka recovers a segment without an offset index first, and on its own. The later segments stay.
+        // Kafka recovers a segment without an offset index first, and on its own, even after a clean shutdown. It
+        // truncates that segment and keeps the later ones, so the log gets shorter only if the segment is the last.
         if (!segment.index) {
             return segment.isActive();
         }
@@ -174,7 +179,8 @@ private:
                isGapDoubtful(files_, gap, position_.segment, next.segment, state_.facts.cleanedBelow());
     }
 
-    /// With log.preallocate, zeros follow the last batch. They are no damage unless other files show a longer log.
+    /// With log.preallocate, zeros follow the last batch. They are no damage unless the indexes, the checkpoints or the
+    /// leader epochs show that the log once was longer. The zeros then stand where batches were.
     bool isTailPreallocated(const Segment& active) const
     {
         const Result<FileContent> log = openFile(files_, active.log.name);

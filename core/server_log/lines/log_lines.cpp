@@ -222,8 +222,9 @@ std::string_view withoutRuntimeTime(std::string_view line)
         return rest.substr(std::min(kStreamAndTag, rest.size()));
     }
 
-    // The time is the broker's own in "10:00:00 INFO ..." and in "10:00:00|INFO|...". Otherwise the runtime has added
-    // it, as docker logs -t does, in front of the broker's time or of a line of a stack trace.
+    // The time is the broker's own in "2025-03-04 10:00:00 INFO ...", where a level follows without a second time, and
+    // in "2025-03-04 10:00:00|INFO|...", where the level comes before the blank. Otherwise the runtime has added it, as
+    // docker logs -t does, in front of the broker's time or of a line of a stack trace.
     const LineHead headOfRest = headOf(rest);
     const bool isOnlyTimeOfEntry = headOfRest.level != LogLevel::None && headOfRest.time == 0;
     if (isOnlyTimeOfEntry || hasLevel(line.substr(0, restAt))) {
