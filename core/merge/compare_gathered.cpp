@@ -18,8 +18,12 @@ Offset shareCleanerPoint(GatheredPartition& partition)
     for (ReplicaState& replica : partition.replicas) {
         replica.facts.furthestCleanerPoint = cleanedOnAny;
 
-        // A hole that begins where only another replica has been cleaned is taken for a copied gap, even if it reaches
-        // further. Three kinds of holes are not the cleaner's work, and stay:
+        // Broker 1 is cleaned up to 100 and broker 2 up to 500. Broker 1's host has listed its gap from 300 to 349 as a
+        // hole, but broker 1 may have copied that gap from broker 2. Only the first offset counts, as in a check of all
+        // files (isGapDoubtful()). So a hole from 480 to 519 is removed whole, which would hide a real loss of 500 to
+        // 519.
+        //
+        // Three kinds of holes are not the cleaner's work, and stay:
         // - one with corrupt bytes;
         // - one before the first segment, because compaction keeps the first base offset;
         // - one below the replica's own cleaner point. The host has already allowed for compaction there, and lists a
@@ -33,7 +37,8 @@ Offset shareCleanerPoint(GatheredPartition& partition)
     return cleanedOnAny;
 }
 
-/// Whether some replica lacks the offset and no other can supply it.
+/// Whether some replica lacks the offset and no other can supply it. One replica's `lost` is enough to tell, because
+/// it lists only what none of the others has.
 bool isLostEverywhere(Offset offset, const ReplicaComparison& comparison)
 {
     const OffsetSet wanted({{offset, offset + 1}});
@@ -65,6 +70,7 @@ void noteRunningLag(const GatheredPartition& partition, const ReplicaComparison&
 {
     for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
         const ReplicaState& replica = partition.replicas[i];
+        // The end of a diverged replica lies in another history, so it does not show how much is left to fetch.
         const bool isFollowing = replica.running && !replica.absent && !comparison.needs[i].divergedAt;
         if (!isFollowing) {
             continue;
@@ -95,8 +101,10 @@ std::optional<ReplicaComparison> compareGathered(GatheredPartition& partition, c
         return std::nullopt;
     }
 
-    // A running replica whose leader epochs begin before its first segment gets a hole there, if another replica still
-    // has those records and retention would keep them.
+    // A host alone cannot always tell lost first segments from retention: a running replica's leader epochs can lag
+    // behind retention, and a stopped replica may have lost its epochs. Such a replica now gets a hole before its first
+    // segment, if another replica still has those records and retention would keep them. A stopped replica with epochs
+    // has got that hole from its own host.
     confirmBeginnings(partition.replicas);
     const Offset cleanedOnAny = shareCleanerPoint(partition);
     ReplicaComparison comparison = compareReplicas(partition);

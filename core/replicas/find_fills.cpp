@@ -7,10 +7,8 @@
 // A wanted range is covered from left to right, each time by the source whose intact batches reach furthest. What no
 // source has is lost, unless an account explains it.
 //
-// `comparison_.end` is how far any replica has the history intact, and `comparison_.committed` is the highest high
-// watermark. With `copiesMayBePartial`, the sources are copies that the user named with --replica, and may be only a
-// few segments. With `noOtherCopies`, the user has said that nobody has what they lack. A replica's `formerEnd` is
-// where its log once ended, by its checkpoints and indexes.
+// `comparison_.end` is how far any replica has the history intact. A replica's `start` is where its log should begin.
+// If it has lost its first segments, `start` lies below its first batch, and a hole begins there.
 //
 // Misplaced batches have a valid CRC and a wrong header. A restore drops them like any corrupt bytes, which is only
 // safe if a source supplies their records. Where that is not certain, the target is marked with
@@ -55,22 +53,33 @@ public:
     void run()
     {
         // A follower that ends below its leader's log start offset discards its log, and fetches from that offset on.
-        // `newStart` stands for that offset: a target with 0 to 99 is outdated if the sources have 500 to 899. Partial
-        // copies may begin at 500 only because the user has named no earlier segments. So they never make the target
-        // outdated, and an empty target gets all that they have. A diverged target is not called outdated either: the
-        // rules for a divergence below decide whether its records may be replaced.
+        // `newStart` stands for that offset. Some examples, by what the sources have:
+        //   sources                                      lowestStart   newStart
+        //   500 to 899                                   500           500
+        //   0 to 99, and 500 to 899                      0             500
+        //   500 to 899, but it may have begun at 0       500           0
+        // A target with 0 to 99 is outdated in the first two, and not in the third.
+        //
+        // Copies from --replica may be only a few segments (`copiesMayBePartial`), and begin at 500 only because the
+        // user has named no earlier ones. So they never make the target outdated, and an empty target gets all that
+        // they have. A diverged target is not called outdated either: the rules for a divergence decide whether its
+        // records may be replaced.
         const bool startsEmpty = target_.absent || needs_.otherTopic;
         const Offset lowestStart = lowestStartOfSources();
         const Offset newStart = partition_.copiesMayBePartial ? lowestStart : gaplessStartOfSources();
         const bool endsBeforeSources = !partition_.copiesMayBePartial && target_.end < newStart;
         needs_.outdated = endsBeforeSources && !startsEmpty && !needs_.divergedAt;
-        needs_.mustReplaceDivergedEnd = mustDropDivergedTail();
+        needs_.mustReplaceDivergedEnd = mustReplaceDivergedEnd();
 
         if (startsEmpty || needs_.outdated) {
-            // The high watermark checkpoint of an absent replica can show offsets that no other one has.
+            // An absent replica's `formerEnd` is its high watermark checkpoint. If that says 950 and the sources end at
+            // 900, nothing else shows that 900 to 949 existed. The sources' own high watermarks are left out, because a
+            // source that ends below its own lists that loss itself, in fillEnd(). An outdated target's `formerEnd` is
+            // ignored. That matters only if its log was cut from beyond the sources' end to below their start, and its
+            // loss beyond their end is then not listed.
             const Offset end = target_.absent ? std::max(comparison_.end, target_.formerEnd) : comparison_.end;
-            // If a source may have lost its first segments, `newStart` is where it may have begun, and can lie below
-            // the first offset that any source has. Nobody can supply those offsets, and they are not called lost.
+            // In the third example, nobody can supply 0 to 499. They may as well have been deleted by retention, so
+            // they are not wanted, and not called lost.
             addLost(fill({std::max(newStart, lowestStart), end}, reference_), kNoBytes);
             return;
         }
@@ -89,7 +98,7 @@ private:
         return replica != targetIndex_ && !replicas_[replica].absent && !comparison_.needs[replica].otherTopic;
     }
 
-    /// The first offset that any source has.
+    /// The lowest `start` of the sources. No source has a batch below that, or is known to have lost one there.
     Offset lowestStartOfSources() const
     {
         Offset lowest = comparison_.end;
@@ -128,19 +137,22 @@ private:
         return start;
     }
 
-    /// Decides `mustReplaceDivergedEnd`. A diverged replica that is elected makes the others truncate. If that would
-    /// cost committed records, a restore replaces its end first. `electable` is empty where the ISR is unknown, and the
-    /// end is then only replaced if the user has asked for it. The files of a running broker are never replaced.
-    bool mustDropDivergedTail() const
+    /// A diverged replica that is elected makes the others truncate. If that would cost committed records, a restore
+    /// replaces its end first. `electable` is empty where the ISR is unknown, and the end is then only replaced if the
+    /// user has asked for it. The files of a running broker are never replaced.
+    bool mustReplaceDivergedEnd() const
     {
         if (!needs_.divergedAt || target_.running) {
             return false;
         }
-        // With --replica, the first replica is the one to be repaired, and --accept-loss sets `followsCopies`.
+        // With --replica, replica 0 is the one to be repaired and the others are its copies. --accept-loss then sets
+        // `followsCopies`.
         const bool isReplicaUnderRepair = targetIndex_ == 0;
         const bool userAsked = partition_.followsCopies && isReplicaUnderRepair;
 
-        // The high watermark can lie beyond what any replica still has. An election cannot cost those records any more.
+        // `committed` is the highest high watermark. It can lie beyond what any replica still has, and an election
+        // cannot cost those records any more. A divergence above it is left to Kafka even if the user has asked:
+        // whichever replica is elected, the others truncate only uncommitted records.
         const bool endangersCommitted = *needs_.divergedAt < std::min(comparison_.committed, comparison_.end);
         return needs_.electable.value_or(userAsked) && endangersCommitted;
     }
@@ -156,8 +168,9 @@ private:
                 wanted.to = std::min(wanted.to, *needs_.divergedAt);
             }
 
-            // `start` is the first offset that the target should have, so a hole there is a missing beginning. What no
-            // source has of that any more counts as deleted by retention, and not as lost.
+            // Say the target should begin at 0, and its first segment is 200. If the sources start at 100, then 100 to
+            // 199 are copied, and 0 to 99 count as deleted by retention. But if a source should begin at 0 too,
+            // `lowestStart` is 0, and what no source has of 0 to 199 is lost.
             const bool isMissingBeginning = !hole.isCorrupt() && wanted.from == target_.start;
             if (isMissingBeginning) {
                 wanted.from = std::max(wanted.from, lowestStart);
@@ -166,8 +179,9 @@ private:
             // The batches must fit between the target's own, so its epochs count here, even if it has diverged.
             addLost(fill(wanted, target_), hole.bytes);
 
-            // The hole lacks no offsets, so the misplaced batches would be dropped with nothing in their place.
-            // addLost() does not notice that, because nothing was wanted and so nothing is lost.
+            // A hole has no offsets if its bytes lie between consecutive batches, such as 40 to 49 and 50 to 59.
+            // Misplaced batches there would be dropped with nothing in their place. addLost() does not notice that,
+            // because nothing was wanted and so nothing is lost.
             if (hole.bytes.hasMisplacedBatches && hole.offsets.size() == 0) {
                 needs_.restoreWouldDropBatches = true;
             }
@@ -177,7 +191,8 @@ private:
     void fillEnd()
     {
         // A target that is merely behind wants only what the others have, and has lost nothing itself. One that has
-        // lost its end also wants what it once had and what was committed. If no source has that, it is listed as lost.
+        // lost its end also wants what it once had (`formerEnd`, by its checkpoints and indexes) and what was
+        // committed. If no source has that, it is listed as lost.
         Offset wantedEnd = comparison_.end;
         if (target_.lostItsEnd()) { // then offsets existed that perhaps no replica has any more
             wantedEnd = std::max({comparison_.end, target_.formerEnd, comparison_.committed});
@@ -185,8 +200,8 @@ private:
         std::vector<OffsetSpan> lost = fill({target_.end, wantedEnd}, reference_);
 
         // The user may have named only some segments as copies. What those lack is no gap in the partition, unless the
-        // user has said that there are no other copies. So the fills stop at the first gap, and only what the target
-        // itself once had counts as lost.
+        // user has said that there are no other copies (`noOtherCopies`). So the fills stop at the first gap, and only
+        // what the target itself once had counts as lost.
         if (partition_.copiesMayBePartial && !partition_.noOtherCopies && !lost.empty()) {
             const Offset gap = lost.front().from;
             std::erase_if(needs_.fills, [gap](const ReplicaFill& each) { return each.offsets.from > gap; });
@@ -212,6 +227,11 @@ private:
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             // A replica that has missed tombstones still has the deleted keys in the part of its log that is already
             // compacted (below cleanedBelow()). Copying from there would bring those keys back on the target.
+            //
+            // A limit can only cut off the end of what a source gives, so such a source is left out for all of
+            // `wanted`. With a cleaner point of 500 and 400 to 599 wanted, it does not give 500 to 599 either, and
+            // these are lost unless another source has them. That is a known limit, and lifting it takes a lower bound
+            // for each source.
             const ReplicaState& source = replicas_[i];
             const bool wouldReviveKeys = source.holdsKeysOthersDeleted() && wanted.from < source.facts.cleanedBelow();
             if (isSource(i) && !wouldReviveKeys) {
@@ -227,7 +247,8 @@ private:
         ReplicaFill best{.offsets = {from, from}};
         for (std::size_t i = 0; i < replicas_.size(); ++i) {
             const Offset until = std::min(intactUntil(replicas_[i], from), limits[i]);
-            // Of two sources that reach equally far, an undamaged one can serve the other ranges too.
+            // Of two sources that reach equally far, an undamaged one can serve the other ranges too. While `best` is
+            // empty, its source is 0 and means nothing. A tie then only replaces it with another empty fill.
             const bool winsTie =
                 until == best.offsets.to && hasWholeLog(replicas_[i]) && !hasWholeLog(replicas_[best.source]);
             if (until > best.offsets.to || winsTie) {

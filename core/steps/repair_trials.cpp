@@ -1,3 +1,8 @@
+// `check` offers the user `seglens repair` commands as steps, and tries each one first. Say orders-0 and orders-1 each
+// have a corrupt segment, with an index that points into it. That is one incident with two candidates, one for each
+// partition. Each candidate has two problems, and its fix is the finding about the segment. One command is tried for
+// both, so they are the members of its group.
+//
 // A trial of one command, in offer(), has four parts.
 //   1. Note which problems each candidate of the group has.
 //   2. Plan the command on a copy of the state after the steps so far. Without a rehearsal, assume that it works.
@@ -109,6 +114,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
     }
 
     std::set<std::size_t> incidents;
+    // If this command has only corrected logs from their own files, its step says so, and does not speak of a restore.
     RepairEffect effect{.onlyCorrectedLogs = after && after->onlyCorrectedLogs(), .whyNotRehearsed = whyNotRehearsed_};
     for (const Member& member : members) {
         if (wasHelped(member)) {
@@ -117,6 +123,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
         }
     }
     if (effect.helped.empty()) {
+        // This undoes the whole trial: takeFindings() and assumeRepaired() change only the set of remaining problems.
         problems_.revertTo(before);
         return;
     }
@@ -170,7 +177,8 @@ void RepairTrials::assumeRepaired(const CandidateGroup& group)
     }
 }
 
-/// Without a rehearsal, only the catalogue says what is lost, and its sentence is about a single finding.
+/// Without a rehearsal, only the catalogue says what is lost, and its sentence is about a single finding. Like that
+/// sentence, the result names only what is lost. It becomes Step::loses, which is shown after a label.
 Text RepairTrials::assumedLoss(const RepairRequest& request, const CandidateGroup& group) const
 {
     if (!request.acceptLoss) {
@@ -234,8 +242,12 @@ bool RepairTrials::findEasedRepairs()
     return isRehearsed() && !steps_.empty() && problems_.takeEasedRepairs(repaired_->findings());
 }
 
-/// Tells the resolved candidates what a start would still lose in their replicas, by the findings after the last
-/// command. A new loss in any other replica gets no step here, and shows only in the check after the repairs.
+/// Finds what a start of the brokers would still lose after the last command, and notes it in `startLoses` of a
+/// resolved candidate in that replica. The steps then hold the user back from starting a broker that seems to be
+/// repaired.
+///
+/// Only candidates can carry such a warning, which is a known limit. A new loss in a replica without a resolved
+/// candidate gets no step, and shows only in the check after the repairs.
 void RepairTrials::noteLossesAtStart()
 {
     // A loss that the assessment already had, and that no command has ended, gets its advice from its own incident.
@@ -255,6 +267,8 @@ void RepairTrials::noteLossesAtStart()
 
     for (RepairCandidate* const candidate : repairable_) {
         const auto loss = newLosses.find(ProblemLocation::of(problems_.fixOf(*candidate)));
+        // The steps do not call an unresolved candidate repaired. They hold the start back if its own findings cost
+        // records (IncidentFacts::startLosesWithoutRepair()).
         if (candidate->resolved && loss != newLosses.end()) {
             candidate->startLoses = loss->second->sentence;
             newLosses.erase(loss); // each loss is told once
@@ -265,9 +279,10 @@ void RepairTrials::noteLossesAtStart()
 ChosenRepairs RepairTrials::finish() &&
 {
     for (RepairCandidate* const candidate : repairable_) {
-        // This overwrites what creditEndedCandidates() has set, which looks only at the fix. A candidate with a repair
-        // of its own is resolved only if all its decisive problems are gone. The candidates without one are not in
-        // `repairable_`, and keep their value.
+        // creditEndedCandidates() has set `resolved` as soon as the fix was gone. That stands for the candidates
+        // without a repair of their own. The others are resolved only if all their decisive problems are gone, so the
+        // value is replaced here. A step still lists the incident of a candidate that turns out unresolved, since its
+        // command has ended a part of it.
         candidate->resolved = problems_.countDecisive(*candidate) == 0;
     }
     if (isRehearsed() && !steps_.empty()) {

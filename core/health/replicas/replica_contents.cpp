@@ -4,7 +4,8 @@
 //   2. In a compacted log, use the other replicas to tell the cleaner's gaps from lost segments.
 //   3. If anything is wrong, let the replicas vote on their batch headers (replica_vote.h). A replica that loses is
 //      surveyed again, and its foreign batches become holes.
-//   4. Where the digests still differ, compare the records (record_differences.h).
+//   4. Where the digests still differ, compare the records (record_differences.h). That also gives the verdicts on
+//      keys, as holes or `extraKeys`.
 //
 // Each step that changes the holes of a replica repeats step 1, because the next one relies on its result.
 
@@ -19,9 +20,10 @@ namespace core {
 
 namespace {
 
-/// A foreign batch is a valid batch of another log, which a disk wrote to the wrong place. If it claims high offsets,
-/// the replica's own batches after it seem to go backwards, and only take part in a vote once it is outvoted. So one
-/// vote may not see all foreign batches. The limit is only cautious, as each vote reads the logs again.
+/// A foreign batch is a valid batch of another log, which a disk wrote to the wrong place. One can hide another. If a
+/// foreign batch with offset 9000 lies after offset 199, the survey rejects the batches that follow it, because their
+/// offsets go backwards. The first vote removes 9000, and only the second sees those batches, which may include another
+/// foreign one. The limit is only cautious, as each vote reads the logs again.
 constexpr int kMostVotes = 3;
 constexpr Offset kVoteOnWholeLog{0};
 
@@ -44,7 +46,7 @@ public:
 
         if (isAnyReplicaCompacted(surveyed_, options_)) {
             addMissingSegments(surveyed_, context_);
-            dropHolesThatAllShare();
+            dropHolesAcceptedElsewhere();
             compareOffsetsAndEpochs();
         }
 
@@ -67,11 +69,16 @@ public:
 private:
     void compareOffsetsAndEpochs() { surveyed_.comparison = compareReplicas(surveyed_.partition); }
 
-    /// Whether a survey takes a gap in a compacted log for a hole depends on the segments around it, which differ
-    /// between replicas. So the same gap can be a hole on one and none on another, and no replica could fill it.
-    void dropHolesThatAllShare()
+    /// Say no replica of a compacted log has offsets 100 to 149, and the known cleaner points are lower, as when the
+    /// cleaner's checkpoint has lost its entry. Broker 1 has a segment that begins at 150, so the gap looks like a
+    /// missing file, and its survey makes a hole of it. Broker 2 rolled its segments elsewhere and has the gap inside
+    /// one, so its survey accepts it as compaction. The logs are the same, so broker 1's hole is dropped. Otherwise
+    /// those offsets would be reported as lost.
+    void dropHolesAcceptedElsewhere()
     {
-        // Corrupt bytes may have held the batches that all replicas seem to lack.
+        // Corrupt bytes may have held the batches that all replicas seem to lack. Giving up for corrupt bytes anywhere
+        // in the log is only cautious. But a narrower test must still keep the corrupt holes themselves, which the loop
+        // below does not tell from the others.
         const auto hasCorruptBytes = [](const ReplicaState& replica) {
             return std::ranges::any_of(replica.holes, &SurveyedHole::isCorrupt);
         };
@@ -80,15 +87,15 @@ private:
         }
 
         for (ReplicaState& replica : replicas_) {
-            // isGapOnAllReplicas() reads this replica's holes too, so they must not change meanwhile.
+            // isAcceptedGapElsewhere() reads this replica's holes too, so they must not change meanwhile.
             std::vector<SurveyedHole> holes = replica.holes;
-            std::erase_if(holes, [this](const SurveyedHole& hole) { return isGapOnAllReplicas(hole.offsets); });
+            std::erase_if(holes, [this](const SurveyedHole& hole) { return isAcceptedGapElsewhere(hole.offsets); });
             replica.holes = std::move(holes);
         }
     }
 
     /// Whether no replica has a batch at these offsets, and at least one has no hole there either.
-    bool isGapOnAllReplicas(OffsetSpan gap) const
+    bool isAcceptedGapElsewhere(OffsetSpan gap) const
     {
         // Below a cleaner point, another replica may have compacted away what this one has lost. That the other has no
         // batch there then does not show that this one had none, so the hole stays.
@@ -123,9 +130,10 @@ private:
         });
     }
 
-    /// Whether a restore is due, and several replicas have batches beyond the digests, which end with the shortest log.
-    /// Without a vote on those, the restore could copy a foreign batch, and the two would then outvote the intact
-    /// replica.
+    /// Whether a restore is due, and could copy a foreign batch that no digest has shown. Say broker 1 has lost its end
+    /// from offset 100 on, and brokers 2 and 3 reach 200. The digests end with the shortest log, so they miss a foreign
+    /// batch at 150 on broker 2. If that were copied to broker 1, brokers 1 and 2 would outvote the intact broker 3. If
+    /// only one replica goes beyond the digests, there is nothing to compare its batches with.
     bool restoresFromUndigestedBatches() const
     {
         const auto goesBeyondDigests = [this](const ReplicaState& replica) {
@@ -157,9 +165,13 @@ private:
         return foundAny;
     }
 
+    /// Replaces the whole state of the replica, with its holes. That is a known limit: what step 2 did to them is not
+    /// done again, and the holes from confirmBeginnings() and addMissingUploads() are gone too. So an outvoted replica
+    /// keeps only the holes that a survey finds by itself.
     void surveyAgain(std::size_t replica)
     {
-        // A replica that can no longer be read has no batches to give.
+        // A replica that could be read a moment ago and no longer can has no batches to give. The error is not reported
+        // here. The replica counts as empty from now on, and can be chosen for a restore like any empty one.
         ReplicaState state = surveyReplica(surveyed_.files[replica], options_, context_).value_or(ReplicaState());
 
         // The caller of the first survey has set these, from more than the replica's own files.

@@ -11,6 +11,12 @@
 //   work_                the changes so far, by log dir
 //   findings_, surveys_  the state of the files with those changes
 //   refusals_            the last refusal of each directory, unless a later repair has settled it
+//   refusedForFlippedBit_       the replicas whose last restore would have dropped a batch that --restore-bits saves
+//   restoredOrRemovedBatches_   a round has restored or salvaged a log
+//   changedLogFile_             a round has changed a .log file, if only by a correction
+//
+// An omission with a `file`, which here is the partition dir, is printed as "skipped: orders-0. REASON". One with
+// neither a file nor a segment is printed as "note: REASON".
 
 #include <algorithm>
 
@@ -29,13 +35,15 @@ namespace {
 bool isLeftToRestoreOrSalvage(const Finding& finding, bool acceptsLoss)
 {
     // Corrupt batches are removed with --accept-loss. If they were a transaction marker, a restore may be able to write
-    // that again without a loss, and so needs no option.
+    // that again without a loss, and so needs no option. That shows only in the rounds. If they refuse the restore, the
+    // user learns why from the plan's omissions or from refusal().
     if (needsBatchesRemoved(finding) && (acceptsLoss || finding.has(Trait::LostMarker))) {
         return true;
     }
 
     // A difference between replicas is mended from another replica, and not from the directory's own files. Whether
-    // that works is only known in the rounds, so the finding is not refused in advance.
+    // that works is only known in the rounds, so the finding is not refused in advance. The trait is the wider test:
+    // all findings from the comparison of replicas have it, and only some of them name a restore as their repair.
     const bool isDifferenceBetweenReplicas = finding.has(Trait::Replicas);
     return finding.repair.verb == RepairVerb::Restore || isDifferenceBetweenReplicas;
 }
@@ -88,8 +96,9 @@ void CaseRepair::reportUnmetIds() const
         }
     }
 
-    // An absent id is reported only if all are absent. As long as one of them is present, the request has something to
-    // do, and the others are passed over silently.
+    // The command line has already rejected mistyped ids, so an absent id is a kind of problem that these files do not
+    // have. With `--finding A --finding B` and only A present, repairing A is all that the user wants. If both are
+    // absent, the command must not look as if it had repaired them.
     const auto isNamed = [this](const Finding& finding) { return request_.ids.contains(finding.id); };
     if (std::ranges::none_of(findings_, isNamed)) {
         events_.unmet(makeError(Errc::Refused, CORE_TEXT("core", "none of the requested findings is present")));
@@ -109,6 +118,8 @@ void CaseRepair::explainWhatStays()
             continue;
         }
 
+        // This advice tells the user how to get the records back, whereas the reasons below only say why nothing was
+        // done. So it is given even if the plan has a reason already, or the broker is running.
         const std::vector<std::int32_t> otherBrokers = brokersThatMayHaveRecords(original_, finding);
         if (!otherBrokers.empty()) {
             const Text advice =
@@ -121,9 +132,11 @@ void CaseRepair::explainWhatStays()
         }
 
         // The user needs no second reason where the plan has one already:
-        //   - With Scope::OneDirectory every finding's repair was tried, and has said itself what it leaves out.
-        //   - In a whole case only some repairs are tried. One that was refused, or has left something out, has added
-        //     an omission. That is "tentative" because a later round that succeeds drops it.
+        //   - The repair of a single directory tries the repair of every finding, and each says itself what it leaves
+        //     out.
+        //   - The repair of a whole case tries only some. Say it has refused to restore orders-0. The plan then has
+        //     "Left unchanged: REASON" for orders-0. That omission is "tentative", because it is dropped if a later
+        //     round repairs orders-0 after all. One that is still there explains the problem.
         if (scope_ == Scope::OneDirectory || workOf(dir.logDir).hasTentativeOmissions(dir.name)) {
             continue;
         }
@@ -163,8 +176,9 @@ std::optional<Error> CaseRepair::refusal(const std::string& dir) const
     return std::nullopt;
 }
 
-/// Returns the first refusal that may fail the whole command. A restore that was refused because it would drop a batch
-/// with one flipped bit does not count: the plan tells the user to add --restore-bits, and the other repairs can go on.
+/// Returns the first refusal for which planCaseRepair() may fail the command although its plans change something. A
+/// restore that was refused because it would drop a batch with one flipped bit does not count: the plan tells the user
+/// to add --restore-bits, and the other repairs can go on.
 std::optional<Error> CaseRepair::refusalApartFromBits() const
 {
     for (const auto& [refused, why] : refusals_) {
@@ -176,7 +190,7 @@ std::optional<Error> CaseRepair::refusalApartFromBits() const
 }
 
 /// Returns a refusal if the command has --replica and the copies were of no use, because a plan without a restore would
-/// look like success.
+/// look like success. planFindingRepairs() then fails with that refusal.
 std::optional<Error> CaseRepair::refusalOfUnusedCopies() const
 {
     // The command has not been in vain if a restore or a salvage has changed anything. Nor has it if a .log file was
@@ -184,12 +198,14 @@ std::optional<Error> CaseRepair::refusalOfUnusedCopies() const
     if (!rules_.withCopies || restoredOrRemovedBatches_ || changedLogFile_) {
         return std::nullopt;
     }
+
+    // Unlike in refusalApartFromBits(), a refusal for a flipped bit counts. The user came for this very restore.
     if (std::optional<Error> refused = refusal()) {
         return refused;
     }
 
-    // No log has changed, and nothing was refused. There is one survey for each partition with copies. The command has
-    // room for one reason, so only the first partition is examined.
+    // No log has changed, and nothing was refused. There is one survey for each partition with copies, and usually just
+    // one. The command has room for one reason, so the rest of this function examines only the first.
     const SurveyedPartition& surveyed = surveys_.front();
 
     // The steps that `check` prints use --lossless, and an earlier one of them may have done the work. That is no
@@ -206,6 +222,10 @@ std::optional<Error> CaseRepair::refusalOfUnusedCopies() const
     // Any change is taken for one of these, without looking closer. So is damage that the copies cannot mend
     // (isLostInCopies()), even if the plan is empty. The command fails if there is neither, as for a healthy replica.
     // It also fails if a copy is of another topic, because such a copy shows nothing about these records.
+    //
+    // With several partitions, a change in any of them counts, but the other two tests see only the first. That is a
+    // known limit: an empty plan is refused if only the second partition has such damage, and a copy of another topic
+    // for the second partition gets at most a note from mentionWrongCopies().
     const auto& [logDir, work] = *work_.begin(); // a repair with copies has one log dir
     const bool hasChangeOrLoss = !work.isEmpty() || isLostInCopies(surveyed);
     const bool allAreOfOneTopic = std::ranges::none_of(surveyed.comparison.needs, &ReplicaNeeds::otherTopic);

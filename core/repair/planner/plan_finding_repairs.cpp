@@ -5,6 +5,10 @@
 //   3. Let CaseRepair repair it on an overlay. CaseRepair also guards the result against unannounced losses.
 //   4. Refuse if the user asked for something that has had no effect, because an empty plan would look like success.
 //   5. Make the plan, and add the losses whose only evidence it replaces.
+//
+// `job` has the arguments of planRepair(). `subject` is the whole case, and `request` has the user's options. `target`
+// is what the user wants repaired: a log dir (`target.logDir`), or only its partition dirs `target.dirs`. `job.logDir`
+// is the index of that log dir in the case.
 
 #include "core/repair/planner/plan_finding_repairs.h"
 
@@ -34,7 +38,9 @@ Result<Case> caseNarrowedToTarget(const TargetedRequest& job)
 Case withoutAbsentPartitions(const Case& inView, const TargetedRequest& job)
 {
     std::optional<std::vector<std::string>> dirs = inView.logDirs()[job.logDir].onlyDirs();
-    // For a whole log dir, `dirs` is only set if --replica has narrowed the view to the partitions with copies.
+    // For a whole log dir, `dirs` is only set if --replica has narrowed the view to the partitions with copies. A
+    // target that names partition dirs needs no test, because they exist. An absent one has no path that a command
+    // could take, so callers ask for it with the whole log dir and --partition.
     if (dirs && job.isForWholeLogDir()) {
         std::erase_if(*dirs, [&job](const std::string& dir) {
             const auto lookup = job.target.logDir->find(dir);
@@ -45,7 +51,12 @@ Case withoutAbsentPartitions(const Case& inView, const TargetedRequest& job)
     return inView.viewing({{job.logDir, std::move(dirs)}});
 }
 
-/// Moves the findings out of the target if it has some, and otherwise checks it.
+/// Moves the findings out of the target if it has some, and otherwise checks it. The window supplies the findings that
+/// it shows, so that the logs are not read again.
+///
+/// Supplied findings come without accounts. Giving up a gap needs those, so the window supplies no findings with
+/// --accept-loss. The guard's count of readable offsets needs them too, and is skipped for a partition until a round
+/// has checked it again.
 Result<Assessment> takeOrMakeAssessment(const Case& inView, TargetedRequest& job)
 {
     if (!job.target.findings) {
@@ -80,7 +91,13 @@ std::optional<Error> refusalOfEmptyRepair(const CaseRepair& repair, const Target
     return makeError(Errc::Refused, why, {arg::path(job.path())});
 }
 
-/// Whether the step overwrites an offset index or a time index that already exists under the same name.
+/// Whether the step overwrites an offset index or a time index that already exists under the same name, as a rebuild
+/// does.
+///
+/// This only chooses the partitions that announceErasedLoss() examines. That function decides what is lost, by
+/// comparing the accounts before and after the plan. So a wider test would cost more reading, but announce no false
+/// loss. The narrow one is a known limit: a partition is not examined if the plan only renames or deletes an index, or
+/// replaces a producer snapshot, although those files can be evidence too.
 bool overwritesIndexFile(const PlanStep& step)
 {
     const FileKind kind = parseFileName(step.file).kind;
@@ -90,9 +107,13 @@ bool overwritesIndexFile(const PlanStep& step)
     return isIndex && step.kind == StepKind::Write && existsUnderSameName;
 }
 
-/// An index that points beyond the end of its .log file can be the only evidence that the log was longer. Like the
-/// command `rebuild`, the repair of an index finding erases that evidence, so the plan must list the loss
-/// (loss_evidence.h).
+/// An index that points beyond the end of its .log file can be the only evidence that the log was longer. Say the log
+/// ends at offset 80, and its indexes show that it reached 100. After a rebuild no check could find that 80 to 99 are
+/// missing, so the plan must list them as lost (loss_evidence.h). The guard of CaseRepair does not notice, because the
+/// plan removes no record.
+///
+/// The repair of a whole case has no such step. It relies on holdBackHarmfulRepairs(), which keeps these indexes unless
+/// the user names their finding.
 Status announceLossesOfRebuiltIndexes(RepairPlan& plan, const TargetedRequest& job)
 {
     std::set<std::string> rebuiltDirs;
@@ -157,6 +178,8 @@ Result<RequestedPlan> planFindingRepairs(TargetedRequest job)
     if (const Status announced = announceLossesOfRebuiltIndexes(plan.value(), job); !announced) {
         return announced.error();
     }
+
+    // `after` is the overlay, which shows the log dir as the plan will leave it.
     return job.resultOf(std::move(plan).value(), work.made().after);
 }
 

@@ -54,10 +54,12 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
             continue;
         }
 
-        // A later log start offset has not come from this replica, so records were really deleted.
-        // If this replica is shorter than the other, it may have been down during a real deletion. The other's line in
-        // log-start-offset-checkpoint looks the same after that as after adopting the offset. So if the other has such
-        // a line, any lag ends the search, since lowering the offset could bring deleted records back.
+        // Lowering the offset must not bring back records that were deleted on purpose. Two signs of that end the
+        // search:
+        //   - The other replica starts above `adopted`, say at 250. That offset cannot have come from this replica.
+        //   - This replica ends at 300 and the other at 400, so this one may have been down while DeleteRecords moved
+        //     the other's start to 200. That leaves the same line in log-start-offset-checkpoint as adopting 200 does.
+        //     Without such a line, the other log starts at its first segment and hides no records, so lag is harmless.
         const bool startsLater = other.logStart() > spread.adopted;
         const bool mayHaveMissedDeletion = other.logStartCheckpoint && surveyed.partition.replicas[i].end > own.end;
         if (startsLater || mayHaveMissedDeletion) {
@@ -69,10 +71,14 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
             spread.adopters.push_back(i);
             adopterHasOlderSegments = adopterHasOlderSegments || firstSegment < spread.adopted;
         }
-        // `own.start` is where this replica's leader epochs say that it began, which is below its remaining segments.
-        // Records below that were deleted before the segments were lost, and must not return.
+        // `own.start` is not this replica's present log start offset, but where its leader epochs begin: 0 in the
+        // example. If they began at 50, the records below 50 were deleted before the segments were lost, and must not
+        // return.
         spread.former = std::min(spread.former, std::max(firstSegment, own.start));
     }
+
+    // If this replica's epochs begin at `adopted` too, it has taken part in a real deletion. `former` has then stayed
+    // at `adopted`.
     if (!adopterHasOlderSegments || spread.former >= spread.adopted) {
         return std::nullopt;
     }
@@ -103,6 +109,9 @@ Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string
     });
 }
 
+/// "This file" is log-start-offset-checkpoint, which the plan names before the sentence. Without its line, a log starts
+/// at its first segment. Unlike lowerLogStart(), the advice does not allow for a `former` above that segment, so
+/// following it also brings back the deleted records below `former`.
 Text howToLower(const SpreadLogStart& spread, const std::string& dir)
 {
     return sentence(CORE_TEXT("core", "Other replicas have adopted the log start offset %1, so retention would delete "

@@ -7,18 +7,25 @@
 //   4. The findings behind those ranges tell which files are explained, and which brokers may have a copy.
 //   5. The changes to files that none of this accounts for are listed as other fixes (other_fixes.h).
 //
+// Step 2 also prepares the former log of each replica, which is the account that the journal keeps from before the
+// plan.
+//
 // Each step uses what the earlier ones have put into the summary. Ranges are listed by partition, so what several
 // replicas recover or lose appears once.
 //
-// An account can lack records with three degrees of certainty:
+// An account can lack records with three degrees of certainty, which damaged_records.h tells apart:
 //   - damagedOffsets() are corrupt, or missing without a doubt.
-//   - suspectedOffsets() only seem to be missing, as when a checkpoint lies beyond the end of the log.
+//   - suspectedOffsets() have the state Missing too, but only seem to be missing, as when a checkpoint lies beyond the
+//     end of the log.
 //   - hasVanished() holds if the whole account is suspected, because no broker has the partition any more.
 //
-// In the summary, `copies` are the batches that the plans take from other replicas. `copied` are the damaged records
-// that become readable by that, and `corrections` those that become readable from the replica's own files. A range has
-// `onlyRecords` if each of its offsets was a record, and none a transaction marker or compacted, so that its count is
-// exact.
+// Say a replica has the corrupt offsets 40 to 59 and ends at 80, and a plan copies 40 to 59 and 80 to 99 from another
+// replica that is further ahead. The summary's `copies` list both ranges, and have nothing to do with the copies of
+// --replica. Its `copied` lists only 40 to 59, the damaged records that become readable. Had the replica's own files
+// made them readable, they would be in `corrections`.
+//
+// A range has `onlyRecords` if each of its offsets was a record, and none a transaction marker or compacted, so that
+// its count is exact.
 
 #include "core/report/plan/summarize_plans.h"
 
@@ -96,9 +103,12 @@ public:
         summary_.hasSeveralBrokers = case_.brokers().size() > 1;
         addCopies();
 
+        // This fills `summary_.lost`, which addReplicas() and addCausesOfDamage() read.
         LossLister losses(summary_, accountsBefore_, case_.logDirs());
         for (const RepairPlan& plan : plans_) {
-            // A plan knows its log dir only by the path. indexOf() compares the paths of directories on disk.
+            // A plan knows its log dir only by the path, and indexOf() takes a Directory. It reads only the path of
+            // that, so `hasRootFiles` has no effect. The plans were made for this case, so one of its log dirs matches.
+            // Otherwise indexOf() would give the first one in view.
             const std::size_t logDir = case_.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
             planByLogDir_[logDir] = &plan;
             losses.add(plan, logDir);
@@ -173,6 +183,9 @@ private:
         const OffsetSet recovered = commonOffsets(damaged, offsetsIn(after, OffsetState::Readable));
         const RecoveredOffsets byMeans = splitByMeans(before, recovered);
 
+        // Records that several replicas recover must be counted once. If broker 1 corrects 40 to 59 and broker 2 copies
+        // them, the replica in the first log dir decides under which of the two they are listed. Each journal still
+        // gets the means of its own replica, from `byMeans`.
         OffsetSet& listed = listedAsRecovered_[partition];
         addRecoveredRanges(before, after, {.corrected = byMeans.corrected - listed, .copied = byMeans.copied - listed});
         listed = listed | recovered;
@@ -222,7 +235,8 @@ private:
         }
     }
 
-    /// Whether the account of this replica covers the lost range.
+    /// Whether the account of this replica covers the lost range. An account begins at offset 0, so only its end
+    /// matters. The losses are those of the whole partition, and a replica that is behind may never have reached them.
     static bool coversLoss(const ReplicaAccount& replica, const std::string& partition, const DamagedRecords& lost)
     {
         return lost.partition == partition && lost.offsets.to <= replica.account.end();
@@ -237,6 +251,8 @@ private:
         }
         const std::string partition = lastName(before.name);
         for (DamagedRecords& lost : summary_.lost) {
+            // `state` is what the offsets were before the plan. A plan can also lose intact records, as by a
+            // truncation. The account of the replica that had those has already told whether their count is exact.
             if (coversLoss(before, partition, lost) && isDamage(lost.state)) {
                 lost.onlyRecords = true;
             }
@@ -273,6 +289,7 @@ private:
         std::erase_if(remaining,
                       [](const DamagedRecords& range) { return range.prospect == DamagedRecords::Prospect::GivenUp; });
 
+        // Finding the times of a range reads two batches from disk, so only the first ranges get them.
         for (std::size_t i = 0; i < std::min(remaining.size(), kMostRangesWithTimes); ++i) {
             readWriteTimes(remaining[i], case_.logDirs());
         }
@@ -286,9 +303,12 @@ private:
         // Each search for a cause goes through all findings, so only the first ranges get one.
         constexpr std::size_t kMostRanges = 100;
 
-        // The remaining damage is what the user must still act on, so it goes first. The lost ranges then get no cause,
-        // which only means that omissions about their files are still printed. A plan that gives everything up leaves
-        // no damage, and another broker may still have what it loses.
+        // The remaining damage is what the user must still act on, so its causes are looked up. If none remains, the
+        // plan has repaired or given up everything. The lost ranges are taken then, so that the user hears of a broker
+        // that may still have them before accepting the loss.
+        //
+        // With both kinds, the lost ranges get no cause. Their files are then not in `explainedFiles`, which at worst
+        // prints an omission that repeats the summary.
         const std::span<const DamagedRecords> ranges = summary_.remaining.empty() ? summary_.lost : summary_.remaining;
 
         for (const DamagedRecords& range : ranges.first(std::min(ranges.size(), kMostRanges))) {
