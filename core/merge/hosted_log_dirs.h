@@ -59,6 +59,7 @@ private:
         std::string clusterId;
         std::int64_t node = 0;
 
+        // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
         friend auto operator<=>(const NodeKey&, const NodeKey&) = default;
     };
 

@@ -43,6 +43,7 @@ struct CauseRank {
     Severity severity = Severity::Info;
     std::ptrdiff_t minusHosts = 0; // negated, so that the cause on more hosts comes first
 
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const CauseRank&, const CauseRank&) = default;
 };
 

@@ -59,6 +59,7 @@ private:
         std::string title;
         std::uint8_t fixVariant = 0;
 
+        // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
         friend auto operator<=>(const Key&, const Key&) = default;
     };
 

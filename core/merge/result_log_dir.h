@@ -36,6 +36,7 @@ struct MetadataProgress {
     std::int64_t epoch = kUnknown; // also unknown if the copy is corrupt, so that any intact copy counts as newer
     std::int64_t offset = kUnknown;
 
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const MetadataProgress&, const MetadataProgress&) = default;
 };
 

@@ -74,8 +74,8 @@ public:
 
     /// Whether `accepts` holds for a field at `path`. A step is a name or an index; arrays on the way stand for each of
     /// their elements. Plain JSON needs no schema.
-    bool anyField(const Record& record, RecordPart part, std::span<const std::string> path,
-                  const FieldVisitor& accepts, PathStart start = PathStart::Root) const;
+    bool anyField(const Record& record, RecordPart part, std::span<const std::string> path, const FieldVisitor& accepts,
+                  PathStart start = PathStart::Root) const;
 
     /// False if the key or value names no schema and the user gave none, so that it has fields only as plain JSON.
     bool mayHaveSchema(const Record& record, RecordPart part) const;

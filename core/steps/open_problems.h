@@ -17,6 +17,7 @@ struct ProblemLocation {
     std::string partition = {}; // "orders-0", without the path that it has in the input
 
     static ProblemLocation of(const Finding& finding);
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const ProblemLocation&, const ProblemLocation&) = default;
 };
 
@@ -29,6 +30,7 @@ struct ProblemKey {
     std::optional<Offset> segment;
 
     static ProblemKey of(const Finding& finding);
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const ProblemKey&, const ProblemKey&) = default;
 };
 

@@ -294,7 +294,8 @@ private:
     {
         // A check that ends one incident's steps on the running cluster waits for those of the others.
         std::vector<Step>& steps = stages_[Stage::Running];
-        std::ranges::stable_partition(steps, [](const Step& step) { return step.kind != StepSpec::Check; });
+        std::stable_partition(steps.begin(), steps.end(),
+                              [](const Step& step) { return step.kind != StepSpec::Check; });
         std::ranges::move(steps, std::back_inserter(procedure_));
     }
 

@@ -1,6 +1,7 @@
 // Pasted log lines and server.log, and the story that they tell.
 
 #include "core/case/case_evidence.h"
+#include "core/case/evidence_search.h"
 #include "core/health/assessment.h"
 #include "core/manual/diagnosis.h"
 #include "core/manual/manual.h"

@@ -1,6 +1,6 @@
 #pragma once
-// The three stages of a repair (core/report/plan/plan_stages.h), one below the other. The user adds replicas to the second,
-// and ticks the third.
+// The three stages of a repair (core/report/plan/plan_stages.h), one below the other. The user adds replicas to the
+// second, and ticks the third.
 
 #include <QWidget>
 

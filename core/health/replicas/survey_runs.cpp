@@ -22,6 +22,7 @@
 
 #include <algorithm>
 
+#include "core/base/equal_span.h"
 #include "core/base/hash.h"
 #include "core/health/frame/sequence.h"
 #include "core/health/log/offset_jump.h"
@@ -109,8 +110,7 @@ private:
         if (earlier_ == nullptr || earlier_->changed.contains(segment.base)) {
             return {};
         }
-        const std::span<const BatchRun> runs =
-            std::ranges::equal_range(earlier_->files.runs, segment.base, {}, &BatchRun::segment);
+        const std::span<const BatchRun> runs = equalSpan(earlier_->files.runs, segment.base, &BatchRun::segment);
         std::uint64_t intactBytes = 0;
         for (const BatchRun& run : runs) {
             intactBytes += run.bytes;
@@ -124,8 +124,7 @@ private:
     void reuseRuns(const Segment& segment, std::span<const BatchRun> runs)
     {
         runs_.insert(runs_.end(), runs.begin(), runs.end());
-        for (const BlockDigest& block :
-             std::ranges::equal_range(earlier_->files.blocks, segment.base, {}, &BlockDigest::segment)) {
+        for (const BlockDigest& block : equalSpan(earlier_->files.blocks, segment.base, &BlockDigest::segment)) {
             addToDigests(block);
         }
         state_.transactional = state_.transactional || earlier_->state.transactional;

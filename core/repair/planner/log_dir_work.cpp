@@ -31,6 +31,7 @@ struct OmissionIdentity {
     std::string file;
     std::string englishReason;
 
+    // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
     friend auto operator<=>(const OmissionIdentity&, const OmissionIdentity&) = default;
 };
 

@@ -32,6 +32,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/equal_span.h"
 #include "core/change/plan_after.h"
 #include "core/health/catalogue/marks.h"
 #include "core/health/replicas/replica_check.h"
@@ -134,8 +135,7 @@ private:
     {
         const std::string partition = lastName(replica.name);
         std::vector<OffsetSpan> spans;
-        for (const CopiedBatches& copy :
-             std::ranges::equal_range(summary_.copies, partition, {}, &CopiedBatches::partition)) {
+        for (const CopiedBatches& copy : equalSpan(summary_.copies, partition, &CopiedBatches::partition)) {
             if (copy.logDir == replica.logDir) {
                 spans.push_back(copy.offsets);
             }
@@ -170,8 +170,8 @@ private:
         }
 
         // The terminal and the window show only the first replicas, so those that recover records come first.
-        std::ranges::stable_partition(summary_.replicas,
-                                      [](const PlanSummary::Replica& replica) { return !replica.recovered.empty(); });
+        std::stable_partition(summary_.replicas.begin(), summary_.replicas.end(),
+                              [](const PlanSummary::Replica& replica) { return !replica.recovered.empty(); });
     }
 
     void addReplica(const ReplicaAccount& before, const Account& after)

@@ -89,7 +89,7 @@ private Q_SLOTS:
             const core::AccountIndex before{{{0, "log-0"}, {{{{{0}, {40}}, Tiered}, {{{40}, {100}}, Readable}}}}};
             const core::AccountIndex after{{{0, "log-0"}, {std::move(ranges)}}};
             return bool(core::guardPlan({.files = files, .accounts = &before}, {.files = files, .accounts = &after},
-                                        {.announced = announced, .corrected = {"log-0"}}, {}));
+                                        {.announced = announced, .comparedByCount = {"log-0"}}, {}));
         };
         QVERIFY(accepts({{{{0}, {70}}, Tiered}, {{{70}, {100}}, Readable}}, {}));
         QVERIFY(!accepts({{{{0}, {40}}, Deleted}, {{{40}, {100}}, Readable}}, {}));
