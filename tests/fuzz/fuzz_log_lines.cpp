@@ -29,7 +29,8 @@ std::string explained(const core::LogDigest& log)
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const std::string_view text(reinterpret_cast<const char*>(data), size);
-    core::CaseEvidence evidence{.logs = {digestOf(text, size / 3)}};
+    core::CaseEvidence evidence;
+    evidence.logs = {digestOf(text, size / 3)};
     const std::string markdown = explained(evidence.logs.front());
     fuzz::require(markdown == explained(digestOf(text, 0)), "the result does not depend on the block size");
     fuzz::require(core::terminalText(markdown).find('\x1b') == std::string::npos, "no escape reaches the terminal");
