@@ -12,9 +12,12 @@
 #include "core/steps/advise.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
+#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/health/adoption/adoption_paths.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/evidence_check.h"
 #include "core/health/replicas/replica_survey.h"
@@ -79,40 +82,57 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
 /// It cannot
 ///   - if the log directory has no path on disk, as in an archive. The archive would still show the old state.
 ///   - if the user named a partition in the log directory, or a file of one. /data/orders-0 no longer exists then.
-bool inputsSurviveMove(const Case& subject, const Finding& fix)
+///   - if another program's folder stays behind. The check would take a file such as analytics/000003.log for a
+///     segment, and advise to rename it.
+bool inputsSurviveMove(const Case& subject, std::size_t logDir, std::span<const Finding> findings)
 {
-    const auto logDir = subject.logDirs()[fix.logDir].directory->diskPath();
-    const auto isInsideLogDir = [&logDir](const CaseInput& input) {
-        return !input.opened.partitionDir.empty() && input.opened.directory->diskPath() == logDir;
+    const auto path = subject.logDirs()[logDir].directory->diskPath();
+    const auto isInsideLogDir = [&path](const CaseInput& input) {
+        return !input.opened.partitionDir.empty() && input.opened.directory->diskPath() == path;
     };
-    return logDir && std::ranges::none_of(subject.inputs(), isInsideLogDir);
+    const auto isOfAnotherProgram = [logDir](const Finding& finding) {
+        const bool isOnlyLostAndFound = finding.count == 1 && lastName(finding.file) == "lost+found";
+        return finding.logDir == logDir && finding.has(Trait::ForeignDirectory) && !isOnlyLostAndFound;
+    };
+    return path && std::ranges::none_of(subject.inputs(), isInsideLogDir) &&
+           std::ranges::none_of(findings, isOfAnotherProgram);
 }
 
-/// Returns the command of the check before the start. It covers the whole case if it can, because only the broker's
-/// other log directories and the other replicas show what a moved log directory lacks.
-std::string closingCheck(const CaseFacts& facts)
+/// Returns the new subdirectory, quoted for a shell, of each log directory whose data the steps move.
+std::map<std::size_t, std::string> newPathsOfLogDirs(const CaseFacts& facts)
 {
     constexpr std::string_view kCheckVerb = "seglens check ";
-    std::set<std::string> newDirectories;
+    std::map<std::size_t, std::string> paths;
     for (const Finding* const fix : facts.logDirReplacements()) {
-        // This is "seglens check NEW_DIRECTORY" for a move into a subdirectory. Other fixes, such as formatting, keep
-        // the path and have none.
-        const std::optional<std::string> checkOfNewDirectory = checkOfNewLogDir(*fix);
-        if (!checkOfNewDirectory) {
-            continue;
+        // Other fixes, such as formatting, keep the path and have no such command.
+        if (const std::optional<std::string> check = checkOfNewLogDir(*fix)) {
+            paths[fix->logDir] = check->substr(kCheckVerb.size());
         }
-        // The old command would fail, so only the first such new directory is checked. That is a known limit if there
-        // are several.
-        if (!inputsSurviveMove(facts.subject(), *fix)) {
-            return *checkOfNewDirectory;
-        }
-        newDirectories.insert(checkOfNewDirectory->substr(kCheckVerb.size()));
     }
+    return paths;
+}
 
-    // A search below the inputs can miss a new directory that has no partitions yet, so the command names it.
-    std::string command = facts.commands().check();
-    for (const std::string& directory : newDirectories) {
-        command += ' ' + directory;
+/// Returns the command of the check before the start. It covers the whole case, because only the broker's other log
+/// directories and the other replicas show what a moved log directory lacks.
+std::string closingCheck(const CaseFacts& facts, std::span<const Finding> findings, const std::string& workingDir)
+{
+    const Case& subject = facts.subject();
+    const std::map<std::size_t, std::string> newPaths = newPathsOfLogDirs(facts);
+    const bool canRepeatInputs = std::ranges::all_of(newPaths, [&](const auto& moved) {
+        const auto& [logDir, newPath] = moved;
+        return inputsSurviveMove(subject, logDir, findings);
+    });
+
+    // A search below the inputs can miss a new directory that has no partitions yet, so the command always names it.
+    // Without the inputs, the command names the other log directories too.
+    std::string command = canRepeatInputs ? facts.commands().check() : "seglens check";
+    for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
+        const Directory& logDir = *subject.logDirs()[i].directory;
+        if (newPaths.contains(i)) {
+            command += ' ' + newPaths.at(i);
+        } else if (!canRepeatInputs && subject.logDirs()[i].isInView() && logDir.diskPath()) {
+            command += ' ' + shellPath(pathInCommand(logDir, workingDir));
+        }
     }
     return command;
 }
@@ -172,7 +192,7 @@ std::vector<StepBroker> stepBrokersOf(const Case& subject, std::span<const std::
 }
 
 /// Fills in the procedure of the assessment, and the steps of each of its incidents.
-void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs repairs)
+void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs repairs, const std::string& workingDir)
 {
     // The problems come before the notes, so an index of ofProblems is also one of Assessment::incidents.
     std::vector<std::vector<Step>> ofProblems;
@@ -187,7 +207,8 @@ void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
 
     // Each problem shows the steps of the common procedure that serve it.
     const std::vector<StepBroker> brokers = stepBrokersOf(facts.subject(), ofProblems);
-    assessment.steps = orderSteps(ofProblems, std::move(repairs.steps), brokers, closingCheck(facts));
+    assessment.steps =
+        orderSteps(ofProblems, std::move(repairs.steps), brokers, closingCheck(facts, assessment.findings, workingDir));
     for (const Step& step : assessment.steps) {
         for (const std::size_t i : step.incidents) {
             assessment.incidents[i].steps.push_back(step);
@@ -225,7 +246,7 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
 
     ChosenRepairs repairs =
         rehearseRepairs(subject, assessment, options, repairCandidatesOf(facts, unrecoverable), context);
-    fillInSteps(assessment, facts, std::move(repairs));
+    fillInSteps(assessment, facts, std::move(repairs), options.workingDir);
     suggestFurtherCheck(assessment, subject, facts.commands());
 }
 

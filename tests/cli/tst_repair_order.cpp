@@ -546,6 +546,18 @@ private Q_SLOTS:
         QVERIFY(RecordedCase::text("case/kafka-1/d2/kafka-logs" + log) == RecordedCase::text("case/kafka-2/d2" + log));
     }
 
+    void theCheckAfterAMoveLeavesOutAnotherProgramsFolder()
+    {
+        const RecordedCase bench("jbod-disk-replaced");
+        fs::create_directory("case/kafka-1/d2/analytics");
+        test::writeFile("case/kafka-1/d2/analytics/notes.txt", test::ofText("not Kafka's"));
+
+        const std::string check = RecordedCase::steps().back().value("command", "") + ' ';
+        QVERIFY2(mentions(check, " case/kafka-1/d2/kafka-logs ") && mentions(check, " case/kafka-2/d2 "),
+                 check.c_str());
+        QVERIFY2(!mentions(check, " case ") && !mentions(check, " case/kafka-1/d2 "), check.c_str());
+    }
+
     void aLogDirIsFormattedBeforeAnyRepair()
     {
         const RecordedCase bench("disk-replaced-named-dirs");
