@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(p.offsets(), u"0 1 2 3 4 6"_s);
         p.rightClick(p.records(), 1, Records::Key, u"Follow This Key"_s);
         QCOMPARE(p.offsets(), u"1 4"_s);
-        p.enter(Qt::Key_K, u"codec = purple"_s);
+        p.enter(Qt::Key_K, u"size = purple"_s);
         QCOMPARE(p.view().countText(), u"“purple” is not a valid value for this field."_s);
     }
 
