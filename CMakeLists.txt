@@ -59,16 +59,24 @@ target_compile_options(seglens_options INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 target_compile_definitions(seglens_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH)
 if(SEGLENS_SANITIZE)
-  target_compile_options(seglens_options INTERFACE -fsanitize=${SEGLENS_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
+  set(sanitizer_options -fsanitize=${SEGLENS_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   # These checks take a quarter of the compile time. The code makes no aligned access through a cast pointer, and
   # the address sanitizer notices most of the rest.
   if(NOT SEGLENS_FUZZ)
-    target_compile_options(seglens_options INTERFACE -fno-sanitize=alignment,null,object-size,vptr)
+    list(APPEND sanitizer_options -fno-sanitize=alignment,null,object-size,vptr)
   endif()
   set(in_tests $<STREQUAL:$<TARGET_PROPERTY:SOURCE_DIR>,${PROJECT_SOURCE_DIR}/tests>)
-  target_compile_options(seglens_options INTERFACE $<${in_tests}:-fno-sanitize=pointer-overflow>)
+  list(APPEND sanitizer_options $<${in_tests}:-fno-sanitize=pointer-overflow>)
   # GCC 12 sees uninitialized values in sanitized moves of std::variant and std::optional where there are none.
-  target_compile_options(seglens_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+  list(APPEND sanitizer_options $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+
+  # In a release build only the product gets sanitizers, assertions and line numbers. The suites are compiled as they
+  # are without sanitizers, so the compiler cache has them already.
+  if(CMAKE_BUILD_TYPE STREQUAL Release)
+    set(is_suite $<BOOL:$<TARGET_PROPERTY:SEGLENS_TEST_CODE>>)
+    set(sanitizer_options "$<$<NOT:${is_suite}>:-Og;-g1;-UNDEBUG;${sanitizer_options}>")
+  endif()
+  target_compile_options(seglens_options INTERFACE "${sanitizer_options}")
   target_link_options(seglens_options INTERFACE -fsanitize=${SEGLENS_SANITIZE})
 endif()
 find_program(SEGLENS_MOLD mold)

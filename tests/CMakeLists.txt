@@ -15,6 +15,7 @@ file(GLOB_RECURSE SUPPORT_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/
 list(FILTER SUPPORT_SOURCES EXCLUDE REGEX "/paths\\.cpp$")
 add_library(seglens_test_support STATIC ${SUPPORT_SOURCES})
 seglens_unity(seglens_test_support)
+set_target_properties(seglens_test_support PROPERTIES SEGLENS_TEST_CODE ON)
 target_link_libraries(seglens_test_support
   PUBLIC seglens_core seglens_test_paths Qt6::Core Qt6::Test fmt::fmt nlohmann_json::nlohmann_json
   PRIVATE PkgConfig::ARCHIVE)
@@ -36,6 +37,15 @@ endfunction()
 function(seglens_test_program target)
   target_link_libraries(${target} PRIVATE seglens_test_support ${ARGN})
   target_compile_options(${target} PRIVATE -O0 -g0)
+  set_target_properties(${target} PROPERTIES SEGLENS_TEST_CODE ON)
+
+  # Of several copies of an inline function the linker keeps the first, which must be the product's sanitized one.
+  if(SEGLENS_SANITIZE AND CMAKE_BUILD_TYPE STREQUAL Release)
+    foreach(library IN ITEMS seglens_core ${ARGN})
+      target_link_options(${target} PRIVATE "SHELL:-Wl,--whole-archive \"$<TARGET_FILE:${library}>\" -Wl,--no-whole-archive")
+    endforeach()
+  endif()
+
   set(headers ${SEGLENS_STANDARD_HEADERS} <fstream> <fmt/format.h> <nlohmann/json.hpp> <QtTest>)
   if(seglens_ui IN_LIST ARGN)
     target_precompile_headers(${target} PRIVATE ${headers} <QtConcurrent> <QtWidgets>)

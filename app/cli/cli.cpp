@@ -7,6 +7,7 @@
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_arguments.h"
+#include "app/cli/frame/cli_evidence.h"
 #include "app/cli/frame/cli_session.h"
 #include "app/cli/operate/operate_commands.h"
 #include "core/base/stop_scope.h"
@@ -15,30 +16,37 @@ namespace app {
 
 namespace {
 
+/// What the function of a command finds in its paths.
+enum class Paths : std::uint8_t {
+    AsGiven,
+    OnlyData // logs and settings among them have been set aside (cli_evidence.h)
+};
+
 struct Command {
     std::string_view name;
     void (*run)(Session&);
     WithoutReader withoutReader = WithoutReader::Finish;
+    Paths paths = Paths::AsGiven;
 };
 
 constexpr auto kCommands = std::to_array<Command>({
-    {"info", runInfo, WithoutReader::Stop},
-    {"batches", runBatches, WithoutReader::Stop},
-    {"records", runRecords, WithoutReader::Stop},
+    {"info", runInfo, WithoutReader::Stop, Paths::OnlyData},
+    {"batches", runBatches, WithoutReader::Stop, Paths::OnlyData},
+    {"records", runRecords, WithoutReader::Stop, Paths::OnlyData},
     {"index", runIndex, WithoutReader::Stop},
     {"fields", runFields, WithoutReader::Stop},
-    {"find", runFind, WithoutReader::Stop},
-    {"stats", runStats, WithoutReader::Stop},
-    {"producers", runProducers, WithoutReader::Stop},
-    {"retention", runRetention, WithoutReader::Stop},
+    {"find", runFind, WithoutReader::Stop, Paths::OnlyData},
+    {"stats", runStats, WithoutReader::Stop, Paths::OnlyData},
+    {"producers", runProducers, WithoutReader::Stop, Paths::OnlyData},
+    {"retention", runRetention, WithoutReader::Stop, Paths::OnlyData},
     {"dump", runDump, WithoutReader::Stop},
-    {"groups", runGroups, WithoutReader::Stop},
-    {"txns", runTxns, WithoutReader::Stop},
-    {"monitor", runMonitor, WithoutReader::Stop},
-    {"follow", runFollow, WithoutReader::Stop},
-    {"compare", runCompare},
+    {"groups", runGroups, WithoutReader::Stop, Paths::OnlyData},
+    {"txns", runTxns, WithoutReader::Stop, Paths::OnlyData},
+    {"monitor", runMonitor, WithoutReader::Stop, Paths::OnlyData},
+    {"follow", runFollow, WithoutReader::Stop, Paths::OnlyData},
+    {"compare", runCompare, WithoutReader::Finish, Paths::OnlyData},
     {"check", runCheck},
-    {"preview", runPreview},
+    {"preview", runPreview, WithoutReader::Finish, Paths::OnlyData},
     {"report", runAnyReport},
     {"rebuild", runRebuild},
     {"recover", runRecover},
@@ -52,7 +60,7 @@ constexpr auto kCommands = std::to_array<Command>({
     {"history", runHistory},
     {"explain", runExplain},
     {"move", runMove},
-    {"advise", runAdvise},
+    {"advise", runAdvise, WithoutReader::Finish, Paths::OnlyData},
     {"scrub", runScrub},
     {"lab", runLab},
 });
@@ -69,9 +77,13 @@ int runCli(const std::vector<std::string>& args, const CliStreams& streams)
     }
     const auto* const command = std::ranges::find(kCommands, parsed.arguments->command, &Command::name);
     const core::StopScope scope(streams.stop);
-    Session session(streams, *parsed.arguments, command->withoutReader);
+    Arguments arguments = *parsed.arguments;
+    Session session(streams, arguments, command->withoutReader);
     session.document().begin();
     try {
+        if (command->paths == Paths::OnlyData) {
+            arguments.paths = setEvidenceAside(session);
+        }
         command->run(session);
     } catch (const core::Error& error) {
         session.fail(error);

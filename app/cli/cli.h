@@ -9,7 +9,7 @@
 
 namespace app {
 
-/// `args` without the program's name.
+/// Runs one command and returns its exit code. `args` does not include the program's name.
 int runCli(const std::vector<std::string>& args, const CliStreams& streams);
 
 } // namespace app

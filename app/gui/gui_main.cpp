@@ -15,6 +15,7 @@
 #include "core/base/release_rules.h"
 #include "core/base/typed_value.h"
 #include "core/base/version.h"
+#include "core/case/option_words.h"
 #include "core/report/sheets/topic_settings.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/view.h"
@@ -41,6 +42,7 @@ struct Options {
     std::shared_ptr<const core::SchemaFiles> schemas;
     std::optional<std::size_t> line = {}; // in ui::kReleaseLines
     bool downgrade = false;
+    core::StartOptions::Source source = core::StartOptions::Source::Auto;
     QString failure; // wrong usage
 };
 
@@ -57,6 +59,10 @@ void readBrokerOptions(const QCommandLineParser& parser, Options& options)
         if (!options.line) {
             options.failure = QStringLiteral("--release expects a Kafka version, such as 3.9");
         }
+    }
+    options.source = core::statedSource(parser.value(QStringLiteral("source")).toStdString());
+    if (parser.isSet(QStringLiteral("source")) && options.source == core::StartOptions::Source::Auto) {
+        options.failure = QStringLiteral("--source expects live-copy or crashed");
     }
     options.downgrade = parser.isSet(QStringLiteral("downgrade"));
     if (options.downgrade && core::rulesOf(ui::releaseOfLine(options.line.value_or(0))).directoryIds) {
@@ -89,6 +95,7 @@ void applyBrokerOptions(const Options& options, ui::Workspace& workspace)
 {
     ui::Document& document = workspace.document();
     document.setGivenSettings(options.settings);
+    document.setStatedSource(options.source);
     ui::ScopeRecords::of(document).setSchemaFiles(options.schemas);
     // Opening recalls the version that was chosen last time, so the option has to follow it.
     QObject::connect(
@@ -246,7 +253,7 @@ int main(int argc, char** argv)
     parser.addVersionOption();
     parser.addPositionalArgument(
         QStringLiteral("PATH"),
-        QStringLiteral("A log directory, partition, file, archive or broker log. Several paths open as one case; "
+        QStringLiteral("A log directory, partition, file, archive or server log. Several paths open as one case; "
                        "with --view compare, two replicas open side by side."),
         QStringLiteral("[PATH...]"));
     parser.addOptions({
@@ -261,6 +268,9 @@ int main(int argc, char** argv)
          QStringLiteral("LEVEL")},
         {QStringLiteral("release"), QStringLiteral("The Kafka version of the broker, such as 3.9."),
          QStringLiteral("VERSION")},
+        {QStringLiteral("source"),
+         QStringLiteral("live-copy if the files were copied from a running broker, or crashed."),
+         QStringLiteral("SOURCE")},
         {QStringLiteral("config-file"),
          QStringLiteral("server.properties, or the output of kafka-configs.sh --describe. May be repeated."),
          QStringLiteral("FILE")},

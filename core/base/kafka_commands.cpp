@@ -26,10 +26,10 @@ std::string alterTopicCommand(const std::string& topic, const std::string& setti
 std::string resetGroupCommand(const std::string& group, bool streams, const std::string& topic, std::int32_t partition,
                               const std::string& target)
 {
-    return fmt::format("{} --bootstrap-server HOST:PORT --group {} {} {} --reset-offsets {} --execute",
-                       streams ? "kafka-streams-groups.sh" : "kafka-consumer-groups.sh", shellWord(group),
-                       streams ? "--input-topic" : "--topic", shellWord(topic + ':' + std::to_string(partition)),
-                       target);
+    const char* const tool = streams ? "kafka-streams-groups.sh" : "kafka-consumer-groups.sh";
+    const char* const topicOption = streams ? "--input-topic" : "--topic";
+    return fmt::format("{} --bootstrap-server HOST:PORT --group {} {} {} --reset-offsets {} --execute", tool,
+                       shellWord(group), topicOption, shellWord(topic + ':' + std::to_string(partition)), target);
 }
 
 std::string deleteRecordsCommand(const std::string& topic, std::int32_t partition, Offset below)

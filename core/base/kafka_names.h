@@ -13,6 +13,9 @@ inline constexpr const char* kCleanShutdownFile = ".kafka_cleanshutdown";
 inline constexpr const char* kLockFile = ".lock";
 inline constexpr const char* kBootstrapFile = "bootstrap.checkpoint";
 
+// The directory that ext4 creates in the root of each file system, and so in a log dir that is a mount point.
+inline constexpr const char* kLostAndFoundDir = "lost+found";
+
 // Files in a partition directory.
 inline constexpr const char* kLeaderEpochFile = "leader-epoch-checkpoint";
 inline constexpr const char* kPartitionMetadataFile = "partition.metadata";

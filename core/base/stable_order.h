@@ -8,6 +8,7 @@
 
 namespace core {
 
+/// The indexes of `items` in sorted order.
 template <class T, class Less>
 std::vector<std::size_t> stableOrder(const std::vector<T>& items, Less less)
 {
@@ -21,6 +22,7 @@ std::vector<std::size_t> stableOrder(const std::vector<T>& items, Less less)
 template <class T>
 void rearrange(std::vector<T>& items, std::vector<std::size_t> order)
 {
+    // A permutation consists of cycles. Each is rotated by swaps, and its places are marked as done by order[i] = i.
     for (std::size_t start = 0; start < order.size(); ++start) {
         std::size_t at = start;
         while (order[at] != start) {

@@ -1,5 +1,9 @@
-// The packed form of TextArgs. Each argument is a PackedArg, its number and the length of its text as varints, the
-// text, and then its nested Text if it has one.
+// TextArgs keeps all arguments of a sentence in one block of bytes, which its copies share and never change. Each
+// argument is packed as:
+//   1. a PackedArg;
+//   2. the address of its key, if it has one. The key itself is not copied;
+//   3. its number and the length of its text, as varints, and the text;
+//   4. if it has a nested Text: a PackedText, and the packed arguments of that.
 
 #include <algorithm>
 #include <atomic>
@@ -13,7 +17,7 @@
 
 namespace core {
 
-/// The bytes follow.
+/// The head of an allocation. `size` packed bytes follow it.
 struct TextArgs::Block {
     std::atomic<std::uint32_t> owners;
     std::uint32_t size;
@@ -28,7 +32,7 @@ struct PackedArg {
     std::uint8_t keyBytes = 0; // if not 0, the address of the key follows
 };
 
-/// Its packed arguments follow.
+/// The head of a nested Text. `argBytes` bytes of its packed arguments follow.
 struct PackedText {
     Sentence sentence = {};
     TextCount count = {};
@@ -127,6 +131,7 @@ void TextArgs::store(Bytes packed)
     if (packed.size() > UINT32_MAX) {
         throw std::bad_alloc();
     }
+    // After the swap, `stored` releases the previous block.
     TextArgs stored;
     stored.packed_ =
         new (::operator new(sizeof(Block) + packed.size())) Block{1, static_cast<std::uint32_t>(packed.size())};
@@ -181,6 +186,7 @@ void TextArgs::append(const TextArgs& more)
 
 bool operator==(const TextArgs& a, const TextArgs& b)
 {
+    // Equal arguments can differ in their packed bytes, which include the addresses of the keys.
     return a.packed_ == b.packed_ || a.list() == b.list();
 }
 

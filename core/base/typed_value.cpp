@@ -1,3 +1,7 @@
+// Three lenient parsers for what a user enters on the command line or in the window: numbers, times and Kafka versions.
+// They share TypedReader, which consumes the text from the front and remembers a mismatch instead of returning it. So a
+// parser reads straight through its grammar, and asks succeeded() once at the end.
+
 #include "core/base/typed_value.h"
 
 #include <algorithm>
@@ -31,6 +35,7 @@ public:
     void require(bool condition) { ok_ = ok_ && condition; }
     std::size_t digitsAhead() const { return std::min(rest_.find_first_not_of(kDecimalDigits), rest_.size()); }
 
+    /// Takes the first of `words` with which the text goes on. Returns whether there was one.
     bool take(std::initializer_list<std::string_view> words)
     {
         const auto* const word =
@@ -46,6 +51,7 @@ public:
         rest_.remove_prefix(std::min(rest_.find_first_not_of(characters), rest_.size()));
     }
 
+    /// Takes up to `most` digits, and fails if there are fewer than `least`.
     std::string digits(std::size_t least, std::size_t most)
     {
         std::string part(rest_.substr(0, std::min(digitsAhead(), most)));
@@ -54,6 +60,7 @@ public:
         return part;
     }
 
+    /// The same as a number, which also fails above `largest`.
     int number(std::size_t least, std::size_t most, int largest)
     {
         const int value = numberInBase<int>(digits(least, most), 10).value_or(0);
@@ -66,7 +73,7 @@ private:
     bool ok_ = true;
 };
 
-/// Nothing if day and month could be either way round.
+/// Reads 2025-03-24, 03/24/2025 or 24.03.2025. Nothing if day and month could be either way round.
 std::optional<std::chrono::sys_days> readTypedDate(TypedReader& reader)
 {
     const bool yearFirst = reader.digitsAhead() == 4;
@@ -75,7 +82,7 @@ std::optional<std::chrono::sys_days> readTypedDate(TypedReader& reader)
         year = reader.number(4, 4, 9999);
         reader.require(reader.take({"-", "/", "."}));
     }
-    auto month = static_cast<unsigned>(reader.number(1, 2, 31));
+    auto month = static_cast<unsigned>(reader.number(1, 2, 31)); // it may turn out to be the day
     reader.require(reader.take({"-", "/", "."}));
     auto day = static_cast<unsigned>(reader.number(1, 2, 31));
     if (!yearFirst) {
@@ -85,14 +92,18 @@ std::optional<std::chrono::sys_days> readTypedDate(TypedReader& reader)
             std::swap(month, day);
         }
     }
+
     const std::chrono::year_month_day date{std::chrono::year(year), std::chrono::month(month), std::chrono::day(day)};
     reader.require(date.ok());
-    if (!date.ok() || (!yearFirst && day <= 12 && day != month)) {
+    // With the year last, 03/04 is March in some countries and April in others. A day above 12 settles it.
+    const bool isAmbiguous = !yearFirst && day <= 12 && day != month;
+    if (!date.ok() || isAmbiguous) {
         return std::nullopt;
     }
     return std::chrono::sys_days(date);
 }
 
+/// Reads HH, H:MM, H:MM:SS or that with a fraction, which server.log writes after a comma.
 std::chrono::milliseconds readTypedClock(TypedReader& reader)
 {
     const bool twoDigits = reader.digitsAhead() == 2;
@@ -113,7 +124,8 @@ std::chrono::milliseconds readTypedClock(TypedReader& reader)
     return time;
 }
 
-/// Abbreviations such as CST are left unread, because they name several zones.
+/// Reads Z, UTC, +08, -05:30 or GMT+8, and returns the offset from UTC. Abbreviations such as CST are left unread,
+/// because they name several zones.
 std::optional<std::chrono::minutes> readTypedZone(TypedReader& reader)
 {
     reader.skip(" ");
@@ -129,7 +141,8 @@ std::optional<std::chrono::minutes> readTypedZone(TypedReader& reader)
     return west ? -offset : offset;
 }
 
-/// Patch numbers of the two products do not correspond, so the result is a release line.
+/// The Kafka version in a Confluent Platform version: 4.x has 1.x, 5.x has 2.0 to 2.5, 6.x has 2.6 to 2.8, 7.x has 3.x,
+/// and so on. Patch numbers of the two products do not correspond, so the result is a release line.
 std::optional<Release> kafkaOfConfluent(const Release& platform)
 {
     const auto line = [](int major, int minor) {
@@ -164,8 +177,10 @@ std::string plainDecimal(std::string_view text)
         const auto value = numberInBase<std::uint64_t>(reader.rest(), 16);
         return value ? std::to_string(*value) : std::string(text);
     }
+
     std::string digits = text.starts_with('-') ? "-" : "";
     reader.take({"-", "+"});
+    // Separators count as those of thousands only in groups of three digits, and not after a leading 0 as in 0.125.
     const bool mayBeGrouped = reader.digitsAhead() <= 3 && !reader.rest().starts_with('0');
     digits += reader.digits(1, text.size());
     for (const std::string_view separator : {",", ".", "'", " ", "_", "\u00a0", "\u202f", "\u2019", "\uff0c"}) {
@@ -188,19 +203,24 @@ TypedTime parseTypedTime(std::string_view text)
 {
     using Form = TypedTime::Form;
     text = trimTyped(text);
-    if (text.starts_with('[')) {
+    if (text.starts_with('[')) { // a line of server.log
         text = text.substr(0, text.find(']')).substr(1);
     }
+
+    // Kafka's console consumer prints a timestamp with its type in front.
     TypedReader reader(text);
     const bool labelled = reader.take({"CreateTime:", "LogAppendTime:"});
     if (const auto number = parseTypedNumber(reader.rest())) {
         return {labelled ? Form::Exact : Form::Milliseconds, TimestampMs{*number}};
     }
+
     const auto date = readTypedDate(reader);
+    // Digits directly after the date are a mistake in it, and must not be read as the hour.
     reader.require(reader.digitsAhead() == 0);
     reader.skip(" Tt");
     const auto clock = reader.digitsAhead() > 0 ? readTypedClock(reader) : std::chrono::milliseconds(0);
     const auto zone = readTypedZone(reader);
+
     if (!reader.succeeded()) {
         return {};
     }
@@ -225,6 +245,8 @@ std::optional<TypedRelease> parseTypedRelease(std::string_view text)
     if (version.ends_with('.')) {
         version.remove_suffix(1);
     }
+
+    // A major version that Kafka has not reached, such as 7.6, can only be Confluent's.
     std::optional<Release> release = parseRelease(version);
     const bool confluent = release && (namesConfluent || release->major > kNewestRelease.major);
     if (confluent) {

@@ -113,6 +113,28 @@ BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterStat
     return disks;
 }
 
+std::optional<std::int32_t> otherNodeOfHost(const Case& subject, std::size_t logDir)
+{
+    const Broker& broker = subject.brokerOf(logDir);
+    const Host* const host = hostOfLogDir(subject.evidence().hosts, *subject.logDirs()[logDir].directory);
+
+    // A running broker has accepted its log dirs, and nothing starts on those that a broker has left behind.
+    const bool awaitsStart = !broker.running && !broker.successor;
+    if (host == nullptr || host->settingsWithId.empty() || !broker.nodeId || !awaitsStart) {
+        return std::nullopt;
+    }
+    return host->nodeId != *broker.nodeId ? std::optional(host->nodeId) : std::nullopt;
+}
+
+std::optional<std::int32_t> otherNodeOfHost(const Case& subject, const Broker& broker)
+{
+    std::set<std::optional<std::int32_t>> nodes;
+    for (const std::size_t logDir : broker.logDirs) {
+        nodes.insert(otherNodeOfHost(subject, logDir));
+    }
+    return nodes.size() == 1 ? *nodes.begin() : std::nullopt;
+}
+
 std::multiset<std::string> logDirNamesIn(const std::map<std::string, std::string>& settings)
 {
     // log.dir and metadata.log.dir are not read. If a given log dir is named only there, unseenBySettings() returns

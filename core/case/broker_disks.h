@@ -19,6 +19,12 @@ struct BrokerDisks {
 /// Compares the broker's log dirs with its server.properties and its registration in `cluster`, which may be null.
 BrokerDisks disksOf(const Case& subject, const Broker& broker, const ClusterState* cluster);
 
+/// Returns the node ID in the settings of the host that has this log dir, if the log dir belongs to another node. That
+/// host cannot start, as after two volumes were swapped.
+std::optional<std::int32_t> otherNodeOfHost(const Case& subject, std::size_t logDir);
+/// Returns that ID if it is the same for all log dirs of the broker.
+std::optional<std::int32_t> otherNodeOfHost(const Case& subject, const Broker& broker);
+
 /// Returns the last component of each path in log.dirs of these settings, which is all that a copy keeps of it.
 std::multiset<std::string> logDirNamesIn(const std::map<std::string, std::string>& settings);
 /// Returns the last component of a path, whether or not a slash follows it.

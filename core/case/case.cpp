@@ -5,17 +5,20 @@
 //   3. Each broker in view gets its clock, then from case_metadata.cpp its cluster metadata and its Kafka version.
 //      When all are read, each learns what the newer metadata of its peers assigns to it.
 //   4. case_brokers.cpp merges what the user has stated with what the evidence and the files say.
-//   5. empty_disks.cpp gives each empty folder to the broker that lacks a disk.
+//   5. case_sources.cpp decides how the files of each broker got here.
+//   6. empty_disks.cpp gives each empty folder to the broker that lacks a disk.
 // The changed copies of a case are made in case_variants.cpp, and the journals are read in case_changes.cpp.
 
 #include "core/case/case.h"
 
 #include <algorithm>
 
+#include "core/case/unsent_files.h"
 #include "core/case/work_counts.h"
 #include "core/insight/retention.h"
 #include "core/io/disk_place.h"
 #include "core/payload/cluster_settings.h"
+#include "core/payload/cluster_state.h"
 
 namespace core {
 
@@ -53,6 +56,12 @@ Settings Broker::settingsOf(const PartitionDir& partition) const
     return partition.name ? settingsOf(partition.name->topic) : settings;
 }
 
+bool Broker::hasDeletedTopicOf(const PartitionDir& partition) const
+{
+    return cluster != nullptr && partition.metadata && partition.name &&
+           cluster->isDeletedForGood(partition.metadata->topicId, partition.name->topic);
+}
+
 TimestampMs Broker::timeOf(const PartitionDir& partition) const
 {
     if (timeGiven) {
@@ -79,6 +88,8 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
 
     groupBrokers();
     addOtherDisksOfFirstBroker(added);
+    noteWhatArchivesLack(logDirs_);
+    attachManifests();
 
     ownTimes_.resize(brokers_.size());
     for (std::size_t broker = 0; broker < brokers_.size(); ++broker) {
@@ -90,6 +101,8 @@ Case::Case(std::vector<CaseInput> inputs, StartOptions given, const RunContext& 
     catchUpWithPeers(context);
 
     settleTimesAndSettings();
+    readSources();
+    settleSources();
     assignEmptyDirs();
 }
 

@@ -8,6 +8,8 @@
 //
 // Log dirs, brokers and inputs refer to each other by their index in Case::logDirs(), brokers() and inputs().
 
+#include "core/case/broker_source.h"
+#include "core/case/collector_manifest.h"
 #include "core/case/writer_version.h"
 #include "core/change/known_change.h"
 #include "core/input/brokers.h"
@@ -48,6 +50,12 @@ struct CaseLogDir {
     std::vector<CaseView> views = {};      // one for each input that asks about it; empty: it is only context
     std::vector<KnownChange> changes = {}; // that Seglens has made here, oldest first
     std::shared_ptr<const ReplicaCopies> copies = {};
+    /// Its path on the broker's host, if it came in an archive of the collector. See CollectorManifest::diskOf().
+    std::string collectedPath = {};
+
+    // Only for a log dir in an archive. unsent_files.h says what follows from them.
+    std::vector<FileKind> kindsNotInArchive = {};
+    bool isCutOff = false;
 
     bool isInView() const { return !views.empty(); }
     /// Returns the partition dirs in view, or nothing if all are. The list is empty if the log dir is only context.
@@ -80,6 +88,9 @@ struct Broker {
     /// part of its cluster.
     std::optional<std::size_t> successor = {};
     bool inContainer = false; // the name of its log dir ends in the ID of a container
+    /// Of the collector's archive that its log dirs came in, packed or unpacked; null: they came another way.
+    std::shared_ptr<const CollectorManifest> manifest = {};
+    BrokerSource source = BrokerSource::CrashedOrCopied;
 
     // The rest is only known for a broker that is in view.
     bool inView = false;
@@ -95,9 +106,13 @@ struct Broker {
     /// Empty folders that are taken for disks of this broker, because it has log dirs that are not in the case.
     std::vector<std::string> emptyDisks = {};
 
+    /// Whether the broker was at work while its files were read or copied.
+    bool wasRunning() const { return source == BrokerSource::RunningHere || source == BrokerSource::LiveCopy; }
     /// Returns the settings that hold for a topic on this broker, including those in the cluster metadata.
     Settings settingsOf(const std::string& topic) const;
     Settings settingsOf(const PartitionDir& partition) const;
+    /// Tells whether the partition's topic was deleted on purpose, so that setting it aside loses nothing.
+    bool hasDeletedTopicOf(const PartitionDir& partition) const;
     /// Returns the time at which the ages in this partition are judged.
     TimestampMs timeOf(const PartitionDir& partition) const;
 };
@@ -118,6 +133,8 @@ public:
     const CaseEvidence& evidence() const { return *evidence_; }
     /// False if there are only logs and settings.
     bool hasData() const { return hasData_; }
+    /// Whether a broker is known to have been copied while running.
+    bool hasLiveCopy() const;
     /// Tells whether the user listed all log dirs, or some were found by searching a folder.
     LogDirOrigin origin() const { return origin_; }
     /// All paths as they were given, in their order: data, evidence and those that could not be used. For a case that
@@ -159,6 +176,8 @@ public:
 
     /// The copy has other statements of the user. Nothing is read.
     Case assuming(StartOptions given) const;
+    /// A broker that was copied while running counts as crashed, which it is to a broker that starts on the copy.
+    Case asCrashed() const;
     /// Only these partition dirs stay in view. They are named as in the input. A file widens to its partition.
     Case narrowedTo(const std::vector<std::string>& dirs) const;
     /// Only these log dirs stay in view, each with these partition dirs; nothing: with all that it had in view.
@@ -190,6 +209,11 @@ private:
     void readClock(std::size_t broker, const RunContext& context);
     void settleTimesAndSettings();
 
+    // In case_sources.cpp.
+    void attachManifests();
+    void readSources();
+    void settleSources();
+
     // In case_metadata.cpp.
     void readMetadataAndVersion(Broker& broker, const RunContext& context) const;
     void catchUpWithPeers(const RunContext& context);
@@ -204,6 +228,7 @@ private:
     std::vector<CaseLogDir> logDirs_;
     std::vector<Broker> brokers_;
     std::vector<std::optional<TimestampMs>> ownTimes_; // by broker: its time if the user gives none
+    std::vector<BrokerSource> ownSources_;             // by broker: its source if the user states none
     LogDirOrigin origin_ = LogDirOrigin::Listed;
     std::vector<Unread> unread_;
     std::vector<std::string> emptyDirs_;

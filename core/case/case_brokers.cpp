@@ -189,6 +189,9 @@ void Case::settleTimesAndSettings()
         if (brokers_.size() > 1) {
             broker.settings.given.erase("node.id");
             broker.settings.given.erase("broker.id");
+            if (const std::optional<std::int32_t> configured = otherNodeOfHost(*this, broker)) {
+                broker.settings.given["node.id"] = std::to_string(*configured);
+            }
         }
     }
 }

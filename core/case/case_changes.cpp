@@ -59,6 +59,7 @@ void Case::readChanges(const std::string& backupRoot, const RunContext& context)
     std::vector<std::string> paths;
     std::ranges::transform(logDirs_, std::back_inserter(paths), pathInJournals);
     distributeChanges(knownChanges(paths, backupRoot, context.withoutProgress()), logDirs_);
+    settleSources();
 }
 
 void Case::assumeChanges(const Case& before, std::span<const RepairPlan> plans)

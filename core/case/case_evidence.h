@@ -3,7 +3,9 @@
 // kafka-configs.sh and kafka-topics.sh with --describe. Each file is recognised by its content and read once
 // (read_evidence.h). This header has the result, and finds the log and the settings of one broker in it.
 
+#include "core/case/collector_manifest.h"
 #include "core/case/file_list.h"
+#include "core/case/hosts.h"
 #include "core/io/directory.h"
 #include "core/segment/settings.h"
 #include "core/server_log/log_story.h"
@@ -19,15 +21,25 @@ struct GivenPath {
     std::optional<Error> why = {}; // for EmptyFolder and Unread: why the path could not be used
 };
 
+/// A log dir that came in an archive of the collector, packed or unpacked (find_manifest.h).
+struct CollectedLogDir {
+    std::weak_ptr<const Directory> directory;
+    std::shared_ptr<const CollectorManifest> manifest;
+    std::string pathOnHost;
+};
+
 /// All evidence of a case. The settings files, and the partitions that they describe, are in the base.
 struct CaseEvidence : SettingsEvidence {
     std::vector<GivenPath> given = {};   // all paths of the case in their order; see core/case/open_case.h
     std::vector<std::string> paths = {}; // the given paths that hold evidence and no data
     std::vector<LogDigest> logs = {};
     std::vector<LogStory> stories = {}; // the logs joined by node; set by the case
+    std::vector<Host> hosts = {};
     std::vector<FileList> fileLists = {};
+    std::vector<CollectedLogDir> collected = {};
     std::vector<Error> unread = {};                      // what may be evidence, but was not read or only in part
     std::map<std::string, std::int64_t> modifiedMs = {}; // of the logs that are plain files, by source
+    std::map<std::string, std::string> filesOnDisk = {}; // the source of each plain file, by its path
     std::uint64_t bytes = 0;                             // of all texts that were taken as evidence
 
     /// Tells whether there is nothing to report on without data. A file list only describes data, so it does not count.

@@ -27,6 +27,7 @@
 #include "core/case/broker_disks.h"
 #include "core/case/case.h"
 #include "core/case/evidence_search.h"
+#include "core/case/find_manifest.h"
 #include "core/case/listed_files.h"
 #include "core/case/open_case.h"
 #include "core/input/log_dir_set.h"
@@ -136,6 +137,7 @@ void addEvidenceAround(CaseEvidence& evidence, const std::vector<CaseInput>& inp
         // The user may have extracted an archive and opened just one log dir of it. The archive's list of the broker's
         // files then lies in a parent folder, outside `surroundings`. It tells files that were not sent from lost ones.
         addFileListAbove(evidence, *input.opened.directory, context);
+        addManifestsOf(evidence, input.opened);
     }
 }
 
@@ -144,6 +146,7 @@ void Case::gatherEvidence(const CaseEvidence* named, const RunContext& context)
     CaseEvidence all = named != nullptr ? *named : CaseEvidence();
     addEvidenceAround(all, inputs_, context);
     all.stories = storiesOf(all.logs);
+    compareHosts(all.hosts);
 
     // With only logs and settings, an empty log dir stands in for the data, so that the case has a broker to check.
     // The paths move to that input, since paths() would otherwise list them twice.

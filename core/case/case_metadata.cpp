@@ -16,7 +16,9 @@
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/case/case.h"
+#include "core/case/unsent_files.h"
 #include "core/payload/cluster_state.h"
 
 namespace core {
@@ -52,9 +54,13 @@ std::optional<ClusterState> readableMetadataIn(const CaseLogDir& logDir, const R
 
 /// Makes the metadata log in this log dir, if there is one, the broker's, and tells whether there was one.
 /// The first read error is kept in Broker::clusterError. In step 2 that can be the error of a peer's log.
-bool takeMetadataFrom(const CaseLogDir& logDir, Broker& broker, const RunContext& context)
+bool takeMetadataFrom(const Case& subject, std::size_t logDir, Broker& broker, const RunContext& context)
 {
-    Result<std::optional<ClusterState>> read = readClusterState(*logDir.directory, context);
+    // Without its segments, only a snapshot would be read, and all later topics would seem unknown.
+    if (isLogNotSent(subject, logDir, kClusterMetadataDir)) {
+        return false;
+    }
+    Result<std::optional<ClusterState>> read = readClusterState(*subject.logDirs()[logDir].directory, context);
     if (!read) {
         if (!broker.clusterError) {
             broker.clusterError = read.error();
@@ -69,10 +75,10 @@ bool takeMetadataFrom(const CaseLogDir& logDir, Broker& broker, const RunContext
 }
 
 /// Step 2. If no peer has an intact copy, the last one that could be read stays.
-void borrowMetadata(const std::vector<CaseLogDir>& logDirs, Broker& broker, const RunContext& context)
+void borrowMetadata(const Case& subject, Broker& broker, const RunContext& context)
 {
     for (const std::size_t i : broker.peerLogDirs) {
-        if (takeMetadataFrom(logDirs[i], broker, context) && isIntactMetadata(*broker.cluster)) {
+        if (takeMetadataFrom(subject, i, broker, context) && isIntactMetadata(*broker.cluster)) {
             return;
         }
     }
@@ -172,14 +178,14 @@ void Case::readMetadataAndVersion(Broker& broker, const RunContext& context) con
     broker.cluster = given_.cluster;
     for (const std::size_t i : broker.logDirs) {
         if (broker.cluster == nullptr) {
-            takeMetadataFrom(logDirs_[i], broker, quiet);
+            takeMetadataFrom(*this, i, broker, quiet);
         }
     }
 
     // Steps 2 and 3. A broker in ZooKeeper mode does not act on a metadata log, so it borrows none.
     if (broker.cluster == nullptr) {
         if (broker.kraft) {
-            borrowMetadata(logDirs_, broker, quiet);
+            borrowMetadata(*this, broker, quiet);
         }
     } else if (!hasMetadataRecords(*broker.cluster)) {
         fillEmptyMetadata(*this, broker, quiet);

@@ -48,6 +48,7 @@ Case Case::assuming(StartOptions given) const
     Case copy = *this;
     copy.given_ = std::move(given);
     copy.settleTimesAndSettings();
+    copy.settleSources();
     return copy;
 }
 

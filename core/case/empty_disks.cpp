@@ -1,8 +1,9 @@
 // The last step of opening a case (case.cpp): decides whose the empty folders beside the log dirs are. A disk that is
 // not mounted, or was replaced, leaves an empty folder, and nothing in it names its broker.
-//   1. For each stopped broker in view, count the disks that it should have and that are not in the case.
-//   2. Give each folder that is named like a log dir to the broker that still lacks a disk and whose paths are most
-//      like the folder's.
+//   1. A folder that the settings of a host name as a log dir is that host's (hosts.h).
+//   2. For each stopped broker in view, count the disks that it should have and that are not in the case.
+//   3. Give each other folder that is named like a log dir to the broker that still lacks a disk and whose paths are
+//      most like the folder's.
 // A folder that no broker takes stays in Case::emptyDirs(). It may be all that is left of another broker.
 
 #include <algorithm>
@@ -10,6 +11,7 @@
 #include "core/case/broker_disks.h"
 #include "core/case/case.h"
 #include "core/case/case_evidence.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -68,7 +70,42 @@ bool lacksDescribedReplica(const Case& subject, const Broker& broker)
     });
 }
 
-/// Step 1. Returns how many empty folders the broker may take. Each one that it takes gets a finding, and is part of
+/// Step 1. Returns the index of the broker whose start the empty log dirs of the host would spoil. There is none if the
+/// host has no other log dir, which is a finding of its own.
+std::optional<std::size_t> brokerOfHost(const Case& subject, const Host& host)
+{
+    for (const CaseLogDir& logDir : subject.logDirs()) {
+        const Broker& broker = subject.brokers()[logDir.broker];
+        if (hostOfLogDir(subject.evidence().hosts, *logDir.directory) != &host || broker.nodeId != host.nodeId) {
+            continue;
+        }
+        // A ZooKeeper broker starts with a new disk, which is harmless if it still has all its replicas.
+        const bool hasAllReplicas =
+            !broker.kraft && !subject.evidence().partitions.empty() && !lacksDescribedReplica(subject, broker);
+        const bool lacksDisk = broker.logDirs.size() < host.configuredDirs;
+        if (broker.inView && !broker.running && lacksDisk && !hasAllReplicas) {
+            return logDir.broker;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Removes the folder with this full path from `folders`, which may name it within a given folder. Returns that name.
+std::optional<std::string> takeEmptyDir(std::vector<std::string>& folders, const std::string& path)
+{
+    const std::string resolved = realPath(path).value_or(path);
+    const auto found = std::ranges::find_if(folders, [&](const std::string& folder) {
+        return folder == path || folder == resolved || path.ends_with('/' + folder);
+    });
+    if (found == folders.end()) {
+        return std::nullopt;
+    }
+    std::string name = std::move(*found);
+    folders.erase(found);
+    return name;
+}
+
+/// Step 2. Returns how many empty folders the broker may take. Each one that it takes gets a finding, and is part of
 /// the broker's predicted startup. That startup lies ahead only for a stopped broker.
 ///
 /// `unseen` counts the log dirs that the broker's settings or its registration list and that were not given. It has no
@@ -83,8 +120,8 @@ std::size_t countLackingDisks(const Case& subject, const Broker& broker)
     }
 
     // A ZooKeeper broker takes a folder only if --describe shows that it lacks a replica. Its settings then give the
-    // number of disks, and without them one is assumed. That the settings alone are not enough is a known limit: the
-    // folder then stays without an owner, even if log.dirs lists it.
+    // number of disks, and without them one is assumed. Settings that are not in the folder of its host are not enough,
+    // since they may list a disk that is only about to be added.
     if (lacksDescribedReplica(subject, broker)) {
         return disksOf(subject, broker, broker.cluster.get()).unseen.value_or(1);
     }
@@ -120,8 +157,8 @@ std::size_t pathSharedWith(const Case& subject, const Broker& broker, const std:
     return shared;
 }
 
-/// Step 2. Returns the index of the broker, and of the first one if several are equally close. `lackingDisks` has the
-/// count of step 1 for each broker.
+/// Step 3. Returns the index of the broker, and of the first one if several are equally close. `lackingDisks` has the
+/// count of step 2 for each broker.
 std::optional<std::size_t> ownerOfEmptyDir(const Case& subject, const std::vector<std::size_t>& lackingDisks,
                                            const std::string& folder)
 {
@@ -146,6 +183,16 @@ std::optional<std::size_t> ownerOfEmptyDir(const Case& subject, const std::vecto
 
 void Case::assignEmptyDirs()
 {
+    for (const Host& host : evidence_->hosts) {
+        const std::optional<std::size_t> owner = brokerOfHost(*this, host);
+        for (const std::string& path : host.emptyDirs) {
+            const std::optional<std::string> shortName = takeEmptyDir(emptyDirs_, path);
+            if (owner) {
+                // With several inputs, a name within one of them does not tell the host.
+                brokers_[*owner].emptyDisks.push_back(inputs_.size() == 1 ? shortName.value_or(path) : path);
+            }
+        }
+    }
     if (emptyDirs_.empty()) {
         return;
     }

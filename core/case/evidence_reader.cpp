@@ -186,9 +186,10 @@ void EvidenceReader::addLog(LogDigest log)
 {
     // A log with the newest line first must be held in memory to be turned round, so its length is limited.
     if (log.oldestLeftOut) {
-        evidence_.unread.push_back(makeError(
-            Errc::Unsupported, CORE_TEXT("core", "%1 has its newest line first, so only its first %2 were read"),
-            {arg::path(source_), arg::fileSize(kMostReversedBytes)}));
+        evidence_.unread.push_back(
+            makeError(Errc::Unsupported,
+                      CORE_TEXT("core", "%1 lists the newest lines first, so only the first %2 of the file were read"),
+                      {arg::path(source_), arg::fileSize(kMostReversedBytes)}));
     }
     evidence_.logs.push_back(std::move(log));
 }
@@ -234,6 +235,7 @@ bool addEvidenceContent(CaseEvidence& evidence, const FileContent& content, cons
 void noteModifiedTime(CaseEvidence& evidence, const std::string& source, const std::string& path)
 {
     if (const Result<FileAttributes> file = readAttributes(path)) {
+        evidence.filesOnDisk[path] = source;
         std::int64_t& time = evidence.modifiedMs[source];
         time = std::max(time, file.value().mtimeSeconds * 1000 + file.value().mtimeNanoseconds / 1'000'000);
     }

@@ -5,12 +5,14 @@
 //   - Elsewhere any file is sampled, up to a budget. Files that are named like evidence have a budget of their own, so
 //     that a server.log is still found after unrelated files have spent theirs.
 //   - An archive in the folder is only unpacked if its name promises logs, and an archive within that is not.
+// The walk also notes the log dirs and the empty folders, among which findHosts() looks for those of each host.
 // When a limit is reached, the user is told, since the case is then not fully checked.
 
 #include "core/case/evidence_search.h"
 
 #include <algorithm>
 
+#include "core/base/kafka_names.h"
 #include "core/case/evidence_reader.h"
 #include "core/format/file_name.h"
 #include "core/input/foreign_layout.h"
@@ -85,19 +87,51 @@ public:
     void run()
     {
         const std::size_t unreadBefore = evidence_.unread.size();
+        const std::size_t settingsBefore = evidence_.settings.size();
+        const std::size_t logsBefore = evidence_.logs.size();
         searchDir("", /*depth=*/0, /*belowData=*/false);
         shortenUnreadAfter(unreadBefore);
 
+        // An archive of logs within a folder is a part of the host around it.
+        if (archiveName_.empty()) {
+            addHosts(std::span(evidence_.settings).subspan(settingsBefore),
+                     std::span(evidence_.logs).subspan(logsBefore));
+        }
+
         if (firstSkipped_) {
-            evidence_.unread.push_back(makeError(
-                Errc::Unsupported,
-                CORE_TEXT("core",
-                          "%1 has too many files or levels to search them all for logs; the first one left out is %2"),
-                {arg::path(top_.displayPath("")), arg::path(*firstSkipped_)}));
+            evidence_.unread.push_back(
+                makeError(Errc::Unsupported,
+                          CORE_TEXT("core", "%1 has too many files or nested folders to search completely for server "
+                                            "logs; the first path that was skipped is %2"),
+                          {arg::path(top_.displayPath("")), arg::path(*firstSkipped_)}));
         }
     }
 
 private:
+    void addHosts(std::span<const SettingsFile> settings, std::span<LogDigest> logs)
+    {
+        for (LogDigest& log : logs) {
+            log.searched = top_.displayPath("");
+        }
+        std::ranges::move(findHosts(top_, folders_, settings, logs), std::back_inserter(evidence_.hosts));
+    }
+
+    void noteFolder(const std::string& dir, const std::vector<DirEntry>& entries)
+    {
+        // A start that fails on an empty disk can leave a .lock there.
+        const auto isNoData = [](const DirEntry& entry) {
+            return entry.name == kLostAndFoundDir || entry.name == kLockFile;
+        };
+        const auto has = [&entries](const char* name) {
+            return std::ranges::count(entries, name, &DirEntry::name) > 0;
+        };
+        if (std::ranges::all_of(entries, isNoData)) {
+            folders_.empty.push_back({.path = dir, .isMountPoint = has(kLostAndFoundDir)});
+        } else if (has(kMetaPropertiesFile) || has(kRecoveryPointFile)) {
+            folders_.logDirs.push_back(dir);
+        }
+    }
+
     /// `belowData` says that a folder above `dir` has Kafka's data.
     void searchDir(const std::string& dir, int depth, bool belowData)
     {
@@ -112,6 +146,7 @@ private:
             return;
         }
 
+        noteFolder(dir, entries.value());
         const bool amongData = belowData || holdsKafkaData(entries.value());
         entriesAbove_.push_back(&entries.value());
         for (const DirEntry& entry : entries.value()) {
@@ -213,8 +248,9 @@ private:
     {
         const bool isNested = !archiveName_.empty();
         if (isNested || content.size() > kMaxInnerArchiveBytes) {
-            evidence_.unread.push_back(makeError(
-                Errc::Unsupported, CORE_TEXT("core", "%1 was not unpacked: add it to the paths"), {arg::path(source)}));
+            evidence_.unread.push_back(makeError(Errc::Unsupported,
+                                                 CORE_TEXT("core", "%1 was not unpacked: pass it as a separate path"),
+                                                 {arg::path(source)}));
             return;
         }
 
@@ -259,6 +295,7 @@ private:
     std::set<std::string> searchedPaths_;                    // on disk
     std::vector<const std::vector<DirEntry>*> entriesAbove_; // of the folders from `top_` down to the current one
 
+    SearchedFolders folders_;
     std::size_t enteredDirs_ = 0;
     std::size_t likelyFiles_ = 0;
     std::uint64_t sampledBytes_ = 0;

@@ -15,6 +15,7 @@
 
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
+#include "core/case/unsent_files.h"
 #include "core/input/lone_file.h"
 
 namespace core {
@@ -129,10 +130,11 @@ public:
 private:
     using Kind = Absence::Kind;
 
-    /// The names come from files, and must not lead out of the log dir.
+    /// The names come from files, and must not lead out of the log dir. A directory that was not sent is not absent.
     bool isAbsent(const std::string& dir) const
     {
-        return dir.find('/') == std::string::npos && !hasPartition(broker_, listings_, dir);
+        return dir.find('/') == std::string::npos && !hasPartition(broker_, listings_, dir) &&
+               !isPartitionDirNotSent(case_, broker_, dir);
     }
 
     /// Tells whether the settings or the metadata list a log dir of the broker that was not given.

@@ -160,6 +160,10 @@ void FileListReader::takeFile(const std::string& path, std::optional<std::uint64
 
     const std::string file = lastName(path);
     const FileName name = parseFileName(file);
+    if (name.state == FileState::Live) {
+        partition->kinds |= PartitionOnBroker::bitOf(name.kind);
+    }
+
     const bool isLiveLog = name.kind == FileKind::Log && name.state == FileState::Live;
     // A canonical name is exactly the one that a broker writes: 20 digits and ".log".
     if (isLiveLog && name.base && name.canonical) {

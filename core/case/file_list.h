@@ -18,6 +18,10 @@ struct PartitionOnBroker {
     std::size_t otherFiles = 0;              // indexes, snapshots and all else
     bool hasOddLogs = false;                 // such as 5-old.log, .log.swap or .log.gz, which may hold a segment
     std::optional<std::uint64_t> inode = {}; // of its directory
+    std::uint32_t kinds = 0;                 // a bit for each FileKind among its files
+
+    bool has(FileKind kind) const { return (kinds & bitOf(kind)) != 0; }
+    static std::uint32_t bitOf(FileKind kind) { return 1U << static_cast<unsigned>(kind); }
     friend bool operator==(const PartitionOnBroker&, const PartitionOnBroker&) = default;
 };
 

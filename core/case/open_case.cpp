@@ -8,6 +8,7 @@
 #include "core/case/open_case.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/case/evidence_search.h"
 #include "core/case/read_evidence.h"
@@ -15,6 +16,7 @@
 #include "core/io/text_blocks.h"
 #include "core/segment/open_input.h"
 #include "core/segment/open_paste.h"
+#include "core/segment/repeated_archives.h"
 
 namespace core {
 
@@ -46,9 +48,11 @@ public:
                                       {arg::path(given.path)});
             }
         }
+        leaveOutEarlierArchives();
         if (choices_.asOneInput && sorted_.inputs.size() > 1) {
             joinIntoOneInput();
         }
+        noteFoldersOfZooKeeper();
         return std::move(sorted_);
     }
 
@@ -70,7 +74,9 @@ private:
         // FileKind::Foreign is any name that is not one of Kafka's.
         if (opened.what == Opened::What::File && parseFileName(opened.file).kind == FileKind::Foreign) {
             return {path, Role::Unread,
-                    makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is no file of a partition or a log dir"),
+                    makeError(Errc::Unsupported,
+                              CORE_TEXT("core",
+                                        "%1 is not one of the files that Kafka keeps in a partition or log directory"),
                               {arg::path(path)})};
         }
         if (opened.match == Opened::Match::Nothing) {
@@ -117,11 +123,55 @@ private:
             }
         }
 
+        if (choices_.takesEvidence && mayBeOfZooKeeper(opened)) {
+            ofZooKeeper_.insert(path);
+        }
+
         const bool isEmpty =
             opened.archive == nullptr && isEmptyFolder(*diskDirectory(path, /*hasRootFiles=*/false), "");
         // Where no data was found, `takenAs` is the sentence that says so.
         return {path, isEmpty ? Role::EmptyFolder : Role::Unread,
                 makeError(Errc::Unsupported, CORE_TEXT("core", "%1"), {arg::text(opened.takenAs)})};
+    }
+
+    /// For a folder without data or evidence. Kafka's scripts give ZooKeeper the same log files as a broker.
+    static bool mayBeOfZooKeeper(const Opened& opened)
+    {
+        return opened.layout == ForeignLayout::ZooKeeper || opened.layout == ForeignLayout::ApplicationLogs;
+    }
+
+    /// People send ZooKeeper's files along with a broker's. Leaving those out leaves nothing of Kafka's unchecked.
+    void noteFoldersOfZooKeeper()
+    {
+        for (GivenPath& given : sorted_.evidence.given) {
+            if (sorted_.inputs.empty() || !ofZooKeeper_.contains(given.path)) {
+                continue;
+            }
+            given = {given.path, Role::Evidence};
+            sorted_.evidence.paths.push_back(given.path);
+
+            const Text note = sentence(
+                CORE_TEXT("core",
+                          "%1 was skipped. It contains no broker data or server log, and may belong to ZooKeeper."),
+                {arg::path(given.path)});
+            Text& takenAs = sorted_.inputs.front().opened.takenAs;
+            takenAs = followedBy(takenAs, note);
+        }
+    }
+
+    /// The later archive of a broker stands for both. The earlier one stays among the paths, for commands.
+    void leaveOutEarlierArchives()
+    {
+        std::vector<Opened*> all;
+        for (CaseInput& input : sorted_.inputs) {
+            all.push_back(&input.opened);
+        }
+        const std::vector<std::size_t> earlier = joinRepeatedArchives(all);
+        for (auto index = earlier.rbegin(); index != earlier.rend(); ++index) {
+            const auto input = sorted_.inputs.begin() + static_cast<std::ptrdiff_t>(*index);
+            sorted_.evidence.paths.push_back(input->paths.front());
+            sorted_.inputs.erase(input);
+        }
     }
 
     void joinIntoOneInput()
@@ -141,6 +191,7 @@ private:
     const OpenChoices& choices_;
     const RunContext& context_;
     SortedPaths sorted_;
+    std::set<std::string> ofZooKeeper_;
 };
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "core/case/option_words.h"
 
 #include "core/base/shell_word.h"
+#include "core/case/broker_source.h"
 
 namespace core {
 
@@ -35,6 +36,24 @@ std::string settingWords(const Settings& settings)
         }
     }
     return words + ofBroker + ofTopic;
+}
+
+StartOptions::Source statedSource(std::string_view value)
+{
+    const std::optional<BrokerSource> source = parseSourceName(value);
+    if (source == BrokerSource::LiveCopy) {
+        return StartOptions::Source::LiveCopy;
+    }
+    return source == BrokerSource::Crashed ? StartOptions::Source::Crashed : StartOptions::Source::Auto;
+}
+
+std::string sourceWords(StartOptions::Source source)
+{
+    if (source == StartOptions::Source::Auto) {
+        return {};
+    }
+    const bool isCopy = source == StartOptions::Source::LiveCopy;
+    return optionWords("source", std::string(sourceName(isCopy ? BrokerSource::LiveCopy : BrokerSource::Crashed)));
 }
 
 } // namespace core

@@ -13,4 +13,9 @@ std::string optionWords(const std::string& name, const std::string& value);
 /// out, because the command reads that itself.
 std::string settingWords(const Settings& settings);
 
+/// Returns what a value of --source states. Any other text, such as an empty one, states nothing.
+StartOptions::Source statedSource(std::string_view value);
+/// Returns the option --source, or nothing if the user has not stated one.
+std::string sourceWords(StartOptions::Source source);
+
 } // namespace core

@@ -36,7 +36,7 @@ std::string sourceNameOf(const std::string& path)
 Status requireMoreLogsThan(std::size_t logsBefore, const CaseEvidence& evidence, const std::string& name)
 {
     if (evidence.logs.size() == logsBefore) {
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no log of a broker"), {arg::path(name)});
+        return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 contains no server log"), {arg::path(name)});
     }
     return Done{};
 }
@@ -164,7 +164,9 @@ Status addPipedEvidence(CaseEvidence& evidence, int fd, const RunContext& contex
         evidence.paths.emplace_back("-");
     } else if (added.error().code == Errc::Unsupported) {
         // Standard input may also be data, so the error names all that it could have been.
-        return makeError(Errc::Unsupported, CORE_TEXT("core", "- is not a supported archive, a log or settings"));
+        return makeError(
+            Errc::Unsupported,
+            CORE_TEXT("core", "standard input (-) is not a supported archive, a server log or a settings file"));
     }
     return added;
 }

@@ -23,9 +23,9 @@ constexpr int kMostDepth = 8;
 
 constexpr Sentence kChangedAgain{
     CORE_TEXT("core", "%1 was modified after this change; undo would overwrite those modifications.")};
-constexpr Sentence kLogsChanged{CORE_TEXT(
-    "core", "Segments in %1 were added, removed or written after this change, so the files that undo would restore no "
-            "longer match them. If a later change did that, undo it first.")};
+constexpr Sentence kLogsChanged{
+    CORE_TEXT("core", "Segments in %1 were added, removed or written to after this change, so they no longer match the "
+                      "files that undo would restore. If a later change caused this, undo that change first.")};
 constexpr Sentence kBackupGone{CORE_TEXT("core", "The backup %1 of %2 is missing or corrupt.")};
 constexpr Sentence kChangedMeanwhile{CORE_TEXT("core", "%1 has changed since the repair was interrupted.")};
 constexpr Sentence kNotStaged{

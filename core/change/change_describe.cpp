@@ -215,6 +215,7 @@ std::vector<LostRange> gapsOf(const RepairPlan& plan)
         for (const LostRange& range : *ranges) {
             gaps.push_back({.from = range.from,
                             .to = range.to,
+                            .records = range.records,
                             .dir = range.dir.empty() ? lastName(plan.partitionPath) : range.dir});
         }
     }

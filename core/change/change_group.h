@@ -12,16 +12,17 @@ namespace core {
 class GroupStates {
 public:
     void add(const Journal& journal);
-    /// `record` is that of one journal with this group.
+    /// Gives `record`, which is that of one journal of this group, the state of the whole change.
     void apply(const std::string& group, ChangeRecord& record) const;
 
 private:
     struct Group {
-        std::int64_t missing = 0; // journals
-        bool started = false;
-        bool preparing = false;
-        bool goingBack = false;
-        bool inEffect = false;
+        std::int64_t missing = 0; // journals that have not been added
+        // Each of these holds if it is true of any journal:
+        bool started = false;   // it is not done yet
+        bool preparing = false; // its backups and new contents are not complete
+        bool goingBack = false; // its undo has begun, or is done
+        bool inEffect = false;  // it is not undone, and its log dir still exists
     };
     std::map<std::string, Group> groups_;
 };
@@ -33,10 +34,10 @@ struct GroupMember {
 /// The journals of one change, oldest first. An unreadable one among them may belong to it, and is included.
 std::vector<GroupMember> membersOf(const std::string& journalPath);
 
-/// What speaks against resuming apart from the files: the journals do not have all that is still to be done.
+/// Why the change cannot be resumed, judged by the journals alone: it is partly undone, or was not fully prepared.
 std::optional<Text> objectionToResumeAll(const std::vector<GroupMember>& members);
 
-/// As outlookOf(), whoever holds the locks.
+/// Like outlookOf(), but without asking whether another process holds the locks.
 Result<ChangeOutlook> outlookByFiles(const std::vector<GroupMember>& members, const RunContext& context);
 
 } // namespace core

@@ -136,19 +136,17 @@ Result<std::string> journalFor(const std::string& pathOrJournal, const std::stri
     }
     const std::optional<ChangeRecord> last = lastChange(pathOrJournal, backupRoot);
     if (last && last->state == ChangeRecord::State::Unreadable) {
-        return makeError(
-            Errc::Refused,
-            CORE_TEXT(
-                "core",
-                "cannot read %1, the journal of what may be the last change to %2. Name the journal of another change "
-                "instead (seglens history lists them), or move the directory of this one out of the backup directory"),
-            {arg::path(last->journal), arg::path(pathOrJournal)});
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "cannot read the journal %1, which may describe the last change to %2. Pass "
+                                           "the journal of another change instead (seglens history lists them), or "
+                                           "move the unreadable journal's directory out of the backup directory"),
+                         {arg::path(last->journal), arg::path(pathOrJournal)});
     }
     if (last && (!resumable || last->state != ChangeRecord::State::Done)) {
         return realPath(last->journal).value_or(last->journal);
     }
     const Error none = makeError(Errc::Refused,
-                                 resumable ? CORE_TEXT("core", "there is no change to %1 that was interrupted")
+                                 resumable ? CORE_TEXT("core", "no change to %1 was interrupted, so there is nothing to resume")
                                            : CORE_TEXT("core", "there is no change to %1 that can be undone"),
                                  {arg::path(pathOrJournal)});
     if (realPath(backupRoot)) {
@@ -156,7 +154,8 @@ Result<std::string> journalFor(const std::string& pathOrJournal, const std::stri
     }
     return makeError(
         Errc::Refused,
-        CORE_TEXT("core", "%1: the backup folder %2 does not exist. If it was moved, name it with --backup"),
+        CORE_TEXT("core",
+                  "%1: the backup folder %2 does not exist. If it was moved, specify its new location with --backup"),
         {arg::error(none), arg::path(backupRoot)});
 }
 

@@ -255,7 +255,7 @@ Status requireReadableBackups(const std::string& backupRoot)
         return Done{};
     }
     const Error why = ioError("list", backupRoot, errno);
-    return makeError(Errc::Io, CORE_TEXT("core", "the recorded changes are unknown: %1"), {arg::error(why)});
+    return makeError(Errc::Io, CORE_TEXT("core", "cannot read the history of changes: %1"), {arg::error(why)});
 }
 
 std::vector<ChangeRecord> changesOf(const std::string& path, const std::string& backupRoot)

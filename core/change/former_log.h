@@ -10,7 +10,8 @@
 
 namespace core {
 
-/// States are named as in the JSON of an account, so that a later version can add some.
+/// An AccountRange as the journal stores it. States are named as in the JSON of an account, so that a later version can
+/// add some.
 struct FormerRange {
     Offset from = {};
     Offset to = {}; // exclusive

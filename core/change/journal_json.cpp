@@ -326,6 +326,10 @@ public:
                 journal.gaps.push_back({.from = Offset{number(gap, "from")},
                                         .to = Offset{number(gap, "to")},
                                         .dir = text(member(gap, "dir"))});
+                if (gap.contains("records")) {
+                    journal.gaps.back().records =
+                        static_cast<std::uint64_t>(std::max<std::int64_t>(number(gap, "records"), 0));
+                }
             }
         }
         journal.formerLogs = Reader().formerLogs(change);
@@ -506,6 +510,9 @@ std::string journalText(const Journal& journal)
     }
     for (const LostRange& gap : journal.gaps) {
         change["gaps"].push_back({{"dir", nameJson(gap.dir)}, {"from", gap.from.value}, {"to", gap.to.value}});
+        if (gap.records > 0) {
+            change["gaps"].back()["records"] = gap.records;
+        }
     }
     for (const FormerLog& log : journal.formerLogs) {
         change["formerLogs"].push_back(formerLogJson(log));

@@ -1,3 +1,10 @@
+// Lets a check know of earlier repairs, so that it can report an interrupted one, and does not take an accepted loss
+// for new damage. Each repair leaves a journal for each log dir in the backup folder, and the journals of one repair
+// form a group. knownChanges() reads them all, keeps those of the given log dirs, gives each the state of its whole
+// group, and asks of an unfinished one whether it can still be resumed or undone.
+//
+// A case is everything that the user gave to a command. A `verb` is the command that made the change, such as "repair".
+
 #include "core/change/known_change.h"
 
 #include <algorithm>
@@ -11,7 +18,8 @@ namespace core {
 
 namespace {
 
-/// Of a whole log dir that `place` replaces, the root is its parent.
+/// `logDirPath` is empty for partitions without root files, and `rootPath` then stands for the log dir. `rootPath` does
+/// not serve in every case: if `place` replaces a whole log dir, it is the parent of that.
 const std::string& logDirOfChange(const std::string& logDirPath, const std::string& rootPath)
 {
     return logDirPath.empty() ? rootPath : logDirPath;
@@ -25,20 +33,19 @@ std::vector<std::string> withDirsOfGaps(std::vector<std::string> dirs, const std
     return dirs;
 }
 
-} // namespace
+struct FoundChange {
+    ChangeRecord record;
+    std::string group;
+    std::string logDir;
+    std::vector<LostRange> gaps;
+};
 
-std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,
-                                      const RunContext& context)
+/// Reads the journals in `backups`, and returns the changes to `logDirs`. `states` gets every journal, because a change
+/// may also include other log dirs.
+std::vector<FoundChange> findChanges(const std::vector<std::string>& logDirs, const std::string& backups,
+                                     GroupStates& states, const RunContext& context)
 {
-    struct Found {
-        ChangeRecord record;
-        std::string group;
-        std::string logDir;
-        std::vector<LostRange> gaps;
-    };
-    std::vector<Found> found;
-    GroupStates states;
-    const std::string backups = realPath(backupRoot).value_or(backupRoot);
+    std::vector<FoundChange> found;
     const auto entries = diskDirectory(backups, false)->names("");
     for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
         const std::string path = journalPathIn(joinPath(backups, entry.name));
@@ -54,15 +61,30 @@ std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, c
             found.push_back({recordOf(path, journal), journal.group, logDir, journal.gaps});
         }
     }
+    return found;
+}
+
+} // namespace
+
+std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,
+                                      const RunContext& context)
+{
+    const std::string backups = realPath(backupRoot).value_or(backupRoot);
+    GroupStates states;
+    std::vector<FoundChange> found = findChanges(logDirs, backups, states, context);
+
     std::vector<KnownChange> changes;
     std::map<std::string, ChangeOutlook> outlooks; // by group, or else by journal
-    for (Found& each : found) {
+    for (FoundChange& each : found) {
         ChangeRecord& record = each.record;
         states.apply(each.group, record);
         const bool finished = record.state == ChangeRecord::State::Done;
+        // A change on which another process is still at work was not interrupted.
         if (record.state == ChangeRecord::State::Undone || (!finished && isBeingChanged(backups, record.rootPath))) {
             continue;
         }
+
+        // The journal is last written when the change ends. Its time is rounded up to a whole second.
         KnownChange change{.journal = record.journal,
                            .verb = record.verb,
                            .logDir = each.logDir,
@@ -70,6 +92,7 @@ std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, c
                            .gaps = std::move(each.gaps),
                            .startedMs = record.startedMs,
                            .endedMs = (stampOf(record.journal).mtimeSeconds + 1) * 1000};
+
         if (!finished) {
             const auto [outlook, isNew] = outlooks.try_emplace(each.group.empty() ? record.journal : each.group);
             if (isNew) { // if the files cannot be read, resume and undo say so themselves
@@ -78,6 +101,7 @@ std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, c
             }
             change.state = record.state == ChangeRecord::State::Started ? KnownChange::State::Interrupted
                                                                         : KnownChange::State::UndoInterrupted;
+            // The outlook holds objections, so an empty member means that nothing speaks against it.
             change.canResume = record.resumable && !outlook->second.resume;
             change.canUndo = !outlook->second.undo;
         }

@@ -29,7 +29,7 @@ struct KnownChange {
 std::vector<KnownChange> knownChanges(const std::vector<std::string>& logDirs, const std::string& backupRoot,
                                       const RunContext& context);
 
-/// As it will be known once it is executed, which is after everything that was logged.
+/// The change as it will be known once the plan is executed. Its times lie after everything in the server logs.
 KnownChange plannedChange(const RepairPlan& plan);
 
 } // namespace core

@@ -74,7 +74,7 @@ Text defaultWhy(const PlanStep& step)
         return {{CORE_TEXT("core", "Keeps %1 of %2.")},
                 {arg::fileSize(step.sizeAfter), arg::fileSize(step.before.size)}};
     case StepKind::Extend:
-        return {{CORE_TEXT("core", "It grows from %1 to %2.")},
+        return {{CORE_TEXT("core", "The file grows from %1 to %2.")},
                 {arg::fileSize(step.before.size), arg::fileSize(step.sizeAfter)}};
     case StepKind::Write:
         return step.before.exists ? Text{{CORE_TEXT("core", "The content changes (size %1 before, %2 after).")},
@@ -89,13 +89,13 @@ Text defaultWhy(const PlanStep& step)
     case StepKind::MakeDir:
         return {{CORE_TEXT("core", "Needed for the new files.")}};
     case StepKind::MoveOut:
-        return {{CORE_TEXT("core", "It is kept intact so that undo can restore it.")}};
+        return {{CORE_TEXT("core", "The directory is kept intact so that undo can restore it.")}};
     case StepKind::Attributes:
         return {{CORE_TEXT("core", "The content is unchanged.")}};
     case StepKind::MoveIn:
         break;
     }
-    return {{CORE_TEXT("core", "It takes over the name, owner and permissions of the original.")}};
+    return {{CORE_TEXT("core", "The replacement gets the name, owner and permissions of the original.")}};
 }
 
 std::uint64_t PlanStep::bytesChanged() const

@@ -36,7 +36,8 @@ constexpr Sentence kChanged{CORE_TEXT("core", "%1 has changed since the plan was
 constexpr Sentence kWritable{CORE_TEXT("core", "%1 is writable.")};
 constexpr Sentence kNotWritable{CORE_TEXT("core", "%1 is not writable by this user.")};
 constexpr Sentence kNotKeptOwner{CORE_TEXT(
-    "core", "%1 belongs to another user or group, and only root could preserve that ownership. Run as its owner.")};
+    "core",
+    "%1 belongs to another user or group, and only root can preserve that ownership. Run Seglens as the owner.")};
 constexpr Sentence kNoRoomThere{CORE_TEXT("core", "%1 has %2 free, and the change temporarily needs %3.")};
 constexpr Sentence kBackup{CORE_TEXT("core", "The backup (%1) is written to %2.")};
 constexpr Sentence kBackupInside{

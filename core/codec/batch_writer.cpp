@@ -21,6 +21,7 @@ void appendWithLength(std::vector<std::byte>& out, std::optional<Bytes> bytes)
 
 void BatchWriter::add(const Record& record)
 {
+    // In a batch with a delete horizon, baseTimestamp holds that horizon instead of the first record's time.
     if (count_ == 0 && !header_.hasDeleteHorizon()) {
         header_.baseTimestamp = record.timestamp;
     }
@@ -28,6 +29,8 @@ void BatchWriter::add(const Record& record)
         header_.maxTimestamp = count_ == 0 ? record.timestamp : std::max(header_.maxTimestamp, record.timestamp);
     }
     ++count_;
+
+    // The record is built in body_ first, because its length precedes it.
     body_.assign(1, std::byte{0}); // attributes
     appendVarlong(body_, record.timestamp - header_.baseTimestamp);
     appendVarint(body_, static_cast<std::int32_t>(record.offset - header_.baseOffset));
@@ -48,6 +51,8 @@ std::vector<std::byte> BatchWriter::finish() const
     std::vector<std::byte> batch(kMinBatchBytesV2 + payload.size());
     std::byte* const out = batch.data();
     std::ranges::copy(payload, out + kMinBatchBytesV2);
+
+    // A batch without records has no codec and no delete horizon. The CRC comes last, as it covers the other fields.
     const int dropped = empty ? kCodecAttribute | kDeleteHorizonAttribute : 0;
     store(out, place<std::int64_t>(kBatchV2, "baseOffset"), header_.baseOffset.value);
     store(out, place<std::int32_t>(kBatchV2, "batchLength"), static_cast<std::int32_t>(batch.size() - kLogOverhead));

@@ -116,13 +116,14 @@ private:
             const CopySide longer = a ? CopySide::A : CopySide::B;
             of_.keep = longer;
             of_.sentence = {
-                {CORE_TEXT("core",
-                           "A and B match where they overlap; %1 continues to offset %2, %3 ends before offset %4.")},
+                {CORE_TEXT(
+                    "core",
+                    "A and B match where they overlap. %1 continues to offset %2, but %3 ends before offset %4.")},
                 {nameOf(longer), lastOffset(longer), nameOf(otherOf(longer)), endOf(otherOf(longer))},
                 {}};
             if (extent(otherOf(longer))) {
-                say({CORE_TEXT("core", "Keep %1: it has the newer records. Only %2 has those before offset %3, which "
-                                       "retention has probably deleted from %1.")},
+                say({CORE_TEXT("core", "Keep %1: it has the newer records. Only %2 has the records before offset %3; "
+                                       "retention has probably deleted them from %1.")},
                     {nameOf(longer), nameOf(otherOf(longer)), startOf(longer)});
             } else {
                 sayHasAllOf(longer);
@@ -131,8 +132,8 @@ private:
         }
         const CopySide earlier = extent(CopySide::A) ? CopySide::A : CopySide::B;
         of_.keep = earlier;
-        of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap and end at the same offset; %1 starts "
-                                           "earlier, at offset %2, and %3 at offset %4.")},
+        of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap and end at the same offset. %1 starts "
+                                           "earlier, at offset %2, while %3 starts at offset %4.")},
                         {nameOf(earlier), startOf(earlier), nameOf(otherOf(earlier)), startOf(otherOf(earlier))},
                         {}};
         sayHasAllOf(earlier);
@@ -165,7 +166,7 @@ private:
     {
         say(of_.missing[numberOf(kept)].records > 0
                 ? Sentence{CORE_TEXT(
-                      "core", "Keep %1: it has everything in %2, except records that compaction removes, and more.")}
+                      "core", "Keep %1: it has everything in %2 (except records that compaction removes), and more.")}
                 : Sentence{CORE_TEXT("core", "Keep %1: it has everything in %2, and more.")},
             {nameOf(kept), nameOf(otherOf(kept))});
     }
@@ -175,32 +176,33 @@ private:
         of_.outcome = Outcome::Lost;
         const auto& lost = of_.missing;
         if (lost[0].unexplained > 0 && lost[1].unexplained > 0) {
-            of_.sentence = {{CORE_TEXT("core", "Both are missing records that compaction would not remove: %1 in A, "
-                                               "first at offset %2; %3 in B, first at offset %4.")},
-                            {arg::count(signedOf(lost[0].unexplained)), arg::offset(lost[0].firstUnexplained->value),
-                             arg::count(signedOf(lost[1].unexplained)), arg::offset(lost[1].firstUnexplained->value)},
-                            {}};
+            of_.sentence = {
+                {CORE_TEXT("core", "Both are missing records that compaction would not remove: A is missing %1 (the "
+                                   "first at offset %2), and B is missing %3 (the first at offset %4).")},
+                {arg::count(signedOf(lost[0].unexplained)), arg::offset(lost[0].firstUnexplained->value),
+                 arg::count(signedOf(lost[1].unexplained)), arg::offset(lost[1].firstUnexplained->value)},
+                {}};
             say({CORE_TEXT("core", "The files do not show which one to keep: neither has all records.")}, {});
             return;
         }
         const CopySide poorer = lost[0].unexplained > 0 ? CopySide::A : CopySide::B;
         const MissingRecords& missing = lost[numberOf(poorer)];
         of_.sentence = {
-            {CORE_TEXT_N("core", "%1 is missing %n records in the middle of its log that compaction would not remove, "
-                                 "starting at offset %2."),
-             "%1 is missing a record in the middle of its log that compaction would not remove, at offset %2."},
+            {CORE_TEXT_N("core", "%1 is missing %n records in the middle of its log, starting at offset %2. Compaction "
+                                 "would not remove these records."),
+             "%1 is missing a record in the middle of its log, at offset %2. Compaction would not remove this record."},
             {nameOf(poorer), arg::offset(missing.firstUnexplained->value)},
             signedOf(missing.unexplained)};
         if (goesFurther(poorer)) {
-            say({CORE_TEXT(
-                    "core",
-                    "Do not discard either copy: only %1 has these records, and only %2 has those from offset %3 on.")},
+            say({CORE_TEXT("core", "Do not discard either copy: only %1 has these records, and only %2 has the records "
+                                   "at or after offset %3.")},
                 {nameOf(otherOf(poorer)), nameOf(poorer), endOf(otherOf(poorer))});
             return;
         }
         of_.keep = otherOf(poorer);
-        say({CORE_TEXT("core", "Keep %1: it has these records, and no newer records with the same keys. Compaction "
-                               "also removes aborted records, which this comparison does not identify.")},
+        say({CORE_TEXT("core",
+                       "Keep %1: it has these records, and no newer records with the same keys replace them. However, "
+                       "compaction also removes aborted records, and this comparison cannot identify those.")},
             {nameOf(otherOf(poorer))});
     }
 
@@ -248,20 +250,20 @@ private:
                 {arg::offset(from.value), nameOf(bad), nameOf(good)},
                 {}};
         } else if (goesOn) {
-            of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap; %1 ends before offset %2, %3 "
-                                               "continues to offset %4 with corrupt data starting at offset %5.")},
+            of_.sentence = {{CORE_TEXT("core", "A and B match where they overlap. %1 ends before offset %2. %3 "
+                                               "continues to offset %4, but has corrupt data starting at offset %5.")},
                             {nameOf(good), endOf(good), nameOf(bad), lastOffset(bad), arg::offset(from.value)},
                             {}};
         } else {
-            of_.sentence = {{CORE_TEXT("core", "A and B contain the same valid batches up to the end of %1, before "
-                                               "offset %2; after that, %3 has only corrupt data.")},
+            of_.sentence = {{CORE_TEXT("core", "A and B contain the same valid batches until %1 ends, before offset "
+                                               "%2. After that, %3 has only corrupt data.")},
                             {nameOf(good), endOf(good), nameOf(bad)},
                             {}};
         }
         const bool beforeStart = from < of_.copy(good).logStart && hasRange(bad, RangePlace::BeforeStart);
         if (goesOn || beforeStart || of_.missing[numberOf(good)].unexplained > 0) {
-            say({CORE_TEXT("core", "The files do not show which one to keep: %1 is intact, but %2 has records that it "
-                                   "lacks. Run salvage on %2 to recover them.")},
+            say({CORE_TEXT("core", "The files do not show which one to keep: %1 is intact, but lacks records that %2 "
+                                   "has. Run salvage on %2 to recover them.")},
                 {nameOf(good), nameOf(bad)});
             return;
         }
@@ -312,7 +314,8 @@ private:
         const std::optional<std::int32_t> b = epochAt(CopySide::B);
         if (!a || !b) {
             of_.sentence = {
-                {CORE_TEXT("core", "A and B diverge at offset %1: they contain different records from there on.")},
+                {CORE_TEXT("core",
+                           "A and B diverge at offset %1: they contain different records from that offset onwards.")},
                 {arg::offset(from.value)},
                 {}};
             say({CORE_TEXT("core", "The files do not show which one to keep: the batches carry no leader epoch.")}, {});
@@ -321,8 +324,8 @@ private:
         const bool atEnd = of_.divergence->place == RangePlace::AfterEnd;
         if (atEnd) {
             const CopySide longer = of_.divergence->state == RangeState::OnlyInA ? CopySide::A : CopySide::B;
-            of_.sentence = {{CORE_TEXT("core", "A and B diverge at offset %1: %2 continues in leader epoch %3; %4 ends "
-                                               "there, at the start of its leader epoch %5.")},
+            of_.sentence = {{CORE_TEXT("core", "A and B diverge at offset %1. %2 continues in leader epoch %3, but %4 "
+                                               "ends at that offset, where its leader epoch %5 begins.")},
                             {arg::offset(from.value), nameOf(longer), arg::number(longer == CopySide::A ? *a : *b),
                              nameOf(otherOf(longer)), arg::number(longer == CopySide::A ? *b : *a)},
                             {}};
@@ -334,8 +337,8 @@ private:
         }
         if (*a == *b) {
             say({CORE_TEXT("core",
-                           "The files do not show which one to keep: an epoch has one leader, so one of the two was "
-                           "modified afterwards, or written by a leader without this epoch's records.")},
+                           "The files do not show which one to keep. An epoch has only one leader, so one copy was "
+                           "either modified afterwards or written by a leader that lacked this epoch's records.")},
                 {});
             return;
         }
@@ -343,15 +346,16 @@ private:
         const std::optional<std::int32_t> newestHere = of_.copy(newer).newestEpoch;
         const std::optional<std::int32_t> newestThere = of_.copy(otherOf(newer)).newestEpoch;
         if (newestThere.value_or(-1) > newestHere.value_or(-1)) {
-            say({CORE_TEXT("core", "The files do not show which one to keep: %1 has the newer epoch where they "
-                                   "diverge, but %3 has the latest epoch overall, %2.")},
+            say({CORE_TEXT("core", "The files do not show which one to keep. %1 has the newer epoch at the point of "
+                                   "divergence, but %3 has the latest epoch overall (%2).")},
                 {nameOf(newer), arg::number(*newestThere), nameOf(otherOf(newer))});
             return;
         }
         of_.keep = newer;
         const Offset cut = cutOf(newer, std::max(*a, *b), from);
-        say({CORE_TEXT("core",
-                       "Keep %1: its leader epoch is newer. As its follower, %2 would be truncated to offset %3.")},
+        say({CORE_TEXT(
+                "core",
+                "Keep %1: its leader epoch is newer. If %2 became its follower, %2 would be truncated to offset %3.")},
             {nameOf(newer), nameOf(otherOf(newer)), arg::offset(cut.value)});
         sayWhatIsCommitted(otherOf(newer), cut);
     }

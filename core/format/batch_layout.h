@@ -9,17 +9,17 @@ namespace core {
 
 inline constexpr auto kBatchV2 = std::to_array<FieldSpec>({
     {"baseOffset", FieldType::Int64, 0, FieldKind::Frame, unit::kOffset,
-     CORE_TEXT("core", "Offset of the first record of the batch as it was appended. Compaction keeps it even when that "
-                       "record is gone. The CRC does not cover it."),
+     CORE_TEXT("core", "Offset of the first record when the batch was appended. Compaction keeps this value even if it "
+                       "removes that record. The CRC does not cover this field."),
      "record batches 3.2"},
     {"batchLength", FieldType::Int32, 8, FieldKind::Frame, unit::kBytes,
      CORE_TEXT("core", "Number of bytes after this field: the batch size minus 12, or 49 for an empty batch. The "
-                       "broker treats a value below 14 as corruption, and one that extends past the end of the file as "
-                       "the end of the data. The CRC does not cover it."),
+                       "broker treats a value below 14 as corruption. If the batch would extend past the end of the "
+                       "file, the broker treats it as the end of the data. The CRC does not cover this field."),
      "record batches 1"},
     {"partitionLeaderEpoch", FieldType::Int32, 12, FieldKind::Epoch, "",
-     CORE_TEXT("core", "Epoch of the leader that appended the batch; -1 when unknown. The leader writes it after the "
-                       "producer computed the CRC, which therefore does not cover it."),
+     CORE_TEXT("core", "Epoch of the leader that appended the batch; -1 when unknown. The CRC does not cover this "
+                       "field, because the leader sets it after the producer has computed the CRC."),
      "record batches 3"},
     {"magic", FieldType::Int8, 16, FieldKind::MagicAttributes, "",
      CORE_TEXT("core", "Message format version: 2 since Kafka 0.11. It is byte 16 in every version, so it can be read "
@@ -30,8 +30,10 @@ inline constexpr auto kBatchV2 = std::to_array<FieldSpec>({
                        "length, leader epoch and magic are not covered, so it cannot detect corruption in them."),
      "record batches 2"},
     {"attributes", FieldType::Int16, 21, FieldKind::MagicAttributes, unit::kBits,
-     CORE_TEXT("core", "Bits 0 to 2 are the codec, bit 3 the timestamp type, bit 4 transactional, bit 5 control batch, "
-                       "bit 6 says that the base timestamp holds a delete horizon. The other bits are unused."),
+     CORE_TEXT(
+         "core",
+         "Bits 0 to 2 are the codec, and bit 3 is the timestamp type. Bit 4 marks a transactional batch, bit 5 marks a "
+         "control batch, and bit 6 means that the base timestamp holds a delete horizon. The other bits are unused."),
      "record batches 3.1"},
     {"lastOffsetDelta", FieldType::Int32, 23, FieldKind::Count, unit::kOffsetDelta,
      CORE_TEXT("core", "Last offset of the batch as it was appended, minus its base offset. Compaction keeps it, so it "

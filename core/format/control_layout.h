@@ -11,7 +11,8 @@ namespace core {
 
 inline constexpr auto kControlKey = std::to_array<FieldSpec>({
     {"version", FieldType::Int16, 0, FieldKind::Key, "",
-     CORE_TEXT("core", "Version of the key; 0. A higher one is read as 0, a negative one is rejected."),
+     CORE_TEXT("core",
+               "Version of the key, currently 0. A higher version is read as 0, and a negative version is rejected."),
      "record batches 5"},
     {"type", FieldType::Int16, 2, FieldKind::Key, "",
      CORE_TEXT("core", "Control record type: 0 (ABORT) and 1 (COMMIT) are transaction markers, 2 to 6 belong to the "
@@ -171,7 +172,8 @@ inline constexpr auto kVoter = std::to_array<FlexField>({
 inline constexpr auto kVotersRecord = std::to_array<FlexField>({
     detail::flexVersion(),
     detail::flexSize("votersCount", FlexField::Rule::SizePlusOne),
-    detail::flexGroup("voters", CORE_TEXT("core", "The controllers that form the quorum from here on."), kVoter),
+    detail::flexGroup("voters", CORE_TEXT("core", "The controllers that form the quorum from this point onwards."),
+                      kVoter),
     detail::kTagCount,
     detail::kTags,
 });

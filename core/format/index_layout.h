@@ -10,8 +10,8 @@ namespace core {
 inline constexpr auto kOffsetIndexEntry = std::to_array<FieldSpec>({
     {"relativeOffset", FieldType::Int32, 0, FieldKind::IndexEntry, unit::kOffsetDelta,
      CORE_TEXT("core",
-               "Offset minus the base offset in the file name. It is the last offset of the batch at the position, or "
-               "of the group of batches that one append wrote there; it increases from entry to entry."),
+               "Offset minus the base offset in the file name. This is the last offset of the batch at the entry's "
+               "position, or of several batches if one append wrote them together. It increases from entry to entry."),
      "indexes 1"},
     {"position", FieldType::Int32, 4, FieldKind::IndexEntry, unit::kFilePos,
      CORE_TEXT("core", "Position of a batch in the .log file. A lookup scans from there, so all earlier batches must "
@@ -25,8 +25,8 @@ inline constexpr auto kTimeIndexEntry = std::to_array<FieldSpec>({
                        "entry. Time-based retention uses the last entry of a rolled segment."),
      "indexes 1.1"},
     {"relativeOffset", FieldType::Int32, 8, FieldKind::IndexEntry, unit::kOffsetDelta,
-     CORE_TEXT("core", "Offset of the batch, or in old Kafka versions of the record, that first reached the timestamp, "
-                       "minus the base offset in the file name."),
+     CORE_TEXT("core", "Offset of the first batch that reached this timestamp, minus the base offset in the file name. "
+                       "Old Kafka versions store the offset of the record instead."),
      "indexes 1.1"},
 });
 
@@ -43,8 +43,8 @@ inline constexpr auto kTxnIndexEntry = std::to_array<FieldSpec>({
     {"lastOffset", FieldType::Int64, 18, FieldKind::IndexEntry, unit::kOffset,
      CORE_TEXT("core", "Offset of the ABORT marker, in this segment; it increases from entry to entry."), "indexes 2"},
     {"lastStableOffset", FieldType::Int64, 26, FieldKind::IndexEntry, unit::kOffset,
-     CORE_TEXT("core", "First offset of the oldest transaction of another producer that was still open when the abort "
-                       "was appended; the offset after the marker when there was none."),
+     CORE_TEXT("core", "First offset of the oldest transaction that another producer still had open when the ABORT "
+                       "marker was appended. If there was none, this is the offset after the marker."),
      "indexes 2"},
 });
 

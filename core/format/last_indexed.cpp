@@ -7,7 +7,8 @@ namespace core {
 std::uint64_t lastIndexedPosition(const OffsetIndexView& index, Bytes log)
 {
     constexpr std::size_t kMostEntriesTried = 64;
-    // Entries beyond the log do not count as tried: a running broker may have added any number of them.
+    // The entries are tried from the last one backwards, since any may be corrupt. Those beyond the log do not count as
+    // tried: a running broker may have added any number of them.
     for (std::size_t slot = index.entries(), tried = 0; slot > 0 && tried < kMostEntriesTried;) {
         const OffsetEntry entry = index.at(--slot);
         const auto pos = static_cast<std::uint64_t>(entry.position);
@@ -15,6 +16,8 @@ std::uint64_t lastIndexedPosition(const OffsetIndexView& index, Bytes log)
             continue;
         }
         ++tried;
+
+        // An entry fits if a whole batch of this segment starts at its position, at or below its offset.
         if (entry.relative < 0 || frameAt(log, pos).state != Frame::State::Whole) {
             continue;
         }

@@ -14,7 +14,7 @@ struct PlainRecordsRead {
 
 namespace detail {
 
-/// Reads a varint of up to four bytes that ends before `end`.
+/// Reads a zigzag varint of up to four bytes that ends before `end`.
 [[gnu::always_inline]] inline bool readShortVarint(const std::byte*& at, const std::byte* end, std::int32_t& value)
 {
     std::uint32_t raw = 0;
@@ -34,6 +34,7 @@ namespace detail {
     return false;
 }
 
+/// Reads a key or a value with its length. A negative length means null, and leaves `blob` empty.
 [[gnu::always_inline]] inline bool readPlainBlob(const std::byte*& at, const std::byte* end, std::optional<Bytes>& blob)
 {
     std::int32_t length = 0;
@@ -63,6 +64,8 @@ PlainRecordsRead readPlainRecords(Bytes stream, const BatchHeader& header, Sink&
         if (!detail::readShortVarint(at, streamEnd, length) || length < 2 || length > streamEnd - at) [[unlikely]] {
             break;
         }
+
+        // A record without headers ends in a single byte, its header count of 0. All other fields must end there.
         const std::byte* const headerCount = at + length - 1;
         std::int32_t timestampDelta = 0;
         std::int32_t offsetDelta = 0;
@@ -75,6 +78,7 @@ PlainRecordsRead readPlainRecords(Bytes stream, const BatchHeader& header, Sink&
             [[unlikely]] {
             break;
         }
+
         record.pos = read.bytes;
         read.bytes = static_cast<std::size_t>(headerCount + 1 - stream.data());
         record.length = read.bytes - record.pos;

@@ -54,7 +54,7 @@ void writeEntry(std::byte* to, const ProducerEntry& entry)
 Result<ProducerSnapshot> readProducerSnapshot(Bytes file)
 {
     if (file.size() < kSnapshotHeaderBytes) {
-        return makeError(Errc::Malformed, CORE_TEXT("core", "a snapshot needs %1 bytes, the file has %2"),
+        return makeError(Errc::Malformed, CORE_TEXT("core", "a snapshot needs at least %1 bytes, but the file has %2"),
                          {arg::count(static_cast<std::int64_t>(kSnapshotHeaderBytes)),
                           arg::count(static_cast<std::int64_t>(file.size()))},
                          file.size());
@@ -71,7 +71,7 @@ Result<ProducerSnapshot> readProducerSnapshot(Bytes file)
     const std::size_t room = (file.size() - kSnapshotHeaderBytes) / kSnapshotEntryBytes;
     if (count < 0 || static_cast<std::size_t>(count) > room) {
         return makeError(Errc::Malformed,
-                         CORE_TEXT("core", "the snapshot's entry count is %1, but the file only fits %2"),
+                         CORE_TEXT("core", "the snapshot's entry count is %1, but the file has room for only %2"),
                          {arg::number(count), arg::count(static_cast<std::int64_t>(room))}, kEntryCount.at);
     }
     snapshot.entries.reserve(static_cast<std::size_t>(count));

@@ -66,9 +66,9 @@ Field producerSnapshotFields(Bytes file, std::size_t firstEntry, std::size_t cou
     Field root = builder.group(kSnapshotGroup);
     noteHeader(root.children, file);
     if (claimed < 0 || static_cast<std::size_t>(claimed) > room) {
-        damageNote(
-            childOf(root.children, specOf(kSnapshotHeader, "entryCount")),
-            {{CORE_TEXT("core", "The file size allows for %1.")}, {arg::count(static_cast<std::int64_t>(room))}});
+        damageNote(childOf(root.children, specOf(kSnapshotHeader, "entryCount")),
+                   {{CORE_TEXT("core", "The number of entries that fit in the file is %1.")},
+                    {arg::count(static_cast<std::int64_t>(room))}});
     }
     return root;
 }

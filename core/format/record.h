@@ -29,6 +29,16 @@ struct Record {
     std::int32_t headersCount = 0;          // all of them
 };
 
+/// The size of the key, the value and the headers, without the lengths and deltas that frame them.
+inline std::uint64_t contentBytesOf(const Record& record)
+{
+    std::uint64_t bytes = (record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0);
+    for (const RecordHeader& header : record.headers) {
+        bytes += header.key.size() + (header.value ? header.value->size() : 0);
+    }
+    return bytes;
+}
+
 /// A header can be two bytes long, so what a record of hostile bytes may make us keep is limited.
 inline constexpr std::int32_t kMaxHeadersKept = 1 << 20;
 

@@ -36,7 +36,7 @@ inline constexpr auto kLeaderEpochLine = std::to_array<FieldSpec>({
 
 inline constexpr auto kPartitionMetadataLines = std::to_array<FieldSpec>({
     {"version", FieldType::Utf8, kAfterPrevious, FieldKind::MagicAttributes, "",
-     CORE_TEXT("core", "Version of the file; 0. Higher ones are accepted."), "files 4.5"},
+     CORE_TEXT("core", "Version of the file, currently 0. Higher versions are also accepted."), "files 4.5"},
     {"topic_id", FieldType::Utf8, kAfterPrevious, FieldKind::Producer, "",
      CORE_TEXT("core", "Id of the topic, 22 characters of base64. The broker rejects the replica if the topic has a "
                        "different id in the cluster."),

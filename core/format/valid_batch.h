@@ -47,12 +47,15 @@ inline constexpr auto kRecordsCount = place<std::int32_t>(kBatchV2, "recordsCoun
     if (log.size() - pos < kMinBatchBytesV2) {
         return false;
     }
+
+    // The CRC covers the bytes from the attributes to the end of the batch.
     const std::byte* const entry = log.data() + pos;
     const std::uint64_t size = kLogOverhead + static_cast<std::uint32_t>(load(entry, v2::kBatchLength));
     if (load(entry, v2::kMagic) != 2 || size < kMinBatchBytesV2 || size > kMaxBytes || size > log.size() - pos ||
         crc32c({entry + v2::kAttributes.at, size - v2::kAttributes.at}) != load(entry, v2::kCrc)) {
         return false;
     }
+
     header.pos = {static_cast<std::int64_t>(pos)};
     header.size = size;
     header.magic = 2;

@@ -1,25 +1,44 @@
+// Assessor::run() has the order of the checks. Every finding passes through take(), which completes it and lets admit()
+// drop or rename it. conclude() derives the rest of the answer from the findings that are left.
+//
+// The case is everything that the user gave. A view is the part of a log dir that the user asked about, and the rest
+// only informs the answer. Evidence is server logs, settings and the like. Coverage records what was and was not read,
+// the outlook is the predicted startup, and an account says what became of every offset of a replica. An incident
+// groups the findings of one cause, and a trait is a property of a kind of finding. A live copy was made while the
+// broker ran, and `copyExplains` marks what such a copy can cause. Severity and BrokerEffect are ordered worst first.
+
 #include "core/health/assessment.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/work_counts.h"
 #include "core/health/adoption/adoption_check.h"
 #include "core/health/adoption/lost_metadata.h"
+#include "core/health/case_loss.h"
 #include "core/health/check_cache.h"
 #include "core/health/check_log_dir.h"
+#include "core/health/copy_judge.h"
 #include "core/health/evidence_check.h"
+#include "core/health/file_requests.h"
+#include "core/health/files_read.h"
 #include "core/health/frame/check_context.h"
+#include "core/health/full_disk.h"
 #include "core/health/history_check.h"
 #include "core/health/incident_text.h"
+#include "core/health/last_quorum_leader.h"
+#include "core/health/listed_sizes_check.h"
 #include "core/health/logged_cause.h"
-#include "core/health/lost_for_good.h"
+#include "core/health/loss_headline.h"
 #include "core/health/own_directory.h"
 #include "core/health/replicas/account_with_replicas.h"
 #include "core/health/replicas/metadata_findings.h"
+#include "core/health/replicas/missing_beginning.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/source_question.h"
 #include "core/health/unread_data.h"
 #include "core/input/log_dir_set.h"
 #include "core/input/lone_file.h"
@@ -42,26 +61,7 @@ bool isAboutFile(const CaseView& view, const Finding& finding)
            (finding.file == view.file || (base && finding.segment == base));
 }
 
-Text brokersPhrase(const Case& subject)
-{
-    std::int64_t brokers = 0;
-    std::int64_t running = 0;
-    for (const Broker& broker : subject.brokers()) {
-        brokers += broker.inView && broker.rootFiles ? 1 : 0;
-        running += broker.running ? 1 : 0;
-    }
-    if (brokers == 0) {
-        return sentence(CORE_TEXT("core", "Files without their log dir"));
-    }
-    if (running > 0 && running < brokers) {
-        return sentence(CORE_TEXT("core", "%1 brokers (%2 running)"), {arg::count(brokers), arg::count(running)});
-    }
-    return {running > 0 ? Sentence{CORE_TEXT_N("core", "%n running brokers"), "%n running broker"}
-                        : Sentence{CORE_TEXT_N("core", "%n stopped brokers"), "%n stopped broker"},
-            {},
-            brokers};
-}
-
+/// The answer's first line: the brokers, their Kafka versions, the number of partitions, and how much was read.
 Text summaryOf(const Case& subject, const Assessment& assessment)
 {
     std::vector<Text> versions;
@@ -74,14 +74,28 @@ Text summaryOf(const Case& subject, const Assessment& assessment)
     for (std::size_t i = 1; i < versions.size(); ++i) {
         version = sentence(CORE_TEXT("core", "%1 and %2"), {arg::text(version), arg::text(versions[i])});
     }
+
     const auto count = static_cast<std::int64_t>(assessment.coverage.partitions);
     const Text partitions = count > 1 && std::ranges::count_if(subject.brokers(), &Broker::inView) > 1
                                 ? sentence(CORE_TEXT("core", "%1 replicas"), {arg::count(count)})
                                 : Text{{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, count};
-    return sentence(assessment.coverage.isComplete() ? CORE_TEXT("core", "%1, %2, %3. Read all %4.")
-                                                     : CORE_TEXT("core", "%1, %2, %3. Read %4."),
-                    {arg::text(brokersPhrase(subject)), arg::text(version), arg::text(partitions),
+
+    const bool hasReadAll = assessment.coverage.isComplete() && std::ranges::none_of(assessment.findings, saysNotSent);
+    return sentence(hasReadAll ? CORE_TEXT("core", "%1, %2, %3. Read all %4.")
+                               : CORE_TEXT("core", "%1, %2, %3. Read %4."),
+                    {arg::text(brokersPhrase(subject, assessment.sources)), arg::text(version), arg::text(partitions),
                      arg::fileSize(assessment.scanned.bytes)});
+}
+
+/// Whether the version that the user has given agrees with the one that wrote the files, or with its upper bound.
+bool givenReleaseFitsFiles(const Broker& broker)
+{
+    if (!broker.writer) {
+        return true;
+    }
+    const Release& given = broker.settings.release;
+    const Release& written = broker.writer->release;
+    return broker.writer->exact ? written.major == given.major && written.minor == given.minor : given <= written;
 }
 
 class Assessor {
@@ -93,18 +107,13 @@ public:
         , events_(events)
     {
         result_.coverage = {.depth = options.depth, .partitions = 0, .filtered = !options.only.empty()};
+        std::ranges::transform(subject.brokers(), std::back_inserter(result_.sources), &Broker::source);
     }
 
     Assessment run() &&
     {
         if (options_.depth != Depth::Glance && !segmentsWereNotSent(case_)) {
-            const auto found = [this](std::size_t logDir, Finding finding) {
-                finding.logDir = static_cast<std::uint32_t>(logDir);
-                noteOutcome(finding);
-                take(std::move(finding));
-            };
-            const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.earlier};
-            result_.replicas = checkReplicas(case_, compared, context_, found);
+            compareReplicasOfCase();
         }
         for (const Broker& broker : case_.brokers()) {
             if (broker.inView && result_.coverage.progress == Coverage::Progress::Done) {
@@ -113,29 +122,112 @@ public:
         }
         if (options_.depth != Depth::Glance && result_.coverage.progress == Coverage::Progress::Done) {
             checkOldPartitions();
+            takeAll(compareListedSizes(case_, context_));
         }
+        coverUnreadInputs();
+
+        // The checks of the case as a whole. The later ones look at what was found before them.
+        takeAll(checkChanges(case_));
+        takeAll(checkLostMetadata(case_, options_.workingDir, context_));
+        takeAll(checkRoomForReplicas(case_, result_.replicas, result_.findings, context_));
+        takeAll(checkLastQuorumLeader(case_, result_.findings));
+        takeEvidence();
+
+        conclude();
+        return std::move(result_);
+    }
+
+private:
+    void coverUnreadInputs()
+    {
         for (const Error& error : unexplained(case_.unread(), result_.findings)) {
             result_.coverage.addUnreadable(error);
             if (events_.failed) {
                 events_.failed({}, error);
             }
         }
-        addReadFailures(result_.coverage, {}); // a cut archive is both in the inventory and a failed read
+        addReadFailures(result_.coverage, {}); // drops repeats: a cut archive is in the inventory and a failed read
         if (options_.cache != nullptr && !result_.coverage.unreadable.empty()) {
             options_.cache->clear(); // a replay would hide the read errors
         }
-        for (Finding& finding : checkChanges(case_)) {
-            take(std::move(finding));
-        }
-        for (Finding& finding : checkLostMetadata(case_, options_.workingDir, context_)) {
-            take(std::move(finding));
-        }
-        takeEvidence();
-        conclude();
-        return std::move(result_);
     }
 
-private:
+    void compareReplicasOfCase()
+    {
+        std::vector<Finding> findings;
+        const auto found = [&findings](std::size_t logDir, Finding finding) {
+            finding.logDir = static_cast<std::uint32_t>(logDir);
+            findings.push_back(std::move(finding));
+        };
+        const ReplicaCheckOptions compared{options_.followed, options_.showsKeys, options_.earlier};
+        result_.replicas = checkReplicas(case_, compared, context_, found);
+
+        for (Finding& finding : findings) {
+            judgeReplicaFinding(finding, result_.replicas, case_);
+            if (!isEffectOfKnownCopy(finding)) {
+                noteOutcome(finding);
+                take(std::move(finding));
+            }
+        }
+    }
+
+    bool isEffectOfKnownCopy(const Finding& finding) const
+    {
+        return finding.copyExplains && case_.brokerOf(finding.logDir).source == BrokerSource::LiveCopy;
+    }
+
+    void takeJudged(std::vector<Finding> findings)
+    {
+        for (Finding& finding : findings) {
+            if (!isEffectOfKnownCopy(finding)) {
+                take(std::move(finding));
+            }
+        }
+    }
+
+    /// Makes the events hold back the findings of a broker until all of one partition are known, because what a copy
+    /// explains depends on the others. `held` has them meanwhile.
+    void judgeAsCopy(const Broker& broker, AssessEvents& events, std::vector<Finding>& held)
+    {
+        // Otherwise the files may be a copy or those of a crash, and the findings that a copy explains are only marked.
+        const bool isKnownCopy = broker.source == BrokerSource::LiveCopy;
+        events.finding = [&held](Finding finding) { held.push_back(std::move(finding)); };
+        if (isKnownCopy) {
+            events.early = {};
+        }
+
+        events.rootsChecked = [this, &held] {
+            judgeRootFindings(held);
+            takeJudged(std::exchange(held, {}));
+            if (events_.rootsChecked) {
+                events_.rootsChecked();
+            }
+        };
+        events.partition = [this, &broker, &held, isKnownCopy](PartitionChecked one) {
+            // True means that the partition has damage which no copy causes.
+            if (judgePartitionFindings(held, one.files, broker) && !isKnownCopy) {
+                result_.sources[case_.logDirs()[one.logDir].broker] = BrokerSource::Crashed;
+            }
+            if (isKnownCopy) {
+                explainAccountByCopy(one.account, held, one.files, broker);
+                one.outlook = one.firstMinutes = {};
+            }
+            takeJudged(std::exchange(held, {}));
+            return takePartition(std::move(one));
+        };
+    }
+
+    /// Damage that only a crash causes can turn up after the other findings of its broker were judged.
+    void withdrawQuestionsOfCrashedBrokers()
+    {
+        for (Finding& finding : result_.findings) {
+            if (finding.copyExplains) {
+                finding.copyExplains = result_.sources[case_.logDirs()[finding.logDir].broker] != BrokerSource::Crashed;
+            }
+        }
+    }
+
+    /// Remembers what the other replicas can do for this one, for agreeWithOutcome().
     void noteOutcome(const Finding& ofReplica)
     {
         if (ofReplica.has(Trait::Refetched)) {
@@ -146,12 +238,14 @@ private:
         }
     }
 
+    /// A replica's own findings must not be worse than what the comparison with the other replicas has made of them.
     void agreeWithOutcome(Finding& finding) const
     {
         if (outcomes_.empty()) {
             return;
         }
         // A broker catches up with the quorum before it looks for strays.
+        // So a topic ID that only seems foreign because the local metadata log is empty shares that log's outcome.
         const bool byStaleMetadata =
             finding.has(Trait::ForeignTopicId) && refetched_.contains({finding.logDir, kClusterMetadataDir}) &&
             case_.brokerOf(finding.logDir).cluster != nullptr && case_.brokerOf(finding.logDir).cluster->topics.empty();
@@ -167,14 +261,17 @@ private:
     {
         const std::vector<CaseView>& views = case_.logDirs()[finding.logDir].views;
         const auto exact = std::ranges::find_if(views, [&](const CaseView& view) {
-            return !view.file.empty()
-                       ? isAboutFile(view, finding)
-                       : !view.dirs || finding.dir.empty() || std::ranges::count(*view.dirs, finding.dir);
+            if (!view.file.empty()) {
+                return isAboutFile(view, finding);
+            }
+            return !view.dirs || finding.dir.empty() || std::ranges::count(*view.dirs, finding.dir) > 0;
         });
         if (exact != views.end()) {
             return &*exact;
         }
-        // These change the answer for every partition of the broker. A finding about a group is only made on request.
+
+        // Some findings count although they are outside every view: those that change the answer for every partition of
+        // the broker, those of a followed partition, and those about a group, which are only made on request.
         const bool ofBroker = finding.effect <= BrokerEffect::DirOffline || finding.has(Trait::ConcernsBroker);
         const bool isFollowed = finding.has(Trait::Replicas) && options_.followed.contains(finding.dir);
         const auto wide = std::ranges::find_if(views, [](const CaseView& view) { return view.file.empty(); });
@@ -188,6 +285,7 @@ private:
     bool applies(const Finding& finding) const
     {
         const CaseLogDir& logDir = case_.logDirs()[finding.logDir];
+        // A lone file was saved outside its partition, so the absence of the other files means nothing.
         if (const LoneFile* const lone = loneFileOf(logDir)) {
             return lone->contains(finding.file) && !finding.has(Trait::OtherFiles) &&
                    !restsOnUnreadData(finding, *lone, failures_);
@@ -211,26 +309,41 @@ private:
                });
     }
 
+    /// A group has not missed the records that one replica lacks at its start, if another replica has them.
+    bool isDisprovedByReplicas(const Finding& finding) const
+    {
+        const auto disproves = [&finding](const SurveyedPartition& each) {
+            return isAboutRestorableBeginning(finding, each.partition);
+        };
+        return finding.has(Trait::Topic) && std::ranges::any_of(result_.replicas, disproves);
+    }
+
     /// Gives the finding the names that it has in its input. False if it is to be dropped.
     bool admit(Finding& finding) const
     {
         const CaseView* const view = viewOf(finding);
         if (view == nullptr || !(options_.only.empty() || options_.only.contains(finding.id)) || !applies(finding) ||
-            isJudgedElsewhere(finding)) {
+            isJudgedElsewhere(finding) || isDisprovedByReplicas(finding)) {
             return false;
         }
         const std::string& prefix = view == &outside_ ? case_.logDirs()[finding.logDir].path : view->prefix;
         finding.input = static_cast<std::uint32_t>(view->input);
         if (!prefix.empty()) {
             std::string& path = finding.dir.empty() ? finding.file : finding.dir;
+            const bool isBesideLogDir = path.starts_with("../"); // as an empty folder is (empty_log_dir.h)
             path = joinPath(prefix, path);
+            if (isBesideLogDir) {
+                path = std::filesystem::path(path).lexically_normal().string();
+            }
             finding.lineOf = finding.lineOf.empty() ? "" : joinPath(prefix, finding.lineOf);
         }
         return true;
     }
 
+    /// Completes a finding with what the rest of the case knows, and adds it to the result unless it is dropped.
     void take(Finding finding)
     {
+        blameFullDisk(finding, case_);
         takeCauseFromLog(finding, case_);
         offerAdoption(finding, case_, options_.workingDir);
         offerOwnDirectory(finding, case_, options_.workingDir);
@@ -246,6 +359,14 @@ private:
         }
     }
 
+    void takeAll(std::vector<Finding> findings)
+    {
+        for (Finding& finding : findings) {
+            take(std::move(finding));
+        }
+    }
+
+    /// Returns whether the check is to go on.
     bool takePartition(PartitionChecked one)
     {
         const CaseLogDir& logDir = case_.logDirs()[one.logDir];
@@ -254,14 +375,16 @@ private:
                 std::ranges::any_of(one.files.files, [](const NamedFile& file) { return isIndexKind(file.name.kind); });
         }
         mayAdopt_ = mayAdopt_ || mayBeAdopted(one.files, case_.brokerOf(one.logDir));
+
         const CaseView& view = *logDir.viewOf(one.files.dir);
         one.input = view.input;
         one.name = joinPath(view.prefix, one.files.dir);
-        if (view.file.empty() && loneFileOf(logDir) == nullptr) {
+        if (view.file.empty() && loneFileOf(logDir) == nullptr && !hasUnusableFile(one.files, failures_)) {
             result_.accounts.push_back({one.logDir, one.input, one.name, one.account});
         }
         noteUncompared(one);
         result_.coverage.remoteSegments |= one.account.count(OffsetState::Tiered) > 0;
+
         if (!events_.partition) {
             return true;
         }
@@ -269,7 +392,8 @@ private:
         return events_.partition(one);
     }
 
-    /// For where no finding names the brokers that are absent.
+    /// Notes that the partition has, or may have, replicas on brokers that are not in the case. conclude() withdraws
+    /// that if a finding names those brokers.
     void noteUncompared(const PartitionChecked& one)
     {
         Tri& uncompared = result_.coverage.uncompared;
@@ -283,6 +407,7 @@ private:
         }
     }
 
+    /// Adds an account for each absent replica in view, and tells each account what the other replicas have.
     void completeAccounts()
     {
         std::map<std::pair<std::size_t, std::string>, std::size_t> known;
@@ -316,7 +441,21 @@ private:
                 }
             };
         }
+        std::vector<Finding> held;
+        if (mayBeLiveCopy(broker)) {
+            judgeAsCopy(broker, events, held);
+        }
+
         BrokerChecked checked = checkBroker(case_, broker, options_, refetched_, context_, events);
+        takeJudged(std::move(held));
+        if (broker.source == BrokerSource::LiveCopy) {
+            checked.outlook = {}; // no broker will start on these files
+            Finding note = liveCopyNote();
+            note.logDir = static_cast<std::uint32_t>(broker.logDirs.front());
+            take(std::move(note));
+        }
+
+        // A prediction from files that could not all be read is worthless.
         for (const std::shared_ptr<const Directory>& logDir : case_.directoriesOf(broker.logDirs)) {
             const std::vector<ReadFailure> failed = failures_.affecting(logDir->displayPath(""));
             addReadFailures(checked.coverage, failed); // also drops the repeats of one error
@@ -325,6 +464,7 @@ private:
                 checked.error = checked.error.value_or(failed.front().error);
             }
         }
+
         checked.outlook.brokers = checked.outlook.known ? 1 : 0;
         outlook_.add(checked.outlook);
         result_.coverage.add(checked.coverage);
@@ -334,6 +474,7 @@ private:
         result_.scanned.records += checked.scanned.records;
     }
 
+    /// Looks for partitions of an old cluster that can go into this one (core/health/adoption).
     void checkOldPartitions()
     {
         const bool severalClusters = std::ranges::adjacent_find(case_.brokers(), std::not_equal_to{},
@@ -356,11 +497,10 @@ private:
             return;
         }
         const bool complete = coverage.isComplete() && coverage.otherPartitions == 0;
-        for (Finding& finding : checkEvidence(case_, result_.findings, complete)) {
-            take(std::move(finding));
-        }
+        takeAll(checkEvidence(case_, result_.findings, complete));
     }
 
+    /// Limits the coverage if the user has named single files.
     void coverSingleFiles()
     {
         std::size_t views = 0;
@@ -415,38 +555,44 @@ private:
         }
     }
 
-    void conclude()
+    /// Whether replicas that were not read may have missing records, and whether a finding names such replicas.
+    void coverOtherReplicas()
     {
-        coverSingleFiles();
-        completeAccounts();
-        if (!isOutlookBacked() || std::ranges::all_of(case_.logDirs(), loneFileOf)) {
-            outlook_ = {};
-        }
-        result_.coverage.startKnown = outlook_.known;
-        if (options_.sorted) {
-            sortFindings(result_.findings);
-        }
-        const std::vector<Finding>& findings = result_.findings;
-        result_.coverage.otherReplicas = std::ranges::any_of(findings, [this](const Finding& finding) {
+        Coverage& coverage = result_.coverage;
+        coverage.otherReplicas = std::ranges::any_of(result_.findings, [&](const Finding& finding) {
+            // Unseen replicas are on brokers that are not in the case. Without a value, the assignment is unknown.
             const auto unseen =
                 provesMissingRecords(finding) ? unseenReplicasOf(case_, finding) : std::vector<std::int32_t>();
-            return !unseen || !unseen->empty() || (case_.brokers().size() > 1 && !result_.coverage.isComplete());
+            return !unseen || !unseen->empty() || (case_.brokers().size() > 1 && !coverage.isComplete());
         });
+
         const auto namesThem = [](const Finding& each) {
             return each.has(Trait::Replicas) && each.has(Trait::LimitsCoverage);
         };
-        result_.coverage.uncompared = std::ranges::any_of(findings, namesThem) ? Tri::No : result_.coverage.uncompared;
-        result_.verdict = verdictOf(findings, outlook_, result_.coverage);
+        if (std::ranges::any_of(result_.findings, namesThem)) {
+            coverage.uncompared = Tri::No;
+        }
+    }
+
+    void writeSummary()
+    {
         result_.summary = summaryOf(case_, result_);
         if (const Text evidence = evidenceSummary(case_); !evidence.empty()) {
             result_.summary = case_.hasData() ? sentence(CORE_TEXT("core", "%1 %2"),
                                                          {arg::text(result_.summary), arg::text(evidence)})
                                               : evidence;
         }
+    }
+
+    /// Makes one CaseIncident of each incident of the verdict and its repeats.
+    void describeIncidents()
+    {
+        const std::vector<Finding>& findings = result_.findings;
         const FindingAt at = [&findings](std::size_t i) -> const Finding& { return findings[i]; };
         for (const Repeats& repeats : repeatsOf(result_.verdict.incidents, findings)) {
             const Finding& cause = findings[repeats.front()->cause];
-            CaseIncident incident{incidentTitle(at, repeats), cause.inferred, *repeats.front()};
+            CaseIncident incident{
+                .title = incidentTitle(at, repeats), .inferred = cause.inferred, .first = *repeats.front()};
             incident.why = incidentReasons(at, incident.first, incident.title);
             for (const Incident* const each : repeats) {
                 if (each != repeats.front()) {
@@ -459,7 +605,29 @@ private:
             result_.incidents.push_back(std::move(incident));
         }
         countSegmentsWithBadIndexes(at);
-        nameLostForGood(result_, case_);
+    }
+
+    void conclude()
+    {
+        withdrawQuestionsOfCrashedBrokers();
+        coverSingleFiles();
+        completeAccounts();
+        if (!isOutlookBacked() || std::ranges::all_of(case_.logDirs(), loneFileOf)) {
+            outlook_ = {};
+        }
+        result_.coverage.startKnown = outlook_.known;
+        if (options_.sorted) {
+            sortFindings(result_.findings);
+        }
+        coverOtherReplicas();
+
+        // From here on, the findings are referred to by their indexes.
+        result_.verdict = verdictOf(result_.findings, outlook_, result_.coverage);
+        writeSummary();
+        describeIncidents();
+        result_.verdict.loss = lossOf(result_, case_);
+        nameLossInHeadline(result_);
+        result_.requests = requestsFor(case_, result_.findings);
     }
 
     const Case& case_;
@@ -469,8 +637,8 @@ private:
     const CaseView outside_; // stands for the disks of the broker that are only context
     ReadFailures failures_;
     std::map<std::pair<std::size_t, std::string>, ReplicaOutcome> outcomes_; // of the replicas that others can restore
-    ReplicaNames refetched_;
-    bool mayAdopt_ = false;
+    ReplicaNames refetched_; // the replicas that their brokers fetch again by themselves
+    bool mayAdopt_ = false;  // some partition may be of an old cluster
     Assessment result_;
     StartOutlook& outlook_ = result_.outlook;
 };
@@ -489,21 +657,6 @@ bool Assessment::reaches(std::optional<Severity> severity) const
     return severity && std::ranges::any_of(findings, [&](const Finding& each) { return each.severity <= *severity; });
 }
 
-bool Assessment::losesOnlyInReplicaIncidents() const
-{
-    const auto discards = [this](std::size_t i) { return findings[i].cost.records > 0; };
-    bool any = false;
-    for (const CaseIncident& incident : incidents) {
-        if (std::ranges::any_of(incident.findings, discards)) {
-            if (!findings[incident.first.cause].has(Trait::Replicas)) {
-                return false;
-            }
-            any = true;
-        }
-    }
-    return any;
-}
-
 Assessment assess(const Case& subject, const AssessOptions& options, const RunContext& context,
                   const AssessEvents& events)
 {
@@ -519,10 +672,7 @@ Text versionPhrase(const Broker& broker)
     };
     const Release& release = broker.settings.release;
     if (broker.settings.isReleaseGiven()) {
-        const bool fits = !broker.writer || (broker.writer->exact ? broker.writer->release.major == release.major &&
-                                                                        broker.writer->release.minor == release.minor
-                                                                  : release <= broker.writer->release);
-        if (fits) {
+        if (givenReleaseFitsFiles(broker)) {
             return sentence(CORE_TEXT("core", "Kafka %1 (given)"), {arg::name(releaseText(release))});
         }
         Broker byFiles = broker;
@@ -533,9 +683,10 @@ Text versionPhrase(const Broker& broker)
     if (broker.settings.releaseSource == SettingSource::BrokerFile) { // its log has printed it
         return sentence(CORE_TEXT("core", "Kafka %1"), {arg::name(releaseText(release))});
     }
-    return sentence(!broker.writer         ? CORE_TEXT("core", "Kafka %1 (assumed)")
-                    : broker.writer->exact ? CORE_TEXT("core", "Kafka %1")
-                                           : CORE_TEXT("core", "Kafka %1 or older"),
+    if (!broker.writer) {
+        return sentence(CORE_TEXT("core", "Kafka %1 (assumed)"), {line(release)});
+    }
+    return sentence(broker.writer->exact ? CORE_TEXT("core", "Kafka %1") : CORE_TEXT("core", "Kafka %1 or older"),
                     {line(release)});
 }
 

@@ -2,7 +2,8 @@
 // The finished answer about a case. Both programs, the reports, repair, explain and scrub only read it. assess()
 //   1. compares the replicas of each partition in view,
 //   2. checks each broker in view and makes its findings agree with the predicted startup (check_log_dir.h),
-//   3. drops what was not asked about or may only result from unread data, and names the rest as in its input,
+//   3. drops what was not asked about, or only results from unread data or from copying a running broker
+//      (copy_judge.h), and names the rest as in its input,
 //   4. derives the verdict (verdict.h) and the incidents (incident.h). Their steps come from core/steps.
 
 #include "core/case/case.h"
@@ -55,13 +56,13 @@ struct PartitionChecked {
 
 /// For showing progress. Each may be empty.
 struct AssessEvents {
-    /// As it will be in the assessment. Those of a broker's root files come before those of its partitions.
+    /// Gets each finding as it will be in the assessment. Those of a broker's root files come before its partitions'.
     std::function<void(Finding)> finding = {};
-    /// The same as soon as it is found, before it agrees with the predicted startup.
+    /// Gets each finding as soon as it is found, before it agrees with the predicted startup.
     std::function<void(Finding)> early = {};
     /// The root files of a broker are checked, and its partitions come next.
     std::function<void()> rootsChecked = {};
-    /// False: enough.
+    /// Returns false to stop the check after this partition.
     std::function<bool(const PartitionChecked&)> partition = {};
     /// Something of this partition dir could not be read, or of the root where `dir` is empty; the rest goes on.
     std::function<void(const std::string& dir, const Error&)> failed = {};
@@ -77,6 +78,10 @@ struct CaseIncident {
     std::vector<Step> steps = {};           // of a problem: those of Assessment::steps that serve it
     std::vector<Text> why = {};             // at most three sentences that prove it
     std::size_t index = 0;                  // in Assessment::incidents
+    /// Set if it stands for all that is wrong only if the broker crashed (source_question.h): the title in that case.
+    Text ifCrashed = {};
+
+    bool asksForSource() const { return !ifCrashed.empty(); }
 };
 
 struct Assessment {
@@ -98,13 +103,14 @@ struct Assessment {
     CheckScanned scanned;
     std::optional<Error> error = {};  // Cancelled, or the first that could not be read; the rest was checked
     std::optional<Step> further = {}; // without a problem or without data files: what else could be checked
+    std::vector<Step> requests = {};  // for the files that were not sent and that the answer needs, one for each broker
 
     std::vector<SurveyedPartition> replicas;   // the partitions whose replicas lack offsets or have diverged
     std::vector<ReplicaAccount> accounts = {}; // of the replicas in view, absent ones included
+    /// By broker. That of the case, except that damage which no copy causes shows a crash.
+    std::vector<BrokerSource> sources = {};
 
     bool isCancelled() const { return error && error->code == Errc::Cancelled; }
-    /// Their titles state the outcome of the whole partition, beside which one broker's number would mislead.
-    bool losesOnlyInReplicaIncidents() const;
     /// The exit code: whether a finding is this severe or worse. Nothing: never.
     bool reaches(std::optional<Severity> severity) const;
 };

@@ -162,11 +162,12 @@ std::optional<PartitionActions::Deed> PartitionActions::onLog(const Finding& fin
         const auto from = static_cast<std::int64_t>(cut->fromBytes.value_or(0));
         const auto to = static_cast<std::int64_t>(cut->toBytes.value_or(0));
         if (intact_ > 0) {
-            return Deed{
-                BrokerEffect::MakesWorse,
-                sentence(CORE_TEXT("core",
-                                   "Log recovery truncates the segment from %1 to %2 bytes. Intact records lost: %3."),
-                         {arg::count(from), arg::count(to), arg::count(intact())})};
+            const Sentence truncates{
+                CORE_TEXT_N(
+                    "core",
+                    "Log recovery truncates the segment from %1 to %2 bytes. %n of the discarded records are intact."),
+                "Log recovery truncates the segment from %1 to %2 bytes. %n discarded record is intact."};
+            return Deed{BrokerEffect::MakesWorse, Text{truncates, {arg::count(from), arg::count(to)}, intact()}};
         }
         return Deed{
             BrokerEffect::Repairs,
@@ -288,7 +289,7 @@ void settle(Finding& finding, const PartitionActions& actions, const StartPredic
     }
     if (failed) {
         finding.effect = BrokerEffect::LeavesIt;
-        finding.broker = sentence(CORE_TEXT("core", "Startup fails earlier, for another reason."));
+        finding.broker = sentence(CORE_TEXT("core", "Startup fails before this point, for another reason."));
     } else {
         finding.effect = BrokerEffect::DoesNotNotice;
         finding.broker = sentence(CORE_TEXT("core", "Startup leaves this unchanged."));
@@ -378,6 +379,20 @@ void StartOutlook::add(const StartOutlook& other)
     timedOutTransactions += other.timedOutTransactions;
     stray = stray.empty() ? other.stray : stray;
     possibleFailure = possibleFailure.empty() ? other.possibleFailure : possibleFailure;
+    discards.insert(discards.end(), other.discards.begin(), other.discards.end());
+}
+
+std::vector<StartupDiscard> discardsOf(const PartitionStart& partition, const StartLoss& loss, bool isCertain)
+{
+    if (loss.records() == 0) {
+        return {};
+    }
+    std::vector<OffsetSpan> spans;
+    spans.reserve(partition.lost.size());
+    for (const LostRange& range : partition.lost) {
+        spans.push_back({range.from, range.to});
+    }
+    return {{partition.dir, OffsetSet(std::move(spans)), loss.records(), loss.intact(), isCertain}};
 }
 
 StartOutlook startOutlook(const StartPrediction& prediction)
@@ -399,11 +414,15 @@ StartOutlook startOutlook(const PredictedStart& start, std::optional<Offset> hig
     if (!known && !outlook.incompatible.empty()) {
         return {.failure = outlook.failure, .incompatible = outlook.incompatible};
     }
+    const PartitionStart* const partition = start.partition();
+    if (partition != nullptr) {
+        outlook.discards = discardsOf(*partition, start.loss, known);
+    }
     if (!known) {
         return {.recordsAtRisk = start.loss.records(),
-                .possibleFailure = outlook.failure ? outlook.failure->reason : Text{}};
+                .possibleFailure = outlook.failure ? outlook.failure->reason : Text{},
+                .discards = std::move(outlook.discards)};
     }
-    const PartitionStart* const partition = start.partition();
     if (partition == nullptr) {
         return outlook;
     }

@@ -14,8 +14,18 @@
 #include "core/base/run_context.h"
 #include "core/health/check.h"
 #include "core/health/start_predictor.h"
+#include "core/offsets/offset_set.h"
 
 namespace core {
+
+/// The records that startup removes from one replica.
+struct StartupDiscard {
+    std::string dir = {};
+    OffsetSet offsets = {};
+    std::uint64_t records = 0;
+    std::uint64_t intact = 0;
+    bool isCertain = true; // otherwise it takes an unclean shutdown, and the kind of the last one is unknown
+};
 
 /// What predicted starts say of a broker's log dirs, added up.
 struct StartOutlook {
@@ -42,9 +52,13 @@ struct StartOutlook {
     std::uint64_t expiredSegments = 0;         // deleted by the first retention check
     std::uint64_t expiredBytes = 0;
     std::uint64_t timedOutTransactions = 0; // partitions in which the coordinator aborts one
+    std::vector<StartupDiscard> discards = {}; // `lostRecords` and `recordsAtRisk`, by replica
 
     void add(const StartOutlook& other);
 };
+
+/// Returns one entry, or none if startup discards no record of the partition.
+std::vector<StartupDiscard> discardsOf(const PartitionStart& partition, const StartLoss& loss, bool isCertain = true);
 
 StartOutlook startOutlook(const StartPrediction& prediction);
 StartOutlook startOutlook(const PredictedStart& start, std::optional<Offset> highWatermark, bool known = true);

@@ -1,3 +1,9 @@
+// CachingDirectory wraps the Directory of a log dir while one partition is checked. It answers list() for that
+// partition from the listing that PartitionDir already has, and keeps the files that open() has read: those below
+// kSmallestMapped (64 KiB, from which a file is mapped instead of read), and the used part of the active segment's
+// preallocated indexes. Everything else goes to the real directory, `whole_`. A slot of `files_` with the size 0 is not
+// cached.
+
 #include "core/health/cached_reads.h"
 
 #include <algorithm>
@@ -22,8 +28,10 @@ public:
     void add(FileContent& file)
     {
         files_.push_back(&file);
-        for (bytes_ += file.size(); bytes_ > kKeptBytes; files_.pop_front()) {
+        bytes_ += file.size();
+        while (bytes_ > kKeptBytes) {
             bytes_ -= std::exchange(*files_.front(), {}).size();
+            files_.pop_front();
         }
     }
 
@@ -43,6 +51,8 @@ public:
 
     Result<std::vector<DirEntry>> list(const std::string& dir) const override
     {
+        // `files` has only the regular files, so it is no full listing if there are subdirectories or other odd
+        // entries.
         if (dir != partition_.dir || !partition_.oddEntries.empty()) {
             return whole_->list(dir);
         }
@@ -57,17 +67,20 @@ public:
         const std::string_view name = std::string_view(path).substr(slash + 1);
         const auto listed = std::ranges::lower_bound(
             partition_.files, name, {}, [](const NamedFile& file) { return std::string_view(file.entry.name); });
-        if (slash != partition_.dir.size() || !path.starts_with(partition_.dir) || listed == partition_.files.end() ||
-            listed->entry.name != name) {
+        const bool isInPartition = slash == partition_.dir.size() && path.starts_with(partition_.dir);
+        if (!isInPartition || listed == partition_.files.end() || listed->entry.name != name) {
             return whole_->open(path);
         }
         if (listed->entry.size == 0 && listed->entry.readable) {
             return FileContent();
         }
+
         FileContent& kept = files_[static_cast<std::size_t>(listed - partition_.files.begin())];
         if (const std::scoped_lock lock(mutex_); kept.size() > 0) {
             return kept;
         }
+
+        // The lock is not held during the read, so another thread may have kept the file meanwhile.
         Result<FileContent> file = whole_->open(path);
         if (file && isActiveIndex(listed->name) && file.value().size() >= kSmallestMapped) {
             return keepEntries(file.value(), kept);
@@ -93,7 +106,8 @@ private:
                name.base == partition_.segments.back().base;
     }
 
-    /// Copying a preallocated index often fills its hole. This way the zeros are read once.
+    /// A copy of a preallocated index often has megabytes of real zeros instead of a sparse tail. Keeping only its
+    /// entries means that those are read once.
     FileContent keepEntries(const FileContent& index, FileContent& kept) const
     {
         constexpr std::uint64_t kMaxBytes = 4 << 20;
@@ -126,6 +140,8 @@ void preloadIndexes(const Directory& caching, const PartitionDir& partition, con
             }
         }
     }
+
+    // Only full groups of files are preloaded, so a partition with few segments starts no thread.
     const auto read = [&](std::size_t item) {
         for (const DirEntry* const file : std::span(files).subspan(item * kFilesPerItem, kFilesPerItem)) {
             std::ignore = caching.open(joinPath(partition.dir, file->name));
@@ -140,6 +156,7 @@ CachedReads::CachedReads(PartitionDir& partition, const RunContext& context)
     : partition_(partition)
     , original_(partition.directory)
 {
+    // `frozen` is set for the partition of a running broker.
     if (partition.frozen == nullptr) { // which has its own way of opening files
         const auto caching = std::make_shared<CachingDirectory>(partition);
         preloadIndexes(*caching, partition, context);

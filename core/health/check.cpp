@@ -325,6 +325,9 @@ Result<CheckScanned> checkPartition(const PartitionDir& partition, const CheckOp
     if (effective.depth != Depth::Glance) {
         reportGaps(context, explained);
     }
+    if (scanned.wrappers > 0) { // their headers have no count, but the account knows their offsets
+        scanned.records = std::max(scanned.records, static_cast<std::uint64_t>(explained.count(OffsetState::Readable)));
+    }
     if (account != nullptr) {
         *account = std::move(explained);
     }

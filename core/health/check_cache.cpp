@@ -1,3 +1,7 @@
+// Results are kept by partition dir, each with a hash of its inputs. A walk is kept as a recording with its premises,
+// such as the rules of the Kafka version that it asked for, and is replayed wherever those hold. When the cache is full
+// it is emptied. The predictions of the partition in focus are kept apart, and each is made by only one thread.
+
 #include "core/health/check_cache.h"
 
 #include <algorithm>
@@ -54,6 +58,7 @@ Result<CheckScanned> CheckCache::walk(CheckContext& context, const CheckOptions&
     if (partition.logBytes() < leastBytes_ || !options.only.empty() || options.segments != nullptr) {
         return read();
     }
+
     Entry entry{hashOfInputs(partition, options,
                              fmt::format("walk/{}/{}", static_cast<int>(options.depth),
                                          options.cleanStart ? int{*options.cleanStart} : -1))};
@@ -63,12 +68,13 @@ Result<CheckScanned> CheckCache::walk(CheckContext& context, const CheckOptions&
             return earlier->scanned;
         }
     }
+
     context.startRecording();
     Result<CheckScanned> scanned = read();
     entry.recording = context.takeRecording();
-    if (scanned && !context.firstError() && std::ranges::none_of(entry.recording.findings, [](const Finding& each) {
-            return each.has(Trait::Transient);
-        })) {
+
+    const auto isTransient = [](const Finding& each) { return each.has(Trait::Transient); };
+    if (scanned && !context.firstError() && std::ranges::none_of(entry.recording.findings, isTransient)) {
         entry.scanned = scanned.value();
         keep(partition.dir, known.generation, std::move(entry));
     }
@@ -86,11 +92,14 @@ Result<StartHandle> CheckCache::start(const PartitionDir& partition, StartOption
         ++predictions_;
         return predict(options);
     };
+
     std::unique_lock lock(mutex_);
     if (const std::shared_ptr<Focus> focus = focus_;
         focus != nullptr && focus->path == partition.directory->displayPath(partition.dir)) {
         Focus::Slot& slot = focus->starts[inputs];
         lock.unlock();
+
+        // Another thread may be making this very prediction. The wait for it must stay cancellable.
         std::unique_lock predicting(slot.predicting, std::defer_lock);
         while (!predicting.try_lock_for(std::chrono::milliseconds(20))) {
             if (context.stopRequested()) {
@@ -103,6 +112,7 @@ Result<StartHandle> CheckCache::start(const PartitionDir& partition, StartOption
         return predicted;
     }
     lock.unlock();
+
     // After a clean shutdown, startup reads only the end of the log.
     if (partition.logBytes() < leastBytes_ || clean) {
         return run();
@@ -134,6 +144,7 @@ CheckCache::Known CheckCache::lookUp(const std::string& dir)
 
 void CheckCache::keep(const std::string& dir, std::uint64_t generation, Entry entry)
 {
+    // A rough size of the entry, in the unit of kMostCachedItems.
     const PartitionStart* const loaded = entry.start != nullptr ? entry.start->partition() : nullptr;
     const std::size_t items = 1 + 2 * entry.recording.findings.size() + entry.recording.tally.parts().size() / 4 +
                               (loaded != nullptr ? loaded->actions.size() : 0);

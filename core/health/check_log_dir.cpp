@@ -8,9 +8,15 @@
 #include "core/base/escape.h"
 #include "core/case/case_evidence.h"
 #include "core/case/listed_files.h"
+#include "core/case/unsent_files.h"
 #include "core/health/cached_reads.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/node_id_settings.h"
+#include "core/health/dirs/disk_room.h"
 #include "core/health/dirs/root_check.h"
 #include "core/health/first_minutes.h"
+#include "core/health/forecast_time.h"
+#include "core/health/left_out_kinds.h"
 #include "core/health/partial_check.h"
 #include "core/health/replicas/earlier_reading.h"
 #include "core/health/replicas/missing_log_dirs.h"
@@ -21,6 +27,7 @@
 #include "core/offsets/make_account.h"
 #include "core/offsets/partial_copy.h"
 #include "core/payload/transaction_log.h"
+#include "core/segment/without_topics.h"
 #include "core/start/start_node.h"
 #include "core/start/walked_recovery.h"
 
@@ -64,7 +71,7 @@ void markCorrectable(Account& account, const std::vector<Finding>& findings)
         if (!finding.repair.patches.empty() || finding.evidence.find("flippedByte")) {
             beginnings.emplace(OffsetState::Corrupt, offset ? offset : finding.segment);
         }
-        if (finding.repair.verb == RepairVerb::Names && finding.repair.automatic) {
+        if (holdsMissingSegment(finding)) {
             beginnings.emplace(OffsetState::Missing, finding.segment);
         }
     }
@@ -122,6 +129,7 @@ public:
     {
         Coverage& coverage = checked_.coverage;
         coverage.partitions = 0;
+        coverage.withoutTopics = true; // until one of its log dirs shows otherwise
         coverage.live = broker_.running;
         for (const std::size_t index : broker_.logDirs) {
             const CaseLogDir& logDir = case_.logDirs()[index];
@@ -133,6 +141,8 @@ public:
             }
             const LogDirFacts& facts = logDirs_.emplace_back(read ? std::move(read).value() : unreadable(logDir));
             coverage.partitions += facts.dirs.size();
+            coverage.withoutTopics =
+                coverage.withoutTopics && facts.partitions.empty() && listsNoPartitions(*facts.root);
             coverage.rootFiles = coverage.rootFiles && (facts.root->known || logDir.views.empty());
             if (facts.root->known) {
                 coverage.otherPartitions +=
@@ -146,6 +156,9 @@ public:
             checked_.outlook.downgrade = downgradeNote(broker_.cluster.get());
         }
         checkRoots();
+        if (!logDirs_.empty() && !onlyDirs_.front() && !unsentPartitionDirs(case_, broker_).empty()) {
+            tellNotSent(0, /*isListed=*/true);
+        }
         if (events_.rootsChecked) {
             events_.rootsChecked();
         }
@@ -177,7 +190,10 @@ private:
 
     InternalTopics internalTopicsIn(const std::vector<std::shared_ptr<const Directory>>& directories) const
     {
-        return {TopicChecks(directories, broker_.settings),
+        const auto givenUpOf = [this](const PartitionDir& partition) {
+            return givenUpIn(case_, case_.indexOf(partition.directory.get()), partition.dir);
+        };
+        return {TopicChecks(directories, broker_.settings, givenUpOf),
                 std::make_shared<TransactionLog>(directories, options_.cluster.get(), context_)};
     }
 
@@ -228,15 +244,41 @@ private:
         finding.fact("partitions", withRecords).plural(withRecords);
         if (broker_.inContainer) {
             finding.variant("container");
+            if (broker_.nodeId) {
+                finding.variant("container-with-id").phrase("settings", nodeIdSettings(*broker_.nodeId, broker_.kraft));
+            }
         }
         return std::move(finding).finish();
+    }
+
+    bool isOfLeftOutKind(std::size_t logDir, const Finding& finding)
+    {
+        return leftOut_.explain(finding, broker_.logDirs[logDir],
+                                [&](Finding note) { tell(events_.finding, logDir, std::move(note)); });
+    }
+
+    std::optional<FreeSpaceFacts> freeSpaceOf(std::size_t logDirOfCase) const
+    {
+        const std::optional<DiskRoom> room = diskRoomOf(case_, logDirOfCase);
+        if (!room) {
+            return std::nullopt;
+        }
+        const Text use = room->isFull() ? largestDiskUseText(case_, logDirOfCase, *room, context_) : Text();
+        return FreeSpaceFacts{.freeBytes = room->fileSystem.freeBytes, .neededBytes = room->neededBytes, .use = use};
     }
 
     void checkRoots()
     {
         std::vector<std::vector<Finding>> found(logDirs_.size());
         const RootSink sink = [&](std::size_t logDir, Finding finding) {
+            // A node whose metadata log was not sent is checked with a peer's, which says nothing about its own.
+            const bool isOfUnsentLog =
+                finding.dir == kClusterMetadataDir && isLogNotSent(case_, broker_.logDirs[logDir], finding.dir);
+            if (isOfUnsentLog || isOfLeftOutKind(logDir, finding)) {
+                return;
+            }
             protectData(logDirs_[logDir], finding);
+            noteCopyWithoutLogs(logDirs_[logDir], finding);
             tellEarly(logDir, finding);
             found[logDir].push_back(std::move(finding));
         };
@@ -245,6 +287,9 @@ private:
             facts.loggedFull = story != nullptr && std::ranges::any_of(story->matches, [](const LogMatch& match) {
                                    return match.message->findings.contains("fs-disk-full");
                                });
+        }
+        for (std::size_t i = 0; i < logDirs_.size(); ++i) {
+            logDirs_[i].space = freeSpaceOf(broker_.logDirs[i]);
         }
         checkRootFiles(logDirs_, options_, sink);
         checkAcrossDirs(logDirs_, options_, sink);
@@ -256,7 +301,7 @@ private:
         }
         checkNode(logDirs_, options_, broker_.time.value_or(context_.clock()), sink);
         for (std::size_t i = 0; i < logDirs_.size(); ++i) {
-            if (logDirs_[i].root->known) {
+            if (logDirs_[i].root->known && !leftOut_.concern(broker_.logDirs[i], {})) {
                 predictRoot(i, found);
             }
         }
@@ -323,13 +368,18 @@ private:
     void predict(std::size_t logDir, PartitionChecked& one, std::optional<Error> error, std::vector<Finding>& findings)
     {
         const PartitionDir& partition = one.files;
-        if (!error && needsPrediction(partition, findings)) {
+        if (!error && !leftOut_.concern(one.logDir, partition.dir) && needsPrediction(partition, findings)) {
             if (const Result<StartHandle> start =
                     predictors_[logDir].ofPartition(partition, context_, std::exchange(walked_, {}))) {
                 one.start = start.value();
                 one.outlook = startOutlook(*one.start, partition.highWatermark, isStartKnown(partition));
-                one.outlook.stray =
-                    isChanging(partition) || refetchesAllMetadata(one.logDir) ? Text{} : one.outlook.stray;
+                const bool isOfDeletedTopic = broker_.hasDeletedTopicOf(partition);
+                if (isChanging(partition) || isOfDeletedTopic || refetchesAllMetadata(one.logDir)) {
+                    one.outlook.stray = {};
+                }
+                if (isOfDeletedTopic && !one.outlook.failure) { // what startup removes of it is no loss
+                    one.outlook = {.known = one.outlook.known, .clean = one.outlook.clean};
+                }
                 agreeOnPartition(findings, partition.dir, *one.start, one.outlook,
                                  {rootFailure_, knownStrays_.contains({logDir, partition.dir})});
                 if (refetched_.contains({one.logDir, partition.dir}) && !one.outlook.failure) {
@@ -362,8 +412,8 @@ private:
         one.firstMinutes.timedOutTransactions = std::uint64_t{
             std::ranges::any_of(findings, [](const Finding& each) { return each.has(Trait::AbortedByCoordinator); })};
         if (options_.depth != Depth::Glance) {
-            addRetention(one.firstMinutes, one.files, one.settings, broker_.timeOf(one.files), options_.uploads.get(),
-                         context_);
+            const TimestampMs now = forecastTimeOf(broker_, one.files, context_);
+            addRetention(one.firstMinutes, one.files, one.settings, now, options_.uploads.get(), context_);
         }
     }
 
@@ -404,9 +454,14 @@ private:
             return;
         }
         const bool isListed = listedPartition(case_, broker_.logDirs[logDir], dir) != nullptr;
-        if (isListed ? !unsentSegments(case_, broker_.logDirs[logDir], partition.value()).empty()
-                     : partition.value().segments.empty() && dir != kClusterMetadataDir && areNoneSent()) {
-            checkSentPart(logDir, partition.value(), isListed);
+        const bool seemsLeftOut =
+            !isListed && partition.value().segments.empty() && dir != kClusterMetadataDir && areNoneSent();
+        if (seemsLeftOut || isLogNotSent(case_, broker_.logDirs[logDir], dir)) {
+            passOverUnsentLog(logDir, partition.value(), isListed);
+            return;
+        }
+        if (isListed && !unsentSegments(case_, broker_.logDirs[logDir], partition.value()).empty()) {
+            checkSentPart(logDir, partition.value());
             return;
         }
         std::vector<Finding> findings;
@@ -424,6 +479,9 @@ private:
         }
         std::optional<CachedReads> cached(std::in_place, partition.value(), context_);
         const FindingSink found = [&](Finding finding) {
+            if (isOfLeftOutKind(logDir, finding)) {
+                return;
+            }
             if (finding.has(Trait::PartitionMetadata) && offersVariant(finding, "id-from-cluster")) {
                 propose(partition.value(), finding);
             }
@@ -431,6 +489,7 @@ private:
             if (!isListed) {
                 noteCopyWithoutLogs(logDirs_[logDir], finding);
             }
+            leftOut_.giveBothReadings(finding, broker_.logDirs[logDir]);
             tellEarly(logDir, finding);
             findings.push_back(std::move(finding));
         };
@@ -488,39 +547,72 @@ private:
                std::ranges::count_if(case_.brokers(), &Broker::rootFiles) == 1;
     }
 
-    /// Without its segments, the usual checks and the prediction would take the partition for wiped.
-    void checkSentPart(std::size_t logDir, const PartitionDir& partition, bool isListed)
+    void tellNotSent(std::size_t logDir, bool isListed)
     {
         if (!std::exchange(toldNotSent_, true)) {
             FindingDraft note = draftOfLogDir("segments-not-sent", Severity::Info, {}, {});
             tell(events_.finding, logDir, std::move(isListed ? note.variant("listed") : note).finish());
         }
-        PartitionChecked one{.files = partition,
-                             .settings = broker_.settingsOf(partition),
-                             .logDir = broker_.logDirs[logDir],
-                             .coverage = {.depth = Depth::Glance, .rootFiles = partition.root->known}};
-        if (isListed) {
-            CheckOptions own = options_;
-            own.depth = takeDepth(partition.logBytes());
-            own.settings = one.settings;
-            own.cache = nullptr;
-            const Result<CheckScanned> scanned = checkPartialCopy(
-                partition, gapCausesIn(case_, partition, context_),
-                case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1), own, context_,
-                [&](Finding finding) {
-                    if (!(finding.has(Trait::Unsettled) && isSentApart(partition.dir))) {
-                        tell(events_.finding, logDir, std::move(finding));
-                    }
-                },
-                one.account);
-            if (scanned) {
-                one.scanned = scanned.value();
-                checked_.scanned.bytes += one.scanned.bytes;
-            } else {
-                keep(partition.dir, scanned.error());
+    }
+
+    PartitionChecked uncheckedPartition(std::size_t logDir, const PartitionDir& partition,
+                                        const Settings& settings) const
+    {
+        return {.files = partition,
+                .settings = settings,
+                .logDir = broker_.logDirs[logDir],
+                .coverage = {.depth = Depth::Glance, .rootFiles = partition.root->known}};
+    }
+
+    FindingSink sinkOfPartialCopy(std::size_t logDir, const std::string& dir)
+    {
+        return [this, logDir, dir](Finding finding) {
+            const bool isAnswered = finding.has(Trait::Unsettled) && isSentApart(dir);
+            if (!isAnswered && !isOfLeftOutKind(logDir, finding)) {
+                tell(events_.finding, logDir, std::move(finding));
             }
+        };
+    }
+
+    /// No list gives the segments of this log, so nothing can be said about them. They can only be asked for.
+    void passOverUnsentLog(std::size_t logDir, const PartitionDir& partition, bool isListed)
+    {
+        tellNotSent(logDir, isListed);
+        if (partition.dir != kClusterMetadataDir) {
+            GapCauses known = gapCausesOf(partition, broker_.settingsOf(partition), broker_.cluster.get());
+            known.unsent = segmentsOfOrphanIndexes(partition);
+            reportNeededSegments(partition, known,
+                                 case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1),
+                                 sinkOfPartialCopy(logDir, partition.dir));
+        }
+
+        PartitionDir withoutSegments = partition; // a metadata log may have been sent in part
+        withoutSegments.segments.clear();
+        const Settings settings = broker_.settingsOf(partition);
+        PartitionChecked one = uncheckedPartition(logDir, partition, settings);
+        one.account = accountOf(withoutSegments, {}, {.notSent = true}, context_);
+        finishPartition(one);
+    }
+
+    /// Without all its segments, the usual checks and the prediction would take the partition for wiped.
+    void checkSentPart(std::size_t logDir, const PartitionDir& partition)
+    {
+        tellNotSent(logDir, /*isListed=*/true);
+        CheckOptions own = options_;
+        own.depth = takeDepth(partition.logBytes());
+        own.settings = broker_.settingsOf(partition);
+        own.cache = nullptr;
+
+        PartitionChecked one = uncheckedPartition(logDir, partition, own.settings);
+        const Result<CheckScanned> scanned =
+            checkPartialCopy(partition, gapCausesIn(case_, partition, context_),
+                             case_.evidence().storyOf(broker_.nodeId, case_.brokers().size() == 1), own, context_,
+                             sinkOfPartialCopy(logDir, partition.dir), one.account);
+        if (scanned) {
+            one.scanned = scanned.value();
+            checked_.scanned.bytes += one.scanned.bytes;
         } else {
-            one.account = accountOf(partition, {}, {.notSent = true}, context_);
+            keep(partition.dir, scanned.error());
         }
         finishPartition(one);
     }
@@ -606,6 +698,7 @@ private:
     std::optional<LocalReplicas> clusterReplicas_; // only with peers
     BrokerChecked checked_;
     std::uint64_t decodedBytes_ = 0;
+    LeftOutKinds leftOut_{case_};
     std::optional<bool> noneSent_;
     bool toldNotSent_ = false;
     bool ended_ = false;

@@ -1,3 +1,8 @@
+// Each partition is put into one State, and each state gives one finding with an example. The output of kafka-topics.sh
+// is taken as it is. The end of a metadata log often shows only a cluster that is being stopped or restarted, so there
+// a missing broker counts only if it has been gone for a while, and makes a problem only if the cluster went on without
+// it. The metadata also shows throttles that were left behind, shared addresses and brokers without replicas.
+
 #include "core/health/cluster_check.h"
 
 #include <algorithm>
@@ -16,19 +21,22 @@ namespace {
 using NodeIds = std::vector<std::int32_t>;
 
 /// A cluster that is stopped or restarted broker by broker passes through every state for a while.
-constexpr std::int64_t kLastingMs = 300'000;
-constexpr std::int64_t kSettledMs = 15'000;
+constexpr std::int64_t kLastingMs = 300'000; // a broker that is down for this long stays down
+constexpr std::int64_t kSettledMs = 15'000;  // a more recent change of a broker is still in progress
 
 std::string listedIds(const NodeIds& ids, std::string_view separator = ",")
 {
     return fmt::format("{}", fmt::join(ids, separator));
 }
 
-/// Those that can end the partition's trouble.
+/// The brokers that can end the partition's trouble: those that can be elected, or those that are out of sync.
 NodeIds neededBrokers(const ClusterPartition& partition)
 {
     if (partition.leader < 0) {
-        return !partition.isr.empty() ? partition.isr : !partition.elr.empty() ? partition.elr : partition.replicas;
+        if (!partition.isr.empty()) {
+            return partition.isr;
+        }
+        return partition.elr.empty() ? partition.replicas : partition.elr;
     }
     NodeIds missing = partition.replicas;
     std::erase_if(missing, [&](std::int32_t id) {
@@ -72,7 +80,7 @@ public:
         for (const auto& [id, topic] : metadata_->topics) {
             for (const auto& [number, partition] : topic.partitions) {
                 hosts_.insert(partition.replicas.begin(), partition.replicas.end());
-                if (isTelling(partition)) {
+                if (isWorthReporting(partition)) {
                     take(topic.name, topic.name + '-' + std::to_string(number), partition);
                 }
                 reassigns = reassigns || !partition.adding.empty();
@@ -86,15 +94,17 @@ public:
     }
 
 private:
-    enum State : std::uint8_t {
+    enum State : std::uint8_t { // in the order in which they are reported
         NoLeader,
         UnderMinIsr,
-        TooFewReplicas,
+        TooFewReplicas, // even all replicas together do not reach min.insync.replicas
         Reassigning,
         UnderReplicated,
-        SingleCoordinator,
+        SingleCoordinator, // a partition of a coordinator has one replica, although there are more brokers
         Healthy
     };
+
+    /// One partition in a state, and the number of all that are in it.
     struct Example {
         std::string topic;
         std::string name;
@@ -138,7 +148,7 @@ private:
     }
 
     /// A broker is missing, and it is neither a stopped one whose files are here nor one that is just going or coming.
-    bool isTelling(const ClusterPartition& partition) const
+    bool isWorthReporting(const ClusterPartition& partition) const
     {
         const auto stopped = [this](std::int32_t id) { return isStoppedHere(id); };
         const auto isPassing = [&](std::int32_t id) {
@@ -148,33 +158,45 @@ private:
                (partition.leader >= 0 || std::ranges::none_of(partition.replicas, stopped));
     }
 
+    State stateOf(const std::string& topic, const ClusterPartition& partition) const
+    {
+        if (partition.leader < 0) {
+            return NoLeader;
+        }
+
+        // A KRaft broker lowers the requirement to the number of replicas.
+        const bool tooFew = std::ssize(partition.replicas) < minIsr_;
+        const bool isLowered = tooFew && partition.isr.size() == partition.replicas.size() &&
+                               broker_.settings.release >= Release{3, 7, 0, 0};
+        if (std::ssize(partition.isr) < minIsr_ && !isLowered) {
+            return tooFew ? TooFewReplicas : UnderMinIsr;
+        }
+        if (partition.isr.size() < partition.replicas.size()) {
+            return partition.adding.empty() ? UnderReplicated : Reassigning;
+        }
+
+        const bool coordinates = topic == kOffsetsTopic || topic == kTransactionTopic;
+        return coordinates && partition.replicas.size() == 1 && hosts_.size() > 1 ? SingleCoordinator : Healthy;
+    }
+
     void take(const std::string& topic, const std::string& name, const ClusterPartition& partition)
     {
         if (topic != topic_) {
             topic_ = topic;
             minIsr_ = givenNumber(broker_.settingsOf(topic), {"min.insync.replicas"}).value_or(0);
         }
-        // A KRaft broker lowers the requirement to the number of replicas.
-        const bool tooFew = std::ssize(partition.replicas) < minIsr_;
-        const bool isLowered = tooFew && partition.isr.size() == partition.replicas.size() &&
-                               broker_.settings.release >= Release{3, 7, 0, 0};
-        const bool coordinates = topic == kOffsetsTopic || topic == kTransactionTopic;
-        State state = Healthy;
-        if (partition.leader < 0) {
-            state = NoLeader;
-        } else if (std::ssize(partition.isr) < minIsr_ && !isLowered) {
-            state = tooFew ? TooFewReplicas : UnderMinIsr;
-        } else if (partition.isr.size() < partition.replicas.size()) {
-            state = partition.adding.empty() ? UnderReplicated : Reassigning;
-        } else if (coordinates && partition.replicas.size() == 1 && hosts_.size() > 1) {
-            state = SingleCoordinator;
-        }
+        const State state = stateOf(topic, partition);
         if (state == Healthy) {
             return;
         }
+
+        // The first partition is the example. One of __consumer_offsets without a leader replaces it, as it stops
+        // groups.
         Example& example = states_[state];
-        if (++example.count == 1 || (topic == kOffsetsTopic && example.topic != topic && state == NoLeader)) {
-            example = {topic, name, &partition, minIsr_, example.count};
+        ++example.count;
+        if (example.count == 1 || (state == NoLeader && topic == kOffsetsTopic && example.topic != topic)) {
+            example = {
+                .topic = topic, .name = name, .partition = &partition, .minIsr = minIsr_, .count = example.count};
         }
     }
 
@@ -185,6 +207,7 @@ private:
         FindingDraft finding(id, lasts ? severity : Severity::Info);
         finding.fact("partition", escapeName(example.name))
             .fact("partitions", example.count)
+            .plural(example.count)
             .fact("needed", listedIds(needed, ", "))
             .phrase("source", metadata_ == nullptr ? sentence(CORE_TEXT("core", "%1"), {arg::name("kafka-topics")})
                                                    : sentence(CORE_TEXT("core", "The cluster metadata of %1"),
@@ -201,32 +224,48 @@ private:
         });
     }
 
+    static Severity severityOfState(State state)
+    {
+        switch (state) {
+        case NoLeader:
+            return Severity::Offline;
+        case UnderMinIsr:
+        case TooFewReplicas:
+            return Severity::Degraded;
+        default:
+            return Severity::Info;
+        }
+    }
+
+    /// For any state but Reassigning. Each variant refines those before it.
     void reportState(State state, const Example& example)
     {
         const ClusterPartition& partition = *example.partition;
-        FindingDraft finding = draftOf("described-unavailable",
-                                       state == NoLeader         ? Severity::Offline
-                                       : state <= TooFewReplicas ? Severity::Degraded
-                                                                 : Severity::Info,
-                                       example, neededBrokers(partition));
+        FindingDraft finding =
+            draftOf("described-unavailable", severityOfState(state), example, neededBrokers(partition));
         if (state != NoLeader) {
             finding.variant("under-min-isr");
         } else if (partition.replicas.size() == 1) {
             finding.variant("only-replica");
         }
+
         if (state == NoLeader && example.topic == kOffsetsTopic) {
             finding.variant("groups");
         } else if (state == TooFewReplicas) {
             finding.variant("too-few-replicas");
-        } else if (state > TooFewReplicas) {
-            finding.variant(state == UnderReplicated ? "under-replicated" : "single-coordinator");
+        } else if (state == UnderReplicated) {
+            finding.variant("under-replicated");
+        } else if (state == SingleCoordinator) {
+            finding.variant("single-coordinator");
         }
-        if (state <= UnderMinIsr) {
+
+        if (state == NoLeader || state == UnderMinIsr) {
             finding.variant("symptom");
         } else if (state == UnderReplicated && metadata_ == nullptr && !states_.contains(NoLeader) &&
                    logsMissCoordinator()) {
             finding.variant("no-coordinator").severity = Severity::Degraded;
         }
+
         finding.fact("replicas", listedIds(partition.replicas)).fact("isr", listedIds(partition.isr));
         report(finding.fact("minIsr", example.minIsr).fact("topic", escapeName(example.topic)));
     }
@@ -256,8 +295,8 @@ private:
         const NodeIds needed = neededBrokers(*example.partition);
         NodeIds down = needed;
         std::erase_if(down, [this](std::int32_t id) { return !isDown(id); });
-        FindingDraft finding = draftOf("cluster-reassignment-open", down.empty() ? Severity::Info : Severity::Degraded,
-                                       example, down.empty() ? needed : down);
+        const Severity severity = down.empty() ? Severity::Info : Severity::Degraded;
+        FindingDraft finding = draftOf("cluster-reassignment-open", severity, example, down.empty() ? needed : down);
         if (!down.empty()) {
             finding.variant("broker-down");
         } else if (const auto rate = metadata_ != nullptr ? throttleOf(example.topic) : std::nullopt) {
@@ -277,6 +316,7 @@ private:
         }
     }
 
+    /// A throttle stays after its reassignment until someone removes it. The first one is reported.
     void checkThrottles()
     {
         for (const auto& [topic, configs] : metadata_->topicConfigs) {
@@ -287,6 +327,7 @@ private:
         }
     }
 
+    /// Reports two brokers that advertise one address, or else a broker without any replica.
     void checkBrokers()
     {
         const auto& brokers = metadata_->quorum.brokers;
@@ -296,13 +337,16 @@ private:
             if (broker.isDown()) { // its address may have gone to its successor
                 continue;
             }
-            unused = !hosts_.empty() && !hosts_.contains(id) ? id : unused;
+            if (!hosts_.empty() && !hosts_.contains(id)) {
+                unused = id;
+            }
             for (const auto& [listener, address] : broker.addresses) {
                 const std::int32_t first = owners.try_emplace(address, id).first->second;
                 // A further listener on loopback serves the tools on each broker's own host.
-                const bool all = brokers.at(first).addresses == broker.addresses;
-                if (first != id && (all || !(address.starts_with("localhost:") || address.starts_with("127.")))) {
-                    FindingDraft finding("cluster-address-shared", all ? Severity::Degraded : Severity::Info);
+                const bool sharesAll = brokers.at(first).addresses == broker.addresses;
+                const bool isLoopback = address.starts_with("localhost:") || address.starts_with("127.");
+                if (first != id && (sharesAll || !isLoopback)) {
+                    FindingDraft finding("cluster-address-shared", sharesAll ? Severity::Degraded : Severity::Info);
                     return report(
                         finding.fact("node", first).fact("otherNode", id).fact("listener", escapeName(listener)));
                 }
@@ -318,10 +362,10 @@ private:
     const Broker& broker_;
     const ClusterState* metadata_;
     std::vector<Finding>& found_;
-    std::set<std::int32_t> hosts_; // of any replica
+    std::set<std::int32_t> hosts_; // the brokers that have any replica
     std::map<State, Example> states_;
-    std::string topic_; // of the last partition
-    std::int64_t minIsr_ = 0;
+    std::string topic_;       // of the last partition that was taken
+    std::int64_t minIsr_ = 0; // of that topic
 };
 
 } // namespace
@@ -333,6 +377,7 @@ std::vector<Finding> checkCluster(const Case& subject)
         ClusterCheck(subject, subject.indexOf(), nullptr, found).checkDescribed();
         return found;
     }
+
     std::map<std::string, std::size_t> newest; // the log dir with the most advanced metadata, by cluster ID
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
         const Broker& broker = subject.brokerOf(i);

@@ -1,3 +1,12 @@
+// "Evidence" is all that a case has besides Kafka's data files: server logs, settings and the output of tools. The
+// settings, the hosts and the cluster's state are checked first. Then each known message (a LogMatch) in each broker's
+// log (a LogStory) goes through these steps:
+//   1. Routine lines are dropped, and lines about deleted records become notes.
+//   2. Its counterpart is looked up: a finding that can produce this message, in the place that the line names.
+//   3. Unless that confirms it, the rest of the case may show that the line is harmless or outdated.
+//   4. It becomes a finding, whose severity follows from its role in the broker's last run or else from its impact.
+//      If the counterpart says it better, the line is only a note in that one's incident.
+
 #include "core/health/evidence_check.h"
 
 #include <algorithm>
@@ -12,9 +21,16 @@
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/cluster_check.h"
 #include "core/health/files_on_log.h"
+#include "core/health/files_read.h"
+#include "core/health/freed_disk.h"
+#include "core/health/full_disk.h"
 #include "core/health/history_check.h"
+#include "core/health/host_check.h"
 #include "core/health/incident.h"
+#include "core/health/line_in_case.h"
 #include "core/health/settings_check.h"
+#include "core/health/stored_identity.h"
+#include "core/offsets/partial_copy.h"
 #include "core/segment/setting_value.h"
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/quote_text.h"
@@ -24,7 +40,7 @@ namespace core {
 
 namespace {
 
-Text inOneRow(const std::vector<Text>& sentences)
+Text sentencesAsOneText(const std::vector<Text>& sentences)
 {
     Text all;
     for (const Text& each : sentences) {
@@ -40,8 +56,10 @@ Text partitionsPhrase(std::vector<std::string> names, bool more)
 {
     constexpr std::size_t kMostNamed = 3;
     std::erase(names, "");
-    std::ranges::sort(
-        names, {}, [](const std::string& name) { return std::pair(name.starts_with("__"), std::string_view(name)); });
+    std::ranges::sort(names, {}, [](const std::string& name) {
+        const bool isInternal = name.starts_with("__"); // the user's own topics come first
+        return std::pair(isInternal, std::string_view(name));
+    });
     names.erase(std::unique(names.begin(), names.end()), names.end());
     more = more || names.size() > kMostNamed;
     names.resize(std::min(names.size(), kMostNamed));
@@ -52,6 +70,7 @@ Text partitionsPhrase(std::vector<std::string> names, bool more)
                     {arg::path(fmt::format("{}", fmt::join(names, ", ")))});
 }
 
+/// The severity of a finding about a log message, and its variant in the catalogue.
 struct LoggedKind {
     Severity severity;
     const char* variant = nullptr;
@@ -105,7 +124,7 @@ LoggedKind kindOfLoggedError(const LogMatch& match)
     }
 }
 
-/// Beside data files, which leave room for few notes.
+/// The variant that ranks a note. An answer about data files has room for only a few of them.
 const char* kindOfNote(const LogMatch& match)
 {
     const LogMessage& message = *match.message;
@@ -143,6 +162,50 @@ std::optional<std::int64_t> valueOfDeletion(const LogNumbers& numbers)
     return std::nullopt;
 }
 
+/// Whether the line names the place of the finding, as far as both have one.
+bool namesPlaceOf(const LogMatch& match, const Finding& finding)
+{
+    // The log cleaner serves all topics.
+    if (match.places.empty() || (match.last.event == RunEvent::CleanerFailed && finding.has(Trait::Topic))) {
+        return true;
+    }
+
+    // A setting holds for a whole topic.
+    const auto scope = [&](std::string_view name) {
+        return finding.has(Trait::Topic) ? name.substr(0, name.rfind('-')) : name;
+    };
+    const std::string& path = finding.partition();
+    const std::string_view dir = std::string_view(path).substr(path.rfind('/') + 1);
+    return std::ranges::any_of(match.places, [&](const LogPlace& place) {
+        return (place.dir.empty() || dir.empty() || scope(place.dir) == scope(dir)) &&
+               (!place.segment || !finding.segment || place.segment == finding.segment);
+    });
+}
+
+/// Whether healthy brokers log this too. `failed`: the broker's log ends with a failure.
+bool isRoutineLine(const LogMatch& match, bool failed)
+{
+    if (match.message->runEffect == RunEffect::Transient) {
+        return match.role == MessageRole::Past || (failed && !match.persists);
+    }
+    const Impact impact = match.message->impact;
+    return match.last.level == LogLevel::Info &&
+           (impact == Impact::Note || (impact == Impact::Startup && !match.persists));
+}
+
+/// `names` is not empty.
+Text evidenceFilesPhrase(const std::vector<std::string>& names)
+{
+    if (names.size() > 2) {
+        return sentence(CORE_TEXT("core", "%1 server log and settings files"), {arg::count(std::ssize(names))});
+    }
+    if (names.size() == 2) {
+        return sentence(CORE_TEXT("core", "%1 and %2"), {arg::path(names[0]), arg::path(names[1])});
+    }
+    return sentence(CORE_TEXT("core", "%1"), {arg::path(names[0])});
+}
+
+/// Throughout, a null `broker` stands for one whose data files are not in the case.
 class EvidenceCheck {
 public:
     EvidenceCheck(const Case& subject, std::span<const Finding> ofFiles, bool complete)
@@ -150,7 +213,7 @@ public:
         , evidence_(subject.evidence())
         , ofFiles_(ofFiles)
         , complete_(complete)
-        , alone_(subject.brokers().size() == 1)
+        , isOnlyBroker_(subject.brokers().size() == 1)
     {
     }
 
@@ -164,14 +227,16 @@ public:
             }
         }
         checkSettingsFiles();
+        std::ranges::move(checkHosts(case_, ofFiles_), std::back_inserter(found_));
         std::ranges::move(checkCluster(case_), std::back_inserter(found_));
+
         for (const LogStory& story : evidence_.stories) {
             const auto owner = std::ranges::find_if(case_.brokers(), [&](const Broker& broker) {
-                return evidence_.storyOf(broker.nodeId, alone_) == &story;
+                return evidence_.storyOf(broker.nodeId, isOnlyBroker_) == &story;
             });
             const Broker* const broker = owner == case_.brokers().end() ? nullptr : &*owner;
             if (broker == nullptr || broker->inView) {
-                tell(story, broker);
+                reportStory(story, broker);
             }
         }
         explainIndexZeros();
@@ -179,7 +244,7 @@ public:
     }
 
 private:
-    /// The first one in view; of any broker if the files of this one are not here.
+    /// The broker's first log dir in view, or else the first of the case.
     std::size_t logDirOf(const Broker* broker) const
     {
         if (broker != nullptr) {
@@ -198,16 +263,22 @@ private:
         found_.push_back(std::move(finding).finish());
     }
 
+    /// A static quorum, whose voters have no directory IDs, elects no leader without controller.quorum.voters.
     void checkVoters(const Broker& broker)
     {
-        const auto isDynamic = [](const auto& voter) { return !voter.second.empty(); };
+        const auto isDynamic = [](const auto& voter) {
+            const auto& [node, directoryId] = voter;
+            return !directoryId.empty();
+        };
         if (broker.running || broker.cluster == nullptr || !broker.nodeId ||
             !broker.cluster->quorum.voters.contains(*broker.nodeId) ||
             std::ranges::any_of(broker.cluster->quorum.voters, isDynamic)) {
             return;
         }
-        const LogStory* const story = evidence_.storyOf(broker.nodeId, alone_);
-        const SettingsFile* const file = evidence_.propertiesOf(broker.nodeId, alone_);
+
+        // The server log decides. Only without one does the settings file.
+        const LogStory* const story = evidence_.storyOf(broker.nodeId, isOnlyBroker_);
+        const SettingsFile* const file = evidence_.propertiesOf(broker.nodeId, isOnlyBroker_);
         const auto isSet = [&](const char* name) {
             return file != nullptr && file->properties.contains(name) && !file->properties.at(name).empty();
         };
@@ -216,9 +287,10 @@ private:
         if (story != nullptr ? !logged : !configured) {
             return;
         }
+
         std::vector<std::string> voters;
-        for (const auto& voter : broker.cluster->quorum.voters) {
-            voters.push_back(fmt::format("{}@HOST:PORT", voter.first));
+        for (const auto& [node, directoryId] : broker.cluster->quorum.voters) {
+            voters.push_back(fmt::format("{}@HOST:PORT", node));
         }
         FindingDraft finding("quorum-voters-missing", Severity::Fatal);
         finding.fact("source", escapeName(configured ? file->source : story->matches[0].last.source))
@@ -242,8 +314,8 @@ private:
 
     void checkSettings(const Broker& broker)
     {
-        const LogStory* const story = evidence_.storyOf(broker.nodeId, alone_);
-        const SettingsFile* const file = evidence_.propertiesOf(broker.nodeId, alone_);
+        const LogStory* const story = evidence_.storyOf(broker.nodeId, isOnlyBroker_);
+        const SettingsFile* const file = evidence_.propertiesOf(broker.nodeId, isOnlyBroker_);
         if (!evidence_.empty()) { // first, since the setting of a topic wins
             takeSettings(checkTopicSettings(broker, story), &broker);
         }
@@ -251,9 +323,11 @@ private:
         if (case_.hasData() || story != nullptr || file != nullptr) {
             return;
         }
-        // A bundle of several brokers.
+
+        // The case is a bundle with the logs of several brokers, and no data.
         for (const LogStory& each : evidence_.stories) {
-            takeSettings(checkBrokerSettings(&each, evidence_.propertiesOf(each.nodeId, false), false), nullptr);
+            const SettingsFile* const ownFile = evidence_.propertiesOf(each.nodeId, /*alone=*/false);
+            takeSettings(checkBrokerSettings(&each, ownFile, /*hasData=*/false), nullptr);
         }
     }
 
@@ -262,31 +336,34 @@ private:
     {
         for (const SettingsFile& file : evidence_.settings) {
             const auto owner = std::ranges::find(case_.brokers(), &file, [this](const Broker& broker) {
-                return evidence_.propertiesOf(broker.nodeId, alone_);
+                return evidence_.propertiesOf(broker.nodeId, isOnlyBroker_);
             });
             const Broker* const broker = owner == case_.brokers().end() ? nullptr : &*owner;
             if (file.describesCluster || (broker != nullptr && !broker->inView)) {
                 continue;
             }
             takeSettings(checkInvalidSettings(file), broker);
-            const bool ofBundle = !case_.hasData() && evidence_.propertiesOf(file.nodeId, false) == &file;
-            const bool hasStory = !case_.hasData() && evidence_.storyOf(file.nodeId, false) != nullptr;
+
+            const bool ofBundle = !case_.hasData() && evidence_.propertiesOf(file.nodeId, /*alone=*/false) == &file;
+            const bool hasStory = !case_.hasData() && evidence_.storyOf(file.nodeId, /*alone=*/false) != nullptr;
             if (broker == nullptr && !hasStory && (file.named || (ofBundle && evidence_.stories.empty()))) {
                 takeSettings(checkBrokerSettings(nullptr, &file, case_.hasData()), nullptr);
             }
         }
     }
 
-    /// Once for a cluster. It is a problem only if a log shows that a group has tried.
+    /// __consumer_offsets cannot be created with more replicas than there are brokers. This is reported once, and is a
+    /// problem only if a log shows that a group has tried.
     void checkOffsetsReplicas(const Broker& broker)
     {
         constexpr const char* kId = "setting-offsets-replicas";
         constexpr const char* kFactor = "offsets.topic.replication.factor";
-        const LogStory* const story = evidence_.storyOf(broker.nodeId, alone_);
+        const LogStory* const story = evidence_.storyOf(broker.nodeId, isOnlyBroker_);
         if (broker.cluster == nullptr || broker.cluster->topicNamed(std::string(kOffsetsTopic)) != nullptr ||
             std::ranges::count(found_, kId, &Finding::id) > 0) {
             return;
         }
+
         const bool printed = story != nullptr && story->printed.contains(kFactor);
         const std::int64_t replicas = printed ? settingNumber(story->printed.at(kFactor)).value_or(0)
                                               : givenNumber(broker.settings, {kFactor}).value_or(0);
@@ -294,6 +371,7 @@ private:
         if (brokers == 0 || replicas <= brokers) {
             return;
         }
+
         const bool tried = story != nullptr && std::ranges::any_of(story->matches, [](const LogMatch& match) {
                                return match.message->findings.contains(kId);
                            });
@@ -306,27 +384,24 @@ private:
     const Finding* counterpartOf(const LogMatch& match, const Broker* broker) const
     {
         const LogMessage& message = *match.message;
+        if (message.findings.empty()) {
+            return nullptr;
+        }
+
+        // Followers and consumers report the damage of their leader. A finding with the fact "needed" is about the
+        // state of the whole cluster (cluster_check.cpp).
+        const bool ofPeer = !match.last.values.place.dir.empty() &&
+                            (message.impact == Impact::Reads || message.impact == Impact::Replication);
+        const auto concernsAuthor = [&](const Finding& finding) {
+            return ofPeer || finding.evidence.find("needed") || &case_.brokerOf(finding.logDir) == broker;
+        };
+
         const Finding* worst = nullptr;
         for (const std::span<const Finding> list : {ofFiles_, std::span<const Finding>(found_)}) {
-            for (const Finding& finding : message.findings.empty() ? std::span<const Finding>() : list) {
-                const std::string& path = finding.partition();
-                const std::string_view dir = std::string_view(path).substr(path.rfind('/') + 1);
-                // A setting holds for a whole topic, and the log cleaner serves all topics.
-                const auto scope = [&](std::string_view name) {
-                    return finding.has(Trait::Topic) ? name.substr(0, name.rfind('-')) : name;
-                };
-                const auto isThere = [&](const LogPlace& place) {
-                    return (place.dir.empty() || dir.empty() || scope(place.dir) == scope(dir)) &&
-                           (!place.segment || !finding.segment || place.segment == finding.segment);
-                };
-                // Followers and consumers report the damage of their leader.
-                const bool ofPeer = !match.last.values.place.dir.empty() &&
-                                    (message.impact == Impact::Reads || message.impact == Impact::Replication);
-                if ((worst == nullptr || finding.severity < worst->severity) && message.findings.contains(finding.id) &&
-                    (ofPeer || finding.evidence.find("needed") || &case_.brokerOf(finding.logDir) == broker) &&
-                    (match.places.empty() ||
-                     (match.last.event == RunEvent::CleanerFailed && finding.has(Trait::Topic)) ||
-                     std::ranges::any_of(match.places, isThere))) {
+            for (const Finding& finding : list) {
+                const bool isWorse = worst == nullptr || finding.severity < worst->severity;
+                if (isWorse && message.findings.contains(finding.id) && concernsAuthor(finding) &&
+                    namesPlaceOf(match, finding)) {
                     worst = &finding;
                 }
             }
@@ -336,9 +411,7 @@ private:
 
     bool isIntact(const Broker* broker) const
     {
-        return broker != nullptr && complete_ && std::ranges::none_of(ofFiles_, [&](const Finding& each) {
-                   return isProblem(each) && &case_.brokerOf(each.logDir) == broker;
-               });
+        return broker != nullptr && complete_ && showBrokerIntact(ofFiles_, case_, *broker);
     }
 
     /// The log ends with a failure that these files would show and no longer do, so it was repaired since.
@@ -357,8 +430,9 @@ private:
     Text whatTheFilesAdd(const LogMatch& match, const Broker* broker, const Finding* counterpart) const
     {
         if (counterpart != nullptr) {
-            return counterpart->inferred || counterpart->harmless ||
-                           (!isProblem(*counterpart) && counterpart->has(Trait::Topic))
+            const bool isNoProof = counterpart->inferred || counterpart->harmless ||
+                                   (!isProblem(*counterpart) && counterpart->has(Trait::Topic));
+            return isNoProof
                        ? counterpart->sentence
                        : sentence(CORE_TEXT("core", "The files confirm this (%1)."), {arg::name(counterpart->id)});
         }
@@ -367,15 +441,16 @@ private:
             return {};
         }
         if (isRepairable(*match.message)) {
-            return sentence(CORE_TEXT("core", "The log dirs have no damage that would cause this."));
+            return sentence(CORE_TEXT("core", "The log directories show no damage that could cause this."));
         }
         return failedLastRun(match.role) ? sentence(CORE_TEXT("core", "The files are not corrupt.")) : Text();
     }
 
+    /// Whether "the broker" would be ambiguous for the author of this log.
     bool isOneOfSeveral(const LogStory& story) const
     {
-        return story.nodeId && (!alone_ || evidence_.stories.size() > 1 ||
-                                evidence_.storyOf(case_.brokers().front().nodeId, true) != &story);
+        return story.nodeId && (!isOnlyBroker_ || evidence_.stories.size() > 1 ||
+                                evidence_.storyOf(case_.brokers().front().nodeId, /*alone=*/true) != &story);
     }
 
     Text authorOf(const LogStory& story) const
@@ -390,12 +465,14 @@ private:
     }
 
     FindingDraft draftOf(const char* id, LoggedKind kind, const LogStory& story, const LogMatch& match,
-                         const LogQuote& quote, const char* otherFix = nullptr) const
+                         const LogQuote& quote, const Text& otherFix = {}) const
     {
         const LogMessage& message = *match.message;
         std::vector<std::string> dirs;
         std::ranges::transform(match.places, std::back_inserter(dirs), &LogPlace::dir);
-        const Text where = partitionsPhrase(std::move(dirs), false);
+        const Text named = partitionsPhrase(std::move(dirs), /*more=*/false);
+        const Text where = named.empty() ? sentence(CORE_TEXT("core", "some partitions")) : named;
+
         FindingDraft finding(id, kind.severity);
         if (kind.variant != nullptr) {
             finding.variant(kind.variant);
@@ -407,15 +484,15 @@ private:
             .fact("line", quote.at.lineInFile())
             .fact("occurrences", match.count)
             .phrase("broker", authorOf(story))
-            .phrase("where", where.empty() ? sentence(CORE_TEXT("core", "some partitions")) : where)
+            .phrase("where", where)
             .phrase("problem", sentence(message.title))
             .phrase("meaning", sentence(message.meaning))
-            .phrase("fix", sentence(otherFix != nullptr ? otherFix : message.fix));
+            .phrase("fix", otherFix.empty() ? sentence(message.fix) : otherFix);
         return finding;
     }
 
-    /// One finding for each value of the rule, since topics have their own.
-    void tellDeletions(const LogStory& story, const LogMatch& match, const Broker* broker)
+    /// Makes one note for each limit or offset by which records were deleted, since topics have their own.
+    void reportDeletions(const LogStory& story, const LogMatch& match, const Broker* broker)
     {
         std::map<std::optional<std::int64_t>, std::vector<const LogQuote*>> byValue;
         for (const LogQuote& quote : match.byPartition) {
@@ -423,6 +500,7 @@ private:
                 byValue[valueOfDeletion(quote.values.numbers)].push_back(&quote);
             }
         }
+
         for (const auto& [value, quotes] : byValue) {
             std::vector<std::string> dirs;
             std::ranges::transform(quotes, std::back_inserter(dirs),
@@ -431,10 +509,10 @@ private:
             last.text.clear();
             const Text where = partitionsPhrase(std::move(dirs), match.morePlaces);
             FindingDraft finding = draftOf("logged-deletion", {Severity::Info}, story, match, last);
-            finding.phrase(
-                "proof",
-                inOneRow({where.empty() ? where : sentence(CORE_TEXT("core", "It affected %1."), {arg::text(where)}),
-                          detailOf(match, last), sentenceOf(last)}));
+            finding.phrase("proof", sentencesAsOneText({where.empty() ? where
+                                                                      : sentence(CORE_TEXT("core", "It affected %1."),
+                                                                                 {arg::text(where)}),
+                                                        detailOf(match, last), sentenceOf(last)}));
             report(std::move(finding), logDirOf(broker));
         }
     }
@@ -448,9 +526,9 @@ private:
         return !match.places.empty() && std::ranges::all_of(match.places, [&](const LogPlace& place) {
             return !place.dir.empty() && std::ranges::any_of(broker->logDirs, [&](std::size_t i) {
                 const Result<std::vector<DirEntry>> files = case_.logDirs()[i].directory->names(place.dir);
-                return files && std::ranges::none_of(files.value(), [](const DirEntry& file) {
-                           return file.name.ends_with(".log.deleted");
-                       });
+                const auto isDeletedLog = [](const DirEntry& file) { return file.name.ends_with(".log.deleted"); };
+                return files && !lacksSegments(case_, i, place.dir) &&
+                       std::ranges::none_of(files.value(), isDeletedLog);
             });
         });
     }
@@ -463,45 +541,75 @@ private:
                              "The removed records are no longer in this replica. If it is a follower, it fetches them "
                              "from the leader again. Otherwise only another replica or a backup has them.");
         }
+        if (history && hasRoomAgain(match, broker, case_)) {
+            return CORE_TEXT("core", "The disk has free space and free inodes again.");
+        }
         if (history && isIntact(broker) && isRepairable(*match.message) &&
             match.message->fix != std::string_view(kFixRescue)) {
-            return CORE_TEXT("core", "No repair is needed. If the broker logs this again, check with its new log.");
+            return CORE_TEXT(
+                "core", "No repair is needed. If the broker logs this again, rerun the check with the new server log.");
         }
         return nullptr;
     }
 
-    void tellError(const LogStory& story, const LogMatch& logged, const Broker* broker)
+    /// Whether the cause of the message has gone since it was logged.
+    bool isOutdated(const LogMatch& match, const Broker* broker, const Finding* counterpart, bool confirmed) const
     {
+        if (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(match, broker)) {
+            return true;
+        }
+        return !confirmed && (precedesRepair(match, broker, case_) || hasRoomAgain(match, broker, case_));
+    }
+
+    /// A finding about the files has the exact steps, so it leads. The log line does if it shows something worse, or if
+    /// it proves what that finding only infers and has no command for.
+    static bool leadsOverLogLine(const Finding& counterpart, Severity ofLine)
+    {
+        if (ofLine == Severity::Info) {
+            return true;
+        }
+        return (!counterpart.inferred || counterpart.evidence.find("command")) &&
+               counterpart.severity <= std::max(ofLine, Severity::Loss);
+    }
+
+    Text proofOfError(const LogMatch& match, const Broker* broker, const Finding* counterpart, bool failure) const
+    {
+        const Text repeats =
+            match.count > 1 && !failure
+                ? sentence(CORE_TEXT("core", "This message was logged %1 times."), {arg::count(match.count)})
+                : Text();
+        return sentencesAsOneText({detailOf(match, match.last), sentenceOf(match.last), repeats,
+                                   whatTheFilesAdd(match, broker, counterpart)});
+    }
+
+    void reportError(const LogStory& story, const LogMatch& logged, const Broker* broker)
+    {
+        // What the line means in this case.
         const Finding* const counterpart = counterpartOf(logged, broker);
         const bool confirmed = counterpart != nullptr && isProblem(*counterpart);
-        const LogMatch match =
-            confirmed ? logged : heldAgainstFiles(logged, case_, broker, story.ofBroker && isIntact(broker));
-        const bool outdated =
-            (keptBrokerDown(match.role) && counterpart == nullptr && broker != nullptr && isRepaired(match, broker)) ||
-            (!confirmed && precedesRepair(match, broker, case_));
+        const LogMatch match = confirmed ? logged
+                                         : heldAgainstFiles(heldAgainstCase(logged, story, case_), case_, broker,
+                                                            story.ofBroker && isIntact(broker));
+        const bool outdated = isOutdated(match, broker, counterpart, confirmed);
         const bool failure = explainsFailure(match.role) && !outdated;
         LoggedKind kind{Severity::Info, "note"};
         if (!outdated) {
             kind = failure ? kindOfFailure(match.role) : kindOfLoggedError(match);
         }
-        // A finding about the files has the exact steps. It leads unless the log shows something worse or proves it.
-        const bool joins = confirmed && (kind.severity == Severity::Info ||
-                                         ((!counterpart->inferred || counterpart->evidence.find("command")) &&
-                                          counterpart->severity <= std::max(kind.severity, Severity::Loss)));
-        const char* const fix =
-            fixInsteadOf(match, broker, !confirmed && (outdated || match.role == MessageRole::Past));
-        FindingDraft finding =
-            joins ? draftOf("logged-error", {Severity::Info}, story, match, match.last, fix)
-                  : draftOf(failure ? "logged-failure" : "logged-error", kind, story, match, match.last, fix);
-        const Text repeats = match.count > 1 && !failure
-                                 ? sentence(CORE_TEXT("core", "It was logged %1 times."), {arg::count(match.count)})
-                                 : Text();
-        finding.phrase("proof", joins ? sentenceOf(match.last)
-                                      : inOneRow({detailOf(match, match.last), sentenceOf(match.last), repeats,
-                                                  whatTheFilesAdd(match, broker, counterpart)}));
+
+        const bool isHistory = !confirmed && (outdated || match.role == MessageRole::Past);
+        const char* const otherFix = fixInsteadOf(match, broker, isHistory);
+        const Text fix = otherFix != nullptr ? sentence(otherFix) : fixWithStoredId(match, broker);
+
+        // A line that joins the incident of its counterpart is only a note with the quote.
+        const bool joins = confirmed && leadsOverLogLine(*counterpart, kind.severity);
+        const char* const id = failure && !joins ? "logged-failure" : "logged-error";
+        FindingDraft finding = draftOf(id, joins ? LoggedKind{Severity::Info} : kind, story, match, match.last, fix);
+        finding.phrase("proof", joins ? sentenceOf(match.last) : proofOfError(match, broker, counterpart, failure));
         if (confirmed) {
             finding.fact("confirmedBy", counterpart->id);
         }
+
         if (counterpart == nullptr && isIntact(broker) && kind.severity != Severity::Info &&
             match.message->impact != Impact::Writes && isRepairable(*match.message)) {
             finding.variant("not-in-files");
@@ -512,33 +620,36 @@ private:
         if (match.message == &kUnknownError) {
             finding.cause = {};
         }
-        report(std::move(finding), confirmed ? counterpart->logDir : logDirOf(broker));
+
+        const std::size_t ownLogDir = logDirOfFailedWrite(match, case_, broker).value_or(logDirOf(broker));
+        report(std::move(finding), confirmed ? counterpart->logDir : ownLogDir);
     }
 
-    void tell(const LogStory& story, const Broker* broker)
+    void reportStory(const LogStory& story, const Broker* broker)
     {
         const bool failed = !story.matches.empty() && explainsFailure(story.matches.front().role);
         for (const LogMatch& match : story.matches) {
             const Impact impact = match.message->impact;
-            const bool routine = match.message->runEffect == RunEffect::Transient
-                                     ? match.role == MessageRole::Past || (failed && !match.persists)
-                                     : match.last.level == LogLevel::Info &&
-                                           (impact == Impact::Note || (impact == Impact::Startup && !match.persists));
-            // With nothing else to go by, it is what the reader asks about.
+            const bool routine = isRoutineLine(match, failed);
+
+            // Without data or a failure, the user asks about the lines of an excerpt, or about a signal to the broker.
             const bool asked =
                 !case_.hasData() && !failed &&
                 (story.excerpt || (match.role == MessageRole::Current && match.last.event == RunEvent::Signal));
+
+            // A line such as "Error while loading log dir" only repeats a failure whose cause has its own finding.
             const bool onlyEcho = failed && leavesCauseOpen(impact) &&
                                   (match.role == MessageRole::Past || match.message == &kKilledInStartup);
             if (impact == Impact::Deletion) {
-                tellDeletions(story, match, broker);
+                reportDeletions(story, match, broker);
             } else if (explainsFailure(match.role) || asked || !(routine || onlyEcho || isUnknownWarning(match))) {
-                tellError(story, match, broker);
+                reportError(story, match, broker);
             }
         }
     }
 
-    /// Once for each broker that is old enough to log it.
+    /// Kafka up to 2.2 logs "Corrupt index found" for the preallocated zeros of an index, which is harmless. The note
+    /// comes once for each broker that may be that old.
     void explainIndexZeros()
     {
         std::set<const Broker*> told;
@@ -551,7 +662,7 @@ private:
             if (!broker.running && broker.settings.release < Release{2, exact ? 3 : 4, 0, 0} &&
                 told.insert(&broker).second) {
                 FindingDraft finding("logged-index-zeros", Severity::Info);
-                if (const LogStory* const story = evidence_.storyOf(broker.nodeId, alone_);
+                if (const LogStory* const story = evidence_.storyOf(broker.nodeId, isOnlyBroker_);
                     story != nullptr && std::ranges::none_of(story->matches, [&](const LogMatch& match) {
                         return match.message->findings.contains(each.id);
                     })) {
@@ -569,7 +680,7 @@ private:
     const CaseEvidence& evidence_;
     std::span<const Finding> ofFiles_;
     bool complete_;
-    bool alone_;
+    bool isOnlyBroker_;
     std::vector<Finding> found_;
 };
 
@@ -590,16 +701,14 @@ Text evidenceSummary(const Case& subject)
         return {};
     }
     const TextArg size = arg::fileSize(evidence.bytes);
-    const Text files =
-        names.size() > 2 ? sentence(CORE_TEXT("core", "%1 files of logs and settings"), {arg::count(std::ssize(names))})
-        : names.size() == 2 ? sentence(CORE_TEXT("core", "%1 and %2"), {arg::path(names[0]), arg::path(names[1])})
-                            : sentence(CORE_TEXT("core", "%1"), {arg::path(names[0])});
+    const Text files = evidenceFilesPhrase(names);
     if (subject.hasData()) {
         return sentence(CORE_TEXT("core", "Also read %1 (%2)."), {arg::text(files), size});
     }
     const Settings& settings = subject.brokers().front().settings;
-    return sentence(settings.releaseSource == SettingSource::BrokerFile ? CORE_TEXT("core", "Read %1 (%2) of Kafka %3.")
-                                                                        : CORE_TEXT("core", "Read %1 (%2)."),
+    return sentence(settings.releaseSource == SettingSource::BrokerFile
+                        ? CORE_TEXT("core", "Read %1 (%2) from Kafka %3.")
+                        : CORE_TEXT("core", "Read %1 (%2)."),
                     {arg::text(files), size, arg::name(releaseText(settings.release))});
 }
 

@@ -8,7 +8,8 @@
 
 namespace core {
 
-/// `ofFiles` are named as in their inputs; `complete`: they cover all files. The result is named as in its log dirs.
+/// `ofFiles` are the findings about the data files, with the paths that they have in their inputs. `complete` says that
+/// they cover all files. The paths in the result are relative to their log dirs.
 std::vector<Finding> checkEvidence(const Case& subject, std::span<const Finding> ofFiles, bool complete);
 
 /// "Also read server.log (1,204 lines)." Empty without evidence.

@@ -1,8 +1,16 @@
+// Corrects one match, which is all occurrences of a known message in a server log, with what the data files show.
+// heldAgainstFiles() applies at most one of four rules. A rule may change the match's `role` from Current (usually a
+// problem) to Past (a note), replace its `message` with a better diagnosis, or add a `conclusion` for the user.
+//
+// The case (`subject`) is everything that the user gave. A match's `places` are the partitions and files that its lines
+// name, and `last` is its latest line. `morePlaces` means that the lines name more places than were kept.
+
 #include "core/health/files_on_log.h"
 
 #include <algorithm>
 #include <array>
 
+#include "core/health/files_read.h"
 #include "core/segment/lookup.h"
 #include "core/server_log/messages/message_rows.h"
 
@@ -25,10 +33,13 @@ std::optional<PartitionDir> replicaOn(const Broker& broker, const std::string& d
     return std::nullopt;
 }
 
+/// The server log shows partitions that came back empty. Those that have reached their old log end offset again are
+/// taken out of the match.
 void dropLogsThatCameBack(LogMatch& match, const Case& subject, const Broker& broker)
 {
     std::vector<LogQuote> lost = match.byPartition;
     std::erase_if(lost, [&](const LogQuote& quote) {
+        // Without `oldEndProvesReturn`, producers may have written new records at the same offsets.
         const LostLog& log = *quote.values.lostLog;
         const std::optional<PartitionDir> replica =
             log.oldEndProvesReturn ? replicaOn(broker, quote.values.place.dir, subject) : std::nullopt;
@@ -36,7 +47,7 @@ void dropLogsThatCameBack(LogMatch& match, const Case& subject, const Broker& br
     });
     if (lost.empty()) {
         match.role = MessageRole::Past;
-        match.conclusion = sentence(CORE_TEXT("core", "The files have those offsets again."));
+        match.conclusion = sentence(CORE_TEXT("core", "Those offsets are now back in the files."));
         return;
     }
     match.places.clear();
@@ -60,12 +71,14 @@ bool hasIntactBatch(const PartitionDir& replica, Offset offset, std::int64_t crc
            validBatchAt(log.value().bytes(), static_cast<std::uint64_t>(place.batch.pos.value));
 }
 
-/// The reader may have been served by any replica, so all that are here must have the batch.
-void blameTheWay(LogMatch& match, const Case& subject)
+/// A CRC error about a batch that is intact on disk means that the bytes changed on their way to the reader. The reader
+/// may have been served by any replica, so all that are here must have the batch.
+void blameTransmission(LogMatch& match, const Case& subject)
 {
     const LogValues& values = match.last.values;
     const std::optional<std::int64_t> storedCrc = values.numbers.find(Quantity::StoredCrc);
-    if (!values.place.offset || !storedCrc) {
+    // Files that were left out of the user's copy could have the corrupt batch.
+    if (!values.place.offset || !storedCrc || !unsentAt(subject, values.place).empty()) {
         return;
     }
     bool seen = false;
@@ -79,10 +92,9 @@ void blameTheWay(LogMatch& match, const Case& subject)
     }
     if (seen) {
         match.message = &kChangedOnTheWay;
-        match.conclusion =
-            sentence(CORE_TEXT("core", "On disk, the batch with offset %1 is valid, and has the CRC that "
-                                       "this line calls stored."),
-                     {arg::offset(values.place.offset->value)});
+        match.conclusion = sentence(CORE_TEXT("core", "On disk, the batch with offset %1 is valid, and its CRC matches "
+                                                      "the stored CRC in this server log line."),
+                                    {arg::offset(values.place.offset->value)});
     }
 }
 
@@ -101,7 +113,8 @@ std::int64_t segmentsOn(const Broker& broker, const Case& subject)
     return segments;
 }
 
-/// At the limit, whichever mapping comes next fails, and the JVM calls that a lack of memory.
+/// Each segment maps two indexes into memory. At vm.max_map_count, whichever mapping comes next fails, and the JVM
+/// calls that a lack of memory.
 void blameMappings(LogMatch& match, const Case& subject, const Broker& broker)
 {
     constexpr std::int64_t kDefaultMappings = 65'530;
@@ -110,7 +123,7 @@ void blameMappings(LogMatch& match, const Case& subject, const Broker& broker)
     if (2 * segments + kMostOtherMappings >= kDefaultMappings) {
         match.message = &logMessage("map-failed");
         match.conclusion = sentence(CORE_TEXT("core", "The broker has %1 segments, whose indexes need up to %2 memory "
-                                                      "mappings. The default of vm.max_map_count is %3."),
+                                                      "mappings. The default value of vm.max_map_count is %3."),
                                     {arg::count(segments), arg::count(2 * segments), arg::count(kDefaultMappings)});
     }
 }
@@ -141,9 +154,10 @@ LogMatch heldAgainstFiles(LogMatch match, const Case& subject, const Broker* bro
     } else if (host != nullptr && std::ranges::count(kOfMappings, message->id) > 0) {
         blameMappings(match, subject, *host);
     } else if (intact && isOverruled(match, subject, *broker)) {
+        // `intact` is about the files of `broker`, which is therefore not null here.
         match.role = MessageRole::Past;
     } else if (message == &logMessage("crc-mismatch") && match.role == MessageRole::Current) {
-        blameTheWay(match, subject);
+        blameTransmission(match, subject);
     }
     return match;
 }

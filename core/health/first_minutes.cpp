@@ -1,9 +1,18 @@
+// The prediction of a startup ends when the logs are loaded. This file adds notes on what follows within minutes:
+// retention deletes expired segments, the coordinator aborts transactions that have timed out, and a malformed
+// checkpoint takes the log dir offline. The figures are added up in a StartOutlook, which firstMinutesNotes() puts into
+// words.
+//
+// The case (`subject`) is everything that the user gave, and a peer is another broker of the same cluster in it. A
+// PartitionStart is the prediction for one partition, and `dirAfter` its directory's name after startup.
+
 #include "core/health/first_minutes.h"
 
 #include <algorithm>
 
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
+#include "core/health/forecast_time.h"
 #include "core/insight/remote_uploads.h"
 #include "core/insight/retention.h"
 #include "core/payload/transaction_log.h"
@@ -12,7 +21,7 @@ namespace core {
 
 namespace {
 
-/// The retention forecast reads the active segment again; a larger one is left out.
+/// The retention forecast reads the active segment again. If that is larger than this, it is left out.
 constexpr std::uint64_t kMostForecastBytes = std::uint64_t{4} << 20;
 
 bool hasTransactionToAbort(const PartitionStart& start, const PartitionDirName& name, TransactionLog& coordinator)
@@ -60,6 +69,7 @@ std::vector<Text> firstMinutesNotes(const StartOutlook& outlook)
         constexpr Sentence kInReplicas{CORE_TEXT("core", "After startup, the coordinator aborts the open transactions "
                                                          "of %1 replicas once they have timed out.")};
         const auto count = static_cast<std::int64_t>(outlook.timedOutTransactions);
+        // The count is added up over the brokers, so one partition can be in it several times.
         const bool mayRepeat = outlook.brokers > 1 && count > 1;
         notes.push_back(mayRepeat ? Text{kInReplicas, {arg::count(count)}} : Text{kInPartitions, {}, count});
     }
@@ -74,6 +84,7 @@ std::vector<Text> predictFirstMinutes(const Case& subject, std::size_t index,
     if (!root || prediction.failure) {
         return {};
     }
+
     const Broker& broker = subject.brokerOf(index);
     std::vector<std::shared_ptr<const Directory>> logDirs = subject.contextOf(index).otherLogDirs;
     logDirs.push_back(logDir);
@@ -81,6 +92,7 @@ std::vector<Text> predictFirstMinutes(const Case& subject, std::size_t index,
     std::ranges::copy(subject.directoriesOf(broker.peerLogDirs), std::back_inserter(logDirs));
     TransactionLog coordinator(logDirs, broker.cluster.get(), context);
     RemoteUploads uploads(logDirs);
+
     StartOutlook outlook;
     for (const PartitionStart& start : prediction.partitions) {
         const std::optional<PartitionDirName> name = parsePartitionDirName(start.dirAfter);
@@ -88,12 +100,15 @@ std::vector<Text> predictFirstMinutes(const Case& subject, std::size_t index,
             continue;
         }
         outlook.timedOutTransactions += hasTransactionToAbort(start, *name, coordinator) ? 1U : 0U;
+        // The forecast reads the files as they are now, which does not hold for a log that startup truncates.
         const bool loses = std::ranges::any_of(start.lost, [](const LostRange& lost) { return lost.to > lost.from; });
         if (const auto partition = glancePartition(logDir, start.dir, root.value()); partition && !loses) {
-            addRetention(outlook, partition.value(), start.settings, broker.timeOf(partition.value()), &uploads,
-                         context);
+            const TimestampMs now = forecastTimeOf(broker, partition.value(), context);
+            addRetention(outlook, partition.value(), start.settings, now, &uploads, context);
         }
     }
+
+    // The broker reads these two checkpoints only after it has loaded the logs, so the prediction does not meet them.
     std::vector<Text> notes = firstMinutesNotes(outlook);
     for (const auto& [file, checkpoint] : {std::pair(kHighWatermarkFile, &root.value()->highWatermarks),
                                            std::pair(kCleanerPointFile, &root.value()->cleanerPoints)}) {
@@ -102,7 +117,7 @@ std::vector<Text> predictFirstMinutes(const Case& subject, std::size_t index,
                                      {arg::number(checkpoint->fault->line), arg::name(file)}));
             notes.push_back(sentence(CORE_TEXT(
                 "core",
-                "The log dir goes offline when the broker first reads the file, after it has loaded the logs.")));
+                "The log directory goes offline when the broker first reads the file, after it has loaded the logs.")));
         }
     }
     return notes;

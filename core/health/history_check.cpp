@@ -1,3 +1,11 @@
+// A change is an earlier repair, which the case (`subject`, everything that the user gave) knows from its journal. A
+// change without a journal is only planned, and the check then simulates its result. The offsets that a repair listed
+// as lost are "announced" or "given up". A problem that is only about those becomes a note, so that the user is not
+// sent to repair the same gap again.
+//
+// A finding's `evidence` has its values by name, and `cost.records` is what a startup discards because of it. A
+// LogMatch is all occurrences of one message in a server log, and `last` the latest of them.
+
 #include "core/health/history_check.h"
 
 #include <algorithm>
@@ -32,13 +40,20 @@ public:
             const std::optional<TextArg> value = finding.evidence.find(key);
             return value ? std::optional(value->number) : std::nullopt;
         };
+
+        // A gap. A finding with "missingInAll" may stand for more gaps than the one that it names.
         if (const auto first = number("firstMissing"), last = number("lastMissing"); first && last) {
             return !number("missingInAll") && givenUp_.covers({Offset{*first}, Offset{*last} + 1});
         }
-        if (const auto at = number("offset"), records = number("missingRecords"); at && records) { // of a producer
+
+        // A gap in a producer's sequence numbers.
+        if (const auto at = number("offset"), records = number("missingRecords"); at && records) {
+            // It is explained if at least that many offsets before the batch were given up.
             return *records > 0 && *records <= givenUp_.offsets.from({}).below({*at}).size();
         }
+
         // New records take the offsets of a lost end again, so it is history only until the broker runs.
+        // `shown` is how far other files show that the log once reached.
         const std::optional<std::int64_t> end = number("logEnd");
         const std::optional<std::int64_t> shown =
             end && number("missingOffsets") ? *end + *number("missingOffsets") : number("highWatermark");
@@ -58,13 +73,16 @@ bool wasLoggedBefore(const LogMatch& match, const Case& subject, std::size_t log
     const std::int64_t time = match.last.at.time;
     const std::map<std::string, std::int64_t>& modified = subject.evidence().modifiedMs;
     const auto file = modified.find(match.last.source);
-    if (change.journal.empty() ||
-        (file != modified.end() && file->second <= change.startedMs && time <= change.startedMs + kMostAheadOfUtcMs)) {
+    const bool fileIsOlder =
+        file != modified.end() && file->second <= change.startedMs && time <= change.startedMs + kMostAheadOfUtcMs;
+    if (change.journal.empty() || fileIsOlder) {
         return true;
     }
     if (time <= 0 || time > change.startedMs) {
         return false;
     }
+
+    // The line seems older. That is certain if no time zone can undo it, or if the broker has not run since the change.
     const bool ofEarlierRun = match.role == MessageRole::EndedEarlierRun;
     return time + kMostBehindUtcMs <= change.startedMs || ofEarlierRun || !hasRunSinceChanges(subject, logDir);
 }
@@ -83,6 +101,7 @@ std::vector<Finding> checkChanges(const Case& subject)
             finding.logDir = static_cast<std::uint32_t>(i);
             finding.fact("journal", escapeName(change.journal)).fact("verb", escapeName(change.verb));
             finding.fact("started", change.startedMs);
+            // The files have changed since the interruption, so there is nothing left to do about it.
             if (!change.canResume && !change.canUndo) {
                 finding.variant("overtaken").severity = Severity::Info;
             } else if (change.state == KnownChange::State::UndoInterrupted) {

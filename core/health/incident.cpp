@@ -1,3 +1,11 @@
+// Each finding points to the finding that explains it, or to itself. So the findings form trees, and each tree is an
+// incident whose root is the cause. The links are made in this order:
+//   1. by the `explains` rules of the catalogue, and between the faults of one index file,
+//   2. from failed writes to a full disk, between a log message and the finding that confirms it, and from an unclean
+//      election to the replica that diverged,
+//   3. from all problems of a log dir to a finding that must be dealt with first.
+// The incidents are then ranked, since the first one becomes the headline.
+
 #include "core/health/incident.h"
 
 #include <algorithm>
@@ -5,6 +13,10 @@
 #include <numeric>
 #include <tuple>
 
+#include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/manual_fixes.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/health/catalogue/single_findings.h"
 #include "core/health/check.h"
 
 namespace core {
@@ -26,6 +38,24 @@ bool isRepairedBySeglens(const Finding& finding)
     return isProblem(finding) && !finding.inferred && verb != RepairVerb::None && verb != RepairVerb::Propose;
 }
 
+/// Whether the fix of this cause also deals with the records that go missing through it. A segment that gets its name
+/// back has them again.
+bool keepsItsOwnFix(const Finding& cause)
+{
+    return holdsMissingSegment(cause) || cause.has(Trait::Replicas | Trait::ComesFirst | Trait::WrongBaseOffset);
+}
+
+/// Whether the finding quotes an unclean election, and stands for no other line, which might be of another partition.
+bool quotesOneElection(const Finding& finding)
+{
+    const auto message = finding.has(Trait::Logged) ? finding.evidence.find("message") : std::nullopt;
+    if (!message || message->text != "unclean-election") {
+        return false;
+    }
+    const auto occurrences = finding.evidence.find("occurrences");
+    return occurrences && occurrences->number == 1;
+}
+
 class IncidentBuilder {
 public:
     explicit IncidentBuilder(std::span<const Finding> findings)
@@ -36,23 +66,13 @@ public:
         std::ranges::copy_if(causes_, std::back_inserter(order_), [&](std::size_t i) { return !findings[i].harmless; });
         std::ranges::stable_sort(
             order_, [&](std::size_t a, std::size_t b) { return isListedBefore(findings[a], findings[b]); });
-        for (const std::size_t i : order_) {
-            if (const CheckRow* const row = findRow(findings[i].id)) {
-                const auto kind = std::ranges::find(kinds_, row, &Kind::row);
-                (kind == kinds_.end() ? kinds_.emplace_back(Kind{row}) : *kind).findings.push_back(i);
-            }
-        }
-        for (const Kind& kind : kinds_) {
-            for (const Explains& rule : kind.row->explains) {
-                explain(kind.findings, rule);
-            }
-        }
-        std::vector<std::size_t> ofIndexes;
-        std::ranges::copy_if(order_, std::back_inserter(ofIndexes),
-                             [&](std::size_t i) { return findings[i].has(kIndexFamilies); });
-        explain(ofIndexes, kWithinIndex);
+        groupByRow();
+
+        joinByRules();
+        joinFailuresOnFullDisk();
         joinConfirmedMessages();
-        putFirst();
+        joinElectionsToDivergences();
+        joinToWhatComesFirst();
     }
 
     std::vector<Incident> incidents() const
@@ -63,35 +83,75 @@ public:
             const std::size_t cause = rootCauseOf(i);
             const auto [at, isNew] = byCause.emplace(cause, all.size());
             if (isNew) {
-                all.push_back({kindOf(findings_[cause]), findings_[i].severity, cause, cause});
+                all.push_back({.kind = kindOf(findings_[cause]),
+                               .severity = findings_[i].severity,
+                               .cause = cause,
+                               .fix = cause});
             }
-            Incident& incident = all[at->second];
-            if (i != cause) {
-                incident.related.push_back(i);
-            }
-            if (showsMissingRecords(findings_[i]) && !showsMissingRecords(findings_[incident.fix]) &&
-                !findings_[cause].has(Trait::Replicas | Trait::ComesFirst | Trait::WrongBaseOffset)) {
-                incident.fix = i;
-            }
-            if (incident.fix == cause && findings_[cause].has(Trait::Logged) && isRepairedBySeglens(findings_[i])) {
-                incident.fix = i;
-            }
+            addToIncident(all[at->second], i);
         }
+
+        // A full disk leads, because no other problem can be repaired before there is room.
         // An inference never outranks a proven problem. Among equals, corruption leads because it is the likeliest
-        // reason for the call, and root files come last because they usually follow from a partition.
+        // reason for the call, and root files come last because they usually follow from a partition. A problem that
+        // ends by itself yields even to an inference.
         std::ranges::stable_sort(all, {}, [this](const Incident& incident) {
             const Finding& cause = findings_[incident.cause];
-            return std::tuple(incident.kind, !cause.has(Trait::ComesFirst), cause.inferred, incident.severity,
-                              !cause.has(incident.kind == Incident::Kind::Problem
-                                             ? Trait::CorruptLog | Trait::CorruptHeader
-                                             : Trait::Symptom),
-                              incident.kind == Incident::Kind::Problem && cause.dir.empty());
+            const bool ofProblem = incident.kind == Incident::Kind::Problem;
+            const bool endsByItself = incident.severity == Severity::Degraded && needsNoAction(findings_[incident.fix]);
+            const bool isLikelyComplaint =
+                ofProblem ? cause.has(Trait::CorruptLog | Trait::CorruptHeader) : cause.has(Trait::Symptom);
+            const bool isProblemOfRoot = ofProblem && cause.dir.empty();
+            return std::tuple(incident.kind, !cause.has(Trait::ComesFirst), !isFullDiskProblem(cause), endsByItself,
+                              cause.inferred, incident.severity, !isLikelyComplaint, isProblemOfRoot);
         });
         putInLogOrder(all);
+        putHoldsBeforeOutages(all);
         return all;
     }
 
 private:
+    void groupByRow()
+    {
+        for (const std::size_t i : order_) {
+            if (const CheckRow* const row = findRow(findings_[i].id)) {
+                const auto kind = std::ranges::find(kinds_, row, &Kind::row);
+                (kind == kinds_.end() ? kinds_.emplace_back(Kind{row}) : *kind).findings.push_back(i);
+            }
+        }
+    }
+
+    void joinByRules()
+    {
+        for (const Kind& kind : kinds_) {
+            for (const Explains& rule : kind.row->explains) {
+                explain(kind.findings, rule);
+            }
+        }
+
+        std::vector<std::size_t> ofIndexes;
+        std::ranges::copy_if(order_, std::back_inserter(ofIndexes),
+                             [&](std::size_t i) { return findings_[i].has(kIndexFamilies); });
+        explain(ofIndexes, kWithinIndex);
+    }
+
+    /// The cause's fix comes first, unless finding `i` shows missing records, or Seglens can repair it while the cause
+    /// is only a log line.
+    void addToIncident(Incident& incident, std::size_t i) const
+    {
+        const Finding& cause = findings_[incident.cause];
+        if (i != incident.cause) {
+            incident.related.push_back(i);
+        }
+        if (showsMissingRecords(findings_[i]) && !showsMissingRecords(findings_[incident.fix]) &&
+            !keepsItsOwnFix(cause)) {
+            incident.fix = i;
+        }
+        if (incident.fix == incident.cause && cause.has(Trait::Logged) && isRepairedBySeglens(findings_[i])) {
+            incident.fix = i;
+        }
+    }
+
     /// Where a proven problem lies in its log. Nothing for one that stops the broker, which must stay ahead.
     std::optional<Offset> placeInLog(const Incident& incident) const
     {
@@ -106,7 +166,8 @@ private:
         return cause.places.empty() || !cause.places.front().offset ? cause.segment : cause.places.front().offset;
     }
 
-    /// The damaged places of one replica swap their ranks. The first at which consumers stop leads.
+    /// Reorders the incidents of each damaged replica among the ranks that they hold: first the earliest corruption,
+    /// at which consumers stop, and then the others by offset.
     void putInLogOrder(std::vector<Incident>& all) const
     {
         std::map<std::pair<std::size_t, std::string_view>, std::vector<std::size_t>> ranks;
@@ -115,6 +176,7 @@ private:
                 ranks[{findings_[all[i].cause].logDir, findings_[all[i].cause].dir}].push_back(i);
             }
         }
+
         for (const auto& [replica, taken] : ranks) {
             std::vector<Incident> own;
             std::ranges::transform(taken, std::back_inserter(own), [&all](std::size_t i) { return all[i]; });
@@ -130,36 +192,93 @@ private:
         }
     }
 
+    /// A partition without a leader makes the reader want to start the broker that is down. So such an outage moves
+    /// behind the last problem whose steps forbid a start, even if that one is milder or only inferred.
+    void putHoldsBeforeOutages(std::vector<Incident>& all) const
+    {
+        const auto forbidsStart = [this](const Incident& each) {
+            const FindingText* const text = findings_[each.fix].stepsFrom;
+            return each.kind == Incident::Kind::Problem && text != nullptr &&
+                   std::ranges::count(text->steps, StepSpec::Hold, &StepSpec::kind) > 0;
+        };
+        const auto isNoOutage = [this](const Incident& each) {
+            return !kWaitsForBrokers.contains(findings_[each.cause].id);
+        };
+        const auto afterLastHold = std::find_if(all.rbegin(), all.rend(), forbidsStart).base();
+        std::stable_partition(all.begin(), afterLastHold, isNoOutage);
+    }
+
+    /// Log dir, partition, segment or first missing offset, and file. The parts that a scope ignores are left empty.
     using Location = std::tuple<std::size_t, std::string_view, std::optional<Offset>, std::string_view>;
+
+    /// The findings of one row of the catalogue.
     struct Kind {
         const CheckRow* row = nullptr;
         std::vector<std::size_t> findings = {}; // worst first
     };
 
+    /// `causes` are worst first. Only a problem can explain findings on other replicas.
+    std::map<Location, std::size_t> worstAtEachLocation(const std::vector<std::size_t>& causes,
+                                                        Explains::Scope scope) const
+    {
+        std::map<Location, std::size_t> worst;
+        for (const std::size_t cause : causes) {
+            if (scope != Explains::AllReplicas || isProblem(findings_[cause])) {
+                worst.emplace(locationOf(cause, scope), cause);
+            }
+        }
+        return worst;
+    }
+
+    /// A milder finding must not hide a worse one, whose fix is more urgent. A restore from other replicas is that fix.
+    static bool mayAbsorb(const Finding& root, const Finding& effect, Explains::Scope scope)
+    {
+        const bool restoresIt = scope == Explains::AllReplicas && root.has(Trait::Replicas) &&
+                                root.repair.verb != RepairVerb::None && !effect.has(Trait::Replicas);
+        return root.severity <= effect.severity || root.has(Trait::Misdirected) || restoresIt;
+    }
+
+    /// Links each unexplained effect of the rule to the worst of `causes` at its location.
     void explain(const std::vector<std::size_t>& causes, const Explains& rule)
     {
-        std::map<Location, std::size_t> worstCauses;
+        std::map<Location, std::size_t> worstCauses; // made only if the case has any of the effects
         for (const Kind& kind : kinds_) {
             if (!rule.effects.contains(kind.row->info.id)) {
                 continue;
             }
-            for (std::size_t i = worstCauses.empty() ? 0 : causes.size(); i < causes.size(); ++i) {
-                if (rule.scope != Explains::AllReplicas || isProblem(findings_[causes[i]])) {
-                    worstCauses.emplace(locationOf(causes[i], rule.scope), causes[i]);
-                }
+            if (worstCauses.empty()) {
+                worstCauses = worstAtEachLocation(causes, rule.scope);
             }
+
             for (const std::size_t i : kind.findings) {
-                // A milder finding must not hide a worse one, whose fix is more urgent. A restore is that fix.
                 const auto cause = worstCauses.find(locationOf(i, rule.scope));
                 if (causes_[i] != i || cause == worstCauses.end()) {
                     continue;
                 }
-                if (const Finding& root = findings_[rootCauseOf(cause->second)];
-                    root.severity <= findings_[i].severity || root.has(Trait::Misdirected) ||
-                    (rule.scope == Explains::AllReplicas && root.has(Trait::Replicas) &&
-                     root.repair.verb != RepairVerb::None && !findings_[i].has(Trait::Replicas))) {
-                    causes_[i] = rootCauseOf(cause->second);
+                const std::size_t root = rootCauseOf(cause->second);
+                if (mayAbsorb(findings_[root], findings_[i], rule.scope)) {
+                    causes_[i] = root;
                 }
+            }
+        }
+    }
+
+    /// The predicted startup fails at its first write in each partition, which says nothing about that file.
+    void joinFailuresOnFullDisk()
+    {
+        std::map<std::size_t, std::size_t> fullDisks; // by log dir
+        for (const std::size_t i : order_) {
+            if (lacksRoomToStart(findings_[i])) {
+                fullDisks.emplace(findings_[i].logDir, i);
+            }
+        }
+        for (const std::size_t i : order_) {
+            const Finding& finding = findings_[i];
+            const auto disk = fullDisks.find(finding.logDir);
+            const bool failsAtWrite = finding.effect <= BrokerEffect::DirOffline &&
+                                      (kFailedStartup.contains(finding.id) || finding.has(Trait::Snapshot));
+            if (disk != fullDisks.end() && failsAtWrite && causes_[i] == i) {
+                causes_[i] = disk->second;
             }
         }
     }
@@ -170,7 +289,10 @@ private:
         for (const std::size_t i : order_) {
             const Finding& logged = findings_[i];
             const auto id = logged.has(Trait::Logged) ? logged.evidence.find("confirmedBy") : std::nullopt;
-            const auto cause = !id ? order_.end() : std::ranges::find_if(order_, [&](std::size_t other) {
+            if (!id) {
+                continue;
+            }
+            const auto cause = std::ranges::find_if(order_, [&](std::size_t other) {
                 return findings_[other].id == id->text && findings_[other].logDir == logged.logDir;
             });
             if (cause == order_.end() || rootCauseOf(*cause) == rootCauseOf(i)) {
@@ -184,8 +306,30 @@ private:
         }
     }
 
-    /// The steps of other problems would fail or do harm before those of such a finding. The next check lists them.
-    void putFirst()
+    /// The log only shows that an unclean election may have cost records. A diverged replica of that partition shows
+    /// which ones, and has the steps that save them. The line can be in the log of any controller.
+    void joinElectionsToDivergences()
+    {
+        for (const std::size_t i : order_) {
+            if (causes_[i] != i || !quotesOneElection(findings_[i])) {
+                continue;
+            }
+            const std::string quote = english(findings_[i].sentence);
+            const auto diverged = std::ranges::find_if(order_, [&](std::size_t other) {
+                const Finding& finding = findings_[other];
+                const bool losesRecords = kDivergedReplica.contains(finding.id) && finding.severity == Severity::Loss;
+                return losesRecords &&
+                       quote.find(" for " + std::string(finding.partition()) + ' ') != std::string::npos;
+            });
+            if (diverged != order_.end()) {
+                causes_[i] = rootCauseOf(*diverged);
+            }
+        }
+    }
+
+    /// A finding with Trait::ComesFirst takes in all problems of its log dir, because their steps would fail or do harm
+    /// before its own. The next check lists them. Several log dirs with the same such finding share one incident.
+    void joinToWhatComesFirst()
     {
         std::map<std::size_t, std::size_t> leaders; // by log dir
         std::map<std::string_view, std::size_t> firstOfId;
@@ -200,8 +344,8 @@ private:
                 causes_[i] = leader->second;
             }
         }
-        for (const auto& leader : leaders) {
-            causes_[leader.second] = leader.second;
+        for (const auto& [logDir, leader] : leaders) {
+            causes_[leader] = leader;
         }
     }
 
@@ -223,17 +367,30 @@ private:
         return last && Offset{last->number} + 1 == finding.segment ? Offset{previous->number} : finding.segment;
     }
 
+    /// A log that has lost its end lacks the offsets from its log end offset on.
+    static std::optional<TextArg> firstMissingOf(const Finding& finding)
+    {
+        const std::optional<TextArg> first = finding.evidence.find("firstMissing");
+        return first ? first : finding.evidence.find("logEnd");
+    }
+
     Location locationOf(std::size_t i, Explains::Scope scope) const
     {
         const Finding& finding = findings_[i];
         const std::string_view partition = finding.partition();
-        if (scope >= Explains::AllReplicas) {
-            const auto gap = scope == Explains::SameGap ? finding.evidence.find("firstMissing") : std::nullopt;
+        if (scope == Explains::AllReplicas || scope == Explains::SameGap) {
+            const auto gap = scope == Explains::SameGap ? firstMissingOf(finding) : std::nullopt;
             return {0, partition.substr(partition.rfind('/') + 1), Offset{gap ? gap->number : -1}, {}};
         }
-        return {finding.logDir, scope <= Explains::SamePartition ? partition : std::string_view(),
-                scope <= Explains::SameSegment ? affectedSegment(finding) : std::nullopt,
-                scope == Explains::SameFile ? std::string_view(finding.file) : std::string_view()};
+
+        if (scope == Explains::SameLogDir) {
+            return {finding.logDir, {}, std::nullopt, {}};
+        }
+        if (scope == Explains::SamePartition) {
+            return {finding.logDir, partition, std::nullopt, {}};
+        }
+        const std::string_view file = scope == Explains::SameFile ? std::string_view(finding.file) : std::string_view();
+        return {finding.logDir, partition, affectedSegment(finding), file};
     }
 
     std::size_t rootCauseOf(std::size_t i) const
@@ -250,6 +407,19 @@ private:
     std::vector<Kind> kinds_;         // in the order of their worst findings
 };
 
+/// Each logged message has its own fix, and so has each setting of a file that stops the broker. Returns the name of
+/// that message or setting, which keeps their incidents apart. Empty for other findings.
+std::string subjectOfOwnFix(const Finding& cause)
+{
+    if (cause.has(Trait::Logged)) {
+        return cause.evidence.find("message").value_or(TextArg()).text;
+    }
+    if (cause.severity == Severity::Fatal && cause.evidence.find("source")) {
+        return cause.evidence.find("name").value_or(TextArg()).text;
+    }
+    return {};
+}
+
 } // namespace
 
 std::vector<Incident> incidentsOf(std::span<const Finding> findings)
@@ -261,19 +431,22 @@ std::vector<Repeats> repeatsOf(std::span<const Incident> incidents, std::span<co
 {
     std::vector<Repeats> all;
     using Wording = std::pair<std::string_view, std::uint8_t>; // id and variant
-    std::map<std::tuple<Severity, BrokerEffect, Wording, Wording, std::string>, std::size_t> known;
+    std::map<std::tuple<Severity, BrokerEffect, Wording, Wording, std::string, bool>, std::size_t> known;
     for (const Incident& incident : incidents) {
         const Finding& cause = findings[incident.cause];
         const Finding& fix = findings[incident.fix];
-        // Each logged message has its own fix, and so has each setting of a file that stops the broker.
-        const bool ofSetting = cause.severity == Severity::Fatal && cause.evidence.find("source");
-        const std::string message =
-            cause.has(Trait::Logged) || ofSetting
-                ? cause.evidence.find(cause.has(Trait::Logged) ? "message" : "name").value_or(TextArg()).text
-                : "";
-        const auto [at, isNew] = known.try_emplace(
-            {incident.severity, cause.effect, {cause.id, cause.sentenceVariant}, {fix.id, fix.fixVariant}, message},
-            all.size());
+        const std::string message = subjectOfOwnFix(cause);
+
+        // What a copy explains goes into the one question, and the same fault elsewhere is a problem of its own.
+        const auto isOwnProblem = [&](std::size_t i) { return isProblem(findings[i]) && !findings[i].copyExplains; };
+        const bool isCertain = isOwnProblem(incident.cause) || std::ranges::any_of(incident.related, isOwnProblem);
+        const auto [at, isNew] = known.try_emplace({incident.severity,
+                                                    cause.effect,
+                                                    {cause.id, cause.sentenceVariant},
+                                                    {fix.id, fix.fixVariant},
+                                                    message,
+                                                    isCertain},
+                                                   all.size());
         if (isNew) {
             all.emplace_back();
         }

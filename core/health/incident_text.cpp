@@ -1,3 +1,12 @@
+// Words the top of each problem in an answer: incidentTitle() gives the headline, and incidentReasons() the sentences
+// below it. consequenceOf() has the order in which the possible headlines are tried.
+//
+// An incident is the findings that have one cause. Its `cause`, `fix` and `related` are indexes of findings, and
+// Repeats are the same incident in several places. Of a finding, `sentence` says what was found, `broker` what the
+// broker does about it, `cause` its likely reason (hence `cause.cause`), and `cost.records` what a startup discards.
+// Its texts come from a row of the catalogue, with facts for the {placeholders}. A trait is a property of its kind, and
+// Trait::Logged means that it quotes a server log. Severity and BrokerEffect are ordered worst first.
+
 #include "core/health/incident_text.h"
 
 #include <algorithm>
@@ -6,6 +15,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/single_findings.h"
 #include "core/health/verdict.h"
 
 namespace core {
@@ -13,8 +23,8 @@ namespace core {
 namespace {
 
 constexpr std::size_t kMostReasons = 3;
-constexpr std::size_t kMostReasonChars = 280; // three lines of a terminal
-constexpr std::size_t kMostQuotingChars = 360;
+constexpr std::size_t kMostReasonChars = 320;  // four lines of a terminal
+constexpr std::size_t kMostQuotingChars = 400; // if the cause is a quoted log line
 
 /// The consequence of every problem of a family that is at least this severe. The first row that fits is used.
 struct FamilyTitle {
@@ -52,6 +62,7 @@ std::string_view partitionNameOf(const Finding& finding)
     return dir.substr(dir.rfind('/') + 1);
 }
 
+/// The consequence that the finding's row in the catalogue states, if it applies.
 std::optional<Text> catalogueTitle(const Finding& finding)
 {
     if (finding.titleFrom == nullptr ||
@@ -72,14 +83,14 @@ Text failureTitle(const Finding& cause)
     const std::string place = cause.file.empty() ? cause.dir : joinPath(cause.dir, cause.file);
     if (place.empty()) {
         return sentence(fatal ? CORE_TEXT("core", "The broker will not start.")
-                              : CORE_TEXT("core", "The log dir will go offline."));
+                              : CORE_TEXT("core", "The log directory will go offline."));
     }
     if (fatal && cause.has(Trait::ForeignDirectory)) { // its name can be any word
         return sentence(CORE_TEXT("core", "The broker will not start because of the directory %1."),
                         {arg::path(place)});
     }
     return sentence(fatal ? CORE_TEXT("core", "The broker will not start because of %1.")
-                          : CORE_TEXT("core", "The log dir will go offline because of %1."),
+                          : CORE_TEXT("core", "The log directory will go offline because of %1."),
                     {arg::path(place)});
 }
 
@@ -109,7 +120,7 @@ std::optional<Text> gapTitle(const Finding& cause)
     if (cause.count > 1) {
         return boundText(
             {CORE_TEXT("core",
-                       "Records of {dir} are missing from offset {firstMissing} on, and consumers skip the gaps.")},
+                       "Records of {dir} are missing starting at offset {firstMissing}, and consumers skip the gaps.")},
             cause);
     }
     return boundText(
@@ -141,25 +152,41 @@ std::optional<Text> familyTitle(const Finding& cause)
     return row == kFamilyTitles.end() ? std::nullopt : boundText({row->title}, cause);
 }
 
-std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
+/// What log recovery discards of the cause's partition. The title of an incident about replicas, about a broker that
+/// fails, or about topics that vanish has another outcome to tell.
+std::int64_t discardedByRecovery(const FindingAt& at, const Incident& incident)
 {
     const Finding& cause = at(incident.cause);
-    if (std::optional<Text> own = catalogueTitle(cause); own || !isProblem(cause)) {
-        return own;
+    if (!isProblem(cause) || stopsStartup(cause.effect) || cause.has(Trait::Replicas) ||
+        kTopicsVanish.contains(cause.id)) {
+        return 0;
     }
-    if (stopsStartup(cause.effect)) {
-        return failureTitle(cause);
-    }
-    const TextArg partition = arg::path(std::string(partitionNameOf(cause)));
     std::uint64_t discarded = cause.cost.records;
     for (const std::size_t i : incident.related) {
         discarded += at(i).partition() == cause.partition() ? at(i).cost.records : 0;
     }
-    if (discarded > 0) {
-        return Text{{CORE_TEXT_N("core", "The next startup discards %n records of %1."),
-                     "The next startup discards %n record of %1."},
-                    {partition},
-                    static_cast<std::int64_t>(std::min<std::uint64_t>(discarded, INT64_MAX))};
+    return static_cast<std::int64_t>(std::min<std::uint64_t>(discarded, INT64_MAX));
+}
+
+std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
+{
+    const Finding& cause = at(incident.cause);
+    const TextArg partition = arg::path(std::string(partitionNameOf(cause)));
+    std::optional<Text> own = catalogueTitle(cause);
+
+    // The worst outcome leads.
+    if (const std::int64_t discarded = discardedByRecovery(at, incident); discarded > 0) {
+        const Text discard{{CORE_TEXT_N("core", "The next startup discards %n records of %1."),
+                            "The next startup discards %n record of %1."},
+                           {partition},
+                           discarded};
+        return own ? sentence(CORE_TEXT("core", "%1 %2"), {arg::text(discard), arg::text(*own)}) : discard;
+    }
+    if (own || !isProblem(cause)) {
+        return own;
+    }
+    if (stopsStartup(cause.effect)) {
+        return failureTitle(cause);
     }
     // The account calls the offsets behind corrupt bytes corrupt, and the title must not call them missing.
     if (const auto corrupt = acknowledgedInCorruptEnd(cause); corrupt > 0 && !at(incident.fix).has(Trait::Replicas)) {
@@ -168,6 +195,7 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
                     {partition},
                     *corrupt};
     }
+    // The finding with the fix may state a consequence although the cause does not.
     std::optional<Text> missing = catalogueTitle(at(incident.fix));
     return missing ? missing : familyTitle(cause);
 }
@@ -175,6 +203,7 @@ std::optional<Text> consequenceOf(const FindingAt& at, const Incident& incident)
 /// What the broker does about it, unless the title has said that already.
 bool brokerSentenceAdds(const Finding& cause)
 {
+    // The stock sentences of expectedAtStartup() say nothing specific.
     const std::array effects{cause.effect, BrokerEffect::DoesNotNotice, BrokerEffect::LeavesIt};
     if (std::ranges::any_of(effects,
                             [&](BrokerEffect each) { return cause.broker == sentence(expectedAtStartup(each)); })) {
@@ -196,6 +225,8 @@ std::optional<TextArg> factOf(const Finding& finding, std::string_view key)
             return fact;
         }
     }
+
+    // These placeholders follow from the finding's place.
     const std::string& dir = finding.partition();
     const std::string name = dir.substr(dir.rfind('/') + 1);
     if (key == "segment" && finding.segment) {
@@ -245,12 +276,15 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
     }
     others.erase(partitionNameOf(cause));
     others.erase("");
+
     std::optional<Text> title = consequenceOf(at, *repeats.front());
     if (!title) {
         Problem problem = problemAt(cause, {});
         problem.dir = partitionNameOf(cause);
         title = sentence(CORE_TEXT("core", "%1."), {arg::text(headlineOf(problem, nullptr))});
     }
+
+    // A broker that does not start affects all partitions anyway, so they are not counted then.
     if (others.empty() && segments.size() > 1 && title->args.find("segment")) {
         return {{CORE_TEXT_N("core", "%1 %n more segments are affected."), "%1 %n more segment is affected."},
                 {arg::text(*title)},
@@ -264,6 +298,18 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats)
             std::ssize(others)};
 }
 
+std::int64_t discardedByElection(const Finding& finding)
+{
+    // The count in the title of such a finding is the number of discarded records.
+    const std::optional<TextArg> records = finding.facts.find(kPluralFact);
+    return records && finding.has(Trait::DiscardsIfElected | Trait::DiscardsOwnRecords) ? records->number : 0;
+}
+
+std::int64_t discardInTitle(const FindingAt& at, const Incident& incident)
+{
+    return std::max(discardedByElection(at(incident.cause)), discardedByRecovery(at, incident));
+}
+
 bool namesWhoIsAffected(const Finding& related)
 {
     return related.has(Trait::Topic | Trait::LostMarker) && !related.has(Trait::Logged);
@@ -274,6 +320,7 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
     const Finding& cause = at(incident.cause);
     std::vector<Text> reasons;
     std::size_t chars = 0;
+    // A sentence is left out if it was said already, or if there is no room and it is not essential.
     const auto add = [&](const Text& text, bool essential) {
         const std::string words = english(text);
         const auto says = [&](const Text& other) { return english(other).find(words) != std::string::npos; };
@@ -283,27 +330,31 @@ std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident,
             chars += words.size() + 1;
         }
     };
-    add(cause.sentence, true);
-    if (!catalogueTitle(cause)) {
-        add(at(incident.fix).sentence, true);
+
+    add(cause.sentence, /*essential=*/true);
+    if (!catalogueTitle(cause)) { // the title may then be that of the fix, which needs its own proof
+        add(at(incident.fix).sentence, /*essential=*/true);
     }
     if (const auto logged =
             std::ranges::find_if(incident.related, [&](std::size_t i) { return at(i).has(Trait::Logged); });
         logged != incident.related.end()) {
-        add(at(*logged).sentence, true);
+        add(at(*logged).sentence, /*essential=*/true);
     }
     if (const auto affected =
             std::ranges::find_if(incident.related, [&](std::size_t i) { return namesWhoIsAffected(at(i)); });
         affected != incident.related.end()) {
         add(at(*affected).sentence, reasons.size() < kMostReasons);
     }
+
     if (reasons.size() < kMostReasons && brokerSentenceAdds(cause)) {
-        add(cause.broker, stopsStartup(cause.effect));
+        // Without this sentence, a title about an election would lack its reason.
+        const bool explainsTitle = cause.has(Trait::SpreadsIfLeader | Trait::DiscardsIfElected);
+        add(cause.broker, stopsStartup(cause.effect) || explainsTitle);
     }
     if (!cause.cause.empty() && cause.has(Trait::Logged)) { // a quote needs its meaning more than a fact its cause
         add(cause.cause, chars + english(cause.cause).size() <= kMostQuotingChars);
     } else if (!cause.cause.empty()) {
-        add(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(cause.cause)}), false);
+        add(sentence(CORE_TEXT("core", "Likely cause: %1"), {arg::text(cause.cause)}), /*essential=*/false);
     }
     return reasons;
 }

@@ -22,6 +22,11 @@ Text incidentTitle(const FindingAt& at, const Repeats& repeats);
 /// The sentences that prove it, for about three lines. None repeats the title.
 std::vector<Text> incidentReasons(const FindingAt& at, const Incident& incident, const Text& title);
 
+/// The number of records that a start of the cluster discards according to this finding about replicas, or 0.
+std::int64_t discardedByElection(const Finding& finding);
+/// The number of records that a start discards according to the incident's own title, or 0 if that names none.
+std::int64_t discardInTitle(const FindingAt& at, const Incident& incident);
+
 /// A finding about a group or topic that follows from another one. Its sentence and steps join that one's incident.
 bool namesWhoIsAffected(const Finding& related);
 

@@ -36,13 +36,16 @@ bool isAtFinding(const LogPlace& place, const LogQuote& quote, const Finding& fi
 
 void takeCauseFromLog(Finding& finding, const Case& subject)
 {
+    if (finding.cause.empty() || finding.harmless || subject.evidence().stories.empty()) {
+        return;
+    }
     const LogStory* const story =
-        finding.cause.empty() || finding.harmless || subject.evidence().stories.empty()
-            ? nullptr
-            : subject.evidence().storyOf(subject.brokerOf(finding.logDir).nodeId, subject.brokers().size() == 1);
+        subject.evidence().storyOf(subject.brokerOf(finding.logDir).nodeId, subject.brokers().size() == 1);
     if (story == nullptr) {
         return;
     }
+
+    // An act names the messages with which the broker logs it, and the findings that it leaves behind.
     for (const BrokerAct& act : brokerActs()) {
         for (const LogMatch& match : story->matches) {
             if (!act.leaves.contains(finding.id) ||

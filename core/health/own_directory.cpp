@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fnmatch.h>
 
+#include "core/base/escape.h"
 #include "core/base/shell_word.h"
 #include "core/health/adoption/adoption_paths.h"
 #include "core/health/catalogue/finding_draft.h"
@@ -27,6 +28,8 @@ std::string wordsOfKafkaEntries(const std::vector<DirEntry>& entries, const LogD
                                : isRootFile(parseFileName(entry.name).kind);
         (kafka ? own : foreign).push_back(entry.name);
     }
+
+    // A pattern is used only if it matches no foreign entry. What no pattern covers is named one by one.
     std::string words;
     for (const char* const pattern : kKafkaPatterns) {
         const auto matches = [pattern](const std::string& name) {
@@ -55,19 +58,24 @@ void offerOwnDirectory(Finding& finding, const Case& subject, const std::string&
     if (!listing) {
         return;
     }
+
     std::string name = "kafka-logs";
     while (entryNamed(entries.value(), name) != nullptr) {
         name += "-new";
     }
+
     // Whoever runs the command need not be the broker's user.
     const DirEntry* const meta = entryNamed(entries.value(), kMetaPropertiesFile);
     const std::string owner = meta != nullptr && meta->uid != 0 && logDir.diskPath()
                                   ? fmt::format(" && chown {}:{} {}", meta->uid, meta->gid, name)
                                   : std::string();
+
     const std::string path = pathInCommand(logDir, workingDir);
     FindingDraft draft(std::move(finding));
     draft.fact("move", fmt::format("(cd {0} && mkdir {1}{2} && mv{3} {1})", shellPath(path), name, owner,
                                    wordsOfKafkaEntries(entries.value(), listing.value())));
+    // The broker does not run in the user's working directory, so log.dirs takes the whole path.
+    draft.fact("subdirectory", name).fact("newLogDir", escapeName(pathInCommand(logDir, /*workingDir=*/{}, name)));
     finding = std::move(draft.fact("check", "seglens check " + shellPath(joinPath(path, name)))).finish();
 }
 

@@ -1,3 +1,11 @@
+// Users often send only the small files of a partition and a few segments. `known.unsent` lists the segments that the
+// broker has and this copy lacks, and `whole` is the partition with them added. checkPartialCopy() reports the offsets
+// that the broker itself lacks, asks for the unsent segments that look suspicious, and then checks the small files and
+// each sent segment alone. No finding offers a repair, since that needs all files.
+//
+// The account says what became of every offset. A story is what the broker's server logs say, and a match is one
+// message in them with its occurrences. An orphan is an index or snapshot whose .log file is gone.
+
 #include "core/health/partial_check.h"
 
 #include <algorithm>
@@ -14,22 +22,16 @@ namespace core {
 
 namespace {
 
+/// The partition as if this were its only segment, without checkpoints, leader epochs or snapshots.
 PartitionDir withOnlySegment(const PartitionDir& partition, Segment segment)
 {
     segment.nextBase.reset();
-    PartitionDir alone{partition.directory,
-                       partition.dir,
-                       partition.name,
-                       {},
-                       {},
-                       {segment},
-                       {},
-                       {},
-                       std::make_shared<const RootState>(),
-                       {},
-                       {},
-                       {},
-                       {}};
+    PartitionDir alone;
+    alone.directory = partition.directory;
+    alone.dir = partition.dir;
+    alone.name = partition.name;
+    alone.segments = {segment};
+    alone.root = std::make_shared<const RootState>();
     std::ranges::copy_if(partition.files, std::back_inserter(alone.files), [&segment](const NamedFile& file) {
         return file.name.base == segment.base && file.name.kind != FileKind::ProducerSnapshot;
     });
@@ -58,7 +60,7 @@ OffsetIndexView offsetIndexOf(const PartitionDir& partition, const Segment& segm
     return content ? OffsetIndexView(content.value(), segment.base) : OffsetIndexView();
 }
 
-/// Its entries must increase, and lie within the size that the list shows.
+/// The entries of a fit index increase, and lie within the segment's size in the broker's file list.
 bool isUnfitIndex(const OffsetIndexView& view, const Segment& segment)
 {
     OffsetEntry before{.relative = -1, .position = -1};
@@ -71,6 +73,7 @@ bool isUnfitIndex(const OffsetIndexView& view, const Segment& segment)
         }
         before = entry;
     }
+    // The file ends in the middle of an entry.
     return view.surplusBytes() > 0;
 }
 
@@ -89,6 +92,65 @@ bool isTooShortForItsOffsets(const OffsetIndexView& view, const Segment& segment
            kMostDensityChange * (last.relative + 1.0) * rest;
 }
 
+/// Whether the bytes of a segment can have caused the message, and it is still current.
+bool mayBeAboutSegment(const LogMatch& match, const LogPlace& place)
+{
+    if (match.role == MessageRole::Past) {
+        return false;
+    }
+    switch (match.message->impact) {
+    case Impact::Problem:
+        // If such a message names no segment or offset, loggedSegments() takes it for a failed startup.
+        return true;
+    case Impact::Reads:
+    case Impact::Replication:
+    case Impact::Compaction:
+    case Impact::Fallback:
+    case Impact::Wrapper: // many of these are about the network or a setting
+        return place.segment || !match.message->findings.empty();
+    default:
+        return false;
+    }
+}
+
+using Segments = std::vector<const Segment*>;
+
+/// The segments that the current errors in the server log are about.
+Segments loggedSegments(const PartitionDir& whole, const LogStory& story)
+{
+    Segments logged;
+    const auto addFrom = [&](Offset from) {
+        for (const Segment& segment : whole.segments) {
+            if (segment.isActive() || *segment.nextBase > from) {
+                logged.push_back(&segment);
+            }
+        }
+    };
+
+    bool hasFailedStartup = false;
+    bool hasFailedRead = false;
+    for (const LogMatch& match : story.matches) {
+        for (const LogPlace& place : match.places) {
+            if (place.dir != whole.dir || !mayBeAboutSegment(match, place)) {
+                continue;
+            }
+            if (const std::optional<Offset> offset = place.segment ? place.segment : place.offset) {
+                logged.push_back(whole.segmentOf(*offset));
+            } else {
+                (match.message->impact == Impact::Problem ? hasFailedStartup : hasFailedRead) = true;
+            }
+        }
+    }
+
+    // A consumer or the cleaner reads anywhere, but has probably met the same damage as a line that names its segment.
+    if (hasFailedRead && logged.empty()) {
+        addFrom(Offset{});
+    } else if (hasFailedStartup) { // log recovery begins at the recovery point
+        addFrom(whole.recoveryPoint.value_or(Offset{}));
+    }
+    return logged;
+}
+
 /// The segments that can settle an open question, by the variant of `segments-needed` that says why.
 std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& whole, const GapCauses& known,
                                                             const LogStory* story)
@@ -102,20 +164,10 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
             needed[why].insert(segment->base);
         }
     };
-    for (const LogMatch& match : story != nullptr ? std::span(story->matches) : std::span<const LogMatch>()) {
-        for (const LogPlace& place : match.places) {
-            if (place.dir != whole.dir || match.role == MessageRole::Past || match.message->impact != Impact::Problem) {
-                continue;
-            }
-            if (const std::optional<Offset> offset = place.segment ? place.segment : place.offset) {
-                ask("logged", whole.segmentOf(*offset));
-            } else { // log recovery begins there
-                const Segment* const first = whole.segmentOf(whole.recoveryPoint.value_or(Offset{}));
-                std::for_each(first != nullptr ? first : whole.segments.data(), &whole.segments.back() + 1,
-                              [&ask](const Segment& each) { ask("logged", &each); });
-            }
-        }
+    for (const Segment* const segment : story != nullptr ? loggedSegments(whole, *story) : Segments()) {
+        ask("logged", segment);
     }
+
     const std::vector<Witness> orphans = orphansOf(whole);
     for (const Segment& segment : whole.segments) {
         const OffsetIndexView index = offsetIndexOf(whole, segment);
@@ -126,6 +178,7 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
             }
             continue;
         }
+
         // A roll leaves a snapshot, which outlives the next segment. But so does a restart in the middle of one.
         // With an index of the next segment, the account knows that it is missing.
         const auto next = std::ranges::upper_bound(orphans, segment.base, {}, &Witness::offset);
@@ -133,6 +186,7 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
             next != orphans.end() && next->offset < segment.nextBase
                 ? next->kind == Witness::Kind::Snapshot && indexedEnd(whole, segment) <= next->offset
                 : isTooShortForItsOffsets(index, segment);
+        // Compaction also leaves segments that end before the next one begins.
         if (mayEndEarly && known.compacted() != Tri::Yes && indexedEnd(whole, segment) < segment.nextBase) {
             ask("gap", &segment);
         }
@@ -140,32 +194,11 @@ std::map<std::string_view, std::set<Offset>> neededSegments(const PartitionDir& 
     return needed;
 }
 
-void reportNeeded(const PartitionDir& partition, const GapCauses& known, const LogStory* story, const FindingSink& sink)
+/// Reports the segments that the broker's own file list lacks.
+void reportUnlistedSegments(const PartitionDir& partition, const Account& account, const FindingSink& sink)
 {
-    constexpr std::size_t kMostNamed = 20;
-    for (const auto& [why, bases] : neededSegments(withUnsent(partition, known.unsent), known, story)) {
-        std::string files;
-        std::size_t count = 0;
-        for (auto base = bases.begin(); base != bases.end() && count < kMostNamed; ++base, ++count) {
-            files += (count > 0 ? ", " : "") + segmentFileName(*base, ".log");
-        }
-        if (bases.size() > kMostNamed) {
-            files += " … " + segmentFileName(*bases.rbegin(), ".log");
-        }
-        FindingDraft finding = draftOfLogDir("segments-needed", Severity::Info, partition.dir, {});
-        finding.fact("files", std::move(files)).variant(why).segment = *bases.begin();
-        sink(std::move(finding).finish());
-    }
-}
-
-} // namespace
-
-Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
-                                      const CheckOptions& options, const RunContext& context, const FindingSink& sink,
-                                      Account& account)
-{
-    account = accountOfPartialCopy(partition, known, options.depth != Depth::Glance, context);
     for (const AccountRange& range : account.ranges) {
+        // `unless` names an unknown fact that would explain the gap, such as that the topic is compacted.
         if (range.state == OffsetState::Missing && range.location != AccountRange::Location::InSegment &&
             range.unless == AccountRange::Unless::Nothing) {
             FindingDraft finding = draftOfLogDir("seg-not-listed", Severity::Loss, partition.dir, {});
@@ -174,8 +207,44 @@ Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCa
             sink(std::move(finding).finish());
         }
     }
-    reportNeeded(partition, known, story, sink);
-    // What these two files are worth by themselves does not depend on any segment.
+}
+
+} // namespace
+
+void reportNeededSegments(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
+                          const FindingSink& sink)
+{
+    constexpr std::size_t kMostNamed = 20;
+    if (known.unsent.empty()) {
+        return;
+    }
+    for (const auto& [why, bases] : neededSegments(withUnsent(partition, known.unsent), known, story)) {
+        FindingDraft finding = draftOfLogDir("segments-needed", Severity::Info, partition.dir, {});
+        std::string files;
+        for (auto base = bases.begin(); base != bases.end() && finding.places.size() < kMostNamed; ++base) {
+            files += (files.empty() ? "" : ", ") + segmentFileName(*base, ".log");
+            finding.places.push_back({.offset = *base});
+        }
+
+        // A finding without places asks for the whole partition (file_requests.cpp).
+        if (bases.size() > kMostNamed) {
+            files += " … " + segmentFileName(*bases.rbegin(), ".log");
+            finding.places.clear();
+        }
+        finding.fact("files", std::move(files)).variant(why).segment = *bases.begin();
+        sink(std::move(finding).finish());
+    }
+}
+
+Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
+                                      const CheckOptions& options, const RunContext& context, const FindingSink& sink,
+                                      Account& account)
+{
+    account = accountOfPartialCopy(partition, known, options.depth != Depth::Glance, context);
+    reportUnlistedSegments(partition, account, sink);
+    reportNeededSegments(partition, known, story, sink);
+
+    // partition.metadata and the syntax of leader-epoch-checkpoint can be judged without any segment.
     const bool epochsAreMalformed = partition.leaderEpochs && partition.leaderEpochs->fault;
     PartitionDir bare = partition;
     bare.segments.clear();
@@ -188,6 +257,8 @@ Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCa
     if (!ofSmallFiles) {
         return ofSmallFiles;
     }
+
+    // Of each segment that was sent, only the findings count that rest on its own files.
     CheckScanned all;
     for (const Segment& segment : partition.segments) {
         if (std::ranges::binary_search(known.unsent, segment.base, {}, &Segment::base)) {

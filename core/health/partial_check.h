@@ -9,6 +9,11 @@ namespace core {
 
 struct LogStory;
 
+/// Asks for those of `known.unsent` about which the small files or the server log raise a question. `story` may be
+/// null.
+void reportNeededSegments(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
+                          const FindingSink& sink);
+
 /// Also reports what the broker's file list proves missing, and the segments that are needed next. `story` may be null.
 Result<CheckScanned> checkPartialCopy(const PartitionDir& partition, const GapCauses& known, const LogStory* story,
                                       const CheckOptions& options, const RunContext& context, const FindingSink& sink,

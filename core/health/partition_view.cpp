@@ -9,6 +9,7 @@ namespace core {
 
 namespace {
 
+/// Lists the root files and one partition dir, and answers for each checkpoint file with that partition's line alone.
 class OneDirOf : public Directory {
 public:
     explicit OneDirOf(const PartitionDir& partition)
@@ -49,15 +50,19 @@ private:
                    : DirEntry{.name = partition.dir, .kind = EntryKind::Directory, .mode = 0755};
     }
 
+    /// `content` is the checkpoint as it was read with the root files, and `current` the partition's own value. A
+    /// running broker may have replaced the file since, so then it is always served from memory, with `current`.
     void shorten(const std::string& file, const OffsetCheckpoint& content, std::optional<Offset> current,
                  const PartitionDir& partition)
     {
+        // A malformed file stays as it is, so that the prediction meets its fault.
         const auto entry = std::ranges::find(root_, file, &DirEntry::name);
         const bool mayBeReplaced = partition.root->lock == LockState::Held;
-        if (!partition.name || entry == root_.end() || content.fault ||
-            (content.entries.size() < 2 && !mayBeReplaced)) {
+        const bool isShortAlready = content.entries.size() < 2 && !mayBeReplaced;
+        if (!partition.name || entry == root_.end() || content.fault || isShortAlready) {
             return;
         }
+
         std::vector<PartitionOffset> own;
         if (const std::optional<Offset> offset =
                 mayBeReplaced ? current : content.find(partition.name->topic, partition.name->partition)) {

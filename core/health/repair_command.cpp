@@ -1,3 +1,7 @@
+// Turns a RepairRequest back into the `seglens` command that makes it, for the user to copy. Nothing is run here. Each
+// ...Words() function returns options with a space in front, and a new member of the request needs a line in the one
+// for its verb. optionWords() returns nothing for an empty value, so an option that is not set is left out.
+
 #include "core/health/repair_command.h"
 
 #include "core/base/shell_word.h"
@@ -17,7 +21,21 @@ std::string rebuildWords(const RebuildRequest& request)
     for (const IndexKind kind : request.kinds) {
         only += (only.empty() ? "" : ",") + std::string(indexKindName(kind));
     }
+    // The default kinds of indexes need no --only.
     return request.kinds == RebuildRequest{}.kinds ? words : words + " --only " + only;
+}
+
+const char* depthOptionValue(Depth depth)
+{
+    switch (depth) {
+    case Depth::Glance:
+        return "glance";
+    case Depth::Walk:
+        return "walk";
+    case Depth::Decode:
+        break;
+    }
+    return "decode";
 }
 
 std::string startKindWords(StartOptions::Kind kind)
@@ -61,8 +79,7 @@ std::string recoverWords(const RepairRequest& request)
 
 std::string checkingWords(std::optional<Depth> depth, StartOptions::Kind kind)
 {
-    constexpr const char* kNames[] = {"glance", "walk", "decode"};
-    return optionWords("depth", depth ? kNames[static_cast<std::size_t>(*depth)] : "") + startKindWords(kind);
+    return optionWords("depth", depth ? depthOptionValue(*depth) : "") + startKindWords(kind);
 }
 
 std::string commandName(RepairRequest::Verb verb)
@@ -100,6 +117,7 @@ std::string commandLineOf(const RepairRequest& request, const std::vector<std::s
 std::string commandLineOf(const RepairRequest& request, const std::string& path)
 {
     const std::string command = "seglens " + commandName(request.verb) + " ";
+
     std::string words;
     switch (request.verb) {
     case RepairRequest::Verb::Rebuild:
@@ -124,6 +142,7 @@ std::string commandLineOf(const RepairRequest& request, const std::string& path)
     case RepairRequest::Verb::Refetch:
         return {};
     }
+
     return command + shellPath(path) + words + optionWords("output", request.output) +
            settingWords(request.start.settings);
 }

@@ -1,3 +1,7 @@
+// BrokerSettingsCheck has one function for each subject, and checkOwnSettings() does the same for a topic's overrides.
+// Most findings are notes, since the value may be intended. The "story" is what the broker's server log tells,
+// including the settings that it printed at startup.
+
 #include "core/health/settings_check.h"
 
 #include <algorithm>
@@ -24,7 +28,8 @@ bool isLoopbackListener(std::string_view listener)
            listener.find("://127.") != std::string_view::npos;
 }
 
-/// Small segments alone are common, and so is a limit that no producer reaches.
+/// A batch must fit into one segment. Small segments alone are common, so this is reported only if the limit for
+/// batches was raised above its default. `name` sets that limit, and `other` the segment size.
 void checkBatchLimit(std::vector<Finding>& found, const std::string& name, std::int64_t limit, const std::string& other,
                      std::int64_t segmentBytes)
 {
@@ -42,7 +47,8 @@ bool hasLogged(const LogStory* story, std::initializer_list<std::string_view> me
            });
 }
 
-/// Tests use such values too, so they are told only once a limit has been hit.
+/// Settings that roll many small segments. Tests use such values too, so they are reported only once the broker has run
+/// out of file descriptors or memory mappings.
 void checkSegmentCount(std::vector<Finding>& found, const LogStory* story, const std::string& name, std::int64_t value)
 {
     constexpr std::int64_t kFewestMs = 600'000;
@@ -90,6 +96,7 @@ public:
     }
 
 private:
+    /// The value that the broker printed, else that of its file, else Kafka's default.
     std::string value(const std::string& name) const
     {
         const auto given = values_.find(name);
@@ -101,6 +108,7 @@ private:
     bool isOff(const std::string& name) const { return !settingFlag(value(name)).value_or(true); }
     std::int64_t number(const std::string& name) const { return settingNumber(value(name)).value_or(-1); }
 
+    /// Starts a note about one setting. `variant` may be null.
     FindingDraft about(const char* id, const char* variant, const std::string& name) const
     {
         FindingDraft finding(id, Severity::Info);
@@ -116,6 +124,8 @@ private:
     void checkFile()
     {
         const std::string source = escapeName(file_->source);
+
+        // A mistaken name does no harm if the file also changes the setting that was meant.
         for (const std::string& name : file_->mistaken) {
             if (const std::string meant(settingMeantBy(name));
                 !file_->properties.contains(meant) || !isChanged(meant)) {
@@ -123,9 +133,12 @@ private:
                 report(finding.fact("source", source).fact("name", escapeName(name)).fact("other", meant));
             }
         }
+
         for (const std::string& name : file_->repeated) {
             report(about("setting-ignored", "repeated", name).fact("source", source));
         }
+
+        // Numbers that the file changes, while the broker has printed another value.
         for (const auto& [name, written] : file_->properties) {
             const bool comparable =
                 defaultOfSetting(name) != nullptr && !name.ends_with(".id") && settingNumber(written);
@@ -138,20 +151,28 @@ private:
         }
     }
 
+    /// Reports log dirs that do not outlive a reboot or a container.
     void checkLogDirs()
     {
-        constexpr std::string_view kPerContainer = "/kafka/kafka-logs-"; // and its ID of 12 digits
+        // log.dir counts only if log.dirs is not set. Without such an ignored setting, only the paths of Kafka's sample
+        // configurations are reported.
         const std::string used = value("log.dirs");
         const std::string other = isChanged("log.dir") ? value("log.dir") : "";
         const bool ignored = !used.empty() && !other.empty() && used.find(other) == std::string::npos;
         const bool temporary =
             ignored ? used.starts_with("/tmp/") : used == "/tmp/kafka-logs" || used.starts_with("/tmp/kraft-");
-        const bool perContainer = used.starts_with(kPerContainer) && used.size() == kPerContainer.size() + 12 &&
+
+        constexpr std::string_view kPerContainer = "/kafka/kafka-logs-"; // followed by the container's ID
+        constexpr std::size_t kContainerIdDigits = 12;
+        const bool perContainer = used.starts_with(kPerContainer) &&
+                                  used.size() == kPerContainer.size() + kContainerIdDigits &&
                                   used.find_first_not_of("0123456789abcdef", kPerContainer.size()) == std::string::npos;
+
         const bool failed = story_ != nullptr && !story_->matches.empty() && explainsFailure(story_->matches[0].role);
         if (failed || !(temporary || perContainer)) {
             return;
         }
+
         FindingDraft finding("setting-log-dir", ignored && temporary ? Severity::Degraded : Severity::Info);
         finding.fact("used", escapeName(used));
         if (perContainer) {
@@ -162,7 +183,7 @@ private:
         report(std::move(finding));
     }
 
-    /// With data, the files show whether it matters.
+    /// A disabled log cleaner is only a note if there are data files, because their check shows whether it matters.
     void checkCleaner(bool hasData)
     {
         const bool switchedOff = isOff("log.cleaner.enable");
@@ -176,6 +197,7 @@ private:
 
     void checkRetention()
     {
+        // Kafka uses the first of these three that is set, and ignores the others.
         std::string name;
         std::int64_t timeMs = 0;
         for (const auto& [each, unitMs] : {std::pair<const char*, std::int64_t>("log.retention.ms", 1),
@@ -193,12 +215,14 @@ private:
         if (name.empty()) {
             return;
         }
+
         const std::int64_t interval = number("log.retention.check.interval.ms");
         if (timeMs >= 0 && (timeMs <= kOneHourMs || timeMs < interval)) {
             report(about("setting-deletes-early", timeMs < interval ? "checked-rarely" : nullptr, name)
                        .fact("time", timeMs)
                        .fact("interval", interval));
         }
+
         if (const std::int64_t bytes = number("log.retention.bytes"); bytes >= 0) {
             report(about("setting-keeps-data", nullptr, name)
                        .fact("bytes", bytes)
@@ -227,6 +251,7 @@ private:
         }
     }
 
+    /// Reports the first minimum of in-sync replicas that exceeds its replication factor.
     void checkMinIsr()
     {
         if (story_ != nullptr && story_->release && rulesOf(*story_->release).minIsrCappedByReplicas) {
@@ -245,6 +270,7 @@ private:
         }
     }
 
+    /// The setting is a list of ID@HOST:PORT.
     void checkVoterAddresses()
     {
         const std::string voters = value("controller.quorum.voters");
@@ -264,11 +290,13 @@ private:
     void checkIdentity()
     {
         constexpr std::int32_t kFirstGeneratedId = 1001;
+        // An empty broker that gets any but the first generated ID may be the replacement of another one.
         if (story_ != nullptr && story_->startedEmpty && story_->nodeId > kFirstGeneratedId &&
             values_.contains("broker.id") && !isChanged("broker.id") && !isChanged("node.id")) {
             FindingDraft finding("setting-unreachable", Severity::Info);
             report(finding.variant("generated-id").fact("value", std::to_string(*story_->nodeId)));
         }
+
         // A broker that listens only on loopback is meant to be local.
         const std::string advertised = value("advertised.listeners");
         const std::string bound = value("listeners");
@@ -306,6 +334,8 @@ void checkOwnSettings(std::vector<Finding>& found, const LogStory* story, const 
         finding.variant(variant).fact("topic", topic).fact("name", name).fact("value", own[name]);
         found.push_back(std::move(finding).finish());
     };
+
+    // Retention does not apply to a topic that is only compacted.
     const std::int64_t timeMs = number("retention.ms");
     if (own["cleanup.policy"] == "compact") {
         for (const char* const limit : {"retention.ms", "retention.bytes"}) {
@@ -321,6 +351,7 @@ void checkOwnSettings(std::vector<Finding>& found, const LogStory* story, const 
                hasLogged(story, {"disk-full"})) {
         report("setting-keeps-data", "topic", "retention.ms");
     }
+
     checkBatchLimit(found, "max.message.bytes", number("max.message.bytes"), topic + ": segment.bytes",
                     number("segment.bytes"));
     for (const char* const name : {"segment.ms", "segment.bytes"}) {

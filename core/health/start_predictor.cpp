@@ -1,3 +1,11 @@
+// predictStart() simulates a broker's startup in memory. This file calls it once for the root files (those directly in
+// the log dir, such as meta.properties) and once for each partition, counts the records that each call loses, and lets
+// CombinedStart keep the worst failure.
+//
+// In a StartPrediction, `after` is the log dir as startup leaves it, `next` the startup that follows an aborted one,
+// and `rootActions` what the broker does to the root files. `incompatible` says why this Kafka version cannot run on
+// the files. A failure's `effect` is ordered worst first.
+
 #include "core/health/start_predictor.h"
 
 #include <algorithm>
@@ -63,22 +71,24 @@ Result<StartHandle> predictAlone(const PartitionDir& partition, const StartOptio
 
 CombinedStart::CombinedStart(StartPrediction root, bool whole)
     : all_(std::move(root))
-    , wrongIdentity_(all_.failure && (all_.failure->file == kMetaPropertiesFile || all_.failure->nodeUnfit))
-    , aborted_(all_.outcome == StartPrediction::Outcome::StartAborted)
+    , loadsNothing_(all_.failure && (all_.failure->file == kMetaPropertiesFile || all_.failure->nodeUnfit))
+    , loadsOnlyMetadataLog_(all_.outcome == StartPrediction::Outcome::StartAborted)
 {
+    // Such a broker changes nothing. A single partition is loaded all the same, to show what the version does with it.
     if (!all_.incompatible.empty()) {
         all_.rootActions.clear();
-        wrongIdentity_ = aborted_ = whole;
+        loadsNothing_ = loadsOnlyMetadataLog_ = whole;
     }
 }
 
 bool CombinedStart::loads(const std::string& dir) const
 {
-    return !wrongIdentity_ && (!aborted_ || dir == kClusterMetadataDir); // that one is loaded first
+    return !loadsNothing_ && (!loadsOnlyMetadataLog_ || dir == kClusterMetadataDir); // that one is loaded first
 }
 
 void CombinedStart::add(const StartPrediction& one)
 {
+    // The worst failure wins. Its actions on the root files replace the others, except those on meta.properties.
     if (one.failure && (!all_.failure || one.failure->effect < all_.failure->effect)) {
         all_.outcome = one.outcome;
         all_.failure = one.failure;
@@ -126,6 +136,7 @@ Result<StartHandle> StartPredictor::ofPartition(const PartitionDir& partition, c
 {
     StartOptions start = partitionOptions_;
     start.walked = std::move(walked);
+    // Asking for the kind of startup that the files show anyway is the same as not asking.
     if (start.kind == (partition.root->cleanMarker ? StartOptions::Kind::Clean : StartOptions::Kind::Unclean)) {
         start.kind = StartOptions::Kind::Auto;
     }
@@ -151,6 +162,7 @@ Result<StartHandle> StartPredictor::ofLogDir(const PartitionDir& partition, cons
     if (!logDir) {
         return logDir.error();
     }
+
     PredictedStart start;
     if (logDir.value().loads(partition.dir)) {
         const Result<StartHandle> one = ofPartition(partition, context);
@@ -160,6 +172,7 @@ Result<StartHandle> StartPredictor::ofLogDir(const PartitionDir& partition, cons
         start = *one.value();
         logDir.value().add(*start.prediction);
     }
+
     StartPrediction all = std::move(logDir).value().take();
     if (start.prediction != nullptr) {
         all.partitions = start.prediction->partitions;

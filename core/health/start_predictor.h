@@ -35,8 +35,8 @@ public:
 
 private:
     StartPrediction all_;
-    bool wrongIdentity_;
-    bool aborted_;
+    bool loadsNothing_;         // the node is refused before any log is loaded
+    bool loadsOnlyMetadataLog_; // startup ends before the partitions of topics
 };
 
 class StartPredictor {

@@ -1,3 +1,11 @@
+// A file that cannot be read looks missing or cut off to a check. Each failed read is recorded in ReadFailures, and
+// this file decides by the paths which findings it may have caused. The caller drops those, and the failure is listed
+// in Coverage instead, which is the record of what the check has not read.
+//
+// A failure's `path` is a file, a directory or an archive. For an archive, `member` is the corrupt member, and
+// `othersPresent` says that no other is missing, as some are after a cut. Root files are those directly in a log dir.
+// The inventory is the list of given paths that could not be used.
+
 #include "core/health/unread_data.h"
 
 #include <algorithm>
@@ -43,24 +51,29 @@ bool restsOnUnreadData(const Finding& finding, const Directory& logDir, const Re
     if (failed.empty()) {
         return false;
     }
+
     const std::string file = logDir.displayPath(joinPath(finding.dir, finding.file));
     const std::string& dir = finding.partition();
     const std::string partition = dir.empty() ? "" : logDir.displayPath(dir);
-    const bool selfContained = finding.has(Trait::OwnBytes);
-    return failed.size() >= ReadFailures::kMaxKept || std::ranges::any_of(failed, [&](const ReadFailure& failure) {
-               if (selfContained) {
-                   return isAtOrBelow(file, failure.member.value_or(failure.path));
-               }
-               if (isIrrelevantTo(finding, failure.othersPresent ? failure.member.value_or("") : failure.path)) {
-                   return false;
-               }
-               if (failure.member && failure.othersPresent) {
-                   return isAtOrBelow(file, *failure.member) || isAtOrBelow(*failure.member, partition) ||
-                          isConsultedFor(*failure.member, dir);
-               }
-               return isAtOrBelow(file, failure.path) || isAtOrBelow(failure.path, partition) ||
-                      isSharedByPartitions(failure.path, root);
-           });
+    // Such a finding rests on the bytes of one file, and holds although other files are unreadable.
+    const bool needsOnlyOwnFile = finding.has(Trait::OwnBytes);
+    const auto mayCauseFinding = [&](const ReadFailure& failure) {
+        if (needsOnlyOwnFile) {
+            return isAtOrBelow(file, failure.member.value_or(failure.path));
+        }
+        if (isIrrelevantTo(finding, failure.othersPresent ? failure.member.value_or("") : failure.path)) {
+            return false;
+        }
+        if (failure.member && failure.othersPresent) { // only this member of an archive is corrupt
+            return isAtOrBelow(file, *failure.member) || isAtOrBelow(*failure.member, partition) ||
+                   isConsultedFor(*failure.member, dir);
+        }
+        return isAtOrBelow(file, failure.path) || isAtOrBelow(failure.path, partition) ||
+               isSharedByPartitions(failure.path, root);
+    };
+
+    // A full list has dropped further failures, which may concern any file.
+    return failed.size() >= ReadFailures::kMaxKept || std::ranges::any_of(failed, mayCauseFinding);
 }
 
 std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std::string& dir,
@@ -76,6 +89,15 @@ std::vector<ReadFailure> failuresOfPartition(const Directory& logDir, const std:
         });
     }
     return found;
+}
+
+bool hasUnusableFile(const PartitionDir& partition, const ReadFailures& failures)
+{
+    const std::string path = partition.directory->displayPath(partition.dir);
+    return std::ranges::any_of(failures.affecting(path), [&path](const ReadFailure& failure) {
+        const bool isOfArchive = failure.member.has_value();
+        return !isOfArchive && isAtOrBelow(failure.path, path);
+    });
 }
 
 std::vector<Error> unexplained(const std::vector<Unread>& inventory, std::span<const Finding> findings)
@@ -103,6 +125,10 @@ void addReadFailures(Coverage& coverage, const std::vector<ReadFailure>& failure
 {
     for (const ReadFailure& failure : failures) {
         coverage.addUnreadable(failure.error);
+        if (const bool isCutOff = failure.member && !failure.othersPresent; isCutOff) {
+            coverage.unreadable.push_back(
+                sentence(CORE_TEXT("core", "The archive is incomplete, and the rest was not sent. Ask for it again.")));
+        }
     }
     std::set<std::string> listed;
     std::erase_if(coverage.unreadable, [&](const Text& gap) { return !listed.insert(english(gap)).second; });

@@ -26,7 +26,7 @@ constexpr auto kAdviceRows = std::to_array<AdviceRow>({
      "fetch-from-replica",
      {CORE_TEXT("core", "Copy from another replica first")},
      CORE_TEXT("core", "Acknowledged records are missing or corrupt here. Before this broker starts, restore them with "
-                       "seglens repair, given the log dirs of all brokers or --replica.")},
+                       "seglens repair. Pass the log directories of all brokers, or use --replica.")},
     {Advice::LookOnly, "do-not-modify", {CORE_TEXT("core", "Broker is running: do not modify files")}},
     {Advice::RepairFirst, "repair", {CORE_TEXT("core", "Repair before the broker starts")}},
     {Advice::Rebuild,
@@ -37,7 +37,7 @@ constexpr auto kAdviceRows = std::to_array<AdviceRow>({
     {Advice::NothingUrgent, "not-urgent", {CORE_TEXT("core", "Nothing urgent")}},
     {Advice::NothingToDo, "none", {CORE_TEXT("core", "Nothing to do")}},
     {Advice::CheckAgain, "check-again", {CORE_TEXT("core", "Run a complete check")}},
-    {Advice::OpenAnother, "open-another", {CORE_TEXT("core", "Open a log dir or a partition")}},
+    {Advice::OpenAnother, "open-another", {CORE_TEXT("core", "Open a log directory or a partition")}},
     {Advice::Wait, "wait", {CORE_TEXT("core", "Wait for the check to finish")}},
 });
 
@@ -52,29 +52,27 @@ std::vector<Text> notCheckedOf(const Coverage& coverage)
     const bool done = coverage.progress == Coverage::Progress::Done;
     add(coverage.progress == Coverage::Progress::Reading, CORE_TEXT("core", "The files are still being read."));
     add(coverage.progress == Coverage::Progress::Stopped, CORE_TEXT("core", "The check did not finish."));
-    if (coverage.partitions == 0) {
+    if (coverage.lacksPartitions()) {
         add(done && gaps.empty(), coverage.onlyEvidence
-                                      ? CORE_TEXT("core", "The broker's data files were not given.")
+                                      ? CORE_TEXT("core", "The broker's data files were not provided.")
                                       : CORE_TEXT("core", "There is no partition directory to check."));
         return gaps;
     }
     add(coverage.indexWithoutLog, CORE_TEXT("core", "Without its .log file, an index cannot be verified."));
     add(coverage.filtered, CORE_TEXT("core", "Only the selected checks or files were included."));
     add(coverage.depth == Depth::Glance,
-        CORE_TEXT("core", "Only file names, sizes and the ends of files were read, not the batches."));
+        CORE_TEXT("core", "Only the names, sizes and ends of the files were read, not the batches."));
     add(done && coverage.depth == Depth::Walk,
         CORE_TEXT("core", "Only batch headers and checksums were read. Records were not decoded."));
     if (coverage.undecodedPartitions > 0) {
         gaps.push_back(
-            {{CORE_TEXT_N("core", "Records in %n partitions (%1) were not decoded, because the limit is %2."),
-              "Records in %n partition (%1) were not decoded, because the limit is %2."},
+            {{CORE_TEXT_N("core", "Records in %n partitions (%1) were not decoded, because the decoding limit is %2."),
+              "Records in %n partition (%1) were not decoded, because the decoding limit is %2."},
              {arg::fileSize(coverage.undecodedBytes), arg::fileSize(coverage.decodeLimitBytes)},
              static_cast<std::int64_t>(coverage.undecodedPartitions)});
     }
-    add(!coverage.rootFiles,
-        CORE_TEXT(
-            "core",
-            "The root files of the log dir are not here: checkpoints and the clean shutdown file were not checked."));
+    add(!coverage.rootFiles, CORE_TEXT("core", "The log directory's top-level files are not included, so checkpoints "
+                                               "and the clean shutdown file were not checked."));
     add(coverage.metadataUnread, CORE_TEXT("core", "The metadata log was not read: feature levels, the quorum and "
                                                    "replica assignments were not checked."));
     if (coverage.otherPartitions > 0 && !coverage.filtered) {
@@ -118,9 +116,10 @@ const char* titleWithoutFindings(const Coverage& coverage)
     if (coverage.progress == Coverage::Progress::Stopped || !coverage.unreadable.empty() || coverage.indexWithoutLog) {
         return CORE_TEXT("core", "Not fully checked");
     }
-    if (coverage.partitions == 0) {
-        return coverage.onlyEvidence ? CORE_TEXT("core", "Seglens found no current problem in the logs and settings")
-                                     : CORE_TEXT("core", "No Kafka partitions here");
+    if (coverage.lacksPartitions()) {
+        return coverage.onlyEvidence
+                   ? CORE_TEXT("core", "Seglens found no current problem in the server logs and settings")
+                   : CORE_TEXT("core", "No Kafka partitions here");
     }
     return coverage.isComplete() ? CORE_TEXT("core", "No problems found")
                                  : CORE_TEXT("core", "No problems found in a partial check");
@@ -149,10 +148,10 @@ void addOpenQuestions(std::span<const Finding> findings, const Coverage& coverag
         }
         if (const auto more = std::ranges::count_if(all, [](const Finding* each) { return !each->dir.empty(); }) - 1;
             more > 0) {
-            text = {
-                {CORE_TEXT_N("core", "%1 The same holds in %n more places."), "%1 The same holds in %n more place."},
-                {arg::text(text)},
-                more};
+            text = {{CORE_TEXT_N("core", "%1 The same applies in %n more places."),
+                     "%1 The same applies in %n more place."},
+                    {arg::text(text)},
+                    more};
         }
         questions.push_back(std::move(text));
     }
@@ -287,7 +286,7 @@ Advice localAdvice(const NeededFixes& fixes, const Coverage& coverage)
         // Whatever follows could be overturned by the files that are not read yet.
         {coverage.progress == Progress::Reading, Advice::Wait},
         {coverage.progress == Progress::Stopped || !coverage.unreadable.empty(), Advice::CheckAgain},
-        {coverage.partitions == 0, Advice::OpenAnother},
+        {coverage.lacksPartitions(), Advice::OpenAnother},
         // Consumers get wrong results until someone repairs it.
         {fixes.seriousRemains, Advice::RepairFirst},
         // A rebuild loses nothing. It is only needless if log recovery rewrites the segment anyway.
@@ -367,10 +366,11 @@ Recommendation recommend(std::span<const Finding> findings, const Verdict& verdi
     if (action.advice == Advice::Rebuild) {
         action.headline.count = action.filesToRebuild;
     }
-    action.explanation = manual != nullptr ? manual->repair.how
-                         : action.advice == Advice::OpenAnother && coversItsFiles(coverage)
-                             ? sentence(CORE_TEXT("core", "To predict the next startup, check the whole log dir."))
-                             : sentence(row.explanation);
+    action.explanation =
+        manual != nullptr ? manual->repair.how
+        : action.advice == Advice::OpenAnother && coversItsFiles(coverage)
+            ? sentence(CORE_TEXT("core", "To predict the next startup, check the whole log directory."))
+            : sentence(row.explanation);
     return action;
 }
 
@@ -380,6 +380,7 @@ void Coverage::add(const Coverage& other)
 {
     progress = std::max(progress, other.progress);
     partitions += other.partitions;
+    withoutTopics = withoutTopics || other.withoutTopics;
     rootFiles = rootFiles && other.rootFiles;
     live = live || other.live;
     std::ranges::copy(other.unreadable, std::back_inserter(unreadable));
@@ -404,7 +405,8 @@ void Coverage::addUnreadable(const Error& error)
 
 bool Coverage::isComplete() const
 {
-    return progress == Progress::Done && depth != Depth::Glance && partitions > 0 && !filtered && unreadable.empty();
+    return progress == Progress::Done && depth != Depth::Glance && !lacksPartitions() && !filtered &&
+           unreadable.empty();
 }
 
 Rating ratingOf(Severity severity)
@@ -443,7 +445,7 @@ Verdict verdictOf(std::span<const Finding> findings, const StartOutlook& outlook
                    !isProblem(finding) && !finding.harmless;
         })) {
         verdict.notChecked.push_back(
-            sentence(CORE_TEXT("core", "These files do not show whether the open transactions hang.")));
+            sentence(CORE_TEXT("core", "These files do not show whether the open transactions are hanging.")));
     }
     verdict.problem = problemOf(findings, verdict, coverage);
     verdict.action = recommend(findings, verdict, coverage);

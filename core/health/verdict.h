@@ -8,6 +8,7 @@
 #include "core/health/broker_agreement.h"
 #include "core/health/check.h"
 #include "core/health/incident.h"
+#include "core/health/loss.h"
 
 namespace core {
 
@@ -33,7 +34,10 @@ struct Coverage {
     std::size_t otherPartitions = 0; // of the same brokers, which were not asked about
     Tri uncompared = Tri::No;        // partitions have replicas on brokers that are not in the case
     bool remoteSegments = false;     // some offsets are only in tiered storage
+    bool withoutTopics = false;      // there is no partition, and the root files show that there should be none
 
+    /// There is no partition, and nothing shows that this is right.
+    bool lacksPartitions() const { return partitions == 0 && !withoutTopics; }
     void add(const Coverage& other);
     void addUnreadable(const Error& error);
     /// Every batch was read and its checksum verified.
@@ -62,7 +66,7 @@ struct NextStartup {
     enum class Outcome : std::uint8_t { Unknown, Clean, Unclean, DirOffline, WillNotStart };
     Outcome outcome = Outcome::Unknown;
     Rating rating = Rating::Unknown;
-    Text headline = {};             // "Starts, then loses 34 records"
+    Text headline = {};             // "The broker will start and discard 34 records"
     Text brief = {};                // for a table cell: "loses 34"
     std::vector<Text> details = {}; // at most two, to follow the headline
     Text sentence = {};
@@ -113,6 +117,7 @@ struct Verdict {
     std::vector<Text> scope; // what an all-clear does not cover although every file was read
     bool complete = false;   // Coverage::isComplete(), and no question is open
     bool dependsOnSettings = false;
+    Loss loss = {}; // needs the accounts, so verdictOf() leaves it to lossOf()
 };
 
 Rating ratingOf(Severity severity);

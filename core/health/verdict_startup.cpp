@@ -1,4 +1,9 @@
-// The part of the verdict that describes the next startup.
+// The part of the verdict that describes the next startup. It joins the prediction with the findings, and takes its
+// headline from the first of these that applies:
+//   1. The startup fails, or takes a log dir offline.
+//   2. It discards records, treats a partition as stray, or puts records or itself at risk after an unclean shutdown.
+//   3. It succeeds, but records are missing or problems remain.
+//   4. It succeeds, or else too little was read to say so.
 
 #include <algorithm>
 #include <limits>
@@ -16,6 +21,7 @@ std::int64_t signedCount(std::uint64_t count)
     return static_cast<std::int64_t>(std::min<std::uint64_t>(count, std::numeric_limits<std::int64_t>::max()));
 }
 
+/// Each pattern continues "The broker will start".
 const char* startsDespite(const Finding& remaining)
 {
     // A partition without a leader does not hold up a broker.
@@ -23,25 +29,25 @@ const char* startsDespite(const Finding& remaining)
     switch (ofPartition ? Severity::Degraded : remaining.severity) {
     case Severity::Fatal:
     case Severity::Offline:
-        return CORE_TEXT("core", "Loads its logs, but may not become ready");
+        return CORE_TEXT("core", "%1, but may not become ready");
     case Severity::Loss:
-        return CORE_TEXT("core", "Starts, but data is lost or at risk");
+        return CORE_TEXT("core", "%1, but data is lost or at risk");
     case Severity::Wrong:
-        return CORE_TEXT("core", "Starts, but can give wrong results");
+        return CORE_TEXT("core", "%1, but can give wrong results");
     default:
-        return CORE_TEXT("core", "Starts, but stays degraded");
+        return CORE_TEXT("core", "%1, but stay degraded");
     }
 }
 
 /// What the findings add to the prediction.
 struct StartupFindings {
-    const Finding* blocking = nullptr;
-    const Finding* worstRemaining = nullptr;
-    const Finding* notice = nullptr; // it may be about lost or skipped records, so there is no all-clear
-    const Finding* doubt = nullptr;  // the node may fail for a reason that the prediction does not know
+    const Finding* blocking = nullptr;       // it stops the broker or takes a log dir offline
+    const Finding* worstRemaining = nullptr; // of the problems that the startup does not repair
+    const Finding* notice = nullptr;         // it may be about lost or skipped records, so there is no all-clear
+    const Finding* doubt = nullptr;          // the node may fail for a reason that the prediction does not know
     std::int64_t remaining = 0;
     std::int64_t losses = 0;
-    std::int64_t misleading = 0;
+    std::int64_t misleading = 0; // problems that still give consumers wrong results after the startup
     bool acknowledgedMissing = false;
 
     void addRemaining(const Finding& finding)
@@ -69,21 +75,27 @@ public:
         out_.intactRecords = outlook_.intactRecords;
         out_.lostOffsets = outlook_.lostOffsets;
         out_.misleading = static_cast<std::uint64_t>(found_.misleading);
-        out_.lossSentence = loss();
-        out_.consumersSentence = consumers();
+        out_.lossSentence = lossSentence();
+        out_.consumersSentence = consumersSentence();
+
         if (outlook_.failure || found_.blocking != nullptr) {
-            fails();
+            describeFailure();
             return std::move(out_);
         }
+
         if (outlook_.known) {
             out_.outcome = outlook_.clean ? Outcome::Clean : Outcome::Unclean;
         }
-        out_.sentence = success();
+        out_.sentence = outcomeSentence();
+
         // Reading more can add findings, but cannot change a prediction that is already made.
         const bool predicted = outlook_.known && found_.doubt == nullptr && coverage_.unreadable.empty() &&
                                coverage_.depth != Depth::Glance;
-        if (!loses() && !(predicted && leavesProblems())) {
-            isCertain() ? starts() : unknown();
+        const bool isDescribed = describeLoss() || (predicted && describeRemainingProblems());
+        if (!isDescribed && isCertain()) {
+            describeSuccess();
+        } else if (!isDescribed) {
+            describeUnknown();
         }
         out_.notes = firstMinutesNotes(outlook_);
         return std::move(out_);
@@ -103,32 +115,44 @@ private:
         out_.details = std::move(details);
     }
 
-    void fails()
+    Text willStart(const char* pattern = "%1") const
+    {
+        const Text start = sentence(outlook_.brokers > 1 ? CORE_TEXT("core", "The brokers will start")
+                                                         : CORE_TEXT("core", "The broker will start"));
+        return sentence(pattern, {arg::text(start)});
+    }
+
+    void describeFailure()
     {
         const bool predictedAbort = outlook_.failure && outlook_.failure->effect == StartFailure::Effect::AbortStart;
         const bool foundAbort = found_.blocking != nullptr && found_.blocking->effect == BrokerEffect::WillNotStart;
+
+        // The worse of the two gives the reason, and the prediction wins a tie.
         if (outlook_.failure && (predictedAbort || !foundAbort)) {
             out_.reason = outlook_.failure->reason;
         } else if (found_.blocking != nullptr) {
             out_.reason = found_.blocking->sentence;
         }
+
         if (predictedAbort || foundAbort) {
             out_.outcome = Outcome::WillNotStart;
             out_.sentence = outlook_.brokers > 1
                                 ? sentence(CORE_TEXT("core", "At least one of the %1 brokers will not start."),
                                            {arg::count(outlook_.brokers)})
                                 : sentence(CORE_TEXT("core", "The broker will not start."));
-            set(Rating::Blocked, sentence(CORE_TEXT("core", "Fails to start")), sentence(CORE_TEXT("core", "fails")),
-                {out_.reason, outlook_.incompatible.empty() ? retry() : Text{}});
+            const char* const headline = outlook_.brokers > 1 ? CORE_TEXT("core", "A broker will not start")
+                                                              : CORE_TEXT("core", "The broker will not start");
+            set(Rating::Blocked, sentence(headline), sentence(CORE_TEXT("core", "fails")),
+                {out_.reason, outlook_.incompatible.empty() ? retrySentence() : Text{}});
         } else {
             out_.outcome = Outcome::DirOffline;
-            out_.sentence = sentence(CORE_TEXT("core", "The log dir will go offline."));
-            set(Rating::Blocked, sentence(CORE_TEXT("core", "Takes the log dir offline")),
+            out_.sentence = sentence(CORE_TEXT("core", "The log directory will go offline."));
+            set(Rating::Blocked, sentence(CORE_TEXT("core", "The log directory will go offline")),
                 sentence(CORE_TEXT("core", "dir offline")), {out_.reason});
         }
     }
 
-    Text retry() const
+    Text retrySentence() const
     {
         if (!outlook_.retry) {
             return {};
@@ -147,53 +171,62 @@ private:
         return sentence(CORE_TEXT("core", "A second startup loads this partition."));
     }
 
-    bool loses()
+    /// Returns whether there is a loss or a risk to describe.
+    bool describeLoss()
     {
         if (const std::int64_t records = signedCount(outlook_.lostRecords); records > 0) {
             set(Rating::Loss,
-                {{CORE_TEXT_N("core", "Starts, then loses %n records"), "Starts, then loses %n record"}, {}, records},
-                sentence(CORE_TEXT("core", "loses %1"), {arg::count(records)}), {truncation(), out_.lossSentence});
+                {{CORE_TEXT_N("core", "%1 and discard %n records"), "%1 and discard %n record"},
+                 {arg::text(willStart())},
+                 records},
+                sentence(CORE_TEXT("core", "loses %1"), {arg::count(records)}),
+                {truncationSentence(), out_.lossSentence});
         } else if (!outlook_.stray.empty()) {
-            set(Rating::Loss, sentence(CORE_TEXT("core", "Starts, but treats a partition as stray")),
+            set(Rating::Loss, willStart(CORE_TEXT("core", "%1, but treat a partition as stray")),
                 sentence(CORE_TEXT("core", "marked stray")), {outlook_.stray});
         } else if (!outlook_.possibleFailure.empty()) {
-            set(Rating::Blocked, sentence(CORE_TEXT("core", "Can fail after an unclean shutdown")),
+            set(Rating::Blocked, sentence(CORE_TEXT("core", "Startup can fail after an unclean shutdown")),
                 sentence(CORE_TEXT("core", "can fail")), {outlook_.possibleFailure, out_.sentence});
         } else if (const std::int64_t risked = signedCount(outlook_.recordsAtRisk); risked > 0) {
-            set(Rating::Loss, {{CORE_TEXT_N("core", "Can lose %n records"), "Can lose %n record"}, {}, risked},
+            set(Rating::Loss,
+                {{CORE_TEXT_N("core", "Startup can discard %n records"), "Startup can discard %n record"}, {}, risked},
                 sentence(CORE_TEXT("core", "can lose %1"), {arg::count(risked)}), {out_.lossSentence, out_.sentence});
         }
         return !out_.headline.empty();
     }
 
-    bool leavesProblems()
+    /// Returns whether records are missing or a problem outlasts the startup.
+    bool describeRemainingProblems()
     {
         if (found_.acknowledgedMissing) {
-            set(Rating::Loss, sentence(CORE_TEXT("core", "Starts, but records are missing")),
+            set(Rating::Loss, willStart(CORE_TEXT("core", "%1, but records are missing")),
                 sentence(CORE_TEXT("core", "records missing")),
-                {truncation(), sentence(CORE_TEXT("core", "Acknowledged records are missing or corrupt."))});
+                {truncationSentence(), sentence(CORE_TEXT("core", "Acknowledged records are missing or corrupt."))});
         } else if (const Finding* const worst = found_.worstRemaining) {
-            set(std::max(Rating::Loss, ratingOf(worst->severity)), sentence(startsDespite(*worst)),
-                sentence(CORE_TEXT("core", "problem remains")), {worst->broker, truncation()});
+            set(std::max(Rating::Loss, ratingOf(worst->severity)), willStart(startsDespite(*worst)),
+                sentence(CORE_TEXT("core", "problem remains")), {worst->broker, truncationSentence()});
         }
         return !out_.headline.empty();
     }
 
-    Text noLoss() const
+    Text noLossSentence() const
     {
         return sentence(found_.remaining > 0 || found_.notice != nullptr || outlook_.failure
                             ? CORE_TEXT("core", "The next startup discards no records.")
                             : CORE_TEXT("core", "No data is lost."));
     }
 
-    void starts()
+    void describeSuccess()
     {
-        set(Rating::Healthy, sentence(CORE_TEXT("core", "Starts")), sentence(CORE_TEXT("core", "starts")), {noLoss()});
+        set(Rating::Healthy, willStart(), sentence(CORE_TEXT("core", "starts")), {noLossSentence()});
         if (outlook_.lostBytes > 0) {
             out_.brief = sentence(CORE_TEXT("core", "truncates tail"));
-            out_.details = {truncation(), sentence(CORE_TEXT("core", "The removed bytes hold no complete batch."))};
+            out_.details = {truncationSentence(),
+                            sentence(CORE_TEXT("core", "The removed bytes hold no complete batch."))};
         } else if (outlook_.rebuiltSegments > 0) {
-            out_.brief = outlook_.clean ? sentence(CORE_TEXT("core", "rebuilds indexes")) : out_.brief;
+            if (outlook_.clean) {
+                out_.brief = sentence(CORE_TEXT("core", "rebuilds indexes"));
+            }
             out_.details.push_back({{CORE_TEXT_N("core", "The indexes of %n segments are rebuilt."),
                                      "The indexes of %n segment are rebuilt."},
                                     {},
@@ -201,14 +234,17 @@ private:
         }
     }
 
-    void unknown()
+    void describeUnknown()
     {
-        const bool reading = coverage_.progress == Coverage::Progress::Reading;
-        set(Rating::Unknown, sentence(reading ? CORE_TEXT("core", "Not known yet") : CORE_TEXT("core", "Unknown")),
-            sentence(CORE_TEXT("core", "unknown")), {reading ? Text{} : out_.sentence});
+        const Text brief = sentence(CORE_TEXT("core", "unknown"));
+        if (coverage_.progress == Coverage::Progress::Reading) {
+            set(Rating::Unknown, sentence(CORE_TEXT("core", "The next startup is not known yet")), brief, {});
+        } else {
+            set(Rating::Unknown, sentence(CORE_TEXT("core", "The next startup is unknown")), brief, {out_.sentence});
+        }
     }
 
-    Text success() const
+    Text outcomeSentence() const
     {
         if (found_.doubt != nullptr) {
             return found_.doubt->sentence;
@@ -218,12 +254,13 @@ private:
                 CORE_TEXT("core", "The result of the next startup is unknown because the check is incomplete."));
         }
         if (!outlook_.known) {
-            return sentence(CORE_TEXT(
-                "core", "Without the log dir's root files it is unknown whether the next startup runs log recovery."));
+            return sentence(CORE_TEXT("core", "Without the log directory's top-level files, Seglens cannot tell "
+                                              "whether the next startup runs log recovery."));
         }
         if (found_.worstRemaining != nullptr && found_.worstRemaining->severity <= Severity::Offline) {
             return sentence(CORE_TEXT("core", "The logs can be loaded, but the broker may still not become ready."));
         }
+
         if (outlook_.brokers > 1) {
             return sentence(
                 coverage_.metadataUnread
@@ -231,17 +268,20 @@ private:
                     : CORE_TEXT("core", "Each of the %1 brokers will start."),
                 {arg::count(outlook_.brokers)});
         }
-        const char* const starts =
-            coverage_.otherPartitions > 0 ? CORE_TEXT("core", "The broker will start if its other files are intact.")
-            : coverage_.metadataUnread    ? CORE_TEXT("core", "The broker will start if its KRaft metadata is intact.")
-                                          : CORE_TEXT("core", "The broker will start.");
+
+        const char* starts = CORE_TEXT("core", "The broker will start.");
+        if (coverage_.otherPartitions > 0) {
+            starts = CORE_TEXT("core", "The broker will start if its other files are intact.");
+        } else if (coverage_.metadataUnread) {
+            starts = CORE_TEXT("core", "The broker will start if its KRaft metadata is intact.");
+        }
         return sentence(outlook_.clean
                             ? CORE_TEXT("core", "%1 It skips log recovery because the last shutdown was clean.")
                             : CORE_TEXT("core", "%1 It runs log recovery because the last shutdown was unclean."),
                         {arg::text(sentence(starts))});
     }
 
-    Text truncation() const
+    Text truncationSentence() const
     {
         if (!outlook_.firstLoss) {
             return {};
@@ -256,7 +296,7 @@ private:
                         {arg::offset(part.segment.value), arg::byte(signedCount(part.from))});
     }
 
-    Text loss() const
+    Text lossSentence() const
     {
         if (outlook_.lostRecords > 0) {
             return {{CORE_TEXT_N("core", "Startup discards %n records (%1 intact on disk)."),
@@ -273,6 +313,8 @@ private:
                     {},
                     signedCount(outlook_.recordsAtRisk)};
         }
+
+        // The startup itself discards nothing.
         if (found_.losses > 0) {
             return {{CORE_TEXT_N("core", "%n findings report data that is lost or at risk."),
                      "%n finding reports data that is lost or at risk."},
@@ -281,28 +323,31 @@ private:
         }
         if (!coverage_.isComplete()) {
             return sentence(coverage_.singleFiles
-                                ? CORE_TEXT("core", "Single files cannot show whether the partition has lost data.")
+                                ? CORE_TEXT("core", "Individual files cannot show whether the partition has lost data.")
                                 : CORE_TEXT("core", "Data loss cannot be ruled out."));
         }
-        return noLoss();
+        return noLossSentence();
     }
 
-    Text consumers() const
+    Text consumersSentence() const
     {
         if (found_.misleading > 0) {
-            return {{CORE_TEXT_N(
-                         "core",
-                         "%n problems can give consumers errors or wrong results, and startup does not repair them."),
-                     "%n problem can give consumers errors or wrong results, and startup does not repair it."},
-                    {},
-                    found_.misleading};
+            return {
+                {CORE_TEXT_N(
+                     "core",
+                     "%n problems can cause errors or wrong results for consumers, and startup does not repair them."),
+                 "%n problem can cause errors or wrong results for consumers, and startup does not repair it."},
+                {},
+                found_.misleading};
         }
+
         if (outlook_.failure) {
-            return sentence(CORE_TEXT("core", "Consumers cannot read from a log dir that fails to load."));
+            return sentence(CORE_TEXT("core", "Consumers cannot read from a log directory that fails to load."));
         }
         if (found_.acknowledgedMissing || outlook_.lostRecords > 0) {
             return sentence(CORE_TEXT("core", "Consumers cannot read the missing records from this replica."));
         }
+
         if (const Finding* const open = found_.worstRemaining != nullptr ? found_.worstRemaining : found_.notice) {
             return open->sentence;
         }
@@ -328,13 +373,14 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
     Rating worst = Rating::Healthy;
     for (const Finding& finding : findings) {
         worst = std::min(worst, ratingOf(finding.severity));
-        if (!finding.harmless && finding.effect <= BrokerEffect::DirOffline &&
-            (found.blocking == nullptr || finding.effect < found.blocking->effect)) {
+        const bool blocks = !finding.harmless && finding.effect <= BrokerEffect::DirOffline;
+        if (blocks && (found.blocking == nullptr || finding.effect < found.blocking->effect)) {
             found.blocking = &finding;
         }
         if (finding.has(Trait::Unsettled) && finding.has(Trait::BeyondPrediction)) {
             found.doubt = &finding;
         }
+
         if (!isProblem(finding)) {
             continue;
         }
@@ -346,6 +392,7 @@ NextStartup nextStartupOf(std::span<const Finding> findings, const StartOutlook&
         found.misleading += unchanged && finding.severity == Severity::Wrong ? 1 : 0;
         found.losses += finding.severity == Severity::Loss ? 1 : 0;
     }
+
     NextStartup startup = StartupSummary(found, outlook, coverage).take();
     // What can only happen after an unclean shutdown is no worse than its cause. While reading, that is yet to come.
     if (coverage.progress != Coverage::Progress::Reading) {
@@ -362,11 +409,14 @@ NextStartup whatIfStartup(std::span<const Finding> findings, const PredictedStar
     found.acknowledgedMissing = outlook.belowHighWatermark || std::ranges::any_of(findings, [](const Finding& finding) {
                                     return provesMissingRecords(finding) && finding.has(Trait::MissingRecords);
                                 });
+
+    // The findings were made for the real startup. Those that this one repairs or makes irrelevant do not remain.
     const auto isTouched = touchedBy(start);
     for (const Finding& finding : findings) {
-        const bool gone = finding.dir.empty() ? finding.effect == BrokerEffect::Repairs ||
-                                                    (finding.file == kCleanShutdownFile && !start.clean())
-                                              : isTouched(finding);
+        const bool isOfRoot = finding.dir.empty();
+        const bool isOfIgnoredCleanShutdown = finding.file == kCleanShutdownFile && !start.clean();
+        const bool gone =
+            isOfRoot ? finding.effect == BrokerEffect::Repairs || isOfIgnoredCleanShutdown : isTouched(finding);
         if (isProblem(finding) && !gone && !finding.has(Trait::OfOneStartup)) {
             found.addRemaining(finding);
         }

@@ -1,3 +1,11 @@
+// Each log dir starts as a broker of its own. Three rounds then merge those that are disks of one broker, from the
+// surest evidence to the weakest:
+//   1. The same node ID, in the same cluster.
+//   2. The same node ID in another cluster, which is a volume left over from that cluster.
+//   3. No node ID, or another one, where the partitions fit together.
+// Log dirs of different containers, or with metadata logs that were created at different times, are never merged. One
+// of them may have replaced the other, and is then noted as its successor.
+
 #include "core/input/brokers.h"
 
 #include <algorithm>
@@ -23,6 +31,7 @@ std::string containerOf(std::string_view path)
                                                                                                   : "";
 }
 
+/// Reads what tells an earlier setup of a broker from a later one.
 void readHistory(const Directory& logDir, BrokerDirs& broker)
 {
     const auto writtenAt = [&](const char* file) {
@@ -32,6 +41,7 @@ void readHistory(const Directory& logDir, BrokerDirs& broker)
     broker.container = containerOf(logDir.displayPath(""));
     broker.startedMs = writtenAt(kMetaPropertiesFile);
     broker.lastWriteMs = std::max(broker.startedMs, writtenAt(kRecoveryPointFile));
+
     if (!broker.partitions.contains(kClusterMetadataDir)) {
         return;
     }
@@ -54,6 +64,7 @@ BrokerDirs identify(const Directory& logDir, std::size_t index)
         }
     }
     readHistory(logDir, broker);
+
     const Result<FileContent> content = logDir.open(kMetaPropertiesFile);
     if (!content || content.value().size() > kMaxMetaPropertiesBytes) {
         return broker;
@@ -63,6 +74,8 @@ BrokerDirs identify(const Directory& logDir, std::size_t index)
         const std::string* const value = meta.find(key);
         return value != nullptr ? *value : std::string();
     };
+
+    // With ZooKeeper, the ID is called broker.id.
     broker.kraft = !property("node.id").empty();
     broker.nodeId = property(broker.kraft ? "node.id" : "broker.id");
     broker.clusterId = property("cluster.id");
@@ -101,6 +114,12 @@ bool haveMetadataLogs(const BrokerDirs& a, const BrokerDirs& b)
     return a.partitions.contains(kClusterMetadataDir) && b.partitions.contains(kClusterMetadataDir);
 }
 
+/// A KRaft node keeps its metadata log on one disk, so a side without it can be a further disk of the other.
+bool isOneWithoutMetadataLog(const BrokerDirs& a, const BrokerDirs& b)
+{
+    return a.partitions.contains(kClusterMetadataDir) != b.partitions.contains(kClusterMetadataDir);
+}
+
 bool containersDiffer(const BrokerDirs& a, const BrokerDirs& b)
 {
     return !a.container.empty() && !b.container.empty() && a.container != b.container;
@@ -111,12 +130,14 @@ bool metadataLogsDiffer(const BrokerDirs& a, const BrokerDirs& b)
     return a.metadataCreated && b.metadataCreated && a.metadataCreated != b.metadataCreated;
 }
 
+/// Whether the broker of `old` began anew in `next`: after its storage was formatted again, or in a new container.
 bool isSucceededBy(const BrokerDirs& old, const BrokerDirs& next)
 {
     if (sameNode(old, next) && !clustersDiffer(old, next) && metadataLogsDiffer(old, next)) {
         return old.metadataCreated < next.metadataCreated;
     }
     // Without broker.id, each new log dir gets the next ID from 1001 on.
+    // A broker with such an ID gets another one in its new container, so only the times show the succession.
     const auto generated = [](const BrokerDirs& each) { return !each.kraft && each.nodeId.size() == 4; };
     return containersDiffer(old, next) && old.lastWriteMs < next.lastWriteMs &&
            (sameNode(old, next) || (generated(old) && generated(next) && old.lastWriteMs <= next.startedMs));
@@ -135,6 +156,7 @@ void findSuccessors(std::vector<BrokerDirs>& brokers)
     }
 }
 
+/// Merges each broker into the first earlier one with which it belongs together.
 void mergeBrokers(std::vector<BrokerDirs>& brokers,
                   const std::function<bool(const BrokerDirs&, const BrokerDirs&)>& belongTogether)
 {
@@ -147,6 +169,7 @@ void mergeBrokers(std::vector<BrokerDirs>& brokers,
             merged.push_back(std::move(next));
             continue;
         }
+
         into->mixedClusters = into->mixedClusters || clustersDiffer(*into, next);
         if (into->nodeId.empty()) {
             into->nodeId = next.nodeId;
@@ -161,6 +184,48 @@ void mergeBrokers(std::vector<BrokerDirs>& brokers,
     brokers = std::move(merged);
 }
 
+/// Two copies of one disk stay apart, and so do two log dirs with a metadata log each, unless the user listed them.
+void mergeDisksOfOneNode(std::vector<BrokerDirs>& brokers, bool listed)
+{
+    mergeBrokers(brokers, [listed](const BrokerDirs& a, const BrokerDirs& b) {
+        return sameNode(a, b) && !clustersDiffer(a, b) && (listed || !(areCopies(a, b) || haveMetadataLogs(a, b)));
+    });
+}
+
+/// Two clusters can use the same node IDs. So the log dirs stay apart if each looks like a whole broker, or if both
+/// clusters use ZooKeeper and have further brokers here.
+void mergeVolumesOfOtherClusters(std::vector<BrokerDirs>& brokers, bool listed)
+{
+    std::map<std::string, std::set<std::string>> nodes; // by cluster ID
+    for (const BrokerDirs& broker : brokers) {
+        nodes[broker.clusterId].insert(broker.nodeId);
+    }
+
+    mergeBrokers(brokers, [listed, &nodes](const BrokerDirs& a, const BrokerDirs& b) {
+        // The disks of one broker have no partition in common, so a common one suggests two whole brokers.
+        const bool areWhole = intersect(a.partitions, b.partitions) && !(listed && isOneWithoutMetadataLog(a, b));
+        const bool havePeers = nodes[a.clusterId].size() > 1 && nodes[b.clusterId].size() > 1;
+        const bool separate = areWhole || (havePeers && !a.kraft && !b.kraft);
+        return sameNode(a, b) && clustersDiffer(a, b) && !separate;
+    });
+}
+
+/// A broker has each partition on one disk only, so log dirs without a common partition can be its disks.
+void mergeByPartitions(std::vector<BrokerDirs>& brokers, bool listed)
+{
+    const auto identified = std::ranges::count_if(brokers, [](const BrokerDirs& each) { return !each.nodeId.empty(); });
+    mergeBrokers(brokers, [listed, identified](const BrokerDirs& a, const BrokerDirs& b) {
+        const bool disjoint = !intersect(a.partitions, b.partitions);
+        // Among several known brokers, nothing tells whose disk a log dir without an ID is.
+        if (a.nodeId.empty() || b.nodeId.empty()) {
+            return identified <= 1 && (disjoint || (listed && a.rootFiles && b.rootFiles));
+        }
+        // A swapped volume: two whole KRaft nodes would have at least the metadata log in common.
+        return listed && identified == 2 && a.kraft && b.kraft && disjoint;
+    });
+}
+
+/// %1 is the number of log dirs, %2 the node IDs, and %3 the number of brokers.
 const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
 {
     std::set<std::string> clusters;
@@ -170,29 +235,31 @@ const char* brokersSentence(const std::vector<BrokerDirs>& brokers)
         nodes.insert(broker.nodeId);
     }
     clusters.erase("");
+
     if (std::ranges::any_of(brokers, [](const BrokerDirs& each) { return each.successor.has_value(); })) {
-        return CORE_TEXT("core", "Reading %1 log dirs. Those that an earlier setup left behind are read separately.");
+        return CORE_TEXT("core",
+                         "Reading %1 log directories. Those left over from an earlier deployment are read separately.");
     }
     if (nodes.contains("")) {
-        return CORE_TEXT(
-            "core",
-            "Reading %1 directories with Kafka data. Not all have a meta.properties that identifies their broker.");
+        return CORE_TEXT("core", "Reading %1 directories with Kafka data. Not all of them have a meta.properties file "
+                                 "that identifies the broker.");
     }
     if (brokers.size() == 1) {
         return brokers.front().mixedClusters
-                   ? CORE_TEXT("core",
-                               "Reading %1 log dirs as the disks of broker %2. They belong to different clusters.")
-                   : CORE_TEXT("core", "Reading %1 log dirs as the disks of broker %2.");
+                   ? CORE_TEXT(
+                         "core",
+                         "Reading %1 log directories as the disks of broker %2. They belong to different clusters.")
+                   : CORE_TEXT("core", "Reading %1 log directories as the disks of broker %2.");
     }
     if (clusters.size() > 1) {
-        return CORE_TEXT("core", "Reading %1 log dirs of different clusters as separate brokers. A broker fails to "
-                                 "start if its log.dirs mixes clusters.");
+        return CORE_TEXT("core", "Reading %1 log directories from different clusters as separate brokers. A broker "
+                                 "fails to start if its log.dirs mixes clusters.");
     }
     if (nodes.size() < brokers.size()) {
-        return CORE_TEXT("core", "Reading %1 log dirs, including copies of the same one, separately. A broker fails to "
-                                 "start if its log.dirs lists two copies.");
+        return CORE_TEXT("core", "Reading %1 log directories separately. Some are copies of the same directory. A "
+                                 "broker fails to start if its log.dirs lists two copies.");
     }
-    return CORE_TEXT("core", "Reading %1 log dirs as %3 brokers of one cluster (node IDs %2).");
+    return CORE_TEXT("core", "Reading %1 log directories as %3 brokers of one cluster (node IDs %2).");
 }
 
 } // namespace
@@ -205,29 +272,10 @@ std::vector<BrokerDirs> groupByBroker(const std::vector<std::shared_ptr<const Di
     for (const auto& logDir : logDirs) {
         brokers.push_back(identify(*logDir, brokers.size()));
     }
-    mergeBrokers(brokers, [listed](const BrokerDirs& a, const BrokerDirs& b) {
-        return sameNode(a, b) && !clustersDiffer(a, b) && (listed || !(areCopies(a, b) || haveMetadataLogs(a, b)));
-    });
-    // A volume left over from another cluster, unless each side looks like a whole broker or has its own peers.
-    std::map<std::string, std::set<std::string>> nodes; // by cluster ID
-    for (const BrokerDirs& broker : brokers) {
-        nodes[broker.clusterId].insert(broker.nodeId);
-    }
-    mergeBrokers(brokers, [listed, &nodes](const BrokerDirs& a, const BrokerDirs& b) {
-        const bool whole = listed ? haveMetadataLogs(a, b) : intersect(a.partitions, b.partitions);
-        const bool havePeers = nodes[a.clusterId].size() > 1 && nodes[b.clusterId].size() > 1;
-        const bool separate = whole || (havePeers && !a.kraft && !b.kraft);
-        return sameNode(a, b) && clustersDiffer(a, b) && !separate;
-    });
-    const auto identified = std::ranges::count_if(brokers, [](const BrokerDirs& each) { return !each.nodeId.empty(); });
-    mergeBrokers(brokers, [listed, identified](const BrokerDirs& a, const BrokerDirs& b) {
-        const bool disjoint = !intersect(a.partitions, b.partitions);
-        if (a.nodeId.empty() || b.nodeId.empty()) {
-            return identified <= 1 && (disjoint || (listed && a.rootFiles && b.rootFiles));
-        }
-        // A swapped volume: two whole KRaft nodes would have at least the metadata log in common.
-        return listed && identified == 2 && a.kraft && b.kraft && disjoint;
-    });
+
+    mergeDisksOfOneNode(brokers, listed);
+    mergeVolumesOfOtherClusters(brokers, listed);
+    mergeByPartitions(brokers, listed);
     findSuccessors(brokers);
     return brokers;
 }
@@ -237,6 +285,7 @@ std::vector<std::size_t> peerLogDirs(const std::vector<BrokerDirs>& brokers, con
     std::vector<std::size_t> peers;
     std::set<std::string> nodes;
     for (const BrokerDirs& other : brokers) {
+        // A log dir with a `successor` is left over from an earlier deployment. It neither is a peer nor has any.
         if (other.clusterId.empty() || other.clusterId != broker.clusterId || other.mixedClusters || other.successor ||
             broker.successor) {
             continue;

@@ -16,18 +16,18 @@ struct BrokerDirs {
     std::set<std::string> directoryIds = {};
     std::set<std::string> partitions = {};
     bool kraft = false;
-    bool rootFiles = false;
-    bool mixedClusters = false;
+    bool rootFiles = false;     // its first log dir has files such as meta.properties, and not only partitions
+    bool mixedClusters = false; // its log dirs have different cluster IDs
 
     std::string container = {};                      // the ID at the end of the directory's name, if there is one
     std::optional<TimestampMs> metadataCreated = {}; // the time of offset 0 of its metadata log
     std::int64_t startedMs = 0;                      // when meta.properties was written
-    std::int64_t lastWriteMs = 0;                    // and the recovery points
+    std::int64_t lastWriteMs = 0;                    // the later of that and the last write of the recovery points
     std::optional<std::size_t> successor = {}; // the log dir with which the broker began anew and left these behind
 };
 
-/// Listing log dirs suggests that they belong together, so a contradiction is more likely a wrong disk than it is
-/// among those found in a folder.
+/// Whether the user listed the log dirs, or they were found in a folder. Listing suggests that they belong together, so
+/// among listed ones a contradiction is more likely a wrong disk than another broker.
 enum class LogDirOrigin : std::uint8_t { Listed, Found };
 
 std::vector<BrokerDirs> groupByBroker(const std::vector<std::shared_ptr<const Directory>>& logDirs,

@@ -1,3 +1,11 @@
+// take() reads the directory again and again, until a reading falls between two operations of the broker. One reading:
+//   1. lists the files, notes the inodes of those that are named after an offset, and keeps the small text files;
+//   2. finds the last whole batch of the active segment, and lists its log and transaction index as ending there;
+//   3. is void if the directory has changed meanwhile, and incomplete if the files look like a half-done append, roll
+//      or deletion. Damage can look the same, so this only counts shortly after the last change.
+//
+// open() later finds the listed file, also under its .deleted name, and hides what the broker has added since.
+
 #include "core/input/frozen_dir.h"
 
 #include <algorithm>
@@ -22,13 +30,14 @@ namespace core {
 
 namespace {
 
-constexpr std::int64_t kOperationMs = 2000;
+constexpr std::int64_t kOperationMs = 2000;     // the wait for an append, a roll or a deletion
 constexpr std::int64_t kPauseMs = 15'000;       // of a garbage collection or a slow fsync
 constexpr std::int64_t kFileClockMs = 12;       // file times advance with the kernel's tick, at least every 10 ms
 constexpr std::int64_t kInUseMs = 120'000;      // twice the default of file.delete.delay.ms
 constexpr std::uint64_t kWriteStepBytes = 4096; // a write becomes visible page by page
 constexpr std::uint64_t kLastFieldBytes = 4;    // of an offset or time index entry
 constexpr int kRetryPauseMs = 5;
+constexpr std::size_t kMostAppendsOfOperation = 3;                  // with more, the broker is evidently not paused
 constexpr std::uint64_t kMostFrozenBytes = std::uint64_t{64} << 20; // of a text file, or after the last index entry
 
 bool isWithin(std::int64_t ms, std::int64_t fileTimeMs, TimestampMs now = fileClock().now())
@@ -56,6 +65,7 @@ bool isPreallocatedFrom(const FileContent& log, std::uint64_t pos)
         return isUnwrittenAt(log, pos, kLargestBlock) &&
                (pos + kLargestBlock >= log.size() || log.skipHole(pos + kLargestBlock) >= log.size());
     };
+    // The place is tested again at the end: if the broker has written there meanwhile, the data behind it is new too.
     return log.size() - pos >= kLogOverhead && isUnwrittenAt(log, pos) && (isEmpty() || !isUnwrittenAt(log, pos));
 }
 
@@ -70,7 +80,7 @@ bool isAbortMarker(Bytes log, const BatchHeader& batch)
            controlType(*record->key) == static_cast<std::int16_t>(ControlType::Abort);
 }
 
-/// A roll trims a preallocated log, which does not change its listed part.
+/// The part of a file that was there when it was listed.
 class ListedPrefix : public FileContent::Backing {
 public:
     ListedPrefix(FileContent whole, std::string path, std::uint64_t size, FrozenDir::Landmark landmark)
@@ -91,8 +101,11 @@ public:
         if (!whole_.changedWhileReading()) {
             return false;
         }
+        // The file has shrunk or could not be read. A roll trims a preallocated log, which is harmless as long as the
+        // listed part remains. A file that is no shorter now had a read error, or was truncated and has grown again.
         const std::optional<PathStatus> now = statusOf(path_);
-        return !now || now->size < size_ || now->size >= whole_.size();
+        const bool isOnlyTrimmed = now && now->size >= size_ && now->size < whole_.size();
+        return !isOnlyTrimmed;
     }
 
 private:
@@ -102,6 +115,7 @@ private:
     FrozenDir::Landmark landmark_;
 };
 
+/// Freezes each directory when it is first listed, and opens files through that listing.
 class FrozenLogDir : public Directory {
 public:
     explicit FrozenLogDir(std::shared_ptr<const Directory> disk)
@@ -159,11 +173,15 @@ bool FrozenDir::Landmark::isIn(const FileContent& log) const
     return std::ranges::equal(log.bytes(pos, bytes.size()), bytes);
 }
 
+/// Besides a settled reading, an error and a stop request, three time limits end the loop:
+///   - Incomplete, and the broker appends little or nothing: it may be paused. The reading is taken after kPauseMs.
+///   - Incomplete, although the broker keeps appending: the reading is taken after only kOperationMs.
+///   - Changed during every reading for twice kOperationMs: there is no consistent listing, which is an error.
 Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logDir, const std::string& dir)
 {
     const TimestampMs start = fileClock().now();
-    TimestampMs lastSteady = start;
-    std::set<TimestampMs> appends;
+    TimestampMs lastSteady = start; // the last reading during which the directory did not change
+    std::set<TimestampMs> appends;  // that the incomplete readings have seen
     for (;; fileClock().pause(kRetryPauseMs)) {
         const TimestampMs now = fileClock().now();
         const auto frozen = std::make_shared<FrozenDir>();
@@ -177,11 +195,14 @@ Result<std::shared_ptr<const FrozenDir>> FrozenDir::take(const std::string& logD
             lastSteady = now;
             appends.insert(frozen->appended_);
         }
+
         // An operation holds the partition's lock, so what stays incomplete over several appends is damage.
-        const bool mayWait = isWithin(appends.size() > 3 ? kOperationMs : kPauseMs, start.value, now);
+        const bool mayWait =
+            isWithin(appends.size() > kMostAppendsOfOperation ? kOperationMs : kPauseMs, start.value, now);
         if (reading.value() == Reading::Settled || (reading.value() == Reading::Incomplete && !mayWait)) {
             return std::shared_ptr<const FrozenDir>(frozen);
         }
+
         if (StopScope::stopRequested()) {
             return Error{Errc::Cancelled, "stopped"};
         }
@@ -202,28 +223,18 @@ Result<FrozenDir::Reading> FrozenDir::read()
     if (!isRoot_ && isWithin(kFileClockMs, changed_.value)) {
         return Reading::Changed; // another change could get the same time
     }
-    Result<std::vector<DirEntry>> listed = diskDirectory(path_, false)->list("");
+
+    Result<std::vector<DirEntry>> listed = diskDirectory(path_, /*hasRootFiles=*/false)->list("");
     if (!listed) {
         return listed.error();
     }
     entries_ = std::move(listed).value();
-    for (DirEntry& entry : entries_) {
-        const FileName name = parseFileName(entry.name);
-        if (entry.kind != EntryKind::File || name.state != FileState::Live || name.kind == FileKind::Foreign) {
-            continue;
-        }
-        const std::string path = joinPath(path_, entry.name);
-        if (name.base) {
-            inodes_[entry.name] = statusOf(path).value_or(PathStatus{}).inode;
-            active_ = name.kind == FileKind::Log && name.canonical ? name.base : active_;
-        } else if (const auto text = openDiskFile(path); text && entry.size <= kMostFrozenBytes) {
-            entry.size = text.value().size();
-            textFiles_[entry.name] = text.value();
-        }
-    }
-    if (isRoot_) {
+    rememberFiles();
+    if (isRoot_) { // the broker replaces each root file as a whole, so there is no operation to wait for
         return Reading::Settled;
     }
+
+    // The broker writes the log first. The index entry of an ABORT marker follows, as may a new segment's indexes.
     const bool endsInBatch = !active_ || readLogEnd();
     const bool awaitsIndex =
         active_ && endsInBatch &&
@@ -232,15 +243,40 @@ Result<FrozenDir::Reading> FrozenDir::read()
     if (lastChange() != changed_.value) {
         return Reading::Changed;
     }
+
     // This process can be paused too, so a change counts as recent from the start of the reading to its end.
     const auto isRecent = [&](TimestampMs change, std::int64_t ms) {
         return change.value > now.value - ms && change.value < fileClock().now().value + ms;
     };
+    // States that are usually damage get the short wait. Those that are typical of a paused broker get the long one.
     const bool incomplete = (!endsInBatch && isRecent(appended_, kOperationMs)) ||
                             (awaitsIndex && isRecent(appended_, kPauseMs)) ||
                             (isRecent(changed_, kOperationMs) && hasIncompleteSegments()) ||
                             (isRecent(changed_, kPauseMs) && isBetweenSteps());
     return incomplete ? Reading::Incomplete : Reading::Settled;
+}
+
+/// Also finds the active segment, which is the last log because the entries are sorted by name.
+void FrozenDir::rememberFiles()
+{
+    for (DirEntry& entry : entries_) {
+        const FileName name = parseFileName(entry.name);
+        if (entry.kind != EntryKind::File || name.state != FileState::Live || name.kind == FileKind::Foreign) {
+            continue;
+        }
+
+        const std::string path = joinPath(path_, entry.name);
+        if (name.base) {
+            // The inode is 0 if the file has no status. open() then takes it from the disk as it is.
+            inodes_[entry.name] = statusOf(path).value_or(PathStatus{}).inode;
+            if (name.kind == FileKind::Log && name.canonical) {
+                active_ = name.base;
+            }
+        } else if (const auto text = openDiskFile(path); text && entry.size <= kMostFrozenBytes) {
+            entry.size = text.value().size();
+            textFiles_[entry.name] = text.value();
+        }
+    }
 }
 
 bool FrozenDir::lacks(Offset base, const char* suffix) const
@@ -260,15 +296,25 @@ bool FrozenDir::isBetweenSteps() const
         if (name.state != FileState::Live || !name.base) {
             return false;
         }
-        if (name.kind == FileKind::ProducerSnapshot) { // a roll writes it before the next append
-            return (end_ == active_ && lacks(*active_, ".snapshot")) || (name.base == end_ && entry.size == 0);
+
+        // A roll writes a producer snapshot at the log end offset before the next append. It is only expected in a
+        // directory that has a snapshot already, as this entry shows.
+        if (name.kind == FileKind::ProducerSnapshot) {
+            const bool isActiveSegmentEmpty = end_ == active_;
+            const bool isCreatedButUnwritten = name.base == end_ && entry.size == 0;
+            return (isActiveSegmentEmpty && lacks(*active_, ".snapshot")) || isCreatedButUnwritten;
         }
+
+        // A segment is deleted by renaming its files one by one. This file still has its name, and another has not.
         const auto isDeleted = [&](const std::string& suffix) {
             return lacks(*name.base, suffix.c_str()) && !lacks(*name.base, (suffix + ".deleted").c_str());
         };
         return name.kind != FileKind::KraftSnapshot && (isDeleted(".log") || isDeleted(".index"));
     };
-    return !active_ || (end_ == Offset{0} && !find(kPartitionMetadataFile)) || std::ranges::any_of(entries_, isStep);
+
+    // A new partition gets its directory first, then an empty segment, and then partition.metadata.
+    const bool isBeingCreated = !active_ || (end_ == Offset{0} && !find(kPartitionMetadataFile));
+    return isBeingCreated || std::ranges::any_of(entries_, isStep);
 }
 
 /// Usually damage, but the order of the broker's file operations differs between Kafka versions.
@@ -286,7 +332,7 @@ bool FrozenDir::hasIncompleteSegments() const
         case FileKind::TimeIndex:
         case FileKind::TxnIndex:
             return lacks(*name.base, ".log");
-        default:
+        default: // a snapshot that ends at a page boundary may be written only in part
             return name.kind == FileKind::ProducerSnapshot && entry.size % kWriteStepBytes == 0;
         }
     };
@@ -302,6 +348,8 @@ bool FrozenDir::readLogEnd()
     if (!opened) {
         return true; // reported when it is opened again
     }
+
+    // Only the batches after the last index entry are walked, and only the very last one has its CRC checked.
     const FileContent& log = opened.value();
     const std::uint64_t from = index ? lastIndexedPosition({index.value(), *active_}, log.bytes()) : 0;
     std::optional<BatchHeader> last;
@@ -318,8 +366,11 @@ bool FrozenDir::readLogEnd()
         const Bytes header = log.bytes(endPos_ - last->size, std::min<std::uint64_t>(last->size, kMinBatchBytesV2));
         lastBatch_ = {endPos_ - last->size, {header.begin(), header.end()}};
     }
+
+    // Without a whole batch, the log is valid only if it is empty. An index entry (`from` > 0) promises a batch.
     const bool valid =
         last ? computeBatchCrc(log.bytes(endPos_ - last->size, last->size), last->magic) == last->crc : from == 0;
+    // The end is a write in progress, or corrupt. The whole file stays listed, so that the checks see it.
     if (!valid || (endPos_ < log.size() && !isPreallocatedFrom(log, endPos_))) {
         resize(name, log.size());
         return false;
@@ -339,6 +390,8 @@ bool FrozenDir::readTxnIndexEnd()
     if (!file || !find(name)) {
         return !endsInAbort_;
     }
+
+    // Entries for markers that were appended after readLogEnd() are left out.
     const TxnIndexView index(file.value().bytes(), *active_);
     const bool grown = logHasGrown();
     std::size_t kept = index.slots();
@@ -354,6 +407,7 @@ const DirEntry* FrozenDir::find(const std::string& file) const
     return entryNamed(entries_, file);
 }
 
+/// Changes the size in the listing, not the file.
 void FrozenDir::resize(const std::string& file, std::uint64_t size)
 {
     std::ranges::lower_bound(entries_, file, {}, &DirEntry::name)->size = size;
@@ -363,12 +417,15 @@ void FrozenDir::resize(const std::string& file, std::uint64_t size)
 std::optional<Result<FileContent>> FrozenDir::openListed(const DirEntry& entry) const
 {
     const FileName name = parseFileName(entry.name);
+    // A closed segment never changes. The active log may grow but must keep its last batch, and its indexes are
+    // vouched for by that log, in open().
     const auto isAsListed = [&](const FileContent& content, const PathStatus& status) {
         if (name.base != active_) {
             return content.size() == entry.size && status.modifiedMs == entry.mtimeMs;
         }
         return name.kind != FileKind::Log || (content.size() >= entry.size && lastBatch_.isIn(content));
     };
+
     for (const char* const suffix : {"", ".deleted"}) {
         const std::string path = joinPath(path_, entry.name + suffix);
         Result<FileContent> content = openDiskFile(path);
@@ -389,6 +446,7 @@ Status FrozenDir::confirm(Offset base) const
     return Done{};
 }
 
+/// Whether the broker has written after the listed end of the active log. A log that is gone counts as grown.
 bool FrozenDir::logHasGrown() const
 {
     const auto log = openListed(*find(segmentFileName(*active_, ".log")));
@@ -401,8 +459,9 @@ FileContent FrozenDir::withoutLaterEntries(const FileContent& index, std::size_t
 {
     const IndexView<Entry> view(index.prefix(size), *active_);
     std::size_t kept = view.entries();
-    // It stores an entry field by field in mapped memory. Until the last one is there, a time index entry pairs the
-    // newest timestamp with the base offset. An index is valid without its last entry.
+
+    // The broker stores an entry field by field in mapped memory. Until the last one is there, a time index entry pairs
+    // the newest timestamp with the base offset. An index is valid without its last entry.
     const bool mayBeIncomplete = kept > 0 && isZero(index.bytes(kept * entryBytes - kLastFieldBytes, kLastFieldBytes));
     const bool grown = kept > 0 && logHasGrown();
     if (mayBeIncomplete && (grown || isWithin(kPauseMs, appended_.value, listed_))) {
@@ -424,6 +483,7 @@ Result<FileContent> FrozenDir::listedPart(const DirEntry& entry, const FileConte
     if (active && name.kind == FileKind::TimeIndex) {
         return withoutLaterEntries<TimeEntry>(content, kTimeEntryBytes, entry.size);
     }
+
     const std::string path = joinPath(path_, entry.name);
     if (content.size() < entry.size) {
         return changedByBroker(path);
@@ -438,15 +498,17 @@ Result<FileContent> FrozenDir::open(const std::string& file) const
     if (const auto text = textFiles_.find(file); text != textFiles_.end()) {
         return text->second;
     }
-    if (!inodes_.contains(file) || inodes_.at(file) == 0) {
+    if (!inodes_.contains(file) || inodes_.at(file) == 0) { // not a file that was frozen
         return openDiskFile(joinPath(path_, file));
     }
+
     const DirEntry& entry = *find(file);
     const auto content = openListed(entry);
     if (!content) {
         return changedByBroker(joinPath(path_, file));
     }
     Result<FileContent> part = *content ? listedPart(entry, content->value()) : *content;
+
     // The log is asked last: the broker deletes it first, so until then no other index can have this inode.
     const FileName name = parseFileName(file);
     if (name.kind == FileKind::OffsetIndex || name.kind == FileKind::TimeIndex || name.kind == FileKind::TxnIndex) {
@@ -460,6 +522,7 @@ Result<FileContent> FrozenDir::open(const std::string& file) const
 bool FrozenDir::isInUse(const std::string& file) const
 {
     const std::optional<PathStatus> status = statusOf(joinPath(path_, file));
+    // A file that is gone by now was in use too: the broker has just renamed or deleted it.
     return !status || isWithin(kInUseMs, status->changedMs);
 }
 

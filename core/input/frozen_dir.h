@@ -39,7 +39,7 @@ public:
     /// The broker wrote or renamed this .cleaned or .deleted file so recently that it is no leftover.
     bool isInUse(const std::string& file) const;
 
-    /// The header of a batch, which includes its checksum.
+    /// The header of a batch, which includes its checksum. A truncation of the log removes or replaces it.
     struct Landmark {
         std::uint64_t pos = 0;
         std::vector<std::byte> bytes = {};
@@ -47,9 +47,14 @@ public:
     };
 
 private:
-    enum class Reading : std::uint8_t { Settled, Incomplete, Changed };
+    enum class Reading : std::uint8_t {
+        Settled,
+        Incomplete, // the files look as if the broker were in the middle of an operation
+        Changed     // a file was created, renamed or deleted meanwhile
+    };
 
     Result<Reading> read();
+    void rememberFiles();
     bool hasIncompleteSegments() const;
     bool isBetweenSteps() const;
     bool lacks(Offset base, const char* suffix) const;
@@ -70,10 +75,12 @@ private:
     std::map<std::string, FileContent> textFiles_; // the broker replaces these as a whole
     TimestampMs listed_ = {};
     TimestampMs changed_ = {};
-    TimestampMs appended_ = {};
-    std::optional<Offset> active_;
-    std::optional<Offset> end_; // unknown if the end of the active segment is corrupt
-    std::uint64_t endPos_ = 0;
+
+    // The active segment, as it was listed.
+    TimestampMs appended_ = {};    // when its log last changed
+    std::optional<Offset> active_; // its base offset
+    std::optional<Offset> end_;    // the log end offset; unknown if the end of the segment is corrupt
+    std::uint64_t endPos_ = 0;     // after its last whole batch
     Landmark lastBatch_;
     bool hasOneBatch_ = false;
     bool endsInAbort_ = false;

@@ -1,4 +1,13 @@
+// Lets code that reads one Directory work on a folder with several brokers or disks. Each member is one log dir, and
+// `top` is the folder around them. The root of the set lists only the members' partitions. Every other access goes
+// through locate(), which maps the path to the member that has it.
+//
+// Root files are those directly in a log dir, such as meta.properties. The origin says how the log dirs came to be
+// together, which groupByBroker() takes into account.
+
 #include "core/input/log_dir_set.h"
+
+#include "core/base/kafka_names.h"
 
 namespace core {
 
@@ -18,11 +27,14 @@ LogDirSet::LogDirSet(std::shared_ptr<const Directory> top, std::vector<Member> m
 
 LogDirSet::Location LogDirSet::locate(const std::string& path) const
 {
+    // A partition directory, or a file in one.
     for (const std::string& dir : {path, parentPath(path)}) {
         if (const auto found = partitions_.find(dir); found != partitions_.end()) {
             return {found->second.directory, found->second.path + path.substr(dir.size())};
         }
     }
+
+    // A root file of a member.
     for (const Member& member : members_) {
         if (!member.path.empty() && member.path == parentPath(path)) {
             return {member.directory, path.substr(member.path.size() + 1)};
@@ -31,31 +43,36 @@ LogDirSet::Location LogDirSet::locate(const std::string& path) const
     return {top_, path};
 }
 
-static bool isFiller(const DirEntry& entry)
+static bool isLostAndFound(const DirEntry& entry)
 {
-    return entry.name == "lost+found";
+    return entry.name == kLostAndFoundDir;
 }
 
 bool isEmptyFolder(const Directory& directory, const std::string& path)
 {
     const Result<std::vector<DirEntry>> entries = directory.names(path);
-    return entries && std::ranges::all_of(entries.value(), isFiller);
+    return entries && std::ranges::all_of(entries.value(), isLostAndFound);
 }
 
 std::vector<std::string> LogDirSet::emptyDirs() const
 {
-    std::set<std::string> parents;
+    if (top_ == nullptr) {
+        return {};
+    }
+
+    std::set<std::string> parents; // the folders that hold whole log dirs
     for (const Member& member : members_) {
         if (!member.path.empty() && member.directory->hasRootFiles()) {
             parents.insert(member.path.find('/') == std::string::npos ? "" : parentPath(member.path));
         }
     }
+
     std::vector<std::string> empty;
-    for (const std::string& parent : top_ != nullptr ? parents : std::set<std::string>()) {
+    for (const std::string& parent : parents) {
         const Result<std::vector<DirEntry>> entries = top_->names(parent);
         for (const DirEntry& entry : entries ? entries.value() : std::vector<DirEntry>()) {
             const std::string path = joinPath(parent, entry.name);
-            if (entry.kind == EntryKind::Directory && !isFiller(entry) &&
+            if (entry.kind == EntryKind::Directory && !isLostAndFound(entry) &&
                 std::ranges::count(members_, path, &Member::path) == 0 && isEmptyFolder(*top_, path)) {
                 empty.push_back(path);
             }
@@ -82,8 +99,8 @@ Result<std::vector<DirEntry>> LogDirSet::list(const std::string& dir) const
     }
     std::vector<DirEntry> entries;
     entries.reserve(partitions_.size());
-    for (const auto& partition : partitions_) {
-        entries.push_back({.name = partition.first, .kind = EntryKind::Directory, .mode = 0755});
+    for (const auto& [path, location] : partitions_) {
+        entries.push_back({.name = path, .kind = EntryKind::Directory, .mode = 0755});
     }
     return entries;
 }

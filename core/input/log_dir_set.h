@@ -48,13 +48,13 @@ private:
     std::vector<Member> members_;
     std::vector<Error> unsearched_;
     LogDirOrigin origin_;
-    std::map<std::string, Location> partitions_;
+    std::map<std::string, Location> partitions_; // by their paths in this directory
 };
 
 /// The members of a LogDirSet; any other directory is its own only member, without a list of partitions.
 std::vector<LogDirSet::Member> logDirsIn(const std::shared_ptr<const Directory>& directory);
 
-/// As a new file system is.
+/// Whether the folder holds nothing, or only lost+found as a new file system does.
 bool isEmptyFolder(const Directory& directory, const std::string& path);
 
 } // namespace core

@@ -1,3 +1,8 @@
+// Opens a single file such as "orders-0_00000000000000001700 (1).log.txt" in two steps. kafkaNameOf() works out what
+// the broker called it. LoneFile then presents a made-up log dir with one partition dir that has the file under this
+// name, so that the usual readers need no special case. A root file, such as meta.properties, belongs directly in a log
+// dir, and gets no partition dir.
+
 #include "core/input/lone_file.h"
 
 #include <algorithm>
@@ -19,6 +24,7 @@ constexpr std::size_t kSnapshotIdLength = 31; // OFFSET-EPOCH
 constexpr std::size_t kTextProbeBytes = 64;
 constexpr std::array kSegmentSuffixes{".log", ".index", ".timeindex", ".txnindex", ".snapshot"};
 
+/// The position of the first run of exactly 20 digits, or npos.
 std::size_t findBaseOffset(const std::string& name)
 {
     for (std::size_t at = 0; at < name.size();) {
@@ -38,6 +44,7 @@ std::string partitionNameOf(const Directory& folder, const std::string& name)
     if (at != std::string::npos && at > 0 && parsePartitionDirName(name.substr(0, at - 1))) {
         return name.substr(0, at - 1);
     }
+
     const std::string path = folder.displayPath("");
     const std::string last = path.substr(path.rfind('/') + 1);
     if (std::string stem = last.substr(0, last.find('.', last.rfind('-'))); // an archive: orders-0.tar.gz
@@ -47,6 +54,8 @@ std::string partitionNameOf(const Directory& folder, const std::string& name)
     return last.empty() ? name : last;
 }
 
+/// The Kafka name for a file whose own name says nothing, or contradicts its content.
+/// Where a name needs an offset that is not read from the content, it gets 0.
 std::string nameByContent(FileKind kind, Bytes content)
 {
     switch (kind) {
@@ -55,6 +64,7 @@ std::string nameByContent(FileKind kind, Bytes content)
     case FileKind::KraftSnapshot:
         return segmentFileName({}, "-0000000000.checkpoint");
     case FileKind::RecoveryPointCheckpoint:
+        // All four checkpoints of offsets look the same, and kindOfContent() reports each as this one.
         return kRecoveryPointFile;
     case FileKind::MetaProperties: // server.properties has a node.id too
         return readMetaProperties(content).find("version") != nullptr ? kMetaPropertiesFile : "";
@@ -74,6 +84,8 @@ std::string embeddedKafkaName(const std::string& name)
             return fixed;
         }
     }
+
+    // Other text can stand between the base offset and the suffix, as in "BASE (1).log".
     const std::size_t at = findBaseOffset(name);
     if (at == std::string::npos) {
         return {};
@@ -98,7 +110,9 @@ std::string kafkaNameOf(const std::string& name, Bytes content)
     if (const std::optional<FileKind> kind = kindOfContent(content)) {
         return fitsContent(parsed.kind, *kind) ? embedded : nameByContent(*kind, content);
     }
-    // BASE.log.txt is just as often the output of kafka-dump-log.sh.
+
+    // BASE.log.txt is just as often the output of kafka-dump-log.sh. A name with "._" in front is metadata of macOS.
+    // The content proves no kind, as for an index or a corrupt file, so the name decides.
     const Bytes head = content.first(std::min(content.size(), kTextProbeBytes));
     const bool text = !head.empty() && std::ranges::count(head, std::byte{0}) == 0;
     return (parsed.base && text) || name.starts_with("._") ? std::string() : embedded;
@@ -112,6 +126,9 @@ LoneFile::LoneFile(std::shared_ptr<const Directory> folder, const std::string& n
         partitionDir_ = partitionNameOf(*folder_, name);
     }
     savedNames_[joinPath(partitionDir_, kafkaName)] = name;
+
+    // The other files of the segment have the same saved name but for the suffix.
+    // For the files of a segment, kindName() is the suffix, such as ".log".
     const std::string_view ownSuffix = kindName(parsed.kind);
     const std::size_t at = name.rfind(ownSuffix);
     const auto entries = folder_->list("");
@@ -134,13 +151,14 @@ std::string LoneFile::identity() const
 Result<std::vector<DirEntry>> LoneFile::list(const std::string& dir) const
 {
     std::vector<DirEntry> shown;
-    if (dir != partitionDir_) {
+    if (dir != partitionDir_) { // then the root holds nothing but the partition
         if (!dir.empty()) {
             return ioError("list", dir, ENOENT);
         }
         shown.push_back({.name = partitionDir_, .kind = EntryKind::Directory, .mode = 0755});
         return shown;
     }
+
     const auto entries = folder_->list("");
     if (!entries) {
         return entries.error();

@@ -1,3 +1,11 @@
+// The text is first reduced to the lines that hold data, without prompts, quote marks and fences. Those are tried as
+// base64, and then as hex. HexReader tells the form of each line by its first word:
+//   00000010: 0200 1c5a ...  ...Z          xxd
+//   0010   02 00 1c 5a ...   ...Z          Wireshark
+//   00000010  02 00 1c 5a ...  |...Z|      hexdump -C and od
+//   0000010 0002 5a1c ...                  hexdump, which swaps the bytes of each word
+//   0x02, 0x00, 0x1c, 0x5a or 02001c5a     no address: a C array or plain hex
+
 #include "core/input/pasted_bytes.h"
 
 #include <algorithm>
@@ -17,6 +25,8 @@ using PastedVector = std::vector<std::byte>;
 
 constexpr std::size_t kMagicAt = 16;
 constexpr std::size_t kLeastAddressDigits = 6;
+constexpr std::size_t kWiresharkAddressDigits = 4;
+constexpr std::size_t kRowBytes = 16;
 
 bool isHexText(std::string_view text)
 {
@@ -30,6 +40,42 @@ std::uint64_t hexNumber(std::string_view digits)
     return number;
 }
 
+/// A shell's prompt with or without a command, such as "[root@k1 orders-0]# xxd b", "bash-5.1$" or "PS C:\> type b".
+/// The text column of a dump can have the same characters, but its rows begin with an address or a byte.
+bool isPromptLine(std::string_view line)
+{
+    const std::string_view firstWord = line.substr(0, line.find_first_of(" \t"));
+    if (firstWord.find_first_not_of("0123456789abcdefABCDEFx,:;{}\\") == std::string_view::npos) {
+        return false;
+    }
+    for (const std::string_view mark : {"$", "#", "%", ">", "❯", "➜"}) {
+        if (line.ends_with(mark) || line.find(std::string(mark) + ' ') != std::string_view::npos) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// The hex column of a row whose text column has no delimiter: up to 16 bytes in groups of `digits`. The last group of
+/// a dump can be shorter.
+std::string_view hexColumnOf(std::string_view row, std::size_t digits)
+{
+    // Wireshark puts three blanks before the text column. Two can also stand between the halves of a row.
+    row = row.substr(0, row.find("   "));
+    std::size_t end = 0;
+    for (std::size_t bytes = 0; bytes < kRowBytes;) {
+        const std::size_t start = std::min(row.find_first_not_of(' ', end), row.size());
+        const std::string_view group = row.substr(start, row.find(' ', start) - start);
+        if (group.empty() || group.size() > digits || !isHexText(group)) {
+            break;
+        }
+        end = start + group.size();
+        // A shorter group is the last one, so it ends the row.
+        bytes += group.size() == digits ? (digits + 1) / 2 : kRowBytes;
+    }
+    return row.substr(0, end);
+}
+
 /// The lines that hold data. An ellipsis stands for bytes that were left out, so nothing after it is in its place.
 std::vector<std::string_view> pastedLines(std::string_view text)
 {
@@ -39,7 +85,7 @@ std::vector<std::string_view> pastedLines(std::string_view text)
         if (line.starts_with("...") || line.starts_with("…") || line.starts_with("[...")) {
             break;
         }
-        if (!line.empty() && !line.starts_with("```") && !line.starts_with("$ ")) {
+        if (!line.empty() && !line.starts_with("```") && !isPromptLine(line)) {
             lines.push_back(line);
         }
     }
@@ -56,22 +102,49 @@ public:
             repeats_ = true;
             return true;
         }
+
         const std::string_view first = line.substr(0, line.find(' '));
         const std::string_view rest = withoutBlanks(line.substr(first.size()));
+        const std::size_t groupDigits = std::min(rest.find(' '), rest.size());
         if (first.ends_with(':') && first.size() > 1) { // xxd
-            return moveTo(first.substr(0, first.size() - 1)) && addRow(rest.substr(0, rest.find("  ")), false);
+            // Two blanks precede its text column, unless a chat or a web page has collapsed them.
+            const std::string_view row = rest.substr(0, rest.find("  "));
+            const bool hasTextColumn = row == rest && !std::ranges::all_of(piecesOf(row, " "), isHexText);
+            return moveTo(first.substr(0, first.size() - 1)) &&
+                   addRow(hasTextColumn ? hexColumnOf(row, groupDigits) : row, /*swapped=*/false);
         }
-        const std::size_t group = std::min(rest.find(' '), rest.size());
-        if (first.size() >= kLeastAddressDigits && isHexText(first) && (start_ || group == 2 || group == 4)) {
+        if (isWiresharkRow(first, rest)) {
+            ofWireshark_ = true;
+            return moveTo(first) && addRow(hexColumnOf(rest, 2), /*swapped=*/false);
+        }
+
+        const bool mayBeAddress = first.size() >= kLeastAddressDigits && isHexText(first);
+        // Plain hex can begin with a long word too. It is an address if earlier rows had one or short groups follow.
+        if (mayBeAddress && (start_ || groupDigits == 2 || groupDigits == 4)) {
             // Without -C, hexdump prints words of two bytes in the order of the machine.
-            return moveTo(first) && addRow(rest.substr(0, rest.find_first_of("|>")), group == 4 || swapped_);
+            return moveTo(first) && addRow(rest.substr(0, rest.find_first_of("|>")), groupDigits == 4 || swapped_);
         }
-        return start_ ? isHexText(line) : addRow(line, false); // the former is an address that was cut off
+
+        // In a dump with addresses, any other line can only be an address that was cut off.
+        return start_ ? isHexText(line) : addRow(line, /*swapped=*/false);
     }
 
+    /// A few digits that end in the middle of a byte are more likely a number or a word than a paste.
     PastedVector finish() && { return cut_ && bytes_.size() < kLogOverhead ? PastedVector() : std::move(bytes_); }
 
 private:
+    /// Four digits could be data too, so the first row must be a full one, of single bytes.
+    bool isWiresharkRow(std::string_view address, std::string_view rest) const
+    {
+        if (ofWireshark_) {
+            return address.size() >= kWiresharkAddressDigits && isHexText(address);
+        }
+        constexpr std::size_t kFullRow = 3 * kRowBytes - 1; // with one blank between two bytes
+        return bytes_.empty() && address.size() == kWiresharkAddressDigits && isHexText(address) &&
+               hexColumnOf(rest, 2).size() >= kFullRow;
+    }
+
+    /// The address of a row tells how many bytes come before it. That only matters after a "*" or a padded word.
     bool moveTo(std::string_view address)
     {
         address.remove_prefix(address.starts_with("0x") ? 2 : 0);
@@ -97,13 +170,19 @@ private:
         rowStart_ = bytes_.size();
         swapped_ = swapped_ || swapped;
         for (std::string_view group : piecesOf(row, " \t,:;{}\\")) {
-            group.remove_prefix(group.starts_with("0x") ? 2 : group.starts_with('x') ? 1 : 0);
+            if (group.starts_with("0x")) {
+                group.remove_prefix(2);
+            } else if (group.starts_with('x')) { // what is left of an escape in a string
+                group.remove_prefix(1);
+            }
             if (group.empty()) {
                 continue;
             }
             if (cut_ || !isHexText(group)) { // only the last group can be incomplete
                 return false;
             }
+
+            // A swapped word begins with its second byte, so a part of it is of no use.
             cut_ = swapped ? group.size() != 4 : group.size() % 2 != 0;
             for (std::size_t at = 0; at + 2 <= group.size() && !(swapped && cut_); at += 2) {
                 bytes_.push_back(static_cast<std::byte>(hexNumber(group.substr(swapped ? 2 - at : at, 2))));
@@ -114,26 +193,36 @@ private:
 
     PastedVector bytes_;
     std::optional<std::uint64_t> start_; // the first address
-    std::size_t rowStart_ = 0;
-    bool repeats_ = false;
+    std::size_t rowStart_ = 0;           // of the last row, in bytes_
+    bool repeats_ = false;               // the last line was "*"
     bool swapped_ = false;
-    bool cut_ = false;
+    bool ofWireshark_ = false;
+    bool cut_ = false; // the last group of digits is incomplete
 };
 
-/// Also its URL-safe form.
-PastedVector pastedBase64(std::span<const std::string_view> lines)
+/// Also of the URL-safe form. npos for any other character.
+std::size_t valueOfBase64Digit(char c)
 {
     constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    if (c == '-') {
+        return kDigits.find('+');
+    }
+    return kDigits.find(c == '_' ? '/' : c);
+}
+
+/// Empty if the lines are not base64.
+PastedVector pastedBase64(std::span<const std::string_view> lines)
+{
     PastedVector bytes;
     std::uint32_t bits = 0;
-    int held = 0;
+    int held = 0; // the low bits of `bits` that are in no byte yet
     for (const std::string_view line : lines) {
         for (const char c : line) {
             if (c == '=') {
                 held = 0;
                 continue;
             }
-            const std::size_t digit = kDigits.find(c == '-' ? '+' : c == '_' ? '/' : c);
+            const std::size_t digit = valueOfBase64Digit(c);
             if (digit == std::string_view::npos) {
                 return {};
             }
@@ -184,7 +273,8 @@ std::vector<std::byte> pastedBytes(std::string_view text)
     }
     const std::string plain = plainText(text);
     const std::vector<std::string_view> lines = pastedLines(plain);
-    // The zeros that begin a batch are "AAAA" in base64, which is hex too.
+
+    // Base64 comes first: the zeros that begin a batch are "AAAA" in it, which is hex too.
     if (PastedVector bytes = pastedBase64(lines); beginsLikeBatch(bytes)) {
         return bytes;
     }
@@ -193,12 +283,22 @@ std::vector<std::byte> pastedBytes(std::string_view text)
     return isHex ? std::move(reader).finish() : PastedVector();
 }
 
+bool beginsLikePaste(std::string_view text)
+{
+    constexpr std::size_t kHeadBytes = 1'024;
+    const std::string_view head = text.substr(0, kHeadBytes);
+    // Without its last line, which may end anywhere.
+    return beginsLikeBatch(pastedBytes(head)) || beginsLikeBatch(pastedBytes(head.substr(0, head.rfind('\n'))));
+}
+
 bool beginsLikeBatch(Bytes bytes)
 {
     constexpr std::int32_t kLargestBatch = 1 << 30;
     if (bytes.size() <= kMagicAt) {
         return false;
     }
+
+    // An entry has an offset of 8 bytes, a length, 4 more bytes and the magic. Real offsets begin with two zeros.
     const auto length = loadBe<std::int32_t>(&bytes[sizeof(std::int64_t)]);
     return loadBe<std::int16_t>(bytes.data()) == 0 && length >= kMinSizeField && length < kLargestBatch &&
            bytes[kMagicAt] <= std::byte{2};

@@ -11,6 +11,8 @@ namespace core {
 enum class TextConversion : std::uint8_t {
     LineEnds,  // FTP in text mode and terminals put a CR before each LF
     Reencoded, // PowerShell writes UTF-16, and other programs replace what is no UTF-8
+    Base64,    // someone encoded the file to get it through a terminal or a chat, and kept its name
+    HexDump,   // the same with xxd or the like
 };
 
 /// Enough for mayBeConverted().

@@ -1,4 +1,7 @@
 // Which part of a log is cleanable, by the rules of LogCleanerManager. The pass itself is in compaction_pass.cpp.
+// This file reads the cleaner's settings, finds the cleanable range, and words the forecast for the user. "lifecycle"
+// in the header is resources/docs/lifecycle.md. `cleanerPoint` is the partition's entry in cleaner-offset-checkpoint,
+// and givenNumber() returns a setting by its topic or broker name, or nothing if it is not set.
 
 #include "core/insight/compaction.h"
 
@@ -12,18 +15,22 @@ namespace core {
 CleanerSettings cleanerSettingsOf(const Settings& settings)
 {
     constexpr std::int64_t kDefaultMapBytes = 134'217'728;
+    // An entry of Kafka's offset map is the MD5 of the key and an offset.
     constexpr std::int64_t kMapEntryBytes = 24;
+
     CleanerSettings cleaner;
     const double ratio =
         givenRatio(settings, {"min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"}).value_or(-1);
     cleaner.minDirtyRatio = ratio >= 0 && ratio <= 1 ? ratio : cleaner.minDirtyRatio;
-    const std::int64_t threads = givenNumber(settings, {"log.cleaner.threads"}).value_or(1);
     cleaner.enabled = !isCleanerDisabled(settings);
     cleaner.minLagMs =
         givenNumber(settings, {"min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms"}).value_or(0);
     cleaner.maxLagMs = givenNumber(settings, {"max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms"});
     cleaner.deleteRetentionMs = givenNumber(settings, {"delete.retention.ms", "log.cleaner.delete.retention.ms"})
                                     .value_or(cleaner.deleteRetentionMs);
+
+    // The cleaner threads share the buffer, and each fills its part to 90 % (log.cleaner.io.buffer.load.factor).
+    const std::int64_t threads = givenNumber(settings, {"log.cleaner.threads"}).value_or(1);
     const std::int64_t mapBytes = givenNumber(settings, {"log.cleaner.dedupe.buffer.size"}).value_or(kDefaultMapBytes) /
                                   std::max<std::int64_t>(threads, 1);
     cleaner.mapKeys =
@@ -41,16 +48,21 @@ CleanableRange cleanableRange(const PartitionDir& partition, const CleanerSettin
 {
     const Offset start = partition.logStart().value_or(Offset{});
     CleanableRange range{.firstDirty = partition.cleanerPoint.value_or(start)};
+    // Like the broker, ignore a checkpoint outside the log, as retention or a truncation leaves it.
     if (range.firstDirty < start || (logEnd && range.firstDirty > *logEnd)) {
         range.firstDirty = start;
     }
+
+    // The cleanable range ends before the first segment that is active, has an open transaction, or is too young.
     for (const Segment& segment : partition.segments) {
         range.firstUncleanable = segment.base;
         // As in the broker, a segment with the first dirty offset in its middle counts as both clean and dirty.
         range.cleanBytes += segment.base < range.firstDirty ? segment.log.size : 0;
+        // A segment that is wholly clean adds no dirty bytes. The active one is the last, so it ends the loop.
         if (segment.isActive() || *segment.nextBase <= range.firstDirty) {
             continue;
         }
+
         if (firstOpen && *firstOpen < *segment.nextBase) {
             range.reason = UncleanableReason::OpenTransaction;
             break;
@@ -64,6 +76,7 @@ CleanableRange cleanableRange(const PartitionDir& partition, const CleanerSettin
                 break;
             }
         }
+
         range.dirtyBytes += segment.log.size;
         if (!range.dueFrom && range.dirtyRatio() > settings.minDirtyRatio) {
             range.dueFrom = segment.nextBase;
@@ -92,7 +105,7 @@ Text cleanerStateText(const CompactionForecast& forecast)
         return sentence(
             forecast.policy.known
                 ? CORE_TEXT("core", "The log cleaner skips this log: cleanup.policy does not include compact.")
-                : CORE_TEXT("core", "Assuming that this log is not compacted: cleanup.policy is unknown, and there is "
+                : CORE_TEXT("core", "This log is assumed not to be compacted: cleanup.policy is unknown, and there is "
                                     "no cleaner checkpoint."));
     case CleanerState::Disabled:
         return sentence(CORE_TEXT("core", "The log cleaner is disabled on this broker."));
@@ -138,7 +151,7 @@ Text cleanerPassText(const CompactionForecast& forecast)
     }
     const SegmentCleaning& total = forecast.total;
     return sentence(
-        CORE_TEXT("core", "One pass up to offset %1 removes %2 of %3 records and takes the log from %4 to %5."),
+        CORE_TEXT("core", "One pass up to offset %1 removes %2 of %3 records and changes the log size from %4 to %5."),
         {arg::offset(forecast.passEnd->value), arg::count(static_cast<std::int64_t>(total.removedRecords())),
          arg::count(static_cast<std::int64_t>(total.records)), arg::fileSize(total.bytes),
          arg::fileSize(total.bytesAfter)});

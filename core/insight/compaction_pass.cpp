@@ -1,4 +1,9 @@
-// One pass of the log cleaner, by the rules of Cleaner.doClean and MemoryRecords.filterTo.
+// One pass of the log cleaner, by the rules of Cleaner.doClean and MemoryRecords.filterTo. The log is read in 3 steps:
+//   1. readProducers() finds the open transactions, which limit the cleanable range, and the active producers.
+//   2. buildMap() notes the latest offset of each key in the dirty segments, until the map is full.
+//   3. cleanSegment() filters each batch against that map and counts what is removed. Before it, groupSegments()
+//      decides which segments are merged into one.
+// Nothing is written to disk. The batches that remain are only measured, and passed to CompactionOptions::output.
 
 #include <algorithm>
 #include <map>
@@ -33,12 +38,13 @@ public:
 
     Slot* find(Bytes key)
     {
-        Slot& slot = slotOf(hashOf(key) | 1);
+        Slot& slot = slotOf(nonZeroHashOf(key));
         return slot.hash != 0 ? &slot : nullptr;
     }
 
     void put(Bytes key, Offset offset)
     {
+        // Grow eightfold when five sixths are taken.
         if (size_ >= slots_.size() / 6 * 5) {
             for (const Slot& old : std::exchange(slots_, std::vector<Slot>(slots_.size() * 8))) {
                 if (old.hash != 0) {
@@ -46,13 +52,17 @@ public:
                 }
             }
         }
-        const std::uint64_t hash = hashOf(key) | 1;
+
+        const std::uint64_t hash = nonZeroHashOf(key);
         Slot& slot = slotOf(hash);
         size_ += slot.hash == 0 ? 1U : 0U;
         slot = {hash, offset, 0};
     }
 
 private:
+    static std::uint64_t nonZeroHashOf(Bytes key) { return hashOf(key) | 1; }
+
+    /// The slot with this hash, or the free one where it belongs.
     Slot& slotOf(std::uint64_t hash)
     {
         std::size_t index = (hash >> 1) % slots_.size();
@@ -62,12 +72,12 @@ private:
         return slots_[index];
     }
 
-    std::vector<Slot> slots_ =
-        std::vector<Slot>(1'480); // after growing four times, it holds the broker's 5 million keys
+    // After growing four times, it holds the broker's 5 million keys.
+    std::vector<Slot> slots_ = std::vector<Slot>(1'480);
     std::size_t size_ = 0;
 };
 
-/// Kafka's CleanedTransactionMetadata.
+/// Kafka's CleanedTransactionMetadata: follows the transactions through the batches, which it must get in log order.
 class CleanedTransactions {
 public:
     struct Verdict {
@@ -84,18 +94,20 @@ public:
 
     Verdict read(Bytes log, const BatchHeader& header)
     {
+        // Begin to follow the aborted transactions that start in or before this batch.
         for (; !upcoming_.empty() && upcoming_[0].firstOffset <= header.lastOffset; upcoming_ = upcoming_.subspan(1)) {
             if (upcoming_[0].lastOffset >= from_) {
                 aborting_.try_emplace(upcoming_[0].producerId, Aborting{upcoming_[0], false});
             }
         }
+
         if (header.isControl()) {
             return readMarker(log, header);
         }
         if (header.isTransactional()) {
             if (const auto found = aborting_.find(header.producerId); found != aborting_.end()) {
                 found->second.hasData = true;
-                return {true};
+                return {.discardable = true};
             }
             committing_.insert(header.producerId);
         }
@@ -115,14 +127,20 @@ private:
             type = controlType(record.key.value_or(Bytes{}));
             return false;
         });
+
+        // A marker is needed for as long as its transaction has data in the log.
         if (type == static_cast<std::int16_t>(ControlType::Commit)) {
-            return {committing_.erase(header.producerId) == 0};
+            const bool hasData = committing_.erase(header.producerId) > 0;
+            return {.discardable = !hasData};
         }
         if (type == static_cast<std::int16_t>(ControlType::Abort)) {
             const auto ended = aborting_.extract(header.producerId);
-            return ended && ended.mapped().hasData ? Verdict{false, ended.mapped().entry} : Verdict{true};
+            if (ended && ended.mapped().hasData) {
+                return {.discardable = false, .indexEntry = ended.mapped().entry};
+            }
+            return {.discardable = true};
         }
-        return {header.count == 0};
+        return {.discardable = header.count == 0}; // an earlier pass has removed its marker
     }
 
     std::span<const TxnEntry> upcoming_;
@@ -137,7 +155,7 @@ std::string listedKey(Bytes key)
     return {reinterpret_cast<const char*>(key.data()), std::min(key.size(), kListedKeyBytes)};
 }
 
-/// Throws Error.
+/// Runs the steps at the top of this file. Throws Error.
 class CleanerPass {
 public:
     CleanerPass(const PartitionDir& partition, const Settings& settings, const CompactionOptions& options,
@@ -160,12 +178,15 @@ public:
             partition_, out_.settings, logEnd_,
             out_.oldestOpen ? std::optional(out_.oldestOpen->currentTxnFirstOffset) : std::nullopt, out_.now);
         out_.state = state();
+
         if (out_.range.dirtyBytes > 0 && !isCorrupt()) {
             readAborted();
             buildMap();
         }
+
+        // Without a map there is no pass, and the segments are only counted.
         groupSegments();
-        progress_ = 2 * logBytes_;
+        progress_ = 2 * logBytes_; // two of the three reads are done
         CleanedTransactions transactions(aborted_, Offset{});
         for (std::size_t i = 0; i < out_.segments.size(); ++i) {
             cleanSegment(partition_.segments[i], transactions, out_.segments[i]);
@@ -180,8 +201,8 @@ private:
 
     /// What applies to all records of a batch.
     struct Filter {
-        bool cleaned = false;
-        bool discarded = false;
+        bool cleaned = false;   // the pass rewrites its segment
+        bool discarded = false; // the whole batch goes: aborted data, or a marker that has expired
         bool keepsTombstones = true;
     };
 
@@ -201,8 +222,9 @@ private:
         current_ = segment.base;
         const FileContent log = open(segment.log.name);
         const auto take = [&](const WalkBlock& block) {
-            if (std::ranges::any_of(block.damage,
-                                    [&](const auto& range) { return !range.atEnd || !segment.isActive(); })) {
+            // An incomplete batch at the end of the active segment is a write in progress.
+            const auto isCorruption = [&](const DamagedRange& range) { return !range.atEnd || !segment.isActive(); };
+            if (std::ranges::any_of(block.damage, isCorruption)) {
                 noteCorrupt();
             }
             for (const WalkedBatch& batch : block.batches) {
@@ -249,14 +271,19 @@ private:
                 }
             });
         }
+
+        // A producer stays active until it expires, and for as long as it has an open transaction.
         const std::int64_t expiryMs =
             givenNumber(settings_, {"producer.id.expiration.ms"}).value_or(rules.producerExpirationMs);
         for (const ProducerEntry& producer : options_.producers ? *options_.producers : replayed.entries()) {
             const Offset first = producer.currentTxnFirstOffset;
-            if (first.value >= 0 && (!out_.oldestOpen || first < out_.oldestOpen->currentTxnFirstOffset)) {
+            const bool hasOpenTransaction = first.value >= 0;
+            if (hasOpenTransaction && (!out_.oldestOpen || first < out_.oldestOpen->currentTxnFirstOffset)) {
                 out_.oldestOpen = producer;
             }
-            if (options_.producers || first.value >= 0 || out_.now - producer.timestamp < expiryMs) {
+
+            // The producers that the caller gives are the broker's active ones.
+            if (options_.producers || hasOpenTransaction || out_.now - producer.timestamp < expiryMs) {
                 producers_[producer.producerId] = producer;
             }
         }
@@ -278,12 +305,19 @@ private:
 
     CleanerState state() const
     {
-        if (!out_.policy.compacts || !out_.settings.enabled) {
-            return out_.policy.compacts ? CleanerState::Disabled : CleanerState::NotCompacted;
+        if (!out_.policy.compacts) {
+            return CleanerState::NotCompacted;
         }
-        if (isCorrupt() || out_.range.dirtyBytes == 0) {
-            return isCorrupt() ? CleanerState::Corrupt : CleanerState::NothingCleanable;
+        if (!out_.settings.enabled) {
+            return CleanerState::Disabled;
         }
+        if (isCorrupt()) {
+            return CleanerState::Corrupt;
+        }
+        if (out_.range.dirtyBytes == 0) {
+            return CleanerState::NothingCleanable;
+        }
+
         if (out_.range.dueFrom) {
             return CleanerState::Due;
         }
@@ -308,6 +342,7 @@ private:
         std::ranges::sort(aborted_, {}, &TxnEntry::firstOffset);
     }
 
+    /// Kafka's buildOffsetMap. The pass ends after the last offset that fitted into the map.
     void buildMap()
     {
         const Offset from = out_.range.firstDirty;
@@ -326,21 +361,29 @@ private:
                 if (!transactions.read(log, header).discardable && !header.isControl()) {
                     decode(log, header, mapRecord);
                 }
-                out_.passEnd = out_.mapFull ? out_.passEnd : header.nextOffset();
+                if (!out_.mapFull) {
+                    out_.passEnd = header.nextOffset();
+                }
             }
         };
+
         for (const Segment& segment : partition_.segments) {
+            // Without delete horizons, tombstones expire by the modification time of the last clean segment.
             if (segment.base < from) {
                 fileTimeHorizon_ = TimestampMs{segment.log.mtimeMs} - TimestampMs{out_.settings.deleteRetentionMs};
             }
             if (isDirty(segment) && segment.base < out_.range.firstUncleanable && !out_.mapFull) {
                 walk(segment, mapBatch);
-                out_.passEnd = out_.mapFull ? out_.passEnd : segment.nextBase;
+                if (!out_.mapFull) {
+                    out_.passEnd = segment.nextBase;
+                }
             }
         }
         out_.mappedKeys = latest_.size();
     }
 
+    /// Kafka's groupSegmentsBySize: neighbours are merged while their sizes before cleaning fit into one segment, and
+    /// their offsets fit into the 31 bits of a relative offset.
     void groupSegments()
     {
         struct Sizes {
@@ -348,9 +391,11 @@ private:
         } group;
         std::optional<Offset> into;
         for (const Segment& segment : partition_.segments) {
-            const Sizes own{segment.log.size, segment.index ? segment.index->size : 0,
-                            segment.timeIndex ? segment.timeIndex->size : 0};
+            const auto sizeOf = [](const auto& file) { return file ? file->size : 0; };
+            const Sizes own{
+                .log = segment.log.size, .index = sizeOf(segment.index), .timeIndex = sizeOf(segment.timeIndex)};
             group = {group.log + own.log, group.index + own.index, group.timeIndex + own.timeIndex};
+            // Without a pass, `passEnd` is empty and compares below every offset, so no segment is replaced.
             if (segment.base >= out_.passEnd || segment.isActive()) {
                 into.reset();
             } else if (!into || std::cmp_greater(group.log, settings_.segmentBytes) ||
@@ -359,7 +404,11 @@ private:
                 into = segment.base;
                 group = own;
             }
-            out_.segments.push_back({segment.base, isDirty(segment), into, own.log, into ? 0 : own.log});
+            out_.segments.push_back({.segment = segment.base,
+                                     .dirty = isDirty(segment),
+                                     .into = into,
+                                     .bytes = own.log,
+                                     .bytesAfter = into ? 0 : own.log});
         }
     }
 
@@ -367,15 +416,17 @@ private:
     {
         walk(segment, [&](Bytes log, const BatchHeader& header) {
             const auto verdict = transactions.read(log, header);
-            const bool young = usesHorizon(header) ? !header.hasDeleteHorizon() || out_.now < header.baseTimestamp
-                                                   : segment.log.mtimeMs > fileTimeHorizon_;
-            const Filter filter{row.into.has_value(), verdict.discardable && !(header.isControl() && young), young};
+            const bool young = isWithinDeleteRetention(segment, header);
+            const Filter filter{.cleaned = row.into.has_value(),
+                                .discarded = verdict.discardable && !(header.isControl() && young),
+                                .keepsTombstones = young};
             const Bytes kept = cleanBatch(log, header, filter, verdict.discardable, row);
             row.bytesAfter += kept.size();
             if (options_.output && !kept.empty()) {
                 options_.output(*row.into, kept, verdict.indexEntry);
             }
         });
+
         using Row = SegmentCleaning;
         for (const Counter counter : {&Row::bytes, &Row::bytesAfter, &Row::records, &Row::tombstones, &Row::superseded,
                                       &Row::expiredTombstones, &Row::aborted, &Row::keyless, &Row::markers}) {
@@ -386,7 +437,17 @@ private:
     bool usesHorizon(const BatchHeader& header) const { return rules_.deleteHorizons && !header.isLegacy(); }
     TimestampMs newHorizon() const { return out_.now + out_.settings.deleteRetentionMs; }
 
-    /// Why the pass removes the record; null if it is kept.
+    /// Whether delete.retention.ms still protects the tombstones or the marker of a batch. A batch with a delete
+    /// horizon stores it as its base timestamp. One without gets it in this pass, so its time has not begun to run.
+    bool isWithinDeleteRetention(const Segment& segment, const BatchHeader& header) const
+    {
+        if (usesHorizon(header)) {
+            return !header.hasDeleteHorizon() || out_.now < header.baseTimestamp;
+        }
+        return segment.log.mtimeMs > fileTimeHorizon_;
+    }
+
+    /// Why the pass removes the record, as the counter of that reason; null if it is kept.
     Counter removalOf(const BatchHeader& header, const Record& record, const Filter& filter)
     {
         if (filter.cleaned && filter.discarded) {
@@ -407,8 +468,10 @@ private:
     /// Counts the records, and returns what the pass writes for the batch.
     Bytes cleanBatch(Bytes log, const BatchHeader& header, const Filter& filter, bool discardable, SegmentCleaning& row)
     {
+        // A batch gets a delete horizon in the first pass that keeps a tombstone or a needless marker in it.
         const bool mayGetHorizon = filter.cleaned && usesHorizon(header) && !header.hasDeleteHorizon();
         bool getsHorizon = false;
+        // Some Kafka versions rewrite a legacy batch as v2 even if they remove nothing from it.
         bool changed = header.isLegacy() && rules_.upgradesOldFormats;
         std::optional<Offset> firstKept;
         decode(log, header, [&](const Record& record) {
@@ -429,6 +492,8 @@ private:
                 listTombstone(header, record, removal != nullptr, mayGetHorizon);
             }
         });
+
+        // The batch is left out, copied as it is, or written again with the records that remain.
         if (!filter.cleaned || (!firstKept && !keepsEmpty(header))) {
             return {};
         }
@@ -436,6 +501,7 @@ private:
             return log.subspan(static_cast<std::size_t>(header.pos.value), header.size);
         }
         BatchHeader target = header;
+        // A v2 batch keeps its base offset when records are removed. A legacy one begins at its first remaining record.
         target.baseOffset = header.isLegacy() ? *firstKept : header.baseOffset;
         if (getsHorizon) {
             target.attributes |= kDeleteHorizonAttribute;
@@ -456,15 +522,23 @@ private:
         return rewritten_;
     }
 
+    /// Whether the header of a batch stays although all its records are removed.
     bool keepsEmpty(const BatchHeader& header) const
     {
+        // The last batch of an active producer has its sequence number. One that has only written markers needs
+        // the marker with its epoch.
         if (const auto found = producers_.find(header.producerId); found != producers_.end()) {
             const ProducerEntry& last = found->second;
-            if (last.lastOffset.value >= 0 ? header.lastOffset == last.lastOffset
-                                           : header.isControl() && header.producerEpoch == last.producerEpoch) {
+            const bool hasWrittenData = last.lastOffset.value >= 0;
+            const bool holdsProducerState = hasWrittenData
+                                                ? header.lastOffset == last.lastOffset
+                                                : header.isControl() && header.producerEpoch == last.producerEpoch;
+            if (holdsProducerState) {
                 return true;
             }
         }
+
+        // Depending on the Kafka version, a last batch stays too, so that its offsets are not lost.
         return !header.isLegacy() && ((rules_.keepsLastOfPass && header.nextOffset() == out_.range.firstUncleanable) ||
                                       (rules_.keepsLastOfLog && header.nextOffset() == logEnd_));
     }
@@ -472,8 +546,11 @@ private:
     void listTombstone(const BatchHeader& header, const Record& record, bool removed, bool mayGetHorizon)
     {
         if (out_.tombstones.size() < kListedTombstones) {
-            Tombstone tombstone{record.offset, listedKey(*record.key), record.timestamp, {}, mayGetHorizon && !removed,
-                                removed};
+            Tombstone tombstone{.offset = record.offset,
+                                .key = listedKey(*record.key),
+                                .timestamp = record.timestamp,
+                                .horizonIsNew = mayGetHorizon && !removed,
+                                .removed = removed};
             if (header.hasDeleteHorizon() || tombstone.horizonIsNew) {
                 tombstone.deleteHorizon = tombstone.horizonIsNew ? newHorizon() : header.baseTimestamp;
             }
@@ -481,6 +558,7 @@ private:
         }
     }
 
+    /// Keeps the list of the keys with the most superseded records sorted while it counts.
     void countSuperseded(Bytes key)
     {
         LatestOffsets::Slot& slot = *latest_.find(key);
@@ -489,6 +567,8 @@ private:
         if (top.size() == kListedKeys && slot.superseded <= top.back().records) {
             return;
         }
+
+        // The latest offset identifies a key. A new key takes the last place, and then moves up past those with fewer.
         auto entry = std::ranges::find(top, slot.offset, &SupersededKey::latest);
         if (entry == top.end()) {
             top.resize(std::min(top.size(), kListedKeys - 1));

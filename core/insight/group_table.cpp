@@ -1,3 +1,11 @@
+// Each internal partition is replayed in offset order, as a coordinator does when it loads it. The key of a record says
+// what it is: an offset commit, the metadata of a classic group, a group or member of a newer protocol, or the state of
+// a share partition. A null value deletes. Commits in a transaction wait in pending_ until its marker.
+//
+// A group can appear in several partitions: in both topics, or in two of __consumer_offsets after partitions were added
+// to it. reconcileGroup() relates those entries afterwards. Memory is bounded by an estimate of what the table holds;
+// beyond it the replay stops, and the partition counts as not intact.
+
 #include "core/insight/group_table.h"
 
 #include <algorithm>
@@ -16,7 +24,11 @@ namespace {
 constexpr std::size_t kMaxGroupTableBytes = std::size_t{128} << 20;
 constexpr std::size_t kGroupEntryBytes = 400;                  // without the names
 constexpr std::int64_t kShortestOffsetRetentionMinutes = 1440; // the default up to Kafka 1.1
-constexpr std::int64_t kArchivedState = 4;
+constexpr std::int64_t kArchivedState = 4; // the delivery state of a record that a share group will not get again
+
+// Key types in __consumer_offsets. Both 0 and 1 are offset commits.
+constexpr std::int16_t kLastOffsetCommitKey = 1;
+constexpr std::int16_t kClassicGroupKey = 2;
 
 /// The key types of the group protocols since KIP-848.
 struct GroupProtocol {
@@ -29,6 +41,8 @@ constexpr GroupProtocol kGroupProtocols[] = {{"consumer", 3, 5}, {"share", 11, 1
 /// Replays one internal partition.
 class GroupReplay {
 public:
+    /// The broker's offsets.retention.minutes may be unknown or may have changed, so `retentionMs_` is at most a day.
+    /// `keptBytes` is the memory estimate, which the replays of all partitions share.
     GroupReplay(const GroupQuery& query, const Settings& given, const std::map<std::string, std::string>& topicNames,
                 std::size_t& keptBytes)
         : query_(query)
@@ -44,26 +58,29 @@ public:
     {
         const PartitionKey source{partition.name->topic, partition.name->partition};
         const InternalTopic topic = *internalTopicOf(source.topic);
-        bool reached = false;
-        RangeRead read =
-            readRecordRange(partition, {.maxBytes = maxBytes, .tail = true}, context,
-                            [&](const BatchHeader& batch, const Record& record) {
-                                reached = record.offset > query_.untilOffset.value_or(record.offset);
-                                if (!reached && record.timestamp <= query_.untilTime.value_or(record.timestamp)) {
-                                    apply(topic, batch, record);
-                                }
-                                return !reached && keptBytes_ <= kMaxGroupTableBytes;
-                            });
+        bool reached = false; // query_.untilOffset
+        const auto replay = [&](const BatchHeader& batch, const Record& record) {
+            reached = record.offset > query_.untilOffset.value_or(record.offset);
+            if (!reached && record.timestamp <= query_.untilTime.value_or(record.timestamp)) {
+                apply(topic, batch, record);
+            }
+            return !reached && keptBytes_ <= kMaxGroupTableBytes;
+        };
+        RangeRead read = readRecordRange(partition, {.maxBytes = maxBytes, .tail = true}, context, replay);
         read.complete = read.complete || reached;
+        // `intact` promises that no record was missed. Otherwise a group is Unknown, and positionsOf() omits it.
         read.intact = read.intact && understood_ && keptBytes_ <= kMaxGroupTableBytes && !context.stopRequested() &&
                       !lacksItsLogs(partition);
         table.sources[source] = read;
+
+        // What is still pending belongs to transactions without a marker.
         for (const auto& [producerId, commits] : pending_) {
             for (const auto& [target, commit] : commits) {
                 target->pending = commit.offset;
                 target->pendingProducerId = producerId;
             }
         }
+
         for (auto& [id, group] : groups_) {
             group.id = id;
             group.source = source;
@@ -83,6 +100,7 @@ private:
         bool byMember = false;
     };
 
+    /// Finds or adds an entry, and counts the memory of a new one.
     template <class Map>
     typename Map::mapped_type& entry(Map& map, const typename Map::key_type& key, std::size_t nameBytes)
     {
@@ -103,10 +121,12 @@ private:
             return;
         }
         const PayloadValue& key = decoded.key->root;
+        // The first field of every key is the group ID.
         const std::string id(key.of.front().text());
         if (query_.group && *query_.group != id) {
             return;
         }
+
         const PayloadValue* const value = decoded.value ? &decoded.value->root : nullptr;
         Group& group = entry(groups_, id, id.size());
         group.writtenAt = record.offset;
@@ -117,15 +137,16 @@ private:
             group.removed = false;
             group.lastWrite = record.timestamp;
         }
+
         if (topic == InternalTopic::ShareStates) {
             applyShareState(group, key, value);
-        } else if (*decoded.type <= 1) {
+        } else if (*decoded.type <= kLastOffsetCommitKey) {
             const PartitionKey of{std::string(key.at("topic").text()),
                                   static_cast<std::int32_t>(key.at("partition").number)};
             group.everCommitted = true;
             group.subscribed.clear();
             applyCommit(entry(group.offsets, of, of.topic.size()), group, batch, record, value);
-        } else if (*decoded.type == 2) {
+        } else if (*decoded.type == kClassicGroupKey) {
             applyClassic(group, value);
         } else {
             applyMembership(group, *decoded.type, key, value);
@@ -136,20 +157,24 @@ private:
                      const PayloadValue* value)
     {
         if (value == nullptr) {
+            // A tombstone long after the commit is offset retention. An earlier one is a deletion on request.
             if (target.offset.value >= 0 && record.timestamp - target.time >= retentionMs_) {
                 target.expiry = GroupOffset::Expiry{target.offset, target.time, record.timestamp};
             }
-            store(target, {record.offset, {-1}, {-1}, false, {}});
+            store(target,
+                  {.writtenAt = record.offset, .offset = {-1}, .time = {-1}, .fromConsumer = false, .topicId = {}});
             return;
         }
+
         const PayloadValue& topicId = value->at("topicId");
-        Commit commit{record.offset,
-                      {value->at("offset").number},
-                      {value->at("commitTimestamp").number},
-                      value->at("leaderEpoch").number >= 0,
-                      topicId.inVersion && !topicId.isDefault() ? uuidText(topicId.bytes) : std::string(),
-                      group.generation,
-                      group.members != 0U};
+        // `members` is empty while no record has told their number. That counts as having members, and only 0 does not.
+        Commit commit{.writtenAt = record.offset,
+                      .offset = {value->at("offset").number},
+                      .time = {value->at("commitTimestamp").number},
+                      .fromConsumer = value->at("leaderEpoch").number >= 0,
+                      .topicId = topicId.inVersion && !topicId.isDefault() ? uuidText(topicId.bytes) : std::string(),
+                      .generation = group.generation,
+                      .byMember = group.members != 0U};
         if (batch.isTransactional()) {
             entry(pending_[batch.producerId], &target, 0) = std::move(commit);
         } else {
@@ -160,29 +185,35 @@ private:
     /// The later record wins, even if the transaction of an earlier one commits after it.
     void store(GroupOffset& target, const Commit& commit)
     {
-        if (commit.writtenAt >= target.writtenAt) {
-            target.writtenAt = commit.writtenAt;
-            if (commit.offset < target.offset) {
-                target.rewind = commit.offset.value < 0
-                                    ? std::nullopt
-                                    : std::optional(GroupOffset::Rewind{target.offset, commit.offset, commit.time,
-                                                                        commit.byMember});
+        if (commit.writtenAt < target.writtenAt) {
+            return;
+        }
+        target.writtenAt = commit.writtenAt;
+
+        const bool isDeletion = commit.offset.value < 0;
+        if (commit.offset < target.offset) {
+            if (isDeletion) {
+                target.rewind.reset();
+            } else {
+                target.rewind = GroupOffset::Rewind{
+                    .from = target.offset, .to = commit.offset, .time = commit.time, .byMember = commit.byMember};
             }
-            if (commit.offset != target.offset) {
-                target.reachedAt = commit.time;
-                target.generation = commit.generation;
-            }
-            target.previous = target.offset;
-            target.offset = commit.offset;
-            target.time = commit.time;
-            target.fromConsumer = commit.fromConsumer;
-            target.topicId = commit.topicId;
-            if (target.expiry && !target.expiry->resumed && commit.offset.value >= 0) {
-                target.expiry->resumed = commit.offset;
-            }
-            if (query_.onCommit) {
-                query_.onCommit(target);
-            }
+        }
+        if (commit.offset != target.offset) {
+            target.reachedAt = commit.time;
+            target.generation = commit.generation;
+        }
+
+        target.previous = target.offset;
+        target.offset = commit.offset;
+        target.time = commit.time;
+        target.fromConsumer = commit.fromConsumer;
+        target.topicId = commit.topicId;
+        if (target.expiry && !target.expiry->resumed && !isDeletion) {
+            target.expiry->resumed = commit.offset;
+        }
+        if (query_.onCommit) {
+            query_.onCommit(target);
         }
     }
 
@@ -229,6 +260,7 @@ private:
         }
     }
 
+    /// Since KIP-848, a group and each of its members have records of their own.
     void applyMembership(Group& group, std::int16_t keyType, const PayloadValue& key, const PayloadValue* value)
     {
         std::map<std::string, bool>& members = members_[&group];
@@ -264,18 +296,24 @@ private:
             group.offsets.erase(of);
             return;
         }
+
         constexpr std::size_t kRangesBytes = 4096; // typical; OffsetRanges bounds the worst case
         GroupOffset& state = entry(group.offsets, of, kRangesBytes);
         const Offset start{value->at("StartOffset").number};
         const PayloadValue* const epoch = value->find("StateEpoch");
-        if (epoch != nullptr && epoch->number != state.stateEpoch) { // a reset delivers these records again
+        // A new state epoch is a reset, after which the records from the start offset on are delivered again.
+        if (epoch != nullptr && epoch->number != state.stateEpoch) {
             state.stateEpoch = epoch->number;
             state.exhausted.eraseFrom(start);
             state.rejected.eraseFrom(start);
         }
-        state.offset = start.value >= 0 || epoch != nullptr ? start : state.offset;
+        // Only a snapshot has a state epoch. In an update, a start offset of -1 means that it has not changed.
+        if (start.value >= 0 || epoch != nullptr) {
+            state.offset = start;
+        }
         state.time = group.lastWrite;
         state.writtenAt = group.writtenAt;
+
         for (const PayloadValue& batch : value->at("StateBatches").of) {
             if (batch.at("DeliveryState").number == kArchivedState) {
                 const std::int64_t deliveries = batch.at("DeliveryCount").number;
@@ -287,7 +325,7 @@ private:
     }
 
     const GroupQuery& query_;
-    std::int64_t retentionMs_;
+    std::int64_t retentionMs_; // the least age at which a removed offset counts as expired
     const std::map<std::string, std::string>& topicNames_;
     std::size_t& keptBytes_;
     std::map<std::string, Group> groups_;
@@ -332,11 +370,15 @@ void reconcileGroup(std::span<Group> entries, std::size_t offsetsPartitions)
     if (latest == nullptr) {
         return;
     }
+
+    // The coordinator reads only the partition that the group's ID hashes to. If the number of partitions is unknown
+    // (0), take the one that was written last.
     const std::int32_t home = offsetsPartitions > 0
                                   ? static_cast<std::int32_t>(coordinatorHash(latest->id) % offsetsPartitions)
                                   : latest->source.partition;
     for (Group& entry : entries) {
         entry.everCommitted = std::ranges::any_of(entries, &Group::everCommitted);
+        // __share_group_state has only a share group's offsets. Its members are in __consumer_offsets.
         if (entry.source.topic != kOffsetsTopic) {
             entry.members = latest->members;
             entry.generation = latest->generation;
@@ -354,6 +396,8 @@ void OffsetRanges::add(Offset first, Offset last)
     if (first.value < 0 || last < first) {
         return;
     }
+
+    // Absorb the ranges that overlap or touch the new one: at most one before it, and any number after.
     auto at = ranges_.upper_bound(first);
     if (at != ranges_.begin() && first - std::prev(at)->second <= 1) {
         first = (--at)->first;
@@ -362,6 +406,7 @@ void OffsetRanges::add(Offset first, Offset last)
         last = std::max(last, at->second);
     }
     ranges_[first] = last;
+
     if (ranges_.size() > kMaxRanges) {
         ranges_.erase(std::prev(ranges_.end()));
         truncated_ = true;
@@ -413,6 +458,8 @@ const char* Group::state() const
     if (movedTo) {
         return "Orphaned";
     }
+
+    // A simple group only commits offsets, and never has a record of its members.
     if (!read.intact || (!members && type != "simple")) {
         return "Unknown";
     }
@@ -427,14 +474,16 @@ GroupTable readGroups(const LocalReplicas& replicas, const GroupQuery& query, co
     if (!replicas.partitionsOf(kShareStateTopic).empty()) {
         topicNames = replicas.topicNames();
     }
+
     for (const char* const topic : {kOffsetsTopic, kShareStateTopic}) {
         std::multimap<std::uint64_t, PartitionDir> bySize;
         for (const std::int32_t number : replicas.partitionsOf(topic)) {
-            table.sources[{topic, number}] = {false, false};
+            table.sources[{topic, number}] = {.complete = false, .intact = false}; // until it is replayed
             if (const std::optional<PartitionDir> partition = replicas.open({topic, number})) {
                 bySize.emplace(partition->logBytes(), *partition);
             }
         }
+
         // Small partitions leave the rest of their share to the large ones.
         std::uint64_t leftBytes = query.maxBytes;
         std::size_t left = bySize.size();
@@ -444,8 +493,9 @@ GroupTable readGroups(const LocalReplicas& replicas, const GroupQuery& query, co
             leftBytes -= std::min(share, bytes);
         }
     }
+
     std::ranges::sort(table.groups, {}, [](const Group& group) { return std::tie(group.id, group.source); });
-    // The metadata has only today's partition count.
+    // The metadata has only today's partition count, which may not hold for a query about the past.
     const ClusterTopic* const topic =
         query.untilTime || query.untilOffset ? nullptr : replicas.metadataOf(kOffsetsTopic);
     for (auto first = table.groups.begin(); first != table.groups.end();) {
@@ -453,6 +503,7 @@ GroupTable readGroups(const LocalReplicas& replicas, const GroupQuery& query, co
         reconcileGroup({first, last}, topic != nullptr ? topic->partitions.size() : 0);
         first = last;
     }
+
     if (query.maxBytes == kAllBytes) { // a limited read is for the checks, which ignore rejected records
         dropMarkers(table, replicas, context);
     }

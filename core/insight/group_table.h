@@ -77,7 +77,7 @@ struct Group {
     RangeRead read = {};                      // of `source`
     std::optional<std::int32_t> movedTo = {}; // the coordinator reads this partition instead of `source`
     std::map<PartitionKey, GroupOffset> offsets = {};
-    /// That members have subscribed to. Emptied at the first commit, and not kept beyond kMostSubscribed.
+    /// The topics that members have subscribed to, at most kMostSubscribed. Emptied at the first commit.
     std::set<std::string> subscribed = {};
     static constexpr std::size_t kMostSubscribed = 16;
 

@@ -1,3 +1,8 @@
+// An index for the checks and commands that need other partitions than the one at hand, such as __consumer_offsets or
+// the rest of a topic. The constructor only lists the log dirs and skips those that it cannot read. open() reads a
+// partition's names, sizes and small files anew on each call. ClusterState is what the KRaft metadata log says, and
+// RootState has the files directly in a log dir, such as the checkpoints.
+
 #include "core/insight/local_replicas.h"
 
 #include "core/base/escape.h"
@@ -80,6 +85,7 @@ bool LocalReplicas::knowsOverrides(const std::string& topic) const
 
 std::optional<std::string> LocalReplicas::overrideOf(const std::string& topic, const std::string& name) const
 {
+    // What the user gave ranks above the metadata log.
     for (const TopicSettings* const all :
          {given_.topics.get(), cluster_ != nullptr ? &cluster_->topicConfigs : nullptr}) {
         if (all != nullptr && all->contains(topic) && all->at(topic).contains(name)) {
@@ -98,6 +104,7 @@ std::map<std::string, std::string> LocalReplicas::topicNames() const
         }
         return names;
     }
+    // Without the metadata log, each replica's partition.metadata supplies the ID.
     for (const auto& [key, locations] : locations_) {
         if (const std::optional<PartitionDir> replica = open(key); replica && replica->metadata) {
             names[replica->metadata->topicId] = key.topic;

@@ -8,6 +8,7 @@ namespace core {
 
 std::uint32_t javaKeyHash(Bytes key)
 {
+    // The constants and shifts are those of Kafka's Utils.murmur2, which takes the key in little-endian words.
     constexpr std::uint32_t kSeed = 0x9747b28c;
     constexpr std::uint32_t kMultiplier = 0x5bd1e995;
     std::uint32_t hash = kSeed ^ static_cast<std::uint32_t>(key.size());
@@ -25,12 +26,14 @@ std::uint32_t javaKeyHash(Bytes key)
         }
         key = key.subspan(length);
     }
+
     hash = (hash ^ (hash >> 13)) * kMultiplier;
     return (hash ^ (hash >> 15)) & 0x7fffffffU;
 }
 
 std::uint32_t coordinatorHash(std::string_view id)
 {
+    // String.hashCode() runs over UTF-16, so decode the UTF-8 first. An invalid byte becomes U+FFFD, as in Java.
     std::uint32_t hash = 0;
     while (!id.empty()) {
         const std::size_t length = utf8SequenceLength(id);
@@ -46,6 +49,8 @@ std::uint32_t coordinatorHash(std::string_view id)
         hash = hash * 31 + point;
         id.remove_prefix(std::max<std::size_t>(length, 1));
     }
+
+    // Utils.abs() negates a negative hash, and turns the lowest int into 0.
     return (hash > 0x7fffffffU ? 0U - hash : hash) & 0x7fffffffU;
 }
 

@@ -1,3 +1,8 @@
+// RangeReader goes through the segments in order. In the first one that it needs, it finds its starting position by the
+// offset index, or for a tail by searching for the next batch. walkLog() then delivers the batches and the corrupt
+// ranges in blocks, and each batch with a valid CRC is decoded for the sink. Damage never ends the read: it is skipped,
+// and only clears `intact`.
+
 #include "core/insight/record_range.h"
 
 #include <algorithm>
@@ -16,6 +21,8 @@ std::uint64_t indexedPosition(const PartitionDir& partition, const Segment& segm
     if (!file) {
         return 0;
     }
+
+    // Binary search for the last entry at or below the offset. The zeros of a preallocated index count as above it.
     const OffsetIndexView index(file.value().bytes(), segment.base);
     std::uint64_t pos = 0;
     for (std::size_t low = 0, high = index.slots(); low < high;) {
@@ -28,6 +35,8 @@ std::uint64_t indexedPosition(const PartitionDir& partition, const Segment& segm
             high = middle;
         }
     }
+
+    // The index may be corrupt, so the log must confirm the entry.
     if (pos >= log.size() || frameAt(log, pos).state != Frame::State::Whole) {
         return 0;
     }
@@ -35,6 +44,7 @@ std::uint64_t indexedPosition(const PartitionDir& partition, const Segment& segm
     return header && header->baseOffset >= segment.base && header->baseOffset <= offset ? pos : 0;
 }
 
+/// The tail of a log is read by skipping the bytes before it, and any other range by counting down the bytes left.
 class RangeReader {
 public:
     RangeReader(const PartitionDir& partition, const RecordRange& range, const RunContext& context,
@@ -43,9 +53,12 @@ public:
         , from_(range.from)
         , context_{.stop = context.stop, .threads = 1}
         , sink_(sink)
-        , skipBytes_(range.tail ? partition.logBytes() - std::min(partition.logBytes(), range.maxBytes) : 0)
-        , leftBytes_(range.tail ? kAllBytes : range.maxBytes)
     {
+        if (range.tail) {
+            skipBytes_ = partition.logBytes() - std::min(partition.logBytes(), range.maxBytes);
+        } else {
+            leftBytes_ = range.maxBytes;
+        }
     }
 
     RangeRead run()
@@ -57,7 +70,7 @@ public:
             }
             skipBytes_ -= std::min(skipBytes_, segment.log.size);
         }
-        return {fromStart && !stopped_, intact_};
+        return {.complete = fromStart && !stopped_, .intact = intact_};
     }
 
 private:
@@ -69,13 +82,16 @@ private:
             return;
         }
         const FileContent& log = file.value();
+
         WalkOptions options;
         if (skipBytes_ > 0) {
             options.from = findNextBatch(log, std::min<std::uint64_t>(skipBytes_, log.size()), context_);
         } else if (from_ > segment.base) {
             options.from = indexedPosition(partition_, segment, log.bytes(), from_);
         }
+
         const Result<WalkSummary> walked = walkLog(log, options, context_, [&](const WalkBlock& block) {
+            // Only the end of the active segment may be incomplete, as it is during a write.
             for (const DamagedRange& damage : block.damage) {
                 intact_ = intact_ && damage.atEnd && segment.isActive();
             }
@@ -98,6 +114,7 @@ private:
                 stopped_ = record.offset >= from_ && !sink_(header, record);
                 return !stopped_;
             });
+            // A batch that the sink has stopped in is not decoded to its end, which is no damage.
             intact_ = intact_ && (stopped_ || outcome.state == DecodeOutcome::State::Whole);
         }
         return !stopped_;
@@ -107,8 +124,8 @@ private:
     Offset from_;
     RunContext context_;
     const RangeSink& sink_;
-    std::uint64_t skipBytes_;
-    std::uint64_t leftBytes_;
+    std::uint64_t skipBytes_ = 0;
+    std::uint64_t leftBytes_ = kAllBytes;
     BatchDecoder decoder_;
     bool stopped_ = false;
     bool intact_ = true;

@@ -1,3 +1,10 @@
+// __remote_log_metadata has one event for each change of a remote segment: its copy starts, its copy finishes, its
+// deletion starts, its deletion finishes. Only the first event has the offsets and leader epochs, so it is kept until
+// the second shows that the upload succeeded.
+//
+// The topic is replayed in two ways. UploadEvents keeps a few offsets for every partition. EpochEvents keeps the leader
+// epochs of every remote segment, but only for one partition.
+
 #include "core/insight/remote_uploads.h"
 
 #include <algorithm>
@@ -12,35 +19,78 @@ namespace core {
 
 namespace {
 
+/// Follows each remote segment through its states. The two that are not named here belong to its deletion.
 struct UploadEvents {
     static constexpr std::size_t kMaxEntries = 200'000; // bounds memory
     enum State : std::uint8_t { CopyStarted, CopyFinished };
 
-    RemoteUploads::ByPartition uploaded;
-    std::map<std::string, Offset> started; // end offsets by remote segment id; later events do not repeat them
+    struct RemoteSegment {
+        const RemoteUploads::ByPartition::key_type* partition = nullptr; // a key of `uploaded`
+        Offset first = {};
+        Offset last = {};
+    };
 
+    RemoteUploads::ByPartition uploaded;
+    // By remote segment id, because only the first event of a segment has its offsets.
+    std::map<std::string, RemoteSegment> started;
+    std::map<std::string, RemoteSegment> stored;
+    RemoteUploads::ByPartition deletedEnds; // after the highest offset of a deleted segment
+    bool followsDeletions = true;           // false once there are too many stored segments
+
+    /// False if the record cannot be decoded or there are too many entries. Events about no segment are skipped.
     bool apply(const Record& record)
     {
         const InternalRecord event = readInternalRecord(InternalTopic::RemoteLogMetadata, record.key, record.value);
         const PayloadValue* const segment = event.value ? event.value->root.find("RemoteLogSegmentId") : nullptr;
+        // A record with neither a decoded value nor a null one could not be read.
         if (segment == nullptr) {
             return event.value || event.tombstone;
         }
+
         const PayloadValue& owner = segment->at("TopicIdPartition");
-        Offset& highest =
-            uploaded.try_emplace({uuidText(owner.at("Id").bytes), owner.at("Partition").number}, Offset{-1})
-                .first->second;
+        auto& [partition, highest] =
+            *uploaded.try_emplace({uuidText(owner.at("Id").bytes), owner.at("Partition").number}, Offset{-1}).first;
         const std::string id(segment->at("Id").text());
         const std::int64_t state = event.value->root.at("RemoteLogSegmentState").number;
         if (const PayloadValue* const end = event.value->root.find("EndOffset")) {
-            started[id] = Offset{end->number};
+            started[id] = {&partition, Offset{event.value->root.at("StartOffset").number}, Offset{end->number}};
         }
-        if (state != CopyStarted) {
-            if (const auto upload = started.extract(id); upload && state == CopyFinished) {
-                highest = std::max(highest, upload.mapped());
+
+        if (state == CopyFinished) {
+            if (const auto upload = started.extract(id)) {
+                highest = std::max(highest, upload.mapped().last);
+                store(id, upload.mapped());
+            }
+        } else if (state != CopyStarted) { // a broker stops serving a segment as soon as its deletion starts
+            started.erase(id);
+            if (const auto deleted = stored.extract(id)) {
+                deletedEnds[partition] = std::max(deletedEnds[partition], deleted.mapped().last + 1);
             }
         }
         return started.size() + uploaded.size() <= kMaxEntries;
+    }
+
+    void store(const std::string& id, const RemoteSegment& segment)
+    {
+        followsDeletions = followsDeletions && stored.size() < kMaxEntries;
+        if (followsDeletions) {
+            stored[id] = segment;
+        } else {
+            stored.clear();
+            deletedEnds.clear();
+        }
+    }
+
+    /// Segments of different leaders overlap, so one that is still stored can have offsets of a deleted one.
+    RemoteUploads::ByPartition deletedBelow() const
+    {
+        RemoteUploads::ByPartition below = deletedEnds;
+        for (const auto& [id, segment] : stored) {
+            if (const auto found = below.find(*segment.partition); found != below.end()) {
+                found->second = std::min(found->second, segment.first);
+            }
+        }
+        return below;
     }
 };
 
@@ -74,16 +124,20 @@ struct EpochEvents {
                     entry.at("Offset").number};
             }
         }
+
+        // In any other state the segment is not served: its copy is unfinished, or its deletion has begun.
         if (event.at("RemoteLogSegmentState").number != UploadEvents::CopyFinished) {
             finished.stored.erase(id);
             return;
         }
         if (const auto upload = started.extract(id)) {
             finished.end = std::max(finished.end, upload.mapped().end);
+            // Each epoch ends where the next one starts, so go from the last to the first.
             Offset to = upload.mapped().end;
             for (auto each = upload.mapped().starts.rbegin(); each != upload.mapped().starts.rend(); ++each) {
                 const auto [epoch, start] = *each;
-                finished.stored.insert({id, {epoch, start, std::exchange(to, start)}});
+                finished.stored.insert({id, {.epoch = epoch, .from = start, .to = to}});
+                to = start;
                 Offset& lowest = finished.starts.try_emplace(epoch, start).first->second;
                 lowest = std::min(lowest, start);
             }
@@ -107,7 +161,8 @@ std::vector<PartitionDir> metadataPartitionsIn(const std::shared_ptr<const Direc
     return partitions;
 }
 
-/// From offset 0 up to its high watermark. Only then does a missing event prove that there was none.
+/// Whether the partition reaches from offset 0 to its high watermark. Only then does a missing event prove that there
+/// was none.
 bool hasAllRecords(const PartitionDir& partition, const RootState& root)
 {
     if (partition.segments.empty() || partition.segments.front().base != Offset{0}) {
@@ -134,12 +189,16 @@ void RemoteUploads::read(const std::shared_ptr<const Directory>& logDir, const R
     const Result<std::shared_ptr<const RootState>> root = partitions.empty() ? Error{} : readRoot(*logDir);
     for (const PartitionDir& partition : partitions) {
         if (UploadEvents events; readUploadEvents(partition, context, events)) {
+            // A replica that lacks records still proves the uploads that it has. Only isComplete() needs them all.
             if (root && hasAllRecords(partition, *root.value())) {
                 read_.insert(partition.dir);
             }
             for (const auto& [key, offset] : events.uploaded) {
                 Offset& known = uploaded_.try_emplace(key, offset).first->second;
                 known = std::max(known, offset);
+            }
+            for (const auto& [key, offset] : events.deletedBelow()) { // a replica that lags knows of fewer
+                deletedBelow_[key] = std::max(deletedBelow_[key], offset);
             }
         }
     }
@@ -173,6 +232,17 @@ std::optional<Offset> RemoteUploads::uploadedOffset(const PartitionDir& partitio
     return found == uploaded_.end() ? std::nullopt : std::optional(found->second);
 }
 
+Offset RemoteUploads::deletedBelow(const PartitionDir& partition, const RunContext& context)
+{
+    if (!partition.name || !partition.metadata) {
+        return {};
+    }
+    const std::lock_guard lock(mutex_);
+    readAll(context);
+    const auto found = deletedBelow_.find({partition.metadata->topicId, partition.name->partition});
+    return found == deletedBelow_.end() ? Offset{} : found->second;
+}
+
 std::vector<UploadedEpochs::Part> RemoteUploads::storedParts(const PartitionDir& partition, const RunContext& context)
 {
     if (!partition.name || !partition.metadata) {
@@ -196,6 +266,7 @@ UploadedEpochs uploadedEpochs(const std::shared_ptr<const Directory>& logDir, co
     }
     for (const PartitionDir& each : metadataPartitionsIn(logDir)) {
         EpochEvents events{partition.metadata->topicId, partition.name->partition};
+        // All events of one partition go to the same partition of the topic, so the first with any has them all.
         if (readUploadEvents(each, context.withoutProgress(), events) && !events.finished.starts.empty()) {
             return std::move(events.finished);
         }

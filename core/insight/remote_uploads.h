@@ -37,6 +37,9 @@ public:
     /// the partition's uploads.
     std::optional<Offset> uploadedOffset(const PartitionDir& partition, const RunContext& context);
 
+    /// The offset below which the partition's remote segments have been deleted again; 0 if none is known to be.
+    Offset deletedBelow(const PartitionDir& partition, const RunContext& context);
+
     /// Whether every partition of the topic was read, so that no record means no upload.
     bool isComplete(const RunContext& context);
 
@@ -55,6 +58,7 @@ private:
     std::size_t partitions_;
     std::set<std::string> read_; // the partitions of the topic
     ByPartition uploaded_;
+    ByPartition deletedBelow_;
     std::map<ByPartition::key_type, std::vector<UploadedEpochs::Part>> stored_;
 };
 

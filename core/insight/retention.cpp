@@ -274,7 +274,8 @@ private:
                     {arg::offset(out_.logStart->value)},
                     {}};
         case RetentionRule::Size:
-            return {{CORE_TEXT("core", "To be deleted: the log has at least %1 (retention.bytes) without it.")},
+            return {{CORE_TEXT("core",
+                               "To be deleted: the log is still at least %1 (retention.bytes) without this segment.")},
                     {arg::count(out_.limitBytes)},
                     {}};
         case RetentionRule::Time:
@@ -301,23 +302,22 @@ private:
                 {arg::offset(out_.segments[gone_].segment.value)},
                 {}};
         case RetentionRule::NotUploaded:
-            return sentence(out_.tiered->uploadedOffset || !fate.nextBase
-                                ? CORE_TEXT("core",
-                                            "Retained until the next upload: it exceeds local retention, but is "
-                                            "not completely in tiered storage.")
-                                : CORE_TEXT("core", "Exceeds local retention, so it is deleted once uploaded. This log "
-                                                    "dir has no readable record of its uploads."));
+            return sentence(
+                out_.tiered->uploadedOffset || !fate.nextBase
+                    ? CORE_TEXT("core", "Retained until the next upload: it exceeds local retention, but is "
+                                        "not completely in tiered storage.")
+                    : CORE_TEXT("core", "This segment exceeds local retention, so it is deleted once it has been "
+                                        "uploaded. This log directory has no readable record of its uploads."));
         case RetentionRule::Policy:
             if (!out_.policy.deletes && !out_.policy.compacts) {
                 return sentence(
                     CORE_TEXT("core", "Retained: cleanup.policy is empty, so nothing is deleted by time or size."));
             }
-            return out_.policy.deletes
-                       ? Text{{CORE_TEXT("core", "Retained: there is no time or size limit.")}, {}, {}}
-                       : Text{{CORE_TEXT("core", "Retained: the cleanup policy is compact only, so only segments below "
-                                                 "the log start offset are deleted.")},
-                              {},
-                              {}};
+            return out_.policy.deletes ? Text{{CORE_TEXT("core", "Retained: there is no time or size limit.")}, {}, {}}
+                                       : Text{{CORE_TEXT("core", "Retained: cleanup.policy is compact, so only "
+                                                                 "segments below the log start offset are deleted.")},
+                                              {},
+                                              {}};
         case RetentionRule::OwnRules:
             if (isStray()) {
                 return sentence(CORE_TEXT("core", "Retained: retention does not apply to a stray partition."));

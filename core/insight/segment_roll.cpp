@@ -144,12 +144,12 @@ Text nextRollText(const PartitionDir& partition, const Settings& settings)
     const std::int64_t first = glanceSegment(partition, active).firstTimestamp.value_or(TimestampMs{-1}).value;
     const std::int64_t limitMs = segmentMsOf(settings);
     if (first < 0 || limitMs > std::numeric_limits<std::int64_t>::max() - first) {
-        return sentence(CORE_TEXT("core", "The active segment rolls at the next write once it has grown by %1, "
-                                          "segment.ms (%2) has passed, or an index is full."),
+        return sentence(CORE_TEXT("core", "The active segment rolls at the next write once it has grown by another %1, "
+                                          "segment.ms (%2) has elapsed, or an index is full."),
                         {room, arg::duration(limitMs)});
     }
-    return sentence(CORE_TEXT("core", "The active segment rolls at the next write once it has grown by %1, a timestamp "
-                                      "is after %2, or an index is full."),
+    return sentence(CORE_TEXT("core", "The active segment rolls at the next write if it has grown by another %1, the "
+                                      "write has a timestamp after %2, or an index is full."),
                     {room, arg::time(first + limitMs)});
 }
 
@@ -203,18 +203,20 @@ Text rollText(const SegmentRoll& roll, const Settings& settings)
             CORE_TEXT("core", "Log compaction has rewritten this segment, so the reason for the roll is unknown."));
     }
     if (roll.nextBytes && roll.waitedMs && *roll.waitedMs > 0) {
-        return {
-            {CORE_TEXT("core",
-                       "These settings do not explain the roll; segment.bytes below %1 or segment.ms below %2 would.")},
-            {arg::count(roll.bytes + *roll.nextBytes), arg::duration(*roll.waitedMs)},
-            {}};
-    }
-    if (roll.nextBytes) {
-        return {{CORE_TEXT("core", "These settings do not explain the roll; segment.bytes below %1 would.")},
-                {arg::count(roll.bytes + *roll.nextBytes)},
+        return {{CORE_TEXT("core", "These settings do not explain why the segment rolled. A segment.bytes below %1 or "
+                                   "a segment.ms below %2 would explain it.")},
+                {arg::count(roll.bytes + *roll.nextBytes), arg::duration(*roll.waitedMs)},
                 {}};
     }
-    return {{CORE_TEXT("core", "Nothing was appended after the roll, so its reason is not known.")}, {}, {}};
+    if (roll.nextBytes) {
+        return {
+            {CORE_TEXT(
+                "core",
+                "These settings do not explain why the segment rolled. A segment.bytes below %1 would explain it.")},
+            {arg::count(roll.bytes + *roll.nextBytes)},
+            {}};
+    }
+    return {{CORE_TEXT("core", "Nothing was appended after the roll, so the reason for the roll is unknown.")}, {}, {}};
 }
 
 } // namespace core

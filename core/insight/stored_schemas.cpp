@@ -30,8 +30,9 @@ public:
         for (const DirEntry& entry : entries.value()) {
             // The topic has one partition. kafkastore.topic can rename it, so its records decide.
             const std::optional<PartitionDirName> name = parsePartitionDirName(entry.name);
-            if (!context_.stopRequested() && name && name->partition == 0 && name->state != PartitionDirState::Delete &&
-                name->topic.find("schemas") != std::string::npos) {
+            const bool mayBeRegistry = name && name->partition == 0 && name->state != PartitionDirState::Delete &&
+                                       name->topic.find("schemas") != std::string::npos;
+            if (mayBeRegistry && !context_.stopRequested()) {
                 if (const auto partition = glancePartition(whole, entry.name, std::make_shared<const RootState>())) {
                     readPartition(partition.value());
                 }
@@ -40,14 +41,15 @@ public:
     }
 
 private:
+    /// Gives up on a topic whose first records are not the registry's.
     void readPartition(const PartitionDir& partition)
     {
         int foreign = 0;
-        bool known = false;
+        bool isRegistry = false;
         readRecordRange(partition, {}, context_, [&](const BatchHeader& batch, const Record& record) {
             bytes_ += record.length;
-            known = (!batch.isControl() && index_.add(record)) || known;
-            return bytes_ < kMostRegistryBytes && (known || ++foreign < kMostForeignRecords);
+            isRegistry = (!batch.isControl() && index_.add(record)) || isRegistry;
+            return bytes_ < kMostRegistryBytes && (isRegistry || ++foreign < kMostForeignRecords);
         });
     }
 

@@ -14,7 +14,7 @@ Text sizeLimitText(const CleanupPolicy& policy, const Settings& settings)
 {
     if (!policy.deletes) {
         return sentence(
-            CORE_TEXT("core", "Its cleanup.policy does not include delete, so retention does not limit it."));
+            CORE_TEXT("core", "Its cleanup.policy does not include delete, so retention does not limit its size."));
     }
     if (const auto bytes = givenNumber(settings, {"retention.bytes", "log.retention.bytes"}); bytes >= 0) {
         return sentence(CORE_TEXT("core", "retention.bytes lets each partition keep %1, plus a segment of up to %2."),
@@ -25,9 +25,10 @@ Text sizeLimitText(const CleanupPolicy& policy, const Settings& settings)
     }
     return sentence(
         settings.sourceOf("retention.ms") == SettingSource::Default
-            ? CORE_TEXT("core", "Unless it was changed, retention.ms keeps its records for %1, and "
-                                "retention.bytes sets no limit.")
-            : CORE_TEXT("core", "retention.ms keeps its records for %1, and retention.bytes sets no limit."),
+            ? CORE_TEXT(
+                  "core",
+                  "Unless retention.ms was changed, the topic keeps records for %1. retention.bytes sets no limit.")
+            : CORE_TEXT("core", "The topic keeps records for %1 (retention.ms). retention.bytes sets no limit."),
         {arg::duration(policy.retentionMs)});
 }
 

@@ -90,6 +90,9 @@ private:
         archive_read_support_filter_zstd(a);
         if (source_.kind() == ArchiveKind::Compressed) {
             archive_read_support_format_raw(a);
+            // GNU tar writes one block of zeros too many if a file shrinks while it is read, as an index does when its
+            // segment is rolled. That block must not be taken for the end of the archive.
+            archive_read_set_format_option(a, "tar", "read_concatenated_archives", "1");
             // Skipped members and padding count too; the second term is for headers.
             decompressed_.emplace(source_, context_, tree_.limits().unpackedBytes + tree_.limits().nameBytes);
         } else if (source_.kind() == ArchiveKind::SevenZip) {
@@ -129,7 +132,20 @@ private:
             }
             report();
             archive_entry* entry = nullptr;
-            const int code = archive_read_next_header(reader_.get(), &entry);
+            int code = archive_read_next_header(reader_.get(), &entry);
+            if (mayBePastEndMark(code)) {
+                while (code == ARCHIVE_RETRY) {
+                    code = archive_read_next_header(reader_.get(), &entry);
+                }
+                // Another header or end marker shows that the archive had not ended.
+                if (code == ARCHIVE_FATAL || (code == ARCHIVE_EOF && bytesOfHeader() == 0)) {
+                    return context_.stopRequested() ? Status(cancelled()) : Status(Done{});
+                }
+                noteDamage({}, "Damaged tar archive");
+            }
+            if (code == ARCHIVE_EOF && resumeTar()) {
+                continue;
+            }
             if (code == ARCHIVE_EOF) {
                 lookForEndMark();
                 return context_.stopRequested() ? Status(cancelled()) : Status(Done{});
@@ -154,6 +170,43 @@ private:
                 return done;
             }
         }
+    }
+
+    /// How much the last attempt to read a header has consumed, blocks of zeros included.
+    std::uint64_t bytesOfHeader() const
+    {
+        archive* const a = reader_.get();
+        return static_cast<std::uint64_t>(archive_filter_bytes(a, 0) - archive_read_header_position(a));
+    }
+
+    /// In a compressed tar, libarchive skips all zeros, and so takes any bytes after the end marker for a bad header.
+    bool mayBePastEndMark(int code) const
+    {
+        const bool isTar = (archive_format(reader_.get()) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_TAR;
+        if (!decompressed_ || !isTar) {
+            return false;
+        }
+        constexpr std::uint64_t kEndMarkBytes = 2 * kTarBlock;
+        if (code == ARCHIVE_RETRY) {
+            return bytesOfHeader() >= kEndMarkBytes + kTarBlock;
+        }
+        const bool isPartOfBlock =
+            code == ARCHIVE_FATAL && stringOf(archive_error_string(reader_.get())) == "Truncated tar archive";
+        return isPartOfBlock && bytesOfHeader() >= kEndMarkBytes;
+    }
+
+    /// In a plain tar, libarchive stops at a lone block of zeros, so a new reader starts at the header behind it.
+    bool resumeTar()
+    {
+        const std::uint64_t next = place();
+        const bool isAfterLoneBlock = source_.kind() == ArchiveKind::Tar && bytesOfHeader() == kTarBlock;
+        if (!isAfterLoneBlock || next >= content_.size() || !containsTarHeader(content_.bytes(next, kTarBlock))) {
+            return false;
+        }
+        resumedAt_ = next;
+        reader_ = newArchiveHandle();
+        archive_read_support_format_tar(reader_.get());
+        return rest_.emplace(partOf(content_, next, content_.size() - next)).openIn(reader_.get()) == ARCHIVE_OK;
     }
 
     /// libarchive gives up at a corrupt header or central directory, so a new reader starts at the next local header.
@@ -188,6 +241,11 @@ private:
             return tree_.addHardLink(pathOf(entry), target, std::move(member));
         }
         const bool isFile = member.entry.kind == EntryKind::File;
+        // Packers encrypt all files or none, except empty ones. A single one among others is reported like damage.
+        if (isFile && !hasPlainFile_ && archive_entry_is_encrypted(entry) != 0) {
+            return passwordError();
+        }
+        hasPlainFile_ = hasPlainFile_ || (isFile && archive_entry_size(entry) > 0);
         const Result<std::string> path = tree_.add(pathOf(entry), std::move(member));
         if (!path) {
             return path.error();
@@ -436,7 +494,7 @@ private:
             noteDamage({}, "it continues after an end-of-archive marker");
         } else if (isLong && (size > end + kMaxPaddingBytes || size % (lastMemberIsWhole ? kTarBlock : kMib) != 0)) {
             tree_.setDamage(makeError(
-                Errc::Io, CORE_TEXT("core", "%1 has more zeros than its padding explains and may be incomplete"),
+                Errc::Io, CORE_TEXT("core", "%1 contains more zeros than normal padding and may be incomplete"),
                 {arg::path(tree_.name())}, end));
         }
     }
@@ -477,6 +535,10 @@ private:
             tree_.setDamage(ioError("read", tree_.name(), said == kStreamReadFailed ? EIO : ENOMEM));
             return;
         }
+        if (tree_.isEmpty() && mentions("ncrypt")) { // 7z and rar can encrypt the names too
+            tree_.setDamage(passwordError());
+            return;
+        }
         const bool truncated = !isWholeZip_ && (mentions("runcated") || mentions("No progress is possible") ||
                                                 mentions("decompression failed (-5)")); // zlib ran out of input
         std::optional<std::string> member;
@@ -492,6 +554,12 @@ private:
         const TextArg reason = said.empty() ? arg::text(sentence(CORE_TEXT("core", "invalid data"))) : arg::path(said);
         tree_.setDamage(makeError(Errc::Io, pattern, {arg::path(tree_.name()), arg::path(path), reason}, place()),
                         member, isWholeZip_ && !path.empty());
+    }
+
+    Error passwordError() const
+    {
+        return makeError(Errc::Io, CORE_TEXT("core", "%1 is protected by a password. Extract it first"),
+                         {arg::path(tree_.name())});
     }
 
     Error cancelled() const { return {Errc::Cancelled, "reading of " + escapeName(tree_.name()) + " was cancelled"}; }
@@ -513,6 +581,7 @@ private:
     ArchiveHandle reader_ = newArchiveHandle();
     std::uint64_t resumedAt_ = 0; // where the input of `reader_` begins
     int resumptions_ = 0;
+    bool hasPlainFile_ = false;
     bool fatal_ = false; // only a zip's central directory leads past this member
 };
 

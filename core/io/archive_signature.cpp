@@ -103,14 +103,20 @@ bool isPartOfSplitZip(Bytes zip)
 bool isNameOfSplitPart(const std::string& name)
 {
     const auto matches = [&name](const std::string& glob) { return ::fnmatch(glob.c_str(), name.c_str(), 0) == 0; };
-    for (const std::string kind : {"zip", "7z", "rar", "tar", "tgz", "gz", "zst", "xz", "bz2", "lz4"}) {
+    for (const std::string_view kind : {".zip", ".7z", ".rar", ".tar", ".tgz", ".gz", ".zst", ".xz", ".bz2", ".lz4"}) {
+        // This is asked for every file of a broker, and matching a pattern takes much longer than a search.
+        if (name.find(kind) == std::string::npos) {
+            continue;
+        }
         for (const char* const part : {".[0-9][0-9]", ".[0-9][0-9][0-9]", ".[a-f][a-z]", "[._-]part*"}) {
-            if (matches("*." + kind + part) && !name.ends_with(".part")) { // that is an unfinished download
+            if (matches('*' + std::string(kind) + part) && !name.ends_with(".part")) { // that is an unfinished download
                 return true;
             }
         }
     }
-    return matches("*.[zr][0-9][0-9]") || matches("*.part[0-9]*.rar");
+
+    const bool endsInDigit = !name.empty() && name.back() >= '0' && name.back() <= '9';
+    return (endsInDigit && matches("*.[zr][0-9][0-9]")) || (name.ends_with(".rar") && matches("*.part[0-9]*.rar"));
 }
 
 // From the end record through the central directory to each local header. Offsets that need ZIP64 lead to no header and

@@ -437,6 +437,7 @@ public:
     }
     std::optional<std::string> diskPath() const override { return std::nullopt; }
     bool hasRootFiles() const override { return hasRootFiles_; }
+    const ArchiveTree* tree() const { return tree_.get(); }
 
 private:
     std::optional<std::string> inTree(const std::string& path) const
@@ -462,6 +463,12 @@ private:
 };
 
 } // namespace
+
+const ArchiveTree* archiveTreeOf(const Directory& directory)
+{
+    const auto* const inArchive = dynamic_cast<const ArchiveDirectory*>(&directory);
+    return inArchive != nullptr ? inArchive->tree() : nullptr;
+}
 
 std::shared_ptr<const Directory> archiveDirectory(std::shared_ptr<const ArchiveTree> tree, std::string root,
                                                   bool hasRootFiles,

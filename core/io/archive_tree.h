@@ -112,5 +112,7 @@ private:
 std::shared_ptr<const Directory> archiveDirectory(std::shared_ptr<const ArchiveTree> tree, std::string root,
                                                   bool hasRootFiles,
                                                   std::optional<std::map<std::string, std::string>> dirs = {});
+/// The archive of a directory that archiveDirectory() has made; null for any other.
+const ArchiveTree* archiveTreeOf(const Directory& directory);
 
 } // namespace core

@@ -231,10 +231,11 @@ std::optional<std::string> logDirAround(const std::string& path)
 Status requireOutsideLogDir(const std::string& path)
 {
     if (const std::optional<std::string> logDir = logDirAround(path)) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 is inside the log dir %2, where it can prevent the broker from starting "
-                                           "or be deleted. Choose a place outside of it"),
-                         {arg::path(path), arg::path(*logDir)});
+        return makeError(
+            Errc::Refused,
+            CORE_TEXT("core", "%1 is inside the log directory %2. Files placed there can be deleted, or can prevent "
+                              "the broker from starting. Choose a location outside the log directory"),
+            {arg::path(path), arg::path(*logDir)});
     }
     return resolvedPath(path) ? Status(Done{}) : ioError("create", path, ENOENT);
 }

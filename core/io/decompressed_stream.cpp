@@ -1,3 +1,7 @@
+// raw_ is a libarchive reader that knows xz, bzip2 and lz4. If the input has one of those codecs, its blocks are passed
+// on as they are. Otherwise they are still compressed, and are decoded here: by ISA-L if the first byte is that of
+// gzip, and by zstd if it is not. A file may be several gzip members or zstd frames in a row; both are called members.
+
 #include "core/io/decompressed_stream.h"
 
 #include <algorithm>
@@ -63,7 +67,9 @@ Bytes DecompressedStream::next()
     if (ended_ || !failure_.empty()) {
         return {};
     }
-    const Bytes bytes = archive_filter_code(raw_.get(), 0) == ARCHIVE_FILTER_NONE ? nextDecoded() : nextRaw();
+
+    const bool libarchiveDecodes = archive_filter_code(raw_.get(), 0) != ARCHIVE_FILTER_NONE;
+    const Bytes bytes = libarchiveDecodes ? nextRaw() : nextDecoded();
     bytes_ += bytes.size();
     ended_ = bytes.empty();
     return bytes;
@@ -83,7 +89,7 @@ Bytes DecompressedStream::nextRaw()
 
 Bytes DecompressedStream::nextDecoded()
 {
-    if (bytes_ == 0) {
+    if (bytes_ == 0) { // the first block tells the codec
         input_ = nextRaw();
         if (!input_.empty() && input_.front() != kFirstGzipByte) {
             zstd_.reset(ZSTD_createDCtx());
@@ -91,6 +97,7 @@ Bytes DecompressedStream::nextDecoded()
                 throw std::bad_alloc();
             }
             // The window takes memory only as far as it is filled, and need not exceed what may be unpacked.
+            // zstd accepts 27 bits by default, and --long can write up to 31.
             const int windowBits = std::clamp(static_cast<int>(std::bit_width(maxBytes_)), 27, 31);
             ZSTD_DCtx_setParameter(zstd_.get(), ZSTD_d_windowLogMax, windowBits);
         }
@@ -106,6 +113,7 @@ Bytes DecompressedStream::nextUnzstd()
         if (!failure_.empty() || (betweenMembers_ && input_.empty())) {
             break;
         }
+
         ZSTD_inBuffer in = {input_.data(), input_.size(), 0};
         const std::size_t code = ZSTD_decompressStream(zstd_.get(), &out, &in);
         input_ = input_.subspan(in.pos);
@@ -154,6 +162,7 @@ Bytes DecompressedStream::nextInflated()
         if (betweenMembers_) {
             beginGzipMember();
         }
+
         const int code = inflateInput();
         betweenMembers_ = gzip_->block_state == ISAL_BLOCK_FINISH;
         if (code < 0) {

@@ -9,6 +9,9 @@
 #include <tuple>
 #include <unistd.h>
 #include <utility>
+#ifdef __linux__
+#include <sys/vfs.h>
+#endif
 
 #include "core/base/escape.h"
 #include "core/io/bus_guard.h"
@@ -26,10 +29,12 @@ struct FileKey {
     off_t size = 0;
     time_t mtimeSeconds = 0;
     long mtimeNanoseconds = 0;
+    blkcnt_t blocksAroundHoles = 0; // set if the holes are mapped as zeros, since filling one need not change the time
     friend bool operator<(const FileKey& a, const FileKey& b)
     {
         const auto all = [](const FileKey& key) {
-            return std::tie(key.device, key.inode, key.size, key.mtimeSeconds, key.mtimeNanoseconds);
+            return std::tie(key.device, key.inode, key.size, key.mtimeSeconds, key.mtimeNanoseconds,
+                            key.blocksAroundHoles);
         };
         return all(a) < all(b);
     }
@@ -212,9 +217,48 @@ void forget(const FileKey& key)
     }
 }
 
+/// On tmpfs, reading a hole through a mapping allocates its page. That uses up the disk, and faults on a full one.
+bool allocatesHolesWhenRead([[maybe_unused]] int fd, [[maybe_unused]] const struct stat& status)
+{
+#ifdef __linux__
+    constexpr std::uint32_t kTmpfsMagic = 0x01021994;
+    struct statfs system = {};
+    return status.st_blocks * S_BLKSIZE < status.st_size && ::fstatfs(fd, &system) == 0 &&
+           static_cast<std::uint32_t>(system.f_type) == kTmpfsMagic;
+#else
+    return false;
+#endif
+}
+
+/// Lays anonymous pages over the holes of a mapped file. Each hole splits the mapping, so their number is limited.
+bool mapHolesAsZeros(int fd, void* address, off_t size)
+{
+    constexpr int kMostHoles = 64;
+    off_t pos = 0;
+    for (int holes = 0; holes < kMostHoles && pos < size; ++holes) {
+        const off_t from = ::lseek(fd, pos, SEEK_HOLE);
+        if (from < 0 || from >= size) {
+            break;
+        }
+        const off_t data = ::lseek(fd, from, SEEK_DATA);
+        if (data < 0 && errno != ENXIO) {
+            break;
+        }
+        pos = data < 0 ? size : std::min(data, size);
+        const auto length = static_cast<std::size_t>(pos - from);
+        if (length > 0 && ::mmap(static_cast<std::byte*>(address) + from, length, PROT_READ,
+                                 MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0) == MAP_FAILED) {
+            return false;
+        }
+    }
+    return true;
+}
+
 Result<FileContent> mapFile(int fd, const struct stat& status, const std::string& path)
 {
-    const FileKey key = keyOf(status);
+    FileKey key = keyOf(status);
+    const bool masksHoles = allocatesHolesWhenRead(fd, status);
+    key.blocksAroundHoles = masksHoles ? status.st_blocks : 0;
     LiveMappings& live = liveMappings();
     std::shared_ptr<const MappedFile> known; // both let go after the lock: the end of a mapping takes it too
     std::shared_ptr<const MappedFile> mapped;
@@ -228,6 +272,11 @@ Result<FileContent> mapFile(int fd, const struct stat& status, const std::string
     void* const address = ::mmap(nullptr, static_cast<std::size_t>(status.st_size), PROT_READ, MAP_SHARED, fd, 0);
     if (address == MAP_FAILED) {
         return ReadFailures::record("map", path, errno);
+    }
+    if (masksHoles && !mapHolesAsZeros(fd, address, status.st_size)) {
+        const int reason = errno;
+        ::munmap(address, static_cast<std::size_t>(status.st_size));
+        return ReadFailures::record("map", path, reason);
     }
     if (status.st_blocks * S_BLKSIZE < std::min<off_t>(status.st_size / 2, 64 << 10)) {
         // A preallocated index with few entries: reading ahead would only fill the cache with its zeros.

@@ -1,3 +1,8 @@
+// A repair writes a new file and renames it over the old one, so it reads the old file's attributes and applies them to
+// the new one. "system." attributes are ACLs, and "security." ones are labels, which are never removed and may fail to
+// be set. Only Linux is implemented. markOf() reads any one attribute, and makeStep() makes a system call at which a
+// test can inject a failure (syscalls.h).
+
 #include "core/io/extended_attributes.h"
 
 #include <algorithm>
@@ -54,6 +59,8 @@ std::optional<ExtendedAttributes> readExtendedAttributes(const std::string& path
     if (!names) {
         return errno == ENOTSUP ? std::optional(ExtendedAttributes()) : std::nullopt;
     }
+
+    // The names follow each other, each ended by a zero byte.
     ExtendedAttributes attributes;
     for (const char* name = names->c_str(); name < names->c_str() + names->size(); name += std::strlen(name) + 1) {
         if (std::strcmp(name, "security.ima") == 0 || std::strcmp(name, "security.evm") == 0) {
@@ -72,20 +79,23 @@ std::optional<ExtendedAttributes> readExtendedAttributes(const std::string& path
 Status applyExtendedAttributes(int fd, const ExtendedAttributes& wanted, const std::string& path)
 {
     const ExtendedAttributes present = readExtendedAttributes(path).value_or(ExtendedAttributes());
-    for (const auto& attribute : present) { // a new file inherits the default ACL of its directory
+
+    // Remove what is not wanted. A new file inherits the default ACL of its directory, for example.
+    for (const auto& attribute : present) {
         const std::string& name = attribute.first;
         if (!isSecurityLabel(name) && std::ranges::count(wanted, name, &ExtendedAttributes::value_type::first) == 0 &&
             makeStep("xattr", path, [&] { return ::fremovexattr(fd, name.c_str()); }) != 0) {
             return ioError("set the permissions of", path, errno);
         }
     }
-    // Backwards, since "user." needs the write permission that the ACL in "system." may take away.
+
+    // Set the others backwards, since "user." needs the write permission that the ACL in "system." may take away.
     for (auto each = wanted.rbegin(); each != wanted.rend(); ++each) {
-        const auto set = [&] {
-            return ::fsetxattr(fd, each->first.c_str(), each->second.data(), each->second.size(), 0);
-        };
-        if (std::ranges::count(present, *each) == 0 && makeStep("xattr", path, set) != 0 &&
-            !isSecurityLabel(each->first)) {
+        const std::string& name = each->first;
+        const std::string& value = each->second;
+        const auto set = [&] { return ::fsetxattr(fd, name.c_str(), value.data(), value.size(), 0); };
+        const bool isPresent = std::ranges::count(present, *each) > 0;
+        if (!isPresent && makeStep("xattr", path, set) != 0 && !isSecurityLabel(name)) {
             return ioError("set the permissions of", path, errno);
         }
     }

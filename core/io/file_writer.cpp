@@ -42,9 +42,11 @@ bool FileWriter::append(Bytes bytes)
 Status FileWriter::finish()
 {
     flush();
+    // A hole is made by writing behind it, so one at the end needs the size to be set.
     if (failure_ == 0 && endsInHole_ && !sys::resize(file_.fd(), pos_, path_)) {
         failure_ = errno;
     }
+
     // A network file system may tell of a failed write only when a descriptor is closed.
     if (const int twin = failure_ == 0 ? ::dup(file_.fd()) : -1; twin >= 0 && ::close(twin) != 0) {
         failure_ = errno;

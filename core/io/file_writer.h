@@ -12,7 +12,7 @@ namespace core {
 
 class FileWriter {
 public:
-    /// What the file held is gone.
+    /// Creates the file, or truncates it if it exists.
     explicit FileWriter(std::string path);
 
     /// A large piece of zeros becomes a hole. False after a failure, which finish() tells.
@@ -25,7 +25,7 @@ private:
 
     std::string path_;
     OpenFile file_;
-    int failure_ = 0;
+    int failure_ = 0;       // the first errno
     std::uint64_t pos_ = 0; // of the buffer
     bool endsInHole_ = false;
     std::vector<std::byte> buffer_;

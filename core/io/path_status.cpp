@@ -123,6 +123,15 @@ std::optional<std::uint64_t> freeBytesAt(const std::string& path)
     return space ? std::optional(space->freeBytes) : std::nullopt;
 }
 
+std::optional<std::uint64_t> usedBytesAt(const std::string& path)
+{
+    struct statvfs status = {};
+    if (::statvfs(path.c_str(), &status) != 0 || status.f_bfree > status.f_blocks) {
+        return std::nullopt;
+    }
+    return std::uint64_t{status.f_blocks - status.f_bfree} * status.f_frsize;
+}
+
 std::optional<std::uint32_t> fileSystemAt(const std::string& path)
 {
 #ifdef __linux__

@@ -47,6 +47,8 @@ struct DiskSpace {
 /// Of the file system of `path`.
 std::optional<DiskSpace> spaceAt(const std::string& path);
 std::optional<std::uint64_t> freeBytesAt(const std::string& path);
+/// As df counts them: the blocks that are reserved for root are neither used nor free.
+std::optional<std::uint64_t> usedBytesAt(const std::string& path);
 
 /// The magic number of the file system of `path` (statfs); nothing when it cannot be asked.
 std::optional<std::uint32_t> fileSystemAt(const std::string& path);

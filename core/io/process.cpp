@@ -26,6 +26,7 @@ sigset_t stopSignals()
 bool occupyClosedStreams()
 {
     for (const int stream : {kStandardInput, kStandardOutput, kStandardError}) {
+        // open() takes the lowest free number, which in this order is that of the closed stream.
         if (::fcntl(stream, F_GETFD) < 0 && ::open("/", O_RDONLY) < 0) {
             return false;
         }

@@ -13,19 +13,19 @@ inline constexpr int kStandardError = 2;
 /// The next file that is opened would get the number of a closed standard stream, and with it our output. A directory
 /// in its place fails every read and write, as the closed stream did. False if that is not possible.
 bool occupyClosedStreams();
-/// All of it: 0, or the errno of what went wrong.
+/// Writes the whole text. Returns 0, or the errno of what went wrong.
 int print(int stream, std::string_view text);
 bool isTerminal(int stream);
-/// Nobody reads it any more.
+/// Whether the reader of the stream has gone, as `head` does.
 bool isClosed(int stream);
 /// 0 if it is no terminal.
 std::size_t columnsOf(int stream);
 
-/// A closed pipe or a file that gets too large is then a failure to write, not the end.
+/// A closed pipe or a file that gets too large then makes the write fail, instead of ending the process.
 void ignoreWriteSignals();
-/// SIGINT, SIGTERM and SIGHUP, for this thread and those that it starts later.
+/// Blocks or unblocks SIGINT, SIGTERM and SIGHUP, for this thread and those that it starts later.
 void holdStopSignals(bool held);
-/// For one of those that are held.
+/// Waits for one of these signals, which must be held.
 bool waitForStopSignal();
 
 /// For the calling thread and those that it starts, and for good. Only on Linux, where Qt's priorities have no effect.

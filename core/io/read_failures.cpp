@@ -1,3 +1,7 @@
+// A registry for the whole process knows all living ReadFailures objects, which are the collectors. record() copies a
+// failure into each of them, so a collector sees only what failed during its lifetime. The failures of an archive were
+// found once, when it was opened. The registry keeps a weak pointer to them, and every collector reports them.
+
 #include "core/io/read_failures.h"
 
 #include <algorithm>
@@ -42,6 +46,7 @@ ReadFailures::~ReadFailures()
 
 std::vector<ReadFailure> ReadFailures::all() const
 {
+    // A page of a mapping that the disk failed to read is only recorded now. That takes the mutex, so it comes first.
     BusGuard::recordUnreadable();
     std::vector<ReadFailure> failures;
     const std::lock_guard guard(failureRegistry().mutex);
@@ -128,6 +133,7 @@ Result<FileContent> unlessOversizedText(Result<FileContent> content, std::string
     if (!content || (!isCheckpoint && std::ranges::count(kOthers, name) == 0)) {
         return content;
     }
+
     const std::int64_t maxMib = isCheckpoint ? 64 : 1;
     const Bytes bytes = content.value().bytes();
     if (std::ssize(bytes) <= maxMib << 20 && !hasMoreLinesThan(kMaxLines, textOf(bytes))) {
@@ -136,15 +142,20 @@ Result<FileContent> unlessOversizedText(Result<FileContent> content, std::string
     return ReadFailures::record(
         path, makeError(Errc::Io,
                         CORE_TEXT("core", "cannot read %1: it exceeds the limit of %2 MiB or %3 lines and is probably "
-                                          "corrupt. Check a copy of the directory without it"),
+                                          "corrupt. Check a copy of the directory without this file"),
                         {arg::path(path), arg::count(maxMib), arg::count(std::int64_t{kMaxLines})}));
 }
 
 bool hasMoreLinesThan(std::size_t limit, std::string_view text)
 {
+    if (text.size() <= limit) {
+        return false;
+    }
+
     std::size_t ends = 0;
-    for (std::size_t i = 0; text.size() > limit && i < text.size() && ends <= limit; ++i) {
-        ends += text[i] == '\r' || (text[i] == '\n' && (i == 0 || text[i - 1] != '\r')) ? 1U : 0U;
+    for (std::size_t i = 0; i < text.size() && ends <= limit; ++i) {
+        const bool isLoneLineFeed = text[i] == '\n' && (i == 0 || text[i - 1] != '\r');
+        ends += text[i] == '\r' || isLoneLineFeed ? 1U : 0U;
     }
     return ends > limit;
 }

@@ -1,3 +1,8 @@
+// openSavedText() works in three steps: it reads the file or pipe, unpacks it if it is compressed or an archive, and
+// converts UTF-16 to UTF-8 or drops a UTF-8 byte order mark. A step that does not apply passes the content on
+// unchanged. archiveKind() recognises a single compressed file too, and readArchive() presents it as an archive with
+// one member.
+
 #include "core/io/saved_text.h"
 
 #include <fcntl.h>
@@ -28,9 +33,11 @@ Result<FileContent> readWholePipe(const std::string& path)
 {
     constexpr std::size_t kTextBlockBytes = 65'536;
     const OpenFile pipe(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+    // Only the opening must not block. The reads wait for a slow writer.
     if (!pipe || ::fcntl(pipe.fd(), F_SETFL, 0) < 0) {
         return ioError("open", path, errno);
     }
+
     std::vector<std::byte> bytes;
     std::vector<std::byte> block(kTextBlockBytes);
     while (bytes.size() <= kMaxSavedTextBytes) {
@@ -53,9 +60,13 @@ Result<FileContent> unpackedText(const FileContent& content, const std::string& 
         return content;
     }
     const Result<ArchiveTree> tree = readArchive(content, path, {}, {.unpackedBytes = kMaxSavedTextBytes});
-    if (!tree || tree.value().damage()) {
-        return tree ? *tree.value().damage() : tree.error();
+    if (!tree) {
+        return tree.error();
     }
+    if (tree.value().damage()) {
+        return *tree.value().damage();
+    }
+
     const std::vector<std::string> files = tree.value().files();
     if (files.size() != 1) {
         return makeError(Errc::Unsupported, CORE_TEXT("core", "%1 is an archive of %2 files; extract the one to read"),
@@ -64,27 +75,49 @@ Result<FileContent> unpackedText(const FileContent& content, const std::string& 
     return tree.value().open(files.front());
 }
 
+unsigned utf8ContinuationBytes(unsigned codePoint)
+{
+    if (codePoint < 0x80) {
+        return 0;
+    }
+    if (codePoint < 0x800) {
+        return 1;
+    }
+    return codePoint < 0x10000 ? 2 : 3;
+}
+
+void appendAsUtf8(std::vector<std::byte>& text, unsigned codePoint)
+{
+    // The first byte tells by its high bits how many bytes follow, each of which has 6 bits.
+    unsigned trailing = utf8ContinuationBytes(codePoint);
+    const unsigned lead = trailing == 0 ? 0 : 0xFF80U >> trailing;
+    text.push_back(static_cast<std::byte>((lead | codePoint >> (6 * trailing)) & 0xFFU));
+    while (trailing-- > 0) {
+        text.push_back(static_cast<std::byte>(0x80U | (codePoint >> (6 * trailing) & 0x3FU)));
+    }
+}
+
 std::vector<std::byte> utf8OfUtf16(Bytes wide, bool bigEndian)
 {
+    constexpr unsigned kReplacementCharacter = 0xFFFD;
     const auto unitAt = [&](std::size_t i) {
-        return std::to_integer<unsigned>(wide[bigEndian ? i : i + 1]) << 8U |
-               std::to_integer<unsigned>(wide[bigEndian ? i + 1 : i]);
+        const auto highByte = std::to_integer<unsigned>(wide[bigEndian ? i : i + 1]);
+        const auto lowByte = std::to_integer<unsigned>(wide[bigEndian ? i + 1 : i]);
+        return highByte << 8U | lowByte;
     };
+    const auto isHighSurrogate = [](unsigned unit) { return unit >= 0xD800 && unit <= 0xDBFF; };
+    const auto isLowSurrogate = [](unsigned unit) { return unit >= 0xDC00 && unit <= 0xDFFF; };
+
     std::vector<std::byte> text;
     for (std::size_t i = 0; i + 1 < wide.size(); i += 2) {
         unsigned code = unitAt(i);
-        if (code >> 10U == 0x36 && i + 3 < wide.size() && unitAt(i + 2) >> 10U == 0x37) { // a surrogate pair
+        if (isHighSurrogate(code) && i + 3 < wide.size() && isLowSurrogate(unitAt(i + 2))) {
             i += 2;
             code = 0x10000 + ((code & 0x3FFU) << 10U | (unitAt(i) & 0x3FFU));
-        } else if (code >> 11U == 0x1B) { // half of one
-            code = 0xFFFD;
+        } else if (isHighSurrogate(code) || isLowSurrogate(code)) { // half of a pair
+            code = kReplacementCharacter;
         }
-        unsigned trailing = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-        const unsigned lead = trailing == 0 ? 0 : 0xFF80U >> trailing;
-        text.push_back(static_cast<std::byte>((lead | code >> (6 * trailing)) & 0xFFU));
-        while (trailing-- > 0) {
-            text.push_back(static_cast<std::byte>(0x80U | (code >> (6 * trailing) & 0x3FU)));
-        }
+        appendAsUtf8(text, code);
     }
     return text;
 }
@@ -93,6 +126,7 @@ std::vector<std::byte> utf8OfUtf16(Bytes wide, bool bigEndian)
 Result<FileContent> decodedText(const FileContent& content, const std::string& path)
 {
     const std::string_view text = textOf(content.bytes());
+    // Whether the first four characters have an ASCII byte at `first` (0 or 1), and zero in their other byte.
     const auto isAsciiFrom = [&](std::size_t first) {
         for (std::size_t i = first; i < 8; i += 2) {
             if (text.size() < 8 || text[i] < '\t' || text[i] > '~' || text[i ^ 1U] != '\0') {
@@ -101,6 +135,7 @@ Result<FileContent> decodedText(const FileContent& content, const std::string& p
         }
         return true;
     };
+
     const bool marked = text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff");
     if (!marked && !isAsciiFrom(0) && !isAsciiFrom(1)) {
         return text.starts_with("\xef\xbb\xbf") ? partOf(content, 3, content.size() - 3) : content;
@@ -108,8 +143,9 @@ Result<FileContent> decodedText(const FileContent& content, const std::string& p
     if (content.size() > kMaxSavedTextBytes) {
         return savedTextTooLarge(path);
     }
-    return FileContent::ofMemory(
-        utf8OfUtf16(content.bytes().subspan(marked ? 2 : 0), text.starts_with('\xfe') || text.starts_with('\0')));
+    // In big-endian order, the byte order mark begins with FE, and an ASCII character with its zero.
+    const bool bigEndian = text.starts_with('\xfe') || text.starts_with('\0');
+    return FileContent::ofMemory(utf8OfUtf16(content.bytes().subspan(marked ? 2 : 0), bigEndian));
 }
 
 } // namespace

@@ -29,6 +29,7 @@ std::int64_t uninterrupted(Call call)
     return result;
 }
 
+/// Gives a std::filesystem call the result and the errno of a system call.
 int resultOf(const std::error_code& failed)
 {
     errno = failed.value();
@@ -38,6 +39,34 @@ int resultOf(const std::error_code& failed)
 std::array<timespec, 2> onlyModified(std::int64_t seconds, std::int64_t nanoseconds)
 {
     return {{{0, UTIME_OMIT}, {seconds, static_cast<long>(nanoseconds)}}};
+}
+
+int flagsOf(Open how)
+{
+    switch (how) {
+    case Open::Read:
+        return O_RDONLY;
+    case Open::ReadNoLink:
+        return O_RDONLY | O_NOFOLLOW;
+    case Open::WriteNoLink:
+        return O_WRONLY | O_NOFOLLOW;
+    case Open::Directory:
+        break;
+    }
+    return O_RDONLY | O_DIRECTORY;
+}
+
+int flagsOf(Create how)
+{
+    switch (how) {
+    case Create::New:
+        return O_EXCL;
+    case Create::Append:
+        return O_APPEND | O_NOFOLLOW;
+    case Create::Truncate:
+        break;
+    }
+    return O_TRUNC;
 }
 
 struct StreamCloser {
@@ -52,6 +81,7 @@ std::optional<std::vector<std::string>> namesWhere(const std::string& dir, Wante
         return std::nullopt;
     }
     std::vector<std::string> names;
+    // readdir() returns null both at the end and after an error, and only errno tells which.
     for (errno = 0; const dirent* entry = ::readdir(stream.get()); errno = 0) {
         if (const std::string_view name = entry->d_name; name != "." && name != ".." && wanted(*entry)) {
             names.emplace_back(name);
@@ -102,16 +132,13 @@ void pause(int ms)
 
 OpenFile open(const std::string& path, Open how)
 {
-    const int flags = how == Open::Read          ? O_RDONLY
-                      : how == Open::ReadNoLink  ? O_RDONLY | O_NOFOLLOW
-                      : how == Open::WriteNoLink ? O_WRONLY | O_NOFOLLOW
-                                                 : O_RDONLY | O_DIRECTORY;
+    const int flags = flagsOf(how);
     return OpenFile(::open(path.c_str(), flags | O_CLOEXEC | O_NONBLOCK | O_NOCTTY));
 }
 
 OpenFile create(const std::string& path, Create how, std::uint32_t mode)
 {
-    const int flags = how == Create::New ? O_EXCL : how == Create::Append ? O_APPEND | O_NOFOLLOW : O_TRUNC;
+    const int flags = flagsOf(how);
     return OpenFile(
         makeStep("create", path, [&] { return ::open(path.c_str(), flags | O_WRONLY | O_CREAT | O_CLOEXEC, mode); }));
 }

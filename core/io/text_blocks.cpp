@@ -1,3 +1,8 @@
+// Feeds long texts, such as server logs, to a parser. readTextBlocks() is for an opened file, and readPipedText() for a
+// descriptor such as standard input. firstBytesOf() and continuesWithText() let a caller see what kind of input it has
+// without consuming it. Blocks end anywhere, also in the middle of a line. A hole is a range of a sparse file without
+// data, and the RunContext carries the stop request and takes the progress.
+
 #include "core/io/text_blocks.h"
 
 #include <algorithm>
@@ -31,6 +36,7 @@ Error textReadingStopped()
 Status readCompressedText(const FileContent& content, const std::string& name, const RunContext& context,
                           const TextSink& sink)
 {
+    // Against decompression bombs: any text may expand to `ratioFrom` bytes, and beyond that only by `ratio`.
     const ArchiveLimits limits;
     const std::uint64_t maxBytes = std::max(limits.ratioFrom, content.size() * limits.ratio);
     ContentSource source(content);
@@ -55,7 +61,7 @@ Status readCompressedText(const FileContent& content, const std::string& name, c
     return Done{};
 }
 
-/// Only Linux can do that.
+/// Reads from a pipe without consuming the bytes, by having tee() copy them to another pipe. Only Linux can do that.
 ssize_t peekAtPipe([[maybe_unused]] int fd, [[maybe_unused]] std::span<std::byte> head)
 {
 #ifdef __linux__
@@ -85,6 +91,7 @@ Status readTextBlocks(const FileContent& content, const std::string& name, const
         if (!sink(charsOf(block))) {
             break;
         }
+        // Releases the mapped pages that were read, which keeps the memory constant.
         content.giveBack(pos, pos + block.size());
         context.report(pos + block.size(), content.size());
     }
@@ -93,11 +100,13 @@ Status readTextBlocks(const FileContent& content, const std::string& name, const
 
 std::string firstBytesOf(int fd, const RunContext& context)
 {
+    // Wait in short steps, so that a stop request is noticed.
     for (pollfd wanted{fd, POLLIN, 0}; ::poll(&wanted, 1, kStopCheckMs) == 0;) {
         if (context.stopRequested()) {
             return {};
         }
     }
+
     std::array<std::byte, kArchiveHeadBytes> head = {};
     ssize_t got = 0;
     if (const off_t at = ::lseek(fd, 0, SEEK_CUR); at >= 0) {
@@ -121,9 +130,11 @@ Result<FileContent> readPipedText(int fd, const std::string& name, const RunCont
 {
     constexpr std::size_t kMaxPackedBytes = std::size_t{256} << 20;
     std::vector<std::byte> block(kTextBlockBytes);
-    std::vector<std::byte> held; // until its first bytes show that it is plain
+    std::vector<std::byte> held; // all the input, unless its first bytes show that it is plain text
     bool plain = false;
+
     while (!context.stopRequested()) {
+        // poll() ignores a negative descriptor and would time out for ever, so read() is left to report it.
         if (pollfd wanted{fd, POLLIN, 0}; fd >= 0 && ::poll(&wanted, 1, kStopCheckMs) == 0) {
             continue;
         }
@@ -132,6 +143,8 @@ Result<FileContent> readPipedText(int fd, const std::string& name, const RunCont
             return ioError("read", name, errno);
         }
         held.insert(held.end(), block.begin(), block.begin() + std::max<ssize_t>(got, 0));
+
+        // Decide as soon as there are enough bytes for an archive's signature, or no more will come.
         if (!plain && (got == 0 || held.size() >= kArchiveHeadBytes)) {
             plain = archiveKind(Bytes(held).first(std::min(held.size(), kArchiveHeadBytes))) == ArchiveKind::None;
         }
@@ -141,13 +154,17 @@ Result<FileContent> readPipedText(int fd, const std::string& name, const RunCont
             }
             held.clear();
         }
+
         if (got == 0) {
-            return FileContent::ofMemory(std::move(held));
+            return FileContent::ofMemory(std::move(held)); // empty if it was plain text
         }
         if (held.size() > kMaxPackedBytes) {
-            return makeError(Errc::Unsupported,
-                             CORE_TEXT("core", "%1 has over 256 MiB of compressed data: pass the file, or unpack it"),
-                             {arg::path(name)});
+            return makeError(
+                Errc::Unsupported,
+                CORE_TEXT(
+                    "core",
+                    "%1 has over 256 MiB of compressed data: pass the file's path instead, or decompress it first"),
+                {arg::path(name)});
         }
     }
     return textReadingStopped();

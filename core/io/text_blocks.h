@@ -11,7 +11,7 @@
 
 namespace core {
 
-/// False: enough.
+/// Returns false to stop the reading.
 using TextSink = std::function<bool(std::string_view block)>;
 
 /// Decompresses what is compressed, and skips holes. After an error, `sink` has had all that could be read.

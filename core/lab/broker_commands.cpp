@@ -1,4 +1,5 @@
-// The commands that clients and operators give to the broker.
+// The commands that clients and operators give to the broker. Each doX() parses its words, calls LabBroker or LabLog,
+// and says what happened. The table at the end has their syntax, and writing-lessons.md describes them.
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -16,22 +17,28 @@ namespace core {
 
 namespace {
 
+/// Half of the range, which leaves room for the offsets that are appended after it.
 constexpr std::int64_t kMaxLabOffset = INT64_MAX / 2;
 
-/// Checks the values that Settings keeps without reading them.
+/// Validates the values that Settings stores as text only, and rejects the settings that the lab does not model.
 void checkTopicSetting(const std::string& name, const std::string& value)
 {
     static const std::map<std::string, const char*> kChoices = {
         {"compression.type", "producer|uncompressed|gzip|snappy|lz4|zstd"},
         {"message.timestamp.type", "CreateTime|LogAppendTime"},
         {"preallocate", "true|false"}};
-    if (isBrokerSettingName(name) || name.starts_with("remote.") || name.starts_with("producer.") ||
-        name.starts_with("transaction.") || name.ends_with(".level")) {
+    // setTypedSetting() also accepts a broker's settings, those of tiered storage, and compression levels.
+    const bool isUnsupported = isBrokerSettingName(name) || name.starts_with("remote.") ||
+                               name.starts_with("producer.") || name.starts_with("transaction.") ||
+                               name.ends_with(".level");
+    if (isUnsupported) {
         labMistake(CORE_TEXT("core", "the lab does not support %1 as a topic setting"), {labQuote(name)});
     } else if (kChoices.contains(name)) {
         labChoice(value, kChoices.at(name));
     } else if (name.ends_with(".ms") || name == "flush.messages") {
-        labNumber(value, name.starts_with("local.") || name == "retention.ms" ? -2 : 0, INT64_MAX);
+        // For retention, -1 means no limit, and a local -2 means the same as retention.ms.
+        const bool isRetention = name.starts_with("local.") || name == "retention.ms";
+        labNumber(value, isRetention ? -2 : 0, INT64_MAX);
     } else if (name.ends_with(".ratio")) {
         if (const double ratio = settingRatio(value).value_or(-1); !(ratio >= 0 && ratio <= 1)) {
             labExpected("0.0 ... 1.0", value);
@@ -45,6 +52,7 @@ void takeSettings(LabCall& call, Settings& settings)
         orThrow(setTypedSetting(settings, call.words.next("NAME=VALUE").text));
     }
     for (const auto& [name, value] : settings.given) {
+        // A copied partition brings settings from its broker's files. Only the typed ones have to suit the lab.
         if (settings.sourceOf(name) == SettingSource::Given) {
             checkTopicSetting(name, value);
         }
@@ -60,16 +68,25 @@ LabLog& createLog(LabCall& call, const std::string& topic, const std::string& id
     return log;
 }
 
+/// Kafka's rules for topic names (Topic.validate). The name of the metadata log is reserved.
+bool isLegalLabTopic(const std::string& topic)
+{
+    constexpr std::size_t kMaxTopicLength = 249;
+    const auto isLegal = [](char c) {
+        const bool isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+        return isLetter || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
+    };
+    const bool isOnlyDots = topic.find_first_not_of('.') == std::string::npos;
+    return std::ranges::all_of(topic, isLegal) && !isOnlyDots && topic.size() <= kMaxTopicLength &&
+           topic != kMetadataTopic;
+}
+
 void doTopic(LabCall& call)
 {
     const std::string id = call.words.option("--id").value_or("");
     const Offset base{labNumber(call.words.option("--offset").value_or("0"), 0, kMaxLabOffset)};
     const std::string topic = call.words.next("NAME").text;
-    const auto isLegal = [](char c) {
-        return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c == '.' || c == '_' || c == '-';
-    };
-    if (!std::ranges::all_of(topic, isLegal) || topic.find_first_not_of('.') == std::string::npos ||
-        topic.size() > 249 || topic == kMetadataTopic) {
+    if (!isLegalLabTopic(topic)) {
         labMistake(
             CORE_TEXT("core", "expected a topic name of up to 249 ASCII letters, digits, '.', '_' and '-', found '%1'"),
             {labQuote(topic)});
@@ -77,6 +94,7 @@ void doTopic(LabCall& call)
     if (!id.empty() && !isTopicId(id)) {
         labExpected("--id TOPIC_ID", id);
     }
+
     Settings settings;
     takeSettings(call, settings);
     createLog(call, topic, id, settings, base);
@@ -85,6 +103,7 @@ void doTopic(LabCall& call)
 void doSet(LabCall& call)
 {
     LabLog& log = call.log();
+    // Unlike `topic`, `set` needs at least one setting.
     orThrow(setTypedSetting(log.settings, call.words.next("NAME=VALUE").text));
     takeSettings(call, log.settings);
 }
@@ -125,7 +144,7 @@ public:
         , sender_{call.words.option("--producer").value_or("")}
     {
         if (const std::optional<std::string> name = call.words.option("--txn")) {
-            sender_ = {*name, true};
+            sender_ = {.name = *name, .transactional = true};
         }
         while (const std::optional<std::string> header = call.words.option("--header")) {
             const Bytes text = labBytes(headerTexts_.emplace_back(*header));
@@ -137,24 +156,31 @@ public:
         }
     }
 
+    /// Adds the record that a word describes: KEY=VALUE, or -KEY for a tombstone. @TIME may follow the key.
     void add(const LabWord& word)
     {
-        // With "key=value" quoted as a whole, the separator is inside the quotes.
+        // A quoted '=' is the separator only if there is no other, as in "key=value" quoted as a whole.
+        // `syntax` is `text` with the quoted characters blanked, so a position in one is valid in the other.
         const bool tombstone = word.syntax.starts_with('-');
-        const std::size_t equals =
-            (tombstone || word.syntax.find('=') != std::string::npos ? word.syntax : word.text).find('=');
-        if (word.syntax.starts_with("--") || tombstone == (equals != std::string::npos)) {
+        const bool hasBareEquals = word.syntax.find('=') != std::string::npos;
+        const std::size_t equals = (tombstone || hasBareEquals ? word.syntax : word.text).find('=');
+        const bool hasValue = equals != std::string::npos;
+        const bool isUnknownOption = word.syntax.starts_with("--");
+        if (isUnknownOption || (tombstone && hasValue) || (!tombstone && !hasValue)) {
             labExpected("KEY=VALUE, KEY@TIME=VALUE, -KEY, --time, --codec, --header, --producer, --txn, --size",
                         word.text);
         }
+
         std::string key = word.text.substr(0, equals);
         Record record{.timestamp = time_ ? labTime(*time_) : call_.files.now(), .headers = headers_};
+        // An '@' without a digit after it is part of the key, as in a mail address.
         if (const std::size_t sign = word.syntax.rfind('@', equals);
             sign != std::string::npos && key[sign + 1] >= '0' && key[sign + 1] <= '9') {
             record.timestamp = labTime(key.substr(sign + 1));
             key.resize(sign);
         }
-        if (!key.empty() || word.startsQuoted) {
+
+        if (!key.empty() || word.startsQuoted) { // =1 has a null key, and ""=1 an empty one
             record.key = keep(key.substr(tombstone ? 1 : 0));
         }
         if (!tombstone) {
@@ -165,6 +191,7 @@ public:
         records_.push_back(std::move(record));
     }
 
+    /// Sends the records that were added since the last call, as one batch.
     void send(const LabWork& work, LabLog& log)
     {
         const BatchHeader written = call_.broker.send(work, log, sender_, codec_, std::exchange(records_, {}));
@@ -173,6 +200,7 @@ public:
     }
 
 private:
+    /// Keeps a key or value until the batch is sent, because a Record only points to its bytes.
     Bytes keep(std::string text)
     {
         totalBytes_ += text.size() + headerBytes_;
@@ -182,7 +210,7 @@ private:
 
     LabCall& call_;
     CodecId codec_;
-    std::size_t valueBytes_;
+    std::size_t valueBytes_; // shorter values are padded to this size
     std::optional<std::string> time_;
     LabSender sender_;
     std::deque<std::string> headerTexts_;
@@ -211,19 +239,23 @@ void doFill(LabCall& call)
     const std::int64_t perBatch = labNumber(call.words.option("--batch").value_or("1"), 1, 10'000);
     LabLog& log = call.log();
     const std::int64_t count = call.words.number("COUNT", 1, 10'000);
-    const Offset first = log.end;
+
+    // A single batch reports like `append`. The lines of several are dropped, and one summary takes their place.
+    const bool isOneBatch = count <= perBatch;
     std::vector<Text> unsaid;
+    const Offset first = log.end;
     call.repeats = static_cast<std::size_t>(count - 1);
     for (std::int64_t i = 0; i < count; ++i) {
         const std::int64_t offset = (first + i).value;
+        // A batch with one such record has exactly 100 bytes, which the lessons rely on.
         const std::string text = fmt::format("k{:03}=record number {:03} ..........", offset % keys, offset % 1'000);
         request.add({text, text});
         if ((i + 1) % perBatch == 0 || i + 1 == count) {
-            request.send({call.files, count <= perBatch ? call.lines : unsaid, call.run}, log);
+            request.send({call.files, isOneBatch ? call.lines : unsaid, call.run}, log);
             advanceClock(call, everyMs);
         }
     }
-    if (count > perBatch) {
+    if (!isOneBatch) {
         call.say(CORE_TEXT("core", "Appended offsets %1 to %2."),
                  {arg::offset(first.value), arg::offset(log.end - Offset{1})});
     }
@@ -245,16 +277,21 @@ void doPaste(LabCall& call)
     if (bytes.empty()) {
         labExpected("HEX", text);
     }
+
     std::string topic = "pasted";
     for (int number = 2; call.broker.logs.contains(topic); ++number) {
         topic = fmt::format("pasted{}", number);
     }
+
+    // The new log starts at the offset and leader epoch of the pasted batch, so that the batch fits into it. A message
+    // of magic 0 or 1 does not tell its first offset if it is compressed.
     const BatchHeader first = readTornHeader(bytes).value_or(BatchHeader{});
     const Offset base{first.isLegacy() ? 0 : std::clamp<std::int64_t>(first.baseOffset.value, 0, kMaxLabOffset)};
     LabLog& log = createLog(call, topic, "", {}, base);
     log.leaderEpoch = std::clamp(first.partitionLeaderEpoch, 0, INT32_MAX / 2);
     log.becomeLeader(call.files);
     log.appendRaw(call.files, bytes);
+
     call.state.focus.view = "bytes";
     call.say(CORE_TEXT("core", "Pasted %1 bytes. Complete batches: %2."),
              {arg::count(std::ssize(bytes)), arg::count(std::ssize(framedBatches(bytes)))});
@@ -280,19 +317,25 @@ void doRetain(LabCall& call)
     }
 }
 
-/// The cleaner has written its first new segment under this suffix when the broker is killed.
+/// Leaves the files of a cleaner that has written its first new segment under `suffix`, and got no further.
 void interruptCleaning(LabCall& call, const LabLog& log, bool force, const std::string& suffix)
 {
+    // The whole pass runs on a copy, from which only the first segment is taken.
     LabFiles finished = call.files;
     std::vector<Text> said;
     LabLog(log).clean({finished, said, call.run}, force);
+
     const std::vector<Offset> bases = log.bases(call.files);
     const auto pathOf = [&](const char* kind) { return joinPath(log.dir(), segmentFileName(bases.front(), kind)); };
-    if (bases.empty() || !finished.exists(pathOf(".log")) ||
-        finished.all().at(pathOf(".log")).head == call.files.all().at(pathOf(".log")).head) {
+    // A file that the pass has not written still shares its bytes with the original.
+    const bool wasRewritten = !bases.empty() && finished.exists(pathOf(".log")) &&
+                              finished.all().at(pathOf(".log")).head != call.files.all().at(pathOf(".log")).head;
+    // The pass was not due or left the first segment alone, so there is no output to leave behind.
+    if (!wasRewritten) {
         call.lines.insert(call.lines.end(), said.begin(), said.end());
         return;
     }
+
     for (const char* const kind : kSegmentSuffixes) {
         if (finished.exists(pathOf(kind))) {
             call.files.replace(pathOf(kind) + suffix, finished.read(pathOf(kind)).bytes());
@@ -319,6 +362,7 @@ void doClean(LabCall& call)
         doKill(call);
         return;
     }
+
     const std::vector<LabLog*> logs = call.logs();
     for (LabLog* const log : logs) {
         if (logs.size() > 1) {
@@ -331,11 +375,14 @@ void doClean(LabCall& call)
     }
 }
 
+/// `flush` and `checkpoint`.
 template <bool kFlushes>
 void doCheckpoint(LabCall& call)
 {
     for (LabLog* const log : call.logs()) {
-        log->recoveryPoint = kFlushes ? log->end : log->recoveryPoint;
+        if (kFlushes) {
+            log->recoveryPoint = log->end;
+        }
         call.say(CORE_TEXT("core", "The checkpointed recovery point of %1 is %2."),
                  {arg::path(log->dir()), arg::offset(log->recoveryPoint.value)});
     }
@@ -361,6 +408,7 @@ void doDeleteRecords(LabCall& call)
                                                            "{} since it is larger than the high watermark {}",
                                                            offset.value, log.dir(), log.end.value));
     }
+
     log.advanceStart(call.files, offset);
     call.broker.checkpointLogStarts();
     call.lines.push_back(offsetsText(log));
@@ -394,6 +442,20 @@ Text startupStep(const StartAction& action)
                                    {arg::text(text.name), arg::text(what), arg::text(action.reason)});
 }
 
+/// What the broker makes of the clean shutdown file. %1 is its version.
+const char* startupOpening(const StartPrediction& startup, bool rebuildsIndexes)
+{
+    if (!startup.clean) {
+        return CORE_TEXT("core", "Kafka %1 finds no clean shutdown file and verifies every batch, starting with the "
+                                 "segment that contains the recovery point.");
+    }
+    if (rebuildsIndexes) {
+        return CORE_TEXT("core", "Kafka %1 finds the clean shutdown file, but still runs log "
+                                 "recovery on each segment that has no usable index.");
+    }
+    return CORE_TEXT("core", "Kafka %1 finds the clean shutdown file and skips log recovery.");
+}
+
 std::vector<Text> startupSteps(const StartPrediction& startup)
 {
     std::vector<Text> steps;
@@ -404,18 +466,11 @@ std::vector<Text> startupSteps(const StartPrediction& startup)
             recovers = recovers || action.op == StartOp::RebuildIndexes;
         }
     }
-    steps.insert(steps.begin(),
-                 sentence(!startup.clean ? CORE_TEXT("core", "Kafka %1 finds no clean shutdown file and verifies every "
-                                                             "batch from the segment with the recovery point on.")
-                          : recovers
-                              ? CORE_TEXT("core", "Kafka %1 finds the clean shutdown file, but still runs log "
-                                                  "recovery on each segment that has no usable index.")
-                              : CORE_TEXT("core", "Kafka %1 finds the clean shutdown file and skips log recovery."),
-                          {arg::name(releaseText(startup.release))}));
+    steps.insert(steps.begin(), sentence(startupOpening(startup, recovers), {arg::name(releaseText(startup.release))}));
     return steps;
 }
 
-/// What Kafka 0.11 to 1.1 log for an offset index that ends at its base offset.
+/// What Kafka 0.11 to 1.1 log for an offset index that ends at its base offset. Empty in every other case.
 Text corruptIndexWarning(const LabFiles& before, const std::string& dir, Offset base, const Release& release)
 {
     const auto path = [&](const char* suffix) { return joinPath(dir, segmentFileName(base, suffix)); };
@@ -425,6 +480,8 @@ Text corruptIndexWarning(const LabFiles& before, const std::string& dir, Offset 
         index.at(index.slots() - 1).offset != base) {
         return {};
     }
+
+    // Kafka 1.1 reworded the message.
     const bool rebuildsInPlace = release >= Release{1, 1, 0, 0};
     const std::string cause = fmt::format("Corrupt index found, index file ({0}) has non-zero size but the last offset "
                                           "is {1} which is no {2} than the base offset {1}.",
@@ -443,8 +500,11 @@ void doStart(LabCall& call)
     if (!release) {
         labExpected("--release 0.8 ... " + releaseText(kNewestRelease), version);
     }
+
     const LabFiles before = call.files;
     const StartPrediction startup = call.broker.start(release->release, call.run);
+
+    // The warnings that server.log would have come first, and then the numbered steps of the startup.
     for (const PartitionStart& partition : startup.partitions) {
         for (const StartAction& action : partition.actions) {
             if (action.op == StartOp::RebuildIndexes && action.cause == StartCause::RejectedIndex && action.segment) {
@@ -453,9 +513,11 @@ void doStart(LabCall& call)
         }
     }
     std::erase_if(call.lines, [](const Text& line) { return line.empty(); });
+
     for (std::int64_t number = 0; const Text& step : startupSteps(startup)) {
         call.say("%1) %2", {arg::number(++number), arg::text(step)});
     }
+
     if (startup.failure) {
         throw LabRefusal{"startup", sentence(CORE_TEXT("core", "The broker does not start. %1"),
                                              {arg::text(startup.failure->reason)})};

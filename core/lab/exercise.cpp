@@ -1,3 +1,14 @@
+// An exercise is a generated lesson. Its seed selects a row of kExerciseFaults, the place of the fault, and the wrong
+// answers. The first step builds a healthy partition (scene()) and damages it with the lab commands of that row.
+//
+// On a single broker the partition has 33 to 35 batches with one record each. All but the markers have 100 bytes:
+//   - A segment holds ten batches, so the segments start at offsets 0, 10, 20 and 30.
+//   - The 4th, 7th and 10th batch of a segment have an index entry.
+//   - The transactions A, B and C start at offsets 1, 4 and 7. Each has two records and a marker.
+// With three brokers it has only the offsets 0 to 8.
+//
+// People share exercises by their number, so the order of the calls of draw() must stay as it is.
+
 #include "core/lab/exercise.h"
 
 #include <algorithm>
@@ -14,52 +25,54 @@ namespace {
 
 struct ExerciseChoice {
     const char* text;
-    const char* objection; // if it is the wrong one. It must not answer a later question
+    const char* objection; // why it is wrong, if it is. This must not answer a later question
 };
 
+/// The answers to the first question. Each value is the index of its text in kFaultKinds.
 enum class FaultKind : std::uint8_t { Flip, Zeros, Segment, Torn, Index, TimeIndex, Open, Name, Short };
 constexpr std::array<ExerciseChoice, 9> kFaultKinds = {{
     {CORE_TEXT("core", "A bit has flipped in a record"),
      CORE_TEXT("core", "A flipped bit would leave every batch whole, and change one byte inside it.")},
-    {CORE_TEXT("core", "A part of a log is overwritten with zeros"),
-     CORE_TEXT("core", "Then a .log file would have zeros where a batch header should be.")},
+    {CORE_TEXT("core", "Part of a log is overwritten with zeros"),
+     CORE_TEXT("core", "In that case, a .log file would have zeros where a batch header should be.")},
     {CORE_TEXT("core", "All files of a segment are gone"),
-     CORE_TEXT(
-         "core",
-         "Then the offsets would jump between two segments, and no file would be named after the first missing one.")},
+     CORE_TEXT("core", "In that case, the offsets would jump between two segments, and no file would be named after "
+                       "the first missing offset.")},
     {CORE_TEXT("core", "The last batch is incomplete"),
-     CORE_TEXT(
-         "core",
-         "Then the last .log file would end in the middle of a batch, and its size would be no sum of whole batches.")},
+     CORE_TEXT("core", "In that case, the last .log file would end in the middle of a batch, and the complete batches "
+                       "would not add up to its size.")},
     {CORE_TEXT("core", "An offset index is corrupt"),
-     CORE_TEXT("core", "Then an index entry would point to another position than that of the batch with its offset.")},
+     CORE_TEXT("core", "In that case, an index entry would not point to the batch that contains its offset.")},
     {CORE_TEXT("core", "A time index is incomplete"),
      CORE_TEXT("core",
-               "A time index consists of entries of 12 bytes, and the size of each one here is a multiple of that.")},
+               "Time index entries are 12 bytes long, and the size of every time index here is a multiple of 12.")},
     {CORE_TEXT("core", "A transaction has no marker"),
-     CORE_TEXT("core", "Then a transactional batch would have no COMMIT or ABORT marker of its producer after it.")},
+     CORE_TEXT(
+         "core",
+         "In that case, a transactional batch would not be followed by a COMMIT or ABORT marker from its producer.")},
     {CORE_TEXT("core", "A file has an invalid name"),
-     CORE_TEXT("core", "Every segment file here is named by 20 digits and its suffix.")},
+     CORE_TEXT("core", "Every segment file here has a valid name: 20 digits and a suffix.")},
     {CORE_TEXT("core", "A log has lost whole batches at its end"),
-     CORE_TEXT("core", "Then a log would end after a whole batch, but below its high watermark.")},
+     CORE_TEXT("core", "In that case, a log would end with a complete batch, but below its high watermark.")},
 }};
 
+/// The answers to the third question. Each value is the index of its text in kFaultEffects.
 enum class FaultEffect : std::uint8_t { Stops, Skips, Waits, NoStart, IfLeader, Recovered };
 constexpr std::array<ExerciseChoice, 6> kFaultEffects = {{
     {CORE_TEXT("core", "Consumers stop there with an error"),
      CORE_TEXT("core",
-               "That happens only if the leader serves bytes that are no valid batch, which it does not do here.")},
+               "That happens only if the leader serves bytes that are not a valid batch, which it does not do here.")},
     {CORE_TEXT("core", "Consumers can miss records without any error"),
-     CORE_TEXT("core", "That happens if a fetch is led past records, by a wrong index or by a gap between segments.")},
+     CORE_TEXT("core", "That happens if a wrong index or a gap between segments makes a fetch skip records.")},
     {CORE_TEXT("core", "Only read_committed consumers wait there"),
-     CORE_TEXT("core", "They wait only at a transaction that stays open.")},
+     CORE_TEXT("core", "read_committed consumers wait only at a transaction that stays open.")},
     {CORE_TEXT("core", "The broker does not start"),
-     CORE_TEXT("core", "Startup does not fail on this fault. The broker trusts closed segments, and truncates an "
+     CORE_TEXT("core", "This fault does not prevent startup. The broker trusts closed segments, and truncates an "
                        "incomplete last batch.")},
     {CORE_TEXT("core", "No harm, unless another broker becomes the leader"),
-     CORE_TEXT("core", "That holds only for a fault on a follower, and this partition has no follower.")},
+     CORE_TEXT("core", "That applies only to a fault on a follower, and this partition has no follower.")},
     {CORE_TEXT("core", "No harm: no acknowledged record is affected"),
-     CORE_TEXT("core", "That holds only for the last write of a broker that was killed. This fault affects records "
+     CORE_TEXT("core", "That applies only to the last write of a broker that was killed. This fault affects records "
                        "that were acknowledged.")},
 }};
 
@@ -80,26 +93,32 @@ constexpr const char* kIndexRebuilt = CORE_TEXT(
     "core",
     "The index is derived from the log, so no record has changed. On real files, run seglens repair with --lossless.");
 constexpr const char* kReplicaRestored =
-    CORE_TEXT("core", "Broker %3 has the records of an intact replica again, and can be elected without harm. On real "
-                      "files, give seglens repair the log directories of all brokers.");
+    CORE_TEXT("core", "Broker %3 now has the same records as an intact replica and can safely be elected leader. On "
+                      "real files, run seglens repair with --lossless on the log directories of all brokers.");
 
+/// Each solution follows the steps that `seglens check` prints for the same files, and names the same options and
+/// tools. tst_lab_command.cpp compares them.
 constexpr std::array<ExerciseFault, 10> kExerciseFaults = {{
     {FaultKind::Flip, FaultPlaces::Batch, FaultEffect::Stops, "flip orders/{segment}.log {key}.2",
-     CORE_TEXT("core", "One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so "
-                       "consumers stop there. Restore the batch from another replica."),
+     CORE_TEXT("core",
+               "One bit has flipped in the key at offset %2. The CRC of its batch no longer matches, so consumers stop "
+               "there. The CRC also shows which bit it was, so keep the broker stopped and restore that bit."),
      "repair --restore-bits",
      CORE_TEXT("core", "With the bit flipped back, the CRC matches again and nothing is lost. On real files, run "
-                       "seglens repair with --restore-bits, or with another replica.")},
+                       "seglens repair with --lossless and --restore-bits.")},
     {FaultKind::Zeros, FaultPlaces::Batch, FaultEffect::Stops, "zero orders/{segment}.log {batch} 100",
-     CORE_TEXT("core",
-               "Zeros have replaced the batch at offset %2, in segment %1. The batches after it are intact, but "
-               "the broker cannot read past the zeros. Restore the batch from another replica."),
+     CORE_TEXT("core", "Zeros have replaced the batch at offset %2, in segment %1. The batches after it are intact, "
+                       "but the broker cannot read past the zeros. Keep the broker stopped. Restore the batch from "
+                       "another replica if there is one, or else remove the zeros."),
      "repair --accept-loss",
-     CORE_TEXT("core", "There is no other replica, so offset %2 is lost, and its gap stays. Without the zeros, "
-                       "consumers reach the batches after it. On real files, run seglens repair with --accept-loss.")},
+     CORE_TEXT("core", "There is no other replica, so offset %2 is lost. The gap remains, but an accepted loss no "
+                       "longer counts as a problem. With the zeros removed, consumers can reach the batches after the "
+                       "gap. On real files, run seglens repair with --accept-loss.")},
     {FaultKind::Segment, FaultPlaces::Segment, FaultEffect::Skips, "remove orders/*0{segment}.*",
-     CORE_TEXT("core", "All files of segment %1 were deleted. The broker starts without complaint, and consumers skip "
-                       "its records. Restore the segment from another replica."),
+     CORE_TEXT("core",
+               "All files of segment %1 were deleted. The broker starts without complaint, and consumers skip its "
+               "records. Compaction leaves gaps too, so confirm with kafka-configs.sh that the topic is not compacted. "
+               "Then copy the partition from an intact replica, because replication never fills a gap."),
      "start\nread orders",
      CORE_TEXT("core", "There is no other replica, so only a backup can bring segment %1 back. The broker runs without "
                        "it, and consumers skip the gap. Tell the owners of the topic.")},
@@ -107,39 +126,43 @@ constexpr std::array<ExerciseFault, 10> kExerciseFaults = {{
      CORE_TEXT("core", "The broker was killed during its last write. That batch was never acknowledged, and log "
                        "recovery removes it at the next startup."),
      "start",
-     CORE_TEXT("core", "Starting the broker was the whole repair. The producer sends the batch again, because it got "
-                       "no acknowledgement.")},
+     CORE_TEXT("core", "Starting the broker was the only repair needed. The producer sends the batch again, because it "
+                       "got no acknowledgement.")},
     {FaultKind::Index, FaultPlaces::Entry, FaultEffect::Skips, "flip orders/{segment}.index {entry}.2",
      CORE_TEXT("core", "The index entry for offset %2 points beyond the end of segment %1. A consumer that asks for "
                        "this offset gets the next segment instead. Rebuilding the index loses nothing."),
      "rebuild", kIndexRebuilt},
     {FaultKind::TimeIndex, FaultPlaces::Segment, FaultEffect::Skips, "cut orders/{segment}.timeindex -5",
      CORE_TEXT("core", "The time index of segment %1 ends in the middle of its last entry. The segment looks older "
-                       "than it is, so a lookup by time can skip its last records. Rebuilding the index loses "
-                       "nothing."),
+                       "than it is, so a lookup by time can skip its last records, and retention can delete it too "
+                       "early. Rebuild the index before the broker starts. Rebuilding it loses no data."),
      "rebuild", kIndexRebuilt},
     {FaultKind::Open, FaultPlaces::Transaction, FaultEffect::Waits, "",
-     CORE_TEXT("core", "The transaction that starts at offset %2 has neither a COMMIT nor an ABORT marker. The last "
-                       "stable offset stays at %2, and read_committed consumers wait there. Abort it with "
-                       "kafka-transactions.sh."),
+     CORE_TEXT(
+         "core",
+         "The transaction that starts at offset %2 has neither a COMMIT nor an ABORT marker. The last stable offset "
+         "stays at %2, and read_committed consumers wait there. Run kafka-transactions.sh find-hanging, and abort the "
+         "transaction only if it is listed. Aborting discards its records, even if the producer committed them."),
      "abort {txn}",
-     CORE_TEXT("core", "The ABORT marker lets the last stable offset move on. On a real cluster, seglens check prints "
+     CORE_TEXT("core", "The ABORT marker lets the last stable offset advance. On a real cluster, seglens check prints "
                        "the command for kafka-transactions.sh.")},
     {FaultKind::Name, FaultPlaces::Segment, FaultEffect::NoStart, "rename orders/{segment}.log {segment:020}-old.log",
-     CORE_TEXT("core", "Someone renamed the .log file of segment %1. The broker reads the name of every .log file as "
-                       "a number, fails on this one and does not start. Give the file its name back."),
+     CORE_TEXT("core", "Someone renamed the .log file of segment %1. The broker reads the name of every .log file as a "
+                       "number, fails on this one and does not start. Restore the original file name."),
      "rename orders/{segment:020}-old.log {segment:020}.log\nstart",
-     CORE_TEXT("core", "With its name, the file is segment %1 again and the broker starts. Deleting the file would "
-                       "have lost its records.")},
+     CORE_TEXT("core",
+               "With its original name restored, the file is recognised as segment %1 again and the broker starts. "
+               "Deleting the file would have lost its records. On real files, run seglens repair with --lossless.")},
     {FaultKind::Flip, FaultPlaces::Replica, FaultEffect::IfLeader, "flip orders/0.log {key}.2 --broker {broker}",
      CORE_TEXT("core", "On broker %3, one bit has flipped in the key at offset %2. Replication never compares old "
                        "batches, so consumers stop there only once this broker is the leader. Restore the batch "
                        "from another replica."),
      "repair --broker {broker}", kReplicaRestored},
     {FaultKind::Short, FaultPlaces::Replica, FaultEffect::IfLeader, "cut orders/0.log {batch} --broker {broker}",
-     CORE_TEXT("core", "Broker %3 has lost the committed records from offset %2 on. As a follower it fetches them "
-                       "again. If it became the leader first, the others would truncate them too. Start broker 1 "
-                       "first."),
+     CORE_TEXT("core",
+               "Broker %3 has lost the committed records starting at offset %2. If it is elected leader, the other "
+               "replicas truncate these records too. Starting the brokers in a particular order does not reliably "
+               "prevent that. Keep all brokers stopped, and copy the missing batches from another replica."),
      "repair --broker {broker}", kReplicaRestored},
 }};
 
@@ -150,36 +173,30 @@ struct FaultPlace {
     std::int64_t segment() const { return offset / 10 * 10; }
 };
 
+/// Each run of ten seeds has every fault once: the step has no factor in common with ten, and each run starts at a
+/// fault of its own.
+const ExerciseFault& faultOfExercise(std::uint64_t seed)
+{
+    constexpr std::uint64_t kStep = 3;
+    const std::uint64_t count = kExerciseFaults.size();
+    const std::uint64_t firstOfRun = mixed(seed / count) % 97;
+    return kExerciseFaults.at((seed % count * kStep + firstOfRun) % count);
+}
+
 class ExerciseMaker {
 public:
     ExerciseMaker(std::uint64_t seed, std::string_view language)
         : seed_(seed)
         , state_(seed)
         , language_(reportLanguage(language))
-        // Each run of ten numbers has every fault once.
-        , fault_(kExerciseFaults.at((seed % kExerciseFaults.size() * 3 + mixed(seed / kExerciseFaults.size()) % 97) %
-                                    kExerciseFaults.size()))
+        , fault_(faultOfExercise(seed))
         , records_(33 + static_cast<std::int64_t>(draw(3)))
     {
     }
 
     Lesson make()
     {
-        LessonStep where{.title = say(CORE_TEXT("core", "The place")),
-                         .question = say(CORE_TEXT("core", "Where is it?"))};
-        const std::vector<FaultPlace> all = places();
-        where.answer = fault_.places == FaultPlaces::Tail      ? all.size() - 1
-                       : fault_.places == FaultPlaces::Segment ? 1 + draw(2)
-                                                               : draw(all.size());
-        place_ = all.at(*where.answer);
-        for (const FaultPlace& each : all) {
-            where.choices.push_back(say(fault_.places == FaultPlaces::Segment ? CORE_TEXT("core", "In segment %1")
-                                        : fault_.places == FaultPlaces::Replica
-                                            ? CORE_TEXT("core", "On broker %3, at offset %2")
-                                            : CORE_TEXT("core", "At offset %2"),
-                                        argsOf(each)));
-            where.objections.push_back(say(objectionToPlace(), argsOf(each)));
-        }
+        LessonStep where = placeQuestion(); // first, because the scripts need place_
 
         LessonStep what = question(CORE_TEXT("core", "The fault"), CORE_TEXT("core", "What is wrong?"), kFaultKinds,
                                    static_cast<std::size_t>(fault_.kind));
@@ -189,12 +206,15 @@ public:
                            : CORE_TEXT("core", "The partition orders-0 has exactly one fault. Each record was "
                                                "written in its own batch of 100 bytes, with its offset in the key."));
         what.commands = script(scene() + fault_.damage);
+        // All of these commands run before the question is asked.
         what.prepared = what.commands.size();
 
         LessonStep effect = question(CORE_TEXT("core", "The effect"),
                                      CORE_TEXT("core", "What happens if Kafka is started on these files?"),
                                      kFaultEffects, static_cast<std::size_t>(fault_.effect));
+
         // Doing the damage again makes the diagram mark it.
+        // An open transaction has no such command. Starting the broker shows where consumers wait for it.
         const std::string damage = fault_.damage;
         LessonStep solution{.title = say(CORE_TEXT("core", "Solution")),
                             .commands = script((damage.empty() ? "start" : "undo\n" + damage) + "\ncheck"),
@@ -202,6 +222,7 @@ public:
         LessonStep repair{.title = say(CORE_TEXT("core", "The repair")),
                           .commands = script(std::string(fault_.repair) + "\ncheck"),
                           .explanation = say(fault_.repaired, argsOf(place_))};
+
         return {.file = fmt::format("{}{}", kExercisePrefix, seed_),
                 .title = say(CORE_TEXT("core", "Exercise %1"), {arg::name(std::to_string(seed_))}),
                 .steps = {std::move(what), std::move(where), std::move(effect), std::move(solution), std::move(repair)},
@@ -210,6 +231,7 @@ public:
     }
 
 private:
+    /// The next pseudo-random number below `count`.
     std::size_t draw(std::size_t count) { return (state_ = mixed(state_ + 0x9e3779b97f4a7c15)) % count; }
     bool isReplicated() const { return fault_.places == FaultPlaces::Replica; }
     std::string say(const char* english, TextArgs args = {}) const
@@ -222,6 +244,41 @@ private:
         return {arg::offset(place.segment()), arg::offset(place.offset), arg::number(place.broker)};
     }
 
+    /// Chooses place_, and asks for it.
+    LessonStep placeQuestion()
+    {
+        LessonStep where{.title = say(CORE_TEXT("core", "The place")),
+                         .question = say(CORE_TEXT("core", "Where is it?"))};
+        const std::vector<FaultPlace> all = places();
+        where.answer = drawPlace(all.size());
+        place_ = all.at(*where.answer);
+        for (const FaultPlace& each : all) {
+            where.choices.push_back(say(placeChoice(), argsOf(each)));
+            where.objections.push_back(say(objectionToPlace(), argsOf(each)));
+        }
+        return where;
+    }
+
+    /// Which of the `count` places() gets the fault.
+    std::size_t drawPlace(std::size_t count)
+    {
+        if (fault_.places == FaultPlaces::Tail) {
+            return count - 1; // only the last batch can be incomplete
+        }
+        if (fault_.places == FaultPlaces::Segment) {
+            return 1 + draw(2); // neither the first nor the active segment
+        }
+        return draw(count);
+    }
+
+    const char* placeChoice() const
+    {
+        if (fault_.places == FaultPlaces::Segment) {
+            return CORE_TEXT("core", "In segment %1");
+        }
+        return isReplicated() ? CORE_TEXT("core", "On broker %3, at offset %2") : CORE_TEXT("core", "At offset %2");
+    }
+
     const char* objectionToPlace() const
     {
         switch (fault_.places) {
@@ -232,14 +289,15 @@ private:
         case FaultPlaces::Transaction:
             return CORE_TEXT("core", "The transaction that starts at offset %2 ends with a marker.");
         case FaultPlaces::Replica:
-            return CORE_TEXT("core", "Broker %3 does not begin to differ from the leader at offset %2.");
+            return CORE_TEXT("core", "Offset %2 is not where broker %3 starts to differ from the leader.");
         case FaultPlaces::Batch:
         case FaultPlaces::Tail:
             break;
         }
-        return CORE_TEXT("core", "The batch at offset %2 is whole, and its key has that offset.");
+        return CORE_TEXT("core", "The batch at offset %2 is complete, and its key contains that offset.");
     }
 
+    /// The places that the second question offers. The overview above explains the offsets.
     std::vector<FaultPlace> places()
     {
         const auto some = static_cast<std::int64_t>(draw(3));
@@ -270,44 +328,60 @@ private:
         }
         LessonStep step{.title = say(title), .question = say(text)};
         for (const std::size_t each : offered) {
-            step.answer = each == right ? step.choices.size() : step.answer;
+            if (each == right) {
+                step.answer = step.choices.size();
+            }
             step.choices.push_back(say(all[each].text));
             step.objections.push_back(say(all[each].objection));
         }
         return step;
     }
 
-    /// Every scene on one broker has three transactions, so that their presence gives nothing away.
+    /// The commands that build the partition. Every scene on one broker has three transactions, so that their presence
+    /// gives nothing away.
     std::string scene()
     {
         if (isReplicated()) { // without index entries, because one beyond a shortened log would be a second fault
             return "brokers 3\ntopic orders segment.bytes=1024 index.interval.bytes=4096 segment.index.bytes=1024\n"
                    "fill orders 9\nfetch\nstop --broker 3\nstop --broker 2\nstop --broker 1\n";
         }
+
         std::string lines = "topic orders segment.bytes=1024 index.interval.bytes=250 segment.index.bytes=1024\n";
         lines += "fill orders 1 --producer shop\n";
         const std::size_t aborted = draw(3);
         for (std::size_t i = 0; i < 3; ++i) {
             const char name = static_cast<char>('A' + i);
             lines += fmt::format("begin {0}\nfill orders 2 --txn {0}\n", name);
-            lines += fault_.kind == FaultKind::Open && std::cmp_equal(place_.offset, 1 + 3 * i)
-                         ? "fill orders 1 --producer shop\n"
-                         : fmt::format("{} {}\n", i == aborted ? "abort" : "commit", name);
+            const bool staysOpen = fault_.kind == FaultKind::Open && std::cmp_equal(place_.offset, 1 + 3 * i);
+            if (staysOpen) {
+                lines += "fill orders 1 --producer shop\n"; // takes the offset that the marker would have
+            } else {
+                lines += fmt::format("{} {}\n", i == aborted ? "abort" : "commit", name);
+            }
         }
+
+        // The lines above have filled offsets 0 to 9. For an incomplete batch the broker must still run, because the
+        // damage is to kill it.
         return lines + fmt::format("fill orders {} --producer shop\n{}\n", records_ - 10,
                                    fault_.kind == FaultKind::Torn ? "checkpoint" : "stop");
     }
 
+    /// The lines of `pattern` as commands, with the place of the fault filled in.
     std::vector<LessonCommand> script(const std::string& pattern) const
     {
         constexpr std::int64_t kBatchBytes = 100;
-        constexpr std::int64_t kKeyPos = 66;
+        // The damage commands flip bit 2 of the byte at {key} or {entry}: `flip` takes BYTE.BIT.
+        constexpr std::int64_t kKeyPos = 66; // within a batch
         const std::int64_t batch = place_.offset - place_.segment();
-        // Every third batch has an index entry of eight bytes; the seventh holds 256s of the position.
-        const std::string text = fmt::format(
-            fmt::runtime(pattern), fmt::arg("segment", place_.segment()), fmt::arg("broker", place_.broker),
-            fmt::arg("batch", batch * kBatchBytes), fmt::arg("key", batch * kBatchBytes + kKeyPos),
-            fmt::arg("txn", static_cast<char>('A' + place_.offset / 3)), fmt::arg("entry", (batch / 3 - 1) * 8 + 6));
+        // Every third batch has an index entry of eight bytes, whose seventh byte counts the position in units of 256.
+        const std::int64_t entryByte = (batch / 3 - 1) * 8 + 6;
+        // The transactions A, B and C start at offsets 1, 4 and 7.
+        const char transaction = static_cast<char>('A' + place_.offset / 3);
+        const std::string text =
+            fmt::format(fmt::runtime(pattern), fmt::arg("segment", place_.segment()), fmt::arg("broker", place_.broker),
+                        fmt::arg("batch", batch * kBatchBytes), fmt::arg("key", batch * kBatchBytes + kKeyPos),
+                        fmt::arg("txn", transaction), fmt::arg("entry", entryByte));
+
         std::vector<LessonCommand> commands;
         for (const std::string_view line : piecesOf(text, "\n")) {
             if (!line.empty()) {
@@ -318,7 +392,7 @@ private:
     }
 
     std::uint64_t seed_;
-    std::uint64_t state_;
+    std::uint64_t state_; // of draw()
     ReportLanguage language_;
     ExerciseFault fault_;
     std::int64_t records_;

@@ -1,7 +1,16 @@
 // The commands that damage, check and repair files behind the broker's back.
+// The lab is a simulated broker whose files are in memory, and the table at the end lists the commands. `check`,
+// `rebuild` and `repair` run the product's real code on those files. A LabCall is one command being run: `words` are
+// its remaining arguments, file() consumes one of them as a path, and say() adds a line to the reply. labMistake() and
+// orThrow() throw.
+//
+// A case is the input of a check, an assessment its result, and an incident the findings of one cause. `state.results`
+// keeps values for a lesson's `expect`. In the table, Offline needs a stopped broker, and a Query changes nothing.
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fnmatch.h>
+#include <iterator>
 
 #include "core/health/assessment.h"
 #include "core/input/log_dir_set.h"
@@ -30,15 +39,18 @@ void doFlip(LabCall& call)
         labMistake(CORE_TEXT("core", "%1 is empty, so there is no bit to flip"), {arg::path(path)});
     }
     const std::int64_t pos = labNumber(place.substr(0, dot), 0, fileBytes(call, path) - 1);
+    const std::int64_t bit = dot == std::string::npos ? 0 : labNumber(place.substr(dot + 1), 0, 7);
+
     const std::byte before = call.files.all().at(path).at(static_cast<std::uint64_t>(pos));
-    const std::byte after =
-        before ^ (std::byte{1} << (dot == std::string::npos ? 0 : labNumber(place.substr(dot + 1), 0, 7)));
+    const std::byte after = before ^ (std::byte{1} << bit);
     call.files.write(path, static_cast<std::uint64_t>(pos), {&after, 1});
+
     const auto bits = [](std::byte value) { return arg::name(fmt::format("{:08b}", static_cast<int>(value))); };
     call.say(CORE_TEXT("core", "The byte at position %1 changed from %2 to %3."),
              {arg::byte(pos), bits(before), bits(after)});
 }
 
+/// A positive number is the new size, and a negative one counts from the end.
 void doCut(LabCall& call)
 {
     const std::string path = call.file();
@@ -80,6 +92,7 @@ void doRename(LabCall& call)
 {
     const std::string path = call.file();
     const std::string name = call.words.next("NAME").text;
+    // A bare name leaves the file in its partition, to whose topic call.file() has moved the focus.
     const bool sameDir = name.find('/') == std::string::npos && path.find('/') != std::string::npos;
     call.files.rename(path, call.pathOf(sameDir ? call.state.focus.topic + "/" + name : name));
 }
@@ -94,13 +107,16 @@ void doTouch(LabCall& call)
     }
 }
 
-/// Of the addressed broker alone, or of all brokers as one case.
-Assessment labAssessment(const LabCall& call, bool allBrokers)
+enum class LabCheckScope : std::uint8_t { AddressedBroker, AllBrokers };
+
+/// Runs the checks of `seglens check` on the lab's files. Several brokers are checked as one case.
+Assessment labAssessment(const LabCall& call, LabCheckScope scope)
 {
     StartOptions given{.settings = call.broker.settings(), .now = call.files.now()};
+    // Otherwise the check would choose the Kafka version by the files, and not take that of the lab's broker.
     given.settings.releaseSource = SettingSource::Given;
     std::shared_ptr<const Directory> files = call.files.directory();
-    if (allBrokers && !call.state.cluster.others.empty()) {
+    if (scope == LabCheckScope::AllBrokers && !call.state.cluster.others.empty()) {
         std::vector<LogDirSet::Member> members;
         for (const LabBroker* const broker : labBrokers(call.state)) {
             const std::shared_ptr<const Directory> logDir = broker->files.directory();
@@ -109,27 +125,47 @@ Assessment labAssessment(const LabCall& call, bool allBrokers)
         }
         files = std::make_shared<LogDirSet>(memoryDirectory({}), std::move(members));
     }
-    Assessment result = assess(caseOf(files, given, call.run), {}, call.run);
+
+    // The lab writes no journals, so the case learns of the accepted loss as it does of a planned repair.
+    Case subject = caseOf(files, given, call.run);
+    RepairPlan earlierRepairs;
+    earlierRepairs.lost = call.state.acceptedLoss;
+    subject.assumeChanges(Case(subject), std::span(&earlierRepairs, 1));
+
+    Assessment result = assess(subject, {}, call.run);
     if (result.error) {
         throw Error(*result.error);
     }
     return result;
 }
 
+void sayFinding(LabCall& call, const Finding& finding)
+{
+    call.say("%1: %2", {arg::path(joinPath(finding.dir, finding.file)), arg::text(finding.sentence)});
+}
+
+/// Counts as `seglens check` does: a cause is one problem, together with its effects and its repeats in other places.
 void doCheck(LabCall& call)
 {
-    std::vector<Finding> problems = labAssessment(call, true).findings;
-    std::erase_if(problems, [](const Finding& finding) { return !isProblem(finding); });
+    Assessment checked = labAssessment(call, LabCheckScope::AllBrokers);
+    const auto worst = std::ranges::find_if(checked.findings, [](const Finding& each) { return isProblem(each); });
+    call.state.results["finding"] = worst == checked.findings.end() ? "none" : worst->id;
+
+    std::vector<CaseIncident> problems = std::move(checked.incidents);
+    std::erase_if(problems, [](const CaseIncident& each) { return each.first.kind != Incident::Kind::Problem; });
     call.setResult("problems", std::ssize(problems));
-    call.state.results["finding"] = problems.empty() ? "none" : problems.front().id;
     call.say(CORE_TEXT("core", "Problems found: %1."), {arg::count(std::ssize(problems))});
-    for (const Finding& problem : problems) {
-        call.say("%1: %2", {arg::path(joinPath(problem.dir, problem.file)), arg::text(problem.sentence)});
+    for (const CaseIncident& problem : problems) {
+        sayFinding(call, checked.findings.at(problem.first.cause));
+        for (const std::size_t repeat : problem.repeats) {
+            sayFinding(call, checked.findings.at(repeat));
+        }
     }
 }
 
 void applyRepair(LabCall& call, const Result<RepairOutcome>& result)
 {
+    // A repair works on a copy in memory, whose files the lab then takes over.
     const RepairOutcome outcome = orThrow(result);
     call.files.adopt(*outcome.after);
     for (const RepairNote& note : outcome.notes) {
@@ -140,13 +176,13 @@ void applyRepair(LabCall& call, const Result<RepairOutcome>& result)
     }
 }
 
-/// False if the other replicas have nothing that this one needs.
+/// Restores the log from the other replicas. Returns false if they have nothing that it needs.
 bool restoreInLab(LabCall& call, const LabLog& log)
 {
     if (!log.replicated) {
         return false;
     }
-    for (const SurveyedPartition& surveyed : labAssessment(call, true).replicas) {
+    for (const SurveyedPartition& surveyed : labAssessment(call, LabCheckScope::AllBrokers).replicas) {
         const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
         const auto own = std::ranges::find(replicas, std::optional(call.broker.node()), &ReplicaState::node);
         const auto replica = static_cast<std::size_t>(own - replicas.begin());
@@ -161,29 +197,45 @@ bool restoreInLab(LabCall& call, const LabLog& log)
     return false;
 }
 
-template <bool kIndexesOnly>
-void doRepair(LabCall& call)
+void sayIfUnchanged(const LabCall& call)
 {
-    const bool restoreBits = !kIndexesOnly && call.words.flag("--restore-bits");
-    const bool acceptLoss = !kIndexesOnly && call.words.flag("--accept-loss");
-    for (const LabLog* const log : call.logs()) {
-        if (!kIndexesOnly && restoreInLab(call, *log)) {
-            continue;
-        }
-        if (acceptLoss) {
-            applyRepair(call, salvageLog(call.files.directory(), log->dir(), {log->settings}, call.run));
-            continue;
-        }
-        applyRepair(
-            call, kIndexesOnly
-                      ? rebuildFiles(call.files.directory(), log->dir(), {.settings = log->settings}, call.run)
-                      : repairFindings(call.files.directory(), log->dir(), labAssessment(call, false).findings,
-                                       {.settings = log->settings, .topicId = log->topicId, .restoreBits = restoreBits},
-                                       call.run));
-    }
     if (call.lines.empty()) {
         call.say(CORE_TEXT("core", "No file needed a change."));
     }
+}
+
+void doRebuild(LabCall& call)
+{
+    for (const LabLog* const log : call.logs()) {
+        applyRepair(call, rebuildFiles(call.files.directory(), log->dir(), {.settings = log->settings}, call.run));
+    }
+    sayIfUnchanged(call);
+}
+
+void doRepair(LabCall& call)
+{
+    const bool restoreBits = call.words.flag("--restore-bits");
+    const bool acceptLoss = call.words.flag("--accept-loss");
+    for (const LabLog* const log : call.logs()) {
+        // Another replica comes first, because copying from it loses nothing.
+        if (restoreInLab(call, *log)) {
+            continue;
+        }
+        if (acceptLoss) {
+            const Result<RepairOutcome> salvaged =
+                salvageLog(call.files.directory(), log->dir(), {log->settings}, call.run);
+            applyRepair(call, salvaged);
+            // applyRepair() has thrown if the salvage failed. labAssessment() reads these gaps as an accepted loss.
+            std::ranges::copy(salvaged.value().lost, std::back_inserter(call.state.acceptedLoss));
+            continue;
+        }
+        const Assessment checked = labAssessment(call, LabCheckScope::AddressedBroker);
+        applyRepair(call,
+                    repairFindings(call.files.directory(), log->dir(), checked.findings,
+                                   {.settings = log->settings, .topicId = log->topicId, .restoreBits = restoreBits},
+                                   call.run));
+    }
+    sayIfUnchanged(call);
 }
 
 } // namespace
@@ -199,8 +251,8 @@ std::span<const LabCommand> labFileCommands()
         {"rename FILE NAME", Kind::Anytime, doRename},
         {"touch FILE", Kind::Anytime, doTouch},
         {"check", Kind::Query, doCheck},
-        {"rebuild [TOPIC]", Kind::Offline, doRepair<true>},
-        {"repair [TOPIC] [--restore-bits] [--accept-loss]", Kind::Offline, doRepair<false>},
+        {"rebuild [TOPIC]", Kind::Offline, doRebuild},
+        {"repair [TOPIC] [--restore-bits] [--accept-loss]", Kind::Offline, doRepair},
     };
     return kCommands;
 }

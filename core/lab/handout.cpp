@@ -1,3 +1,6 @@
+// The lesson is played step by step, as in the window, and each step adds its texts, its transcript and its pictures to
+// the page. A segment is drawn as a strip in which CSS places each batch by its position in the file.
+
 #include "core/lab/handout.h"
 
 #include <algorithm>
@@ -36,7 +39,7 @@ p .cell{padding:0 4px;margin-left:2px}.special{border-style:dashed}
 .passed{border:2px solid #0b5cad}.found{background:#0b5cad;color:#fff}
 )";
 
-/// Bold and code; everything else stays text.
+/// Converts the bold text and the code spans of one line of Markdown. Everything else stays text.
 std::string inlineHtml(std::string_view text)
 {
     std::string html;
@@ -54,6 +57,7 @@ std::string inlineHtml(std::string_view text)
     return html;
 }
 
+/// Converts paragraphs, lists and code blocks.
 std::string proseHtml(std::string_view markdown)
 {
     std::string html;
@@ -65,6 +69,7 @@ std::string proseHtml(std::string_view markdown)
             open = element;
         }
     };
+
     for (std::size_t start = 0; start < markdown.size();) {
         const std::string_view line = markdown.substr(start, markdown.find('\n', start) - start);
         start += line.size() + 1;
@@ -103,33 +108,19 @@ public:
     {
         html_ += fmt::format("<h2>{}. {}</h2>\n{}", number, htmlEscaped(step.title), proseHtml(step.introduction));
         if (played.asked) {
-            addTranscript(*played.asked);
-            if (step.prepared > 0 && (answers == HandoutAnswers::Without || step.prepared == step.commands.size())) {
-                addPictures(*played.asked);
-            }
-            html_ += proseHtml(step.question) + "<ol type=\"A\">";
-            for (const std::string& choice : step.choices) {
-                html_ += "<li>" + htmlEscaped(choice) + "</li>";
-            }
-            html_ += "</ol>\n";
+            addQuestion(step, *played.asked, answers);
             if (answers == HandoutAnswers::Without) {
                 return;
             }
         }
+
         addTranscript(played.done);
+        // The first `prepared` commands ran before the question. Without further ones, there is nothing new to draw.
         if (step.commands.size() > step.prepared) {
             addPictures(played.done);
         }
-        if (step.answer) {
-            html_ += "<p><b>" +
-                     shown(sentence(CORE_TEXT("core", "Answer: %1"), {arg::words(step.choices[*step.answer])})) +
-                     "</b></p>\n";
-        }
-        for (std::size_t i = 0; i < step.objections.size(); ++i) {
-            html_ += i == step.answer
-                         ? ""
-                         : proseHtml(fmt::format("{}) {}", static_cast<char>('A' + i), step.objections[i]));
-        }
+        addAnswer(step);
+
         html_ += proseHtml(step.explanation);
         if (!step.kafka.empty()) {
             html_ += fmt::format("<p>{}</p><pre>{}</pre>\n", shown(sentence(CORE_TEXT("core", "With real Kafka:"))),
@@ -141,6 +132,37 @@ public:
 
 private:
     std::string shown(const Text& text) const { return htmlEscaped(language_.text(text)); }
+
+    void addQuestion(const LessonStep& step, const LabFrame& asked, HandoutAnswers answers)
+    {
+        addTranscript(asked);
+        // The files are drawn at the question only if no picture follows with the answer.
+        const bool pictureFollows = answers == HandoutAnswers::With && step.prepared != step.commands.size();
+        if (step.prepared > 0 && !pictureFollows) {
+            addPictures(asked);
+        }
+
+        html_ += proseHtml(step.question) + "<ol type=\"A\">";
+        for (const std::string& choice : step.choices) {
+            html_ += "<li>" + htmlEscaped(choice) + "</li>";
+        }
+        html_ += "</ol>\n";
+    }
+
+    /// The right answer, and in an exercise why each other one is wrong.
+    void addAnswer(const LessonStep& step)
+    {
+        if (step.answer) {
+            html_ += "<p><b>" +
+                     shown(sentence(CORE_TEXT("core", "Answer: %1"), {arg::words(step.choices[*step.answer])})) +
+                     "</b></p>\n";
+        }
+        for (std::size_t i = 0; i < step.objections.size(); ++i) {
+            if (i != step.answer) {
+                html_ += proseHtml(fmt::format("{}) {}", static_cast<char>('A' + i), step.objections[i]));
+            }
+        }
+    }
 
     void addTranscript(const LabFrame& frame)
     {
@@ -164,12 +186,14 @@ private:
         }
         ReportIndexes indexes{.health = indexHealth(partition, glances, glanceLogEnd(partition), {}),
                               .interval = log.settings.indexIntervalBytes};
+        // A log without any offsets gets no chart.
         if (const auto& rows = indexes.health.segments; !rows.empty() && rows.back().end > rows.front().base) {
             readIndexPicture(indexes, partition, kMaxLabFileBytes, {});
             html_ += "<figure>" + indexChartSvg(indexes, language_) + "</figure>\n";
         }
     }
 
+    /// The diagram, and what the step has asked for with `show indexes` or `show bytes`.
     void addPictures(const LabFrame& frame)
     {
         addDiagram(frame.diagram);
@@ -177,6 +201,7 @@ private:
         if (frame.focus.view == "indexes" && !frame.focus.lookup && holdsFiles) {
             addDensityChart(*frame.lab.focusedLog(), frame.lab.broker().files);
         }
+
         if (frame.focus.view != "bytes") {
             return;
         }
@@ -191,6 +216,7 @@ private:
         }
     }
 
+    /// The attributes that give an element the colour of its group.
     static std::string inGroup(std::optional<std::size_t> group)
     {
         return group
@@ -198,13 +224,50 @@ private:
                    : "";
     }
 
+    static const char* kindClass(DiagramCell::Kind kind)
+    {
+        switch (kind) {
+        case DiagramCell::Kind::Special:
+            return " special";
+        case DiagramCell::Kind::Corrupt:
+            return " corrupt";
+        case DiagramCell::Kind::Plain:
+            break;
+        }
+        return "";
+    }
+
+    static const char* markClass(DiagramCell::Mark mark)
+    {
+        using Mark = DiagramCell::Mark;
+        switch (mark) {
+        case Mark::Removed:
+            return " removed";
+        case Mark::Aborted:
+            return " aborted";
+        case Mark::Open:
+        case Mark::Blocked:
+        case Mark::OutOfTime:
+            return " waiting";
+        case Mark::Expired:
+            return " expired";
+        case Mark::Passed:
+            return " passed";
+        case Mark::Found:
+            return " found";
+        case Mark::Missed:
+            return " missed";
+        case Mark::None:
+        case Mark::Committed:
+            break;
+        }
+        return "";
+    }
+
+    /// The classes of kHandoutStyle for a cell.
     static std::string classesOf(const DiagramCell& cell)
     {
-        constexpr const char* kKinds[] = {"", " special", " corrupt"};
-        constexpr const char* kMarks[] = {"",         " removed", "",        " aborted", " waiting", " waiting",
-                                          " waiting", " expired", " passed", " found",   " missed"};
-        return fmt::format("cell{}{}{}", cell.changed ? " changed" : "", kKinds[static_cast<std::size_t>(cell.kind)],
-                           kMarks[static_cast<std::size_t>(cell.mark)]);
+        return fmt::format("cell{}{}{}", cell.changed ? " changed" : "", kindClass(cell.kind), markClass(cell.mark));
     }
 
     double percent(std::uint64_t bytes) const
@@ -228,6 +291,7 @@ private:
 
     void addFlag(std::uint64_t pos, const std::string& label)
     {
+        // In the right part of a strip the label stands left of its line, to stay on the page.
         html_ += fmt::format("<div class=\"flags\"><span{} style=\"left:{:.2f}%\">{}</span></div>",
                              percent(pos) > 55 ? " class=\"end\"" : "", percent(pos), label);
     }
@@ -261,13 +325,14 @@ private:
         for (const DiagramFlag& flag : segment.flags) {
             addFlag(flag.pos, shown(flag.label));
         }
+        // After compaction, other batches lie at the positions of the removed ones, so those get a strip of their own.
         if (segment.removedOverlap()) {
             addStrip({segment.removed});
             addStrip({segment.log.cells});
         } else if (segment.live || !segment.log.cells.empty() || !segment.removed.empty()) {
             addStrip({segment.log.cells, segment.removed});
         }
-        addFiles(segment.companions, true);
+        addFiles(segment.companions, /*shortNames=*/true);
     }
 
     void addDiagram(const LabDiagram& diagram)
@@ -276,10 +341,12 @@ private:
         for (const DiagramReplica& replica : diagram.replicas) {
             html_ += fmt::format("<figure><p><b>{} {}/</b></p>", shown(replica.role), htmlEscaped(replica.dir));
             std::ranges::for_each(replica.segments, [this](const DiagramSegment& each) { addSegment(each); });
-            addFiles(replica.otherFiles, false);
-            addFiles(replica.rootFiles, false);
+            addFiles(replica.otherFiles, /*shortNames=*/false);
+            addFiles(replica.rootFiles, /*shortNames=*/false);
             html_ += "</figure>\n";
         }
+
+        // The legend of the group colours.
         html_ += "<p>";
         for (std::size_t group = 0; group < diagram.groups.size(); ++group) {
             html_ += fmt::format("<small{}>{}</small>", inGroup(group), shown(diagram.groups[group]));
@@ -299,11 +366,15 @@ Result<std::string> lessonHandout(const Lesson& lesson, const Lab& start, std::s
 {
     HandoutWriter writer(language);
     writer.begin(lesson);
-    Lab lab = start;
+
+    // The answers are in the steps after the questions of an exercise, and in the summary at the end of a lesson.
     const auto tellsAnswers = [&lesson](std::size_t i) {
-        return lesson.isExercise ? !lesson.isPuzzle(i)
-                                 : i > 0 && i + 1 == lesson.steps.size() && lesson.steps[i].isOnlyText();
+        if (lesson.isExercise) {
+            return !lesson.isPuzzle(i);
+        }
+        return i > 0 && i + 1 == lesson.steps.size() && lesson.steps[i].isOnlyText();
     };
+    Lab lab = start;
     for (std::size_t i = 0; i < lesson.steps.size() && (answers == HandoutAnswers::With || !tellsAnswers(i)); ++i) {
         const Result<PlayedStep> played = playLessonStep(lab, lesson, i, context);
         if (!played) {

@@ -1,3 +1,10 @@
+// Runs one line of the lab (Lab::step):
+//   1. The first word selects a command from the tables in lab_commands.h.
+//   2. The broker that the command is for becomes LabState::broker (lab_cluster.h).
+//   3. The command runs. If the broker refuses it, that is a normal reply, because lessons show refusals.
+//   4. The cluster reacts, for example with an election, and the high watermarks are checkpointed.
+// The code below Lab reports mistakes and limits by throwing. Lab's public functions turn that into a Result.
+
 #include "core/lab/lab.h"
 
 #include <algorithm>
@@ -41,6 +48,7 @@ std::string describedLabTopics(const LabBroker& broker)
 {
     std::string text;
     for (const auto& [topic, log] : broker.logs) {
+        // A copied partition keeps its number, and the partition count has to include that.
         text += fmt::format("Topic: {}\tTopicId: {}\tPartitionCount: {}\tReplicationFactor: 1\tConfigs: ", topic,
                             log.topicId, log.name.partition + 1);
         for (const auto& [name, value] : log.settings.given) {
@@ -59,12 +67,15 @@ Status saveLabBroker(const LabBroker& broker, const std::string& dir)
     } catch (const Error& limit) {
         return limit;
     }
+
     if (!sys::makeDirectories(dir)) {
         return ioError("create", dir, errno);
     }
     if (const Status written = files.directory()->writeOut(dir); !written) {
         return makeError(Errc::Io, CORE_TEXT("core", "%1; the copy is incomplete"), {arg::error(written.error())});
     }
+
+    // Retention can depend on the file times, so the copy gets those of the lab's clock.
     for (const auto& [path, file] : files.all()) {
         const std::int64_t ms = std::max<std::int64_t>(file.modified.value, 0);
         if (const std::string target = joinPath(dir, path);
@@ -95,7 +106,7 @@ LabLog& LabCall::log()
     const std::string topic = words.next("TOPIC").text;
     LabLog* const found = findLog(topic);
     if (found == nullptr) {
-        labMistake(CORE_TEXT("core", "unknown topic; expected 'topic %1' first"), {labQuote(topic)});
+        labMistake(CORE_TEXT("core", "unknown topic; create it first with 'topic %1'"), {labQuote(topic)});
     }
     return *found;
 }
@@ -119,10 +130,14 @@ std::string LabCall::pathOf(const std::string& word)
     const bool inRoot = slash == std::string::npos;
     const LabLog* const owner = inRoot ? nullptr : findLog(word.substr(0, slash));
     const std::string name = inRoot ? word : word.substr(slash + 1);
-    if ((inRoot ? parsePartitionDirName(name).has_value() : owner == nullptr) || name.size() > kMaxNameBytes ||
-        name.find_first_not_of('.') == std::string::npos ||
-        name.find_first_of(std::string("/\0", 2)) != std::string::npos) {
-        labMistake(CORE_TEXT("core", "expected a file of the lab as TOPIC/NAME, found '%1'"), {labQuote(word)});
+
+    // A root file must not take the name of a partition directory.
+    const bool isValidPlace = inRoot ? !parsePartitionDirName(name).has_value() : owner != nullptr;
+    // Lab::save() writes the files under these names, so none may lead out of its directory.
+    const bool isOnlyDots = name.find_first_not_of('.') == std::string::npos;
+    const bool hasSlashOrNul = name.find_first_of(std::string("/\0", 2)) != std::string::npos;
+    if (!isValidPlace || name.size() > kMaxNameBytes || isOnlyDots || hasSlashOrNul) {
+        labMistake(CORE_TEXT("core", "expected a lab file in the form TOPIC/NAME, found '%1'"), {labQuote(word)});
     }
     return inRoot ? name : joinPath(owner->dir(), name);
 }
@@ -132,7 +147,7 @@ std::string LabCall::file()
     const std::string word = words.next("FILE").text;
     std::string path = withFullOffset(files, pathOf(word));
     if (!files.exists(path)) {
-        labMistake(CORE_TEXT("core", "the lab has no file '%1'; 'files' lists them"), {labQuote(word)});
+        labMistake(CORE_TEXT("core", "the lab has no file '%1'; run 'files' to list its files"), {labQuote(word)});
     }
     return path;
 }
@@ -140,6 +155,7 @@ std::string LabCall::file()
 std::string withFullOffset(const LabFiles& files, std::string path)
 {
     constexpr std::size_t kOffsetDigits = 20;
+    // The name starts after the slash, or at 0 in a root file. Only digits before a suffix are padded.
     const std::size_t name = path.find('/') + 1;
     const std::size_t digits = path.find_first_not_of("0123456789", name) - name;
     if (!files.exists(path) && digits > 0 && digits < kOffsetDigits) {
@@ -203,15 +219,20 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
         return reply;
     }
     checkLabLimit(++commands_, kMaxLabCommands, CORE_TEXT("core", "a lab can run at most %1 commands"));
+
     const std::string name = words.next("COMMAND").text;
     if (name == "undo" || name == "redo") {
         requireEnd(words, name);
-        return travel(name == "undo", context);
+        return name == "undo" ? undo(context) : redo(context);
     }
+
     const LabCommand& command = labCommand(name);
+    // Checks and repairs see the lab's clock, and report no progress.
     const RunContext quiet{.stop = context.stop, .threads = 1, .clock = [now = broker().files.now()] { return now; }};
     LabCall call{{state_.broker.files, reply.lines, quiet}, state_, state_.broker, words};
     if (command.kind != Kind::Query) {
+        // The command is recorded before it runs, so a refused one is undone and replayed too. It may change the files,
+        // so the focused bytes and the last lookup are dropped.
         done_.push_back(std::make_shared<const std::string>(line));
         undone_.clear();
         state_.focus.file.clear();
@@ -219,6 +240,7 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
         state_.results["refused"] = "none";
         state_.lookup = {};
     }
+
     const int shown = broker().node();
     try {
         addressLabCommand(call, command.name());
@@ -226,6 +248,7 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
             broker().requireRunning(command.kind == Kind::Online);
         }
         command.run(call);
+        // A command takes its words while it runs, so surplus ones show only afterwards.
         requireEnd(words, command.usage);
         reply.outcome = call.unexpected ? LabReply::Outcome::Unexpected : LabReply::Outcome::Done;
     } catch (const LabRefusal& refusal) {
@@ -233,11 +256,12 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
         state_.results["refused"] = refusal.exception;
         reply.outcome = LabReply::Outcome::Refused;
     }
+
     commands_ += call.repeats;
     if (command.kind != Kind::Query) {
         settleLabCluster(call);
     } else if (name == "expect") {
-        selectLabBroker(state_, shown);
+        selectLabBroker(state_, shown); // an expectation about another broker must not change what the window shows
     }
     if (command.kind == Kind::Online && broker().isRunning()) {
         state_.broker.checkpointHighWatermarks(); // a broker does this every five seconds
@@ -245,29 +269,40 @@ LabReply Lab::step(const std::string& line, const RunContext& context)
     return reply;
 }
 
-LabReply Lab::travel(bool back, const RunContext& context)
+/// Starts again from origin_, and replays all commands but the last.
+LabReply Lab::undo(const RunContext& context)
 {
-    Lines replayed = back ? done_ : Lines();
-    Lines later = undone_;
-    Lines& from = back ? replayed : later;
-    if (from.empty()) {
-        labMistake(back ? CORE_TEXT("core", "there is no command to undo")
-                        : CORE_TEXT("core", "there is no command to redo"));
+    if (done_.empty()) {
+        labMistake(CORE_TEXT("core", "there is no command to undo"));
     }
-    const auto line = from.back();
-    from.pop_back();
-    (back ? later : replayed).push_back(line);
-    if (back) {
-        state_ = *origin_;
-        done_.clear();
-    }
-    LabReply reply;
+    // step() adds to done_ and clears undone_, so both are copied first.
+    Lines replayed = done_;
+    Lines redoable = undone_;
+    const auto line = replayed.back();
+    replayed.pop_back();
+    redoable.push_back(line);
+
+    state_ = *origin_;
+    done_.clear();
     for (const auto& each : replayed) {
-        reply = step(*each, context);
+        step(*each, context);
     }
-    undone_ = std::move(later);
-    return back ? LabReply{.lines = {sentence(CORE_TEXT("core", "Back to the state before '%1'."), {labQuote(*line)})}}
-                : reply;
+    undone_ = std::move(redoable);
+    return {.lines = {sentence(CORE_TEXT("core", "Restored the state before '%1'."), {labQuote(*line)})}};
+}
+
+LabReply Lab::redo(const RunContext& context)
+{
+    if (undone_.empty()) {
+        labMistake(CORE_TEXT("core", "there is no command to redo"));
+    }
+    Lines redoable = undone_; // step() clears undone_
+    const auto line = redoable.back();
+    redoable.pop_back();
+
+    LabReply reply = step(*line, context);
+    undone_ = std::move(redoable);
+    return reply;
 }
 
 Status Lab::save(const std::string& dir) const

@@ -6,6 +6,7 @@
 
 #include "core/lab/lab_broker.h"
 #include "core/segment/lookup.h"
+#include "core/start/lost_range.h"
 
 namespace core {
 
@@ -43,6 +44,7 @@ struct LabState {
     LookupResult lookup = {}; // the last one, until a file changes
     LabFocus focus = {};
     std::map<std::string, std::string> results = {}; // of earlier commands, for `expect`
+    std::vector<LostRange> acceptedLoss = {}; // by `repair --accept-loss`; on disk, the repair's journal has this
 };
 
 struct LabReply {
@@ -72,15 +74,16 @@ public:
 
 private:
     LabReply step(const std::string& line, const RunContext& context);
-    LabReply travel(bool back, const RunContext& context);
+    LabReply undo(const RunContext& context);
+    LabReply redo(const RunContext& context);
 
     using Lines = std::vector<std::shared_ptr<const std::string>>;
     LabState state_;
     // Undo replays the commands, so that a long script keeps no state for each of them.
     std::shared_ptr<const LabState> origin_ = std::make_shared<const LabState>();
-    Lines done_;
-    Lines undone_;
-    std::size_t commands_ = 0;
+    Lines done_;               // since origin_, without queries
+    Lines undone_;             // redo takes the last one
+    std::size_t commands_ = 0; // counted against kMaxLabCommands
 };
 
 /// The syntax of each command, starting with its name.

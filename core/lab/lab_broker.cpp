@@ -1,3 +1,7 @@
+// The parts of a broker above its logs: the root files and checkpoints, shutdown and startup, and the producers with
+// their transaction coordinator. Startup has no rules of its own here: predictStart() makes the files, and the logs
+// resume from its result. Refusals have the names and messages of Kafka's exceptions.
+
 #include "core/lab/lab_broker.h"
 
 #include <algorithm>
@@ -18,6 +22,7 @@ namespace {
 
 constexpr std::int64_t kProducerIdBlock = 1'000;
 
+/// Kafka's IDs are random. The lab derives them from a name, so that a script always gives the same files.
 std::string derivedUuid(std::string_view name)
 {
     std::array<std::byte, kUuidBytes> bytes = {};
@@ -64,6 +69,7 @@ LabLog& LabBroker::addTopic(const PartitionDirName& name, std::string topicId, S
 {
     checkLabLimit(logs.size() + 1, 100, CORE_TEXT("core", "a lab can have at most %1 topics"));
     topicSettings.release = release_;
+    // Without a given policy, the checks and forecasts would infer one from the files (cleanup_policy.h).
     if (!topicSettings.isGiven("cleanup.policy")) {
         orThrow(setSetting(topicSettings, "cleanup.policy", "delete"));
     }
@@ -79,15 +85,20 @@ void LabBroker::copyIn(const PartitionDir& partition, const Settings& topicSetti
 {
     checkLabLimit(partition.logBytes(), kMaxLabFileBytes,
                   CORE_TEXT("core", "a lab can copy a partition of at most %1 bytes"));
+
+    // A directory without a usable name becomes the topic "log".
     const bool named = partition.name && partition.name->topic != kMetadataTopic;
     const bool hasId = partition.metadata && isTopicId(partition.metadata->topicId);
-    LabLog& log =
-        addTopic(named ? PartitionDirName{partition.name->topic, partition.name->partition} : PartitionDirName{"log"},
-                 hasId ? partition.metadata->topicId : "", topicSettings);
+    const PartitionDirName name =
+        named ? PartitionDirName{partition.name->topic, partition.name->partition} : PartitionDirName{"log"};
+    LabLog& log = addTopic(name, hasId ? partition.metadata->topicId : "", topicSettings);
     if (const CleanupPolicy policy = cleanupPolicyOf(partition, topicSettings); policy.compacts) {
         orThrow(setSetting(log.settings, "cleanup.policy", policy.deletes ? "compact,delete" : "compact"));
     }
     files.replace(joinPath(log.dir(), kPartitionMetadataFile), writePartitionMetadata(log.topicId));
+
+    // The clock, the producer IDs and the leader epoch continue from the highest values in the files. Corrupt files can
+    // hold any number, so the values are capped to leave room for counting on.
     TimestampMs newest;
     for (const NamedFile& file : partition.files) {
         const FileContent content = orThrow(openFile(partition, file.entry.name));
@@ -102,6 +113,8 @@ void LabBroker::copyIn(const PartitionDir& partition, const Settings& topicSetti
         log.leaderEpoch = std::max(log.leaderEpoch, std::min(entry.epoch, INT32_MAX / 2));
     }
     files.setClock(newest);
+
+    // The copy gets the checkpoints and the clean shutdown file of the original, so that it starts as that would.
     log.start = partition.logStart().value_or(Offset{});
     log.end = glanceLogEnd(partition).value_or(log.start);
     lastAppended_ = log.name.topic;
@@ -131,16 +144,16 @@ void LabBroker::Client::refuseAfterError() const
 
 LabBroker::Client& LabBroker::client(const LabSender& sender)
 {
-    const auto [found, isNew] = clients_.try_emplace({sender.name, sender.transactional}, Client{nextProducerId_});
+    const auto [found, isNew] = clients_.try_emplace(sender, Client{nextProducerId_});
     nextProducerId_ += isNew ? 1 : 0;
     return found->second;
 }
 
 LabBroker::Client& LabBroker::transactionOf(const std::string& name)
 {
-    Client& producer = client({name, true});
+    Client& producer = client({.name = name, .transactional = true});
     if (!producer.inTransaction) {
-        labMistake(CORE_TEXT("core", "%1 has no open transaction; expected 'begin %1' first"), {labQuote(name)});
+        labMistake(CORE_TEXT("core", "%1 has no open transaction; run 'begin %1' first"), {labQuote(name)});
     }
     return producer;
 }
@@ -148,12 +161,12 @@ LabBroker::Client& LabBroker::transactionOf(const std::string& name)
 std::string LabBroker::producerName(std::int64_t id) const
 {
     const auto found = std::ranges::find(clients_, id, [](const auto& each) { return each.second.id; });
-    return found == clients_.end() ? "" : found->first.first;
+    return found == clients_.end() ? "" : found->first.name;
 }
 
 std::int64_t LabBroker::begin(const std::string& name)
 {
-    Client& producer = client({name, true});
+    Client& producer = client({.name = name, .transactional = true});
     if (std::exchange(producer.inTransaction, true)) {
         labRefuse("IllegalStateException",
                   "Invalid transition attempted from state IN_TRANSACTION to state IN_TRANSACTION");
@@ -166,22 +179,32 @@ BatchHeader LabBroker::send(const LabWork& work, LabLog& log, const LabSender& s
                             std::vector<Record> records)
 {
     const std::string& topic = log.name.topic;
-    Client plain{-1, -1, {{topic, -1}}};
-    Client& producer = sender.transactional ? transactionOf(sender.name) : sender.name.empty() ? plain : client(sender);
+    Client plain{.id = -1, .epoch = -1, .sequences = {{topic, -1}}}; // a producer without idempotence
+    Client* chosen = &plain;
+    if (sender.transactional) {
+        chosen = &transactionOf(sender.name);
+    } else if (!sender.name.empty()) {
+        chosen = &client(sender);
+    }
+    Client& producer = *chosen;
     producer.refuseAfterError();
+    // endTransaction() writes a marker to each of these topics, even if this batch is refused.
     producer.topics.insert(topic);
+
     const std::int16_t firstEpoch = producer.epoch;
     try {
-        // The broker has lost batches of this producer. An idempotent one retries with a new epoch.
+        // The sequences differ if the broker has lost batches of this producer. An idempotent producer then retries
+        // with a new epoch, and a transactional one fails.
         const ProducerState::Producer* const known = log.producers().find(producer.id);
         const bool sameEpoch = known != nullptr && known->entry.producerEpoch == producer.epoch;
-        if (known != nullptr &&
-            producer.sequences[topic] != (sameEpoch ? addToSequence(known->entry.lastSequence, 1) : 0)) {
+        const std::int32_t expectedSequence = sameEpoch ? addToSequence(known->entry.lastSequence, 1) : 0;
+        if (known != nullptr && producer.sequences[topic] != expectedSequence) {
             if (sender.transactional) {
                 labRefuse("OutOfOrderSequenceException", "The broker received an out of order sequence number.");
             }
             producer.bumpEpoch();
         }
+
         const int attributes = static_cast<int>(codec) | (sender.transactional ? kTransactionalAttribute : 0);
         const BatchHeader written = log.append(work,
                                                {.producerId = producer.id,
@@ -194,7 +217,9 @@ BatchHeader LabBroker::send(const LabWork& work, LabLog& log, const LabSender& s
         return written;
     } catch (const LabRefusal&) {
         producer.mustAbort = sender.transactional;
-        // The broker validates a batch before its sequence, so a refusal costs only one epoch.
+        // After a refused batch, a transactional producer must abort, and an idempotent one takes a new epoch. If that
+        // has happened above, it is not done twice: a real broker validates a batch before its sequence, so the
+        // producer would have seen only this refusal.
         if (!sender.transactional && producer.epoch == firstEpoch) {
             producer.bumpEpoch();
         }
@@ -208,7 +233,8 @@ void LabBroker::endTransaction(const LabWork& work, const std::string& name, Con
     if (type == ControlType::Commit) {
         producer.refuseAfterError();
     }
-    // Both start with version 0.
+
+    // The marker's key has its type, and its value the coordinator epoch. Both start with two bytes of version 0.
     std::array<std::byte, 4> key = {};
     std::array<std::byte, 6> value = {};
     storeBe(&key[2], static_cast<std::int16_t>(type));
@@ -220,6 +246,7 @@ void LabBroker::endTransaction(const LabWork& work, const std::string& name, Con
         logs.at(topic).append(work, marker, {{.timestamp = files.now(), .key = Bytes(key), .value = Bytes(value)}});
         lastAppended_ = topic;
     }
+
     producer.topics.clear();
     producer.inTransaction = false;
     if (producer.mustAbort) {
@@ -252,6 +279,7 @@ void LabBroker::checkpointHighWatermarks()
 
 void LabBroker::checkpointLogStarts()
 {
+    // Kafka lists a log only if its start offset cannot be derived from the name of its first segment.
     writeCheckpoint(kLogStartFile, [this](const LabLog& log) {
         const std::vector<Offset> bases = log.bases(files);
         return !bases.empty() && log.start > bases.front() ? std::optional(log.start) : std::nullopt;
@@ -295,7 +323,9 @@ void LabBroker::stop()
 void LabBroker::kill()
 {
     running_ = false;
+    // The timers that remove .deleted files die with the broker, so those files stay until the next startup.
     files.cancelRemovals();
+    // A broker gets producer IDs in blocks, and the rest of its block is lost when it stops.
     nextProducerId_ = (nextProducerId_ + kProducerIdBlock - 1) / kProducerIdBlock * kProducerIdBlock;
 }
 
@@ -304,8 +334,9 @@ void LabBroker::tearLastBatch(const LabWork& work, const std::string& bytes)
     const std::string path = lastAppended_.empty() ? "" : logs.at(lastAppended_).active().path(".log");
     const std::vector<BatchHeader> batches = framedBatches(files.read(path).bytes());
     if (batches.empty()) {
-        labMistake(CORE_TEXT("core", "--torn needs a batch in the active segment; expected 'append' first"));
+        labMistake(CORE_TEXT("core", "--torn needs a batch in the active segment; run 'append' first"));
     }
+
     const BatchHeader& last = batches.back();
     const std::int64_t kept = labNumber(bytes, 0, static_cast<std::int64_t>(last.size));
     const std::uint64_t size = files.size(path);
@@ -313,6 +344,7 @@ void LabBroker::tearLastBatch(const LabWork& work, const std::string& bytes)
     if (size > last.end()) {
         files.resize(path, size); // preallocated
     }
+
     // The write never returned, so the high watermark cannot have passed it.
     LabLog& log = logs.at(lastAppended_);
     log.committed = std::min(log.highWatermark(), last.baseOffset);
@@ -329,9 +361,11 @@ StartPrediction LabBroker::start(const Release& release, const RunContext& run)
         options.topicIds->insert(log.topicId);
         log.settings.release = release;
     }
+
     const LabFiles before = files;
     StartPrediction startup = orThrow(predictStart(files.directory(), options, run));
     files.adopt(*startup.after);
+
     running_ = !startup.failure;
     if (running_) {
         ++brokerEpoch_;
@@ -355,10 +389,13 @@ void LabBroker::resume(LabLog& log, const StartPrediction& startup, const LabFil
         log.create(files, {}); // its directory is gone, or was set aside as a stray
         return;
     }
+
+    // After a clean shutdown the broker believes the sizes of the active segment's indexes, unless it rebuilt them.
     const bool rebuilt = std::ranges::any_of(loaded->actions, [&](const StartAction& action) {
         return action.op == StartOp::RebuildIndexes && action.segment == loaded->result->segments.back().base;
     });
     log.resume(files, *loaded->result, startup.clean && !rebuilt ? &before : nullptr);
+
     for (const DirEntry& entry : orThrow(startup.after->list(log.dir()))) {
         if (entry.name.ends_with(".deleted")) {
             files.removeAfter(joinPath(log.dir(), entry.name), log.settings.fileDeleteDelayMs);

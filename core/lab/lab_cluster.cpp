@@ -1,3 +1,9 @@
+// Replication happens in two places, so that a lesson can stop between them:
+//   - After every command, settleLabCluster() acts as the controller and the leader: it creates the replicas of new
+//     topics, takes stopped brokers out of the ISR, elects a leader and advances the high watermark.
+//   - Followers act only on the command `fetch`: each truncates to where its leader epochs agree with the leader's,
+//     copies the batches that it lacks, and joins or leaves the ISR.
+
 #include "core/lab/lab_cluster.h"
 
 #include <algorithm>
@@ -11,6 +17,7 @@ namespace core {
 namespace {
 
 constexpr int kMostLabBrokers = 5;
+constexpr int kNoLabLeader = 0; // in LabCluster::leader
 constexpr std::string_view kLeaderCommands = "topic append fill begin commit abort";
 constexpr std::string_view kUnreplicatedCommands = "skip paste retain clean delete-records truncate elect";
 
@@ -30,7 +37,7 @@ void sayIsr(const LabCall& call)
              {arg::name(fmt::format("{}", fmt::join(call.state.cluster.isr, ", ")))});
 }
 
-/// The clock, the topics and their settings are the same everywhere.
+/// Gives the other brokers the clock, the topics and the settings of the broker that the command went to.
 void shareLabMetadata(LabState& state)
 {
     for (auto& [node, other] : state.cluster.others) {
@@ -43,6 +50,8 @@ void shareLabMetadata(LabState& state)
                 copy.replicated = log.replicated = true;
                 copy.committed = log.committed = log.start;
             }
+
+            // Each broker keeps the Kafka version that it was started with.
             Settings& settings = other.logs.at(topic).settings;
             const Release own = settings.release;
             settings = log.settings;
@@ -51,37 +60,56 @@ void shareLabMetadata(LabState& state)
     }
 }
 
-/// The first running ISR member leads. The last member stays in the ISR when it stops, and the partition waits for it.
+/// A running leader stays. Otherwise the first ISR member leads, if it runs.
+int chooseLabLeader(LabState& state)
+{
+    const LabCluster& cluster = state.cluster;
+    if (cluster.leader != kNoLabLeader && labBrokerOf(state, cluster.leader).isRunning()) {
+        return cluster.leader;
+    }
+    // The ISR is never empty, and electLabLeader() has removed its stopped members unless all are stopped.
+    const int first = *cluster.isr.begin();
+    return labBrokerOf(state, first).isRunning() ? first : kNoLabLeader;
+}
+
 void electLabLeader(LabCall& call)
 {
     LabState& state = call.state;
     LabCluster& cluster = state.cluster;
+
+    // Stopped brokers leave the ISR. The last member stays in it when it stops, and the partition waits for it.
     const auto runs = [&](int node) { return labBrokerOf(state, node).isRunning(); };
     if (std::ranges::any_of(cluster.isr, runs) && std::erase_if(cluster.isr, std::not_fn(runs)) > 0) {
         sayIsr(call);
     }
-    const int leader = cluster.leader != 0 && runs(cluster.leader) ? cluster.leader
-                       : runs(*cluster.isr.begin())                ? *cluster.isr.begin()
-                                                                   : 0;
-    if (std::exchange(cluster.leader, leader) != leader) {
+
+    const int leader = chooseLabLeader(state);
+    if (leader != cluster.leader) {
+        cluster.leader = leader;
         ++cluster.leaderEpoch;
-        call.say(leader == 0 ? CORE_TEXT("core", "There is no leader until the last in-sync replica returns.")
-                             : CORE_TEXT("core", "Broker %1 becomes the leader, with leader epoch %2."),
+        call.say(leader == kNoLabLeader
+                     ? CORE_TEXT("core", "There is no leader until the last in-sync replica returns.")
+                     : CORE_TEXT("core", "Broker %1 becomes the leader, with leader epoch %2."),
                  {arg::number(leader), arg::number(cluster.leaderEpoch)});
     }
-    if (leader != 0 && leader != cluster.lastLeader) {
-        labBrokerOf(state, leader).takeProducersOf(labBrokerOf(state, std::exchange(cluster.lastLeader, leader)));
+    if (leader != kNoLabLeader && leader != cluster.lastLeader) {
+        labBrokerOf(state, leader).takeProducersOf(labBrokerOf(state, cluster.lastLeader));
+        cluster.lastLeader = leader;
     }
+
     for (LabBroker* const broker : labBrokers(state)) {
         for (auto& [topic, log] : broker->logs) {
+            const bool ledBefore = log.leads;
             log.leaderEpoch = cluster.leaderEpoch;
-            if (!std::exchange(log.leads, broker->node() == leader) && log.leads) {
+            log.leads = broker->node() == leader;
+            if (log.leads && !ledBefore) {
                 log.becomeLeader(broker->files);
             }
         }
     }
 }
 
+/// The leader's high watermark is the lowest log end offset in the ISR, and never goes back.
 void advanceHighWatermarks(LabState& state)
 {
     LabBroker& leader = labBrokerOf(state, state.cluster.leader);
@@ -95,13 +123,18 @@ void advanceHighWatermarks(LabState& state)
     leader.checkpointHighWatermarks();
 }
 
-/// The highest epoch that is not above `epoch`, and the offset where it ends.
-EpochEntry labEpochEnd(const LabLog& log, std::int32_t epoch)
+struct LabEpochEnd {
+    std::int32_t epoch = 0;
+    Offset end = {};
+};
+
+/// The highest epoch that is not above `epoch`, and the offset where it ends: the answer to OffsetsForLeaderEpoch.
+LabEpochEnd labEpochEnd(const LabLog& log, std::int32_t epoch)
 {
-    EpochEntry found{epoch, log.end};
+    LabEpochEnd found{epoch, log.end};
     for (const EpochEntry& entry : log.epochs().entries()) {
         if (entry.epoch > epoch) {
-            found.startOffset = entry.startOffset;
+            found.end = entry.startOffset;
             break;
         }
         found.epoch = entry.epoch;
@@ -109,25 +142,43 @@ EpochEntry labEpochEnd(const LabLog& log, std::int32_t epoch)
     return found;
 }
 
+/// Removes what the follower has beyond the last epoch that it shares with the leader (KIP-101 and KIP-279). A
+/// truncation can uncover an earlier epoch that differs too, so the follower asks until there is nothing to remove.
 void truncateToLeader(LabCall& call, LabBroker& follower, LabLog& log, const LabLog& leader)
 {
     while (const std::optional<std::int32_t> last = log.epochs().latest()) {
-        const EpochEntry common = labEpochEnd(leader, *last);
+        const LabEpochEnd common = labEpochEnd(leader, *last);
         const Offset end = log.end;
-        const Offset kept =
-            std::max(log.start, std::min(common.startOffset, labEpochEnd(log, common.epoch).startOffset));
+        const Offset kept = std::max(log.start, std::min(common.end, labEpochEnd(log, common.epoch).end));
         if (kept >= end) {
             return;
         }
+
         log.truncate(follower.files, kept);
+        // highWatermark() is capped at the new end. Storing that keeps it from rising again with the next fetched
+        // batch.
         log.committed = log.highWatermark();
         call.say(CORE_TEXT("core", "On the leader, epoch %1 ends at offset %2. Broker %3 truncates offsets %4 to %5."),
-                 {arg::number(common.epoch), arg::offset(common.startOffset.value), arg::number(follower.node()),
+                 {arg::number(common.epoch), arg::offset(common.end.value), arg::number(follower.node()),
                   arg::offset(log.end.value), arg::offset(end.value - 1)});
     }
 }
 
-/// Stops at a corrupt batch, which a follower rejects.
+/// %1 is the broker, and %2 and %3 are offsets.
+const char* labFetchSentence(bool intact, Offset endBefore, Offset endAfter)
+{
+    if (!intact) {
+        return CORE_TEXT("core", "Broker %1 stops at offset %2: the leader's batch is corrupt.");
+    }
+    if (endAfter == endBefore) {
+        return CORE_TEXT("core", "Broker %1 has nothing to fetch.");
+    }
+    return endAfter == endBefore + 1 ? CORE_TEXT("core", "Broker %1 fetches offset %2.")
+                                     : CORE_TEXT("core", "Broker %1 fetches offsets %2 to %3.");
+}
+
+/// Appends the leader's batches from the follower's log end offset on. Stops at a corrupt batch, which a follower
+/// rejects.
 void copyFromLeader(LabCall& call, LabBroker& follower, LabLog& log, const LabBroker& leader)
 {
     const LabLog& source = leader.logs.at(log.name.topic);
@@ -138,6 +189,7 @@ void copyFromLeader(LabCall& call, LabBroker& follower, LabLog& log, const LabBr
         for (const BatchHeader& header : framedBatches(file.bytes())) {
             const Bytes batch = file.bytes(static_cast<std::uint64_t>(header.pos.value), header.size);
             if (intact && header.baseOffset >= log.end) {
+                // The CRC does not cover the base offset, so the offsets are checked too.
                 intact = header.lastOffset >= header.baseOffset && header.lastOffset < source.end &&
                          computeBatchCrc(batch, header.magic) == header.crc;
                 if (intact) {
@@ -146,10 +198,8 @@ void copyFromLeader(LabCall& call, LabBroker& follower, LabLog& log, const LabBr
             }
         }
     }
-    call.say(!intact                ? CORE_TEXT("core", "Broker %1 stops at offset %2: the leader's batch is corrupt.")
-             : log.end == first     ? CORE_TEXT("core", "Broker %1 has nothing to fetch.")
-             : log.end == first + 1 ? CORE_TEXT("core", "Broker %1 fetches offset %2.")
-                                    : CORE_TEXT("core", "Broker %1 fetches offsets %2 to %3."),
+
+    call.say(labFetchSentence(intact, first, log.end),
              {arg::number(follower.node()), arg::offset(intact ? first.value : log.end.value),
               arg::offset(log.end.value - 1)});
 }
@@ -159,17 +209,20 @@ void doFetch(LabCall& call)
     LabState& state = call.state;
     LabCluster& cluster = state.cluster;
     if (cluster.others.empty()) {
-        labMistake(CORE_TEXT("core", "there is no follower; expected 'brokers 3' first"));
+        labMistake(CORE_TEXT("core", "there is no follower; run 'brokers 3' first"));
     }
+    // Without a broker, which is 0 here, all running followers fetch.
     const std::int64_t only = call.words.empty() ? 0 : call.words.number("BROKER", 1, std::ssize(cluster.others) + 1);
-    if (cluster.leader == 0) {
+    if (cluster.leader == kNoLabLeader) {
         labRefuse("LeaderNotAvailableException", "There is no leader for this topic-partition.");
     }
+
     const LabBroker& leader = labBrokerOf(state, cluster.leader);
     std::vector<LabBroker*> followers = labBrokers(state);
     std::erase_if(followers, [&](const LabBroker* each) {
         return each == &leader || !each->isRunning() || (only != 0 && each->node() != only);
     });
+
     for (LabBroker* const follower : followers) {
         bool caughtUp = true;
         for (auto& [topic, log] : follower->logs) {
@@ -177,10 +230,14 @@ void doFetch(LabCall& call)
             copyFromLeader(call, *follower, log, leader);
             caughtUp = caughtUp && log.end >= leader.logs.at(topic).end;
         }
-        if (caughtUp ? cluster.isr.insert(follower->node()).second : cluster.isr.erase(follower->node()) > 0) {
+        const bool isrChanged =
+            caughtUp ? cluster.isr.insert(follower->node()).second : cluster.isr.erase(follower->node()) > 0;
+        if (isrChanged) {
             sayIsr(call);
         }
     }
+
+    // Only the followers that have fetched learn the new high watermark.
     advanceHighWatermarks(state);
     for (const auto& [topic, log] : leader.logs) {
         for (LabBroker* const follower : followers) {
@@ -198,14 +255,15 @@ void doBrokers(LabCall& call)
     const auto count = static_cast<int>(call.words.number("COUNT", 2, kMostLabBrokers));
     LabCluster& cluster = call.state.cluster;
     if (!call.broker.logs.empty() || !cluster.others.empty()) {
-        labMistake(CORE_TEXT("core", "expected 'brokers' once, before the first topic"));
+        labMistake(CORE_TEXT("core", "'brokers' can be run only once, before the first topic is created"));
     }
     for (int node = 2; node <= count; ++node) {
         cluster.others.emplace(node, LabBroker(node));
         cluster.isr.insert(node);
     }
-    call.say(CORE_TEXT("core", "%1 brokers are running. Each gets a replica of every topic, and broker 1 leads."),
-             {arg::number(count)});
+    call.say(
+        CORE_TEXT("core", "%1 brokers are running. Each gets a replica of every topic, and broker 1 is the leader."),
+        {arg::number(count)});
 }
 
 } // namespace
@@ -221,6 +279,7 @@ std::vector<LabBroker*> labBrokers(LabState& state)
 
 void selectLabBroker(LabState& state, int node)
 {
+    // The two brokers swap places, so the references of a LabCall to LabState::broker stay valid.
     if (auto entry = state.cluster.others.extract(node)) {
         entry.key() = state.broker.node();
         std::swap(entry.mapped(), state.broker);
@@ -231,12 +290,14 @@ void selectLabBroker(LabState& state, int node)
 void addressLabCommand(LabCall& call, std::string_view command)
 {
     const LabCluster& cluster = call.state.cluster;
+    // lastLeader is the leader, or the broker that led last while there is none.
     const std::optional<std::string> named = call.words.option("--broker");
     selectLabBroker(call.state, named ? static_cast<int>(labNumber(*named, 1, std::ssize(cluster.others) + 1))
                                       : cluster.lastLeader);
     if (cluster.others.empty()) {
         return;
     }
+
     if (isAmongCommands(command, kUnreplicatedCommands)) {
         labMistake(CORE_TEXT("core", "the lab supports %1 only with a single broker"), {labQuote(command)});
     }
@@ -251,15 +312,17 @@ void settleLabCluster(LabCall& call)
         return;
     }
     for (auto& [topic, log] : call.broker.logs) {
-        // A new topic has begun with epoch 0.
+        // A log that is not replicated yet is that of a new topic. It was created with epoch 0, and now gets the
+        // cluster's.
         if (!log.replicated) {
             log.leaderEpoch = call.state.cluster.leaderEpoch;
             log.becomeLeader(call.files);
         }
     }
+
     shareLabMetadata(call.state);
     electLabLeader(call);
-    if (call.state.cluster.leader != 0) {
+    if (call.state.cluster.leader != kNoLabLeader) {
         advanceHighWatermarks(call.state);
     }
 }

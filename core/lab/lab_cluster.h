@@ -9,7 +9,7 @@ namespace core {
 std::vector<LabBroker*> labBrokers(LabState& state);
 /// Makes that broker LabState::broker.
 void selectLabBroker(LabState& state, int node);
-/// Selects the broker that --broker names, or else the leader, and refuses what it cannot do.
+/// Selects the broker that --broker names, or else the leader. Refuses a command that this broker cannot run.
 void addressLabCommand(LabCall& call, std::string_view command);
 /// What the controller and the leader do by themselves after a command.
 void settleLabCluster(LabCall& call);

@@ -6,12 +6,13 @@
 
 namespace core {
 
+/// What a command works on while it runs.
 struct LabCall : LabWork {
     LabState& state;
-    LabBroker& broker;
-    LabWords& words;
-    bool unexpected = false;
-    std::size_t repeats = 0; // count as commands
+    LabBroker& broker;       // the one that the command is for
+    LabWords& words;         // those that are not taken yet
+    bool unexpected = false; // an `expect` has failed
+    std::size_t repeats = 0; // further records of a `fill`, which count against kMaxLabCommands
 
     /// These take the next word, and move the focus to its topic.
     LabLog& log();
@@ -20,13 +21,19 @@ struct LabCall : LabWork {
     std::string pathOf(const std::string& word);
     /// By the name of the topic or of its directory; null if there is none.
     LabLog* findLog(const std::string& word);
-    /// The one that the next word names, or all if there is no word.
+    /// The log that the next word names, or all logs if there is no word.
     std::vector<LabLog*> logs();
+    /// Keeps a value for `expect NAME=VALUE`.
     void setResult(const char* name, std::int64_t value) { state.results[name] = std::to_string(value); }
 };
 
 struct LabCommand {
-    enum class Kind : std::uint8_t { Online, Offline, Anytime, Query }; // a query changes nothing and is not undone
+    enum class Kind : std::uint8_t {
+        Online,  // needs a running broker
+        Offline, // needs a stopped broker
+        Anytime,
+        Query // changes nothing, and is not undone
+    };
     std::string_view usage;
     Kind kind;
     void (*run)(LabCall&);

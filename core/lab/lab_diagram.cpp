@@ -1,3 +1,13 @@
+// A diagram is made by comparing the lab's files before and after a step. For each broker, ReplicaDrawing
+//   1. groups the files by segment, finds their changed bytes, and makes a cell of each batch and index entry;
+//   2. adds the batches that the step has removed;
+//   3. marks batches as committed, aborted, blocked and so on, and marks the path of a lookup;
+//   4. sets flags at offsets such as the high watermark.
+// labDiagram() then colours the batches that belong together across all replicas, and chooses the scale.
+//
+// The lab is a simulated broker in memory, and a step is one of its commands, such as `clean` or `kill`.
+// `showsFaults` is false for the questions of an exercise, where marking a fault would give the answer away.
+
 #include "core/lab/lab_diagram.h"
 
 #include <algorithm>
@@ -11,21 +21,24 @@ namespace core {
 
 namespace {
 
+// The diagram has room only for the last segments of a log, and the last batches or entries of a file.
 constexpr std::size_t kDiagramSegments = 30;
 constexpr std::size_t kDiagramBatches = 60;
 constexpr std::size_t kDiagramEntries = 4;
 constexpr std::size_t kMaxChangedRanges = 200;
 
-/// Where the data ends. The zeros that end the last index entry belong to it.
+/// Where the data ends. A LabFile stores only its `head`, and zeros follow up to its size. The head of an index can
+/// stop within the last entry if that ends in zeros, so it is rounded up to whole entries.
 std::uint64_t usedBytes(const LabFile& file, FileKind kind)
 {
-    const std::uint64_t entry = kind == FileKind::OffsetIndex ? kOffsetEntryBytes : kTimeEntryBytes;
-    const bool padded = kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex;
-    return padded                  ? std::min(file.size, (file.head->size() + entry - 1) / entry * entry)
-           : kind == FileKind::Log ? file.head->size()
-                                   : file.size;
+    if (kind == FileKind::OffsetIndex || kind == FileKind::TimeIndex) {
+        const std::uint64_t entry = kind == FileKind::OffsetIndex ? kOffsetEntryBytes : kTimeEntryBytes;
+        return std::min(file.size, (file.head->size() + entry - 1) / entry * entry);
+    }
+    return kind == FileKind::Log ? file.head->size() : file.size;
 }
 
+/// The bytes that were overwritten or appended. Beyond kMaxChangedRanges, the last range grows to cover the rest.
 std::vector<ChangedRange> changedRanges(const LabFile& before, const LabFile& after, FileKind kind)
 {
     std::vector<ChangedRange> ranges;
@@ -35,6 +48,8 @@ std::vector<ChangedRange> changedRanges(const LabFile& before, const LabFile& af
         }
         ranges.back().length = to - ranges.back().pos;
     };
+
+    // Files that still share their head have the same bytes.
     const std::uint64_t common = std::min(usedBytes(before, kind), after.size);
     for (std::uint64_t pos = 0; pos < common && before.head != after.head; ++pos) {
         if (before.at(pos) != after.at(pos)) {
@@ -53,7 +68,7 @@ std::string clockLabel(TimestampMs time)
     return fmt::format("{:02}:{:02}", minutes / 60 % 24, minutes % 60);
 }
 
-DiagramCell batchCell(Bytes log, const BatchHeader& header, bool judges)
+DiagramCell batchCell(Bytes log, const BatchHeader& header, bool showsFaults)
 {
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
     DiagramCell cell{pos, header.size, std::to_string(header.baseOffset.value),
@@ -63,13 +78,15 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header, bool judges)
     }
     cell.batch = header;
     cell.time = clockLabel(header.maxTimestamp);
-    if (judges && computeBatchCrc(log.subspan(pos, header.size), header.magic) != header.crc) {
+
+    if (showsFaults && computeBatchCrc(log.subspan(pos, header.size), header.magic) != header.crc) {
         cell.detail = sentence(CORE_TEXT("core", "bad CRC"));
         cell.kind = DiagramCell::Kind::Corrupt;
     } else if (header.codec() != CodecId::None) {
         cell.detail = // Chinese translates "%1 %2" without the space
             sentence("%1\u00a0%2", {arg::name(std::string(codecName(header.codec()))), arg::fileSize(header.size)});
     } else if (header.count == 1) {
+        // A single record is shown by its key, and a marker by its type.
         BatchDecoder().decode(log, header, [&](const Record& record) {
             const Bytes key = record.key.value_or(Bytes{});
             const std::string_view text = header.isControl()
@@ -77,14 +94,16 @@ DiagramCell batchCell(Bytes log, const BatchHeader& header, bool judges)
                                               : std::string_view(reinterpret_cast<const char*>(key.data()), key.size());
             cell.key = text;
             cell.detail = sentence(record.value ? "%1" : "%1 ∅", {labQuote(text)});
-            cell.kind = header.isControl() || !record.value ? DiagramCell::Kind::Special : cell.kind;
+            if (header.isControl() || !record.value) {
+                cell.kind = DiagramCell::Kind::Special;
+            }
             return false;
         });
     }
     return cell;
 }
 
-/// Where intact batches go on after bytes that are none. The end of the log if they do not soon.
+/// The position of the first intact batch after the corrupt bytes at `from`. The end of the log if none is near.
 std::uint64_t nextIntactBatch(Bytes log, std::uint64_t from)
 {
     constexpr std::uint64_t kSearchedBytes = 4'096;
@@ -98,30 +117,59 @@ std::uint64_t nextIntactBatch(Bytes log, std::uint64_t from)
     return log.size();
 }
 
-std::vector<DiagramCell> batchCells(Bytes log, bool judges)
+/// The batches of a .log file, including the intact ones behind corrupt bytes.
+std::vector<BatchHeader> batchesAcrossCorruption(Bytes log)
+{
+    std::vector<BatchHeader> batches;
+    for (std::uint64_t pos = 0; pos < log.size();) {
+        if (const auto header = batchAt(log, pos)) {
+            batches.push_back(*header);
+            pos = header->end();
+        } else {
+            pos = nextIntactBatch(log, pos);
+        }
+    }
+    return batches;
+}
+
+/// The cell for bytes that are not a batch. `earlier` are the cells before it.
+DiagramCell unreadableCell(std::uint64_t pos, std::uint64_t size, const std::vector<DiagramCell>& earlier,
+                           bool showsFaults)
+{
+    DiagramCell cell{pos, size, "?", sentence("%1", {arg::fileSize(size)})};
+    if (showsFaults) {
+        cell.kind = DiagramCell::Kind::Corrupt;
+    } else if (!earlier.empty() && earlier.back().batch) {
+        // In an exercise, a question mark would answer where the fault is.
+        cell.label = std::to_string(earlier.back().batch->nextOffset().value);
+    }
+    return cell;
+}
+
+std::vector<DiagramCell> batchCells(Bytes log, bool showsFaults)
 {
     const std::vector<BatchHeader> batches = framedBatches(log);
     const auto shown = std::span(batches).last(std::min(batches.size(), kDiagramBatches));
     std::vector<DiagramCell> cells;
+    // One cell stands for the earlier batches, for which there is no room.
     if (shown.size() < batches.size()) {
         const auto size = static_cast<std::uint64_t>(shown[0].pos.value);
         cells.push_back({0, size, fmt::format("{} …", batches[0].baseOffset.value), {}, DiagramCell::Kind::Special});
     }
     for (const BatchHeader& header : shown) {
-        cells.push_back(batchCell(log, header, judges));
+        cells.push_back(batchCell(log, header, showsFaults));
     }
+
+    // If bytes remain, the log is corrupt here. The intact batches after the corrupt bytes are drawn too.
     for (std::uint64_t pos = batches.empty() ? 0 : batches.back().end(); pos < log.size(); pos += cells.back().length) {
+        // This part has as much room again. When that is used up, one cell stands for the rest of the file.
         const bool hasRoom = cells.size() < 2 * kDiagramBatches;
         if (const auto header = batchAt(log, pos); header && hasRoom) {
-            cells.push_back(batchCell(log, *header, judges));
+            cells.push_back(batchCell(log, *header, showsFaults));
             continue;
         }
         const std::uint64_t size = (hasRoom ? nextIntactBatch(log, pos) : log.size()) - pos;
-        // In an exercise, a question mark would answer where the fault is.
-        const bool hides = !judges && !cells.empty() && cells.back().batch;
-        cells.push_back({pos, size, hides ? std::to_string(cells.back().batch->nextOffset().value) : "?",
-                         sentence("%1", {arg::fileSize(size)}),
-                         judges ? DiagramCell::Kind::Corrupt : DiagramCell::Kind::Plain});
+        cells.push_back(unreadableCell(pos, size, cells, showsFaults));
     }
     return cells;
 }
@@ -141,14 +189,14 @@ std::vector<DiagramCell> entryCells(const IndexView<Entry>& index, std::size_t e
     return cells;
 }
 
-std::vector<DiagramCell> cellsOf(const LabFiles& files, const std::string& path, const FileName& name, bool judges)
+std::vector<DiagramCell> cellsOf(const LabFiles& files, const std::string& path, const FileName& name, bool showsFaults)
 {
     const FileContent file = files.read(path);
     const Bytes bytes = file.bytes(0, usedBytes(files.all().at(path), name.kind));
     const Offset base = name.base.value_or(Offset{});
     switch (name.kind) {
     case FileKind::Log:
-        return batchCells(bytes, judges);
+        return batchCells(bytes, showsFaults);
     case FileKind::OffsetIndex:
         return entryCells(OffsetIndexView(bytes, base), kOffsetEntryBytes, [](const OffsetEntry& entry) {
             return fmt::format("{}→{}", entry.offset.value, entry.position);
@@ -178,43 +226,73 @@ std::vector<DiagramCell> epochCells(const LabFiles& files, const DiagramFile& fi
     return cells;
 }
 
+Text markNote(const DiagramCell& cell)
+{
+    using Mark = DiagramCell::Mark;
+    switch (cell.mark) {
+    case Mark::Removed:
+        return sentence(CORE_TEXT("core", "removed"));
+    case Mark::Committed:
+        return sentence(CORE_TEXT("core", "committed"));
+    case Mark::Aborted:
+        return sentence(CORE_TEXT("core", "aborted"));
+    case Mark::Open:
+        return sentence(CORE_TEXT("core", "open"));
+    case Mark::Blocked:
+        return sentence(CORE_TEXT("core", "blocked"));
+    case Mark::OutOfTime:
+        return sentence("%1", {arg::name(cell.time)});
+    case Mark::Expired:
+        return sentence(CORE_TEXT("core", "expired"));
+    case Mark::Passed:
+        return sentence(CORE_TEXT("core", "skipped"));
+    case Mark::Found:
+        return sentence(CORE_TEXT("core", "found"));
+    case Mark::Missed:
+        return sentence(CORE_TEXT("core", "missed"));
+    case Mark::None:
+        break;
+    }
+    return {};
+}
+
 void markCell(DiagramCell& cell, DiagramCell::Mark mark)
 {
-    static constexpr const char* kWords[] = {"",
-                                             CORE_TEXT("core", "removed"),
-                                             CORE_TEXT("core", "committed"),
-                                             CORE_TEXT("core", "aborted"),
-                                             CORE_TEXT("core", "open"),
-                                             CORE_TEXT("core", "blocked"),
-                                             "",
-                                             CORE_TEXT("core", "expired"),
-                                             CORE_TEXT("core", "skipped"),
-                                             CORE_TEXT("core", "found"),
-                                             CORE_TEXT("core", "missed")};
     cell.mark = mark;
-    cell.note = mark == DiagramCell::Mark::OutOfTime ? sentence("%1", {arg::name(cell.time)})
-                                                     : sentence(kWords[static_cast<std::size_t>(mark)]);
+    cell.note = markNote(cell);
+}
+
+bool cellContains(const DiagramCell& cell, std::uint64_t pos)
+{
+    return pos - cell.pos < cell.length; // the difference wraps around for a position before the cell
 }
 
 Text closedText(const SegmentRoll& roll)
 {
-    return sentence(roll.reason == RollReason::Size        ? CORE_TEXT("core", "closed: it was full")
-                    : roll.reason == RollReason::Time      ? CORE_TEXT("core", "closed: older than segment.ms")
-                    : roll.reason == RollReason::IndexFull ? CORE_TEXT("core", "closed: an index was full")
-                    : roll.reason == RollReason::Offsets ? CORE_TEXT("core", "closed: the next offset was too far away")
-                    : roll.compacted                     ? CORE_TEXT("core", "closed and compacted")
-                                                         : CORE_TEXT("core", "closed segment"));
+    switch (roll.reason) {
+    case RollReason::Size:
+        return sentence(CORE_TEXT("core", "closed: it was full"));
+    case RollReason::Time:
+        return sentence(CORE_TEXT("core", "closed: older than segment.ms"));
+    case RollReason::IndexFull:
+        return sentence(CORE_TEXT("core", "closed: an index was full"));
+    case RollReason::Offsets:
+        return sentence(CORE_TEXT("core", "closed: the next offset was too far away"));
+    case RollReason::Unknown:
+        break;
+    }
+    return sentence(roll.compacted ? CORE_TEXT("core", "closed and compacted") : CORE_TEXT("core", "closed segment"));
 }
 
 class ReplicaDrawing {
 public:
     using Mark = DiagramCell::Mark;
 
-    ReplicaDrawing(const LabFiles& before, const LabBroker& broker, const LabLog& log, bool judges)
+    ReplicaDrawing(const LabFiles& before, const LabBroker& broker, const LabLog& log, bool showsFaults)
         : before_(before)
         , after_(broker.files)
         , running_(broker.isRunning())
-        , judges_(judges)
+        , showsFaults_(showsFaults)
         , log_(log)
         , replica_{broker.node(), log.dir()}
     {
@@ -224,7 +302,7 @@ public:
     {
         addSegments();
         addRemoved();
-        if (judges_) {
+        if (showsFaults_) {
             markBatches();
         }
         markLookup(lookup);
@@ -233,19 +311,32 @@ public:
     }
 
 private:
+    /// By base offset and suffix, so that 0.log and 0.log.deleted are different segments.
+    using SegmentMap = std::map<std::pair<std::optional<Offset>, FileState>, DiagramSegment>;
+
+    /// Whether the step added .deleted to the file's name, or took .swap from it. It is then drawn only under its new
+    /// name.
+    bool wasRenamed(const std::string& path, const LabFile& content) const
+    {
+        // The name without .swap usually exists before the step too, as the segment that was cleaned. So only an equal
+        // size shows that the .swap file has taken its place, and was not discarded.
+        const std::string swapped = path.ends_with(".swap") ? path.substr(0, path.rfind('.')) : "";
+        return !after_.exists(path) &&
+               (after_.exists(path + ".deleted") || (after_.exists(swapped) && after_.size(swapped) == content.size));
+    }
+
+    /// The files of the partition and the root that exist before or after the step. Notes their changes in replica_.
     std::vector<DiagramFile> listFiles()
     {
         std::map<std::string, LabFile> all = after_.all();
-        all.insert(before_.all().begin(), before_.all().end());
+        all.insert(before_.all().begin(), before_.all().end()); // adds only those that are gone
+
         std::vector<DiagramFile> files;
         for (const auto& [path, content] : all) {
-            const std::string swapped = path.ends_with(".swap") ? path.substr(0, path.rfind('.')) : "";
-            const bool renamed =
-                !after_.exists(path) &&
-                (after_.exists(path + ".deleted") || (after_.exists(swapped) && after_.size(swapped) == content.size));
-            if (renamed || (parentPath(path) != log_.dir() && parentPath(path) != ".")) {
+            if (wasRenamed(path, content) || (parentPath(path) != log_.dir() && parentPath(path) != ".")) {
                 continue;
             }
+
             const auto sizeIn = [](const LabFiles& state, const std::string& file) {
                 return state.exists(file) ? std::optional(state.size(file)) : std::nullopt;
             };
@@ -261,12 +352,17 @@ private:
         return files;
     }
 
-    void addSegments()
+    /// Returns the files that belong to segments. The others go to replica_, if they are drawn at all.
+    SegmentMap groupBySegment(std::vector<DiagramFile> files)
     {
-        std::vector<DiagramFile> files = listFiles();
+        // Of the root files, the clean shutdown file is always drawn. Any other is drawn only if the step changed or
+        // removed it, and not if the step created it.
+        //
+        // The .log files come first, because each opens the segment that its indexes then join.
         std::stable_partition(files.begin(), files.end(),
                               [](const DiagramFile& file) { return parseFileName(file.name).kind == FileKind::Log; });
-        std::map<std::pair<std::optional<Offset>, FileState>, DiagramSegment> segments;
+
+        SegmentMap segments;
         for (DiagramFile& file : files) {
             const FileName name = parseFileName(file.name);
             const auto owner = segments.find({name.base, name.state});
@@ -280,25 +376,35 @@ private:
                 }
             } else if (owner != segments.end()) {
                 owner->second.companions.push_back(std::move(file));
-            } else if (file.path != file.name) {
+            } else if (file.path != file.name) { // in the partition directory
                 replica_.otherFiles.push_back(std::move(file));
             } else if (file.name == kCleanShutdownFile ||
                        (file.changed && file.sizeBefore && file.name != kHighWatermarkFile)) {
                 replica_.rootFiles.push_back(std::move(file)); // the high watermark changes with every append
             }
         }
+        return segments;
+    }
+
+    void addSegments()
+    {
+        SegmentMap segments = groupBySegment(listFiles());
         for (; segments.size() > kDiagramSegments; ++replica_.omittedSegments) {
             segments.erase(segments.begin());
         }
+
+        // `rolls` tells why each segment but the last was closed, so a live segment that is not in it is the active
+        // one. A segment that is deleted or about to be gets no cells here. addRemoved() adds the batches that it had.
         const auto rolls = log_.bases(after_).empty() ? std::vector<SegmentRoll>()
                                                       : segmentRolls(log_.partition(after_), log_.settings);
         for (auto& [key, segment] : segments) {
+            const auto& [base, fileState] = key;
             if (segment.live) {
-                const auto roll = std::ranges::find(rolls, *key.first, &SegmentRoll::segment);
+                const auto roll = std::ranges::find(rolls, *base, &SegmentRoll::segment);
                 segment.state = roll != rolls.end() ? closedText(*roll) : sentence(CORE_TEXT("core", "active segment"));
                 addCells(segment);
-            } else if (segment.log.size && (key.second == FileState::Cleaned || key.second == FileState::Swap)) {
-                segment.state = sentence(key.second == FileState::Cleaned
+            } else if (segment.log.size && (fileState == FileState::Cleaned || fileState == FileState::Swap)) {
+                segment.state = sentence(fileState == FileState::Cleaned
                                              ? CORE_TEXT("core", "output of the cleaner, not marked as complete")
                                              : CORE_TEXT("core", "complete output of the cleaner, not yet in place"));
                 addCells(segment);
@@ -309,7 +415,9 @@ private:
 
     void addCells(DiagramFile& file) const
     {
-        file.cells = file.size ? cellsOf(after_, file.path, parseFileName(file.name), judges_) : file.cells;
+        if (file.size) {
+            file.cells = cellsOf(after_, file.path, parseFileName(file.name), showsFaults_);
+        }
         for (DiagramCell& cell : file.cells) {
             cell.changed = replica_.changes.touches(file.name, cell.pos, cell.pos + cell.length);
         }
@@ -321,57 +429,89 @@ private:
         for (DiagramFile& file : segment.companions) {
             addCells(file);
             if (file.size && parseFileName(file.name).kind == FileKind::OffsetIndex) {
-                judgeEntries(file, segment.log);
+                annotateOffsetIndex(file, segment.log);
             }
         }
         std::ranges::stable_sort(segment.companions, {},
                                  [](const DiagramFile& file) { return parseFileName(file.name).kind; });
     }
 
-    void judgeEntries(DiagramFile& index, const DiagramFile& log) const
+    /// Marks the offset index entries that do not point to the start of a batch, and adds a cell for preallocated
+    /// zeros.
+    void annotateOffsetIndex(DiagramFile& index, const DiagramFile& log) const
     {
         const FileContent file = after_.read(index.path);
         const OffsetIndexView entries(file.bytes(), {});
         for (DiagramCell& cell : index.cells) {
             const auto target = static_cast<std::uint64_t>(entries.at(cell.pos / kOffsetEntryBytes).position);
-            const auto batch = std::ranges::find_if(
-                log.cells, [&](const DiagramCell& each) { return target - each.pos < each.length; });
-            if (judges_ && cell.kind == DiagramCell::Kind::Plain &&
-                (batch == log.cells.end() || (batch->batch && batch->pos != target))) {
+            const auto batch =
+                std::ranges::find_if(log.cells, [&](const DiagramCell& each) { return cellContains(each, target); });
+            // A cell without `batch` stands for omitted batches or corrupt bytes. An entry that points there cannot be
+            // judged.
+            const bool isWrong = batch == log.cells.end() || (batch->batch && batch->pos != target);
+            if (showsFaults_ && cell.kind == DiagramCell::Kind::Plain && isWrong) {
                 cell.kind = DiagramCell::Kind::Corrupt;
             }
         }
+
         const std::uint64_t used = index.cells.empty() ? 0 : index.cells.back().pos + index.cells.back().length;
         if (*index.size >= used + kOffsetEntryBytes) {
             index.cells.push_back({used, *index.size - used, "00 00 00 00", {}, DiagramCell::Kind::Special});
         }
     }
 
-    /// A batch is the same if its offset and leader epoch are, since compaction moves and rewrites it.
+    /// The name that the step gave to this .log file with `rename`, or nothing if it did not rename the file.
+    std::optional<std::string> newNameOf(const DiagramFile& log) const
+    {
+        // A file has no `size` if it is gone after the step. Only such a file can have been renamed.
+        if (log.size || parseFileName(log.name).state != FileState::Live) {
+            return std::nullopt;
+        }
+        // A renamed file still shares its head with the file that it was.
+        const LabFile& former = before_.all().at(log.path);
+        for (const auto& [path, file] : after_.all()) {
+            if (file.head == former.head && parentPath(path) == log_.dir()) {
+                return std::string(lastName(path));
+            }
+        }
+        return std::nullopt;
+    }
+
+    /// Adds the batches that were there before the step and are not now. A batch is recognised by its offset and leader
+    /// epoch, since compaction moves and rewrites it.
     void addRemoved()
     {
         std::set<std::pair<Offset, std::int32_t>> kept;
         for (const Offset base : log_.bases(after_)) {
             const FileContent file = after_.read(joinPath(log_.dir(), segmentFileName(base, ".log")));
-            for (const BatchHeader& header : framedBatches(file.bytes())) {
+            for (const BatchHeader& header : batchesAcrossCorruption(file.bytes())) {
                 kept.emplace(header.baseOffset, header.partitionLeaderEpoch);
             }
         }
+
         for (DiagramSegment& segment : replica_.segments) {
+            if (const std::optional<std::string> newName = newNameOf(segment.log)) {
+                segment.state = sentence(CORE_TEXT("core", "its batches are now in %1"), {arg::path(*newName)});
+                continue;
+            }
+
             const FileName name = parseFileName(segment.log.name);
             const std::string path = joinPath(log_.dir(), segmentFileName(*name.base, ".log"));
+            // If a live segment has this base offset too, the removed batches are drawn there.
             if (!before_.exists(path) || (!segment.live && after_.exists(path))) {
                 continue;
             }
-            for (DiagramCell& cell : cellsOf(before_, path, parseFileName(lastName(path)), judges_)) {
+            for (DiagramCell& cell : cellsOf(before_, path, parseFileName(lastName(path)), showsFaults_)) {
                 // Bytes that can no longer be read as a batch are corrupt, not gone, and so are those behind them.
                 const bool unreadable = std::ranges::any_of(segment.log.cells, [&](const DiagramCell& now) {
                     return now.kind == DiagramCell::Kind::Corrupt && !now.batch && now.pos <= cell.pos &&
                            cell.pos < after_.size(path);
                 });
-                if (!unreadable &&
-                    (cell.batch ? !kept.contains({cell.batch->baseOffset, cell.batch->partitionLeaderEpoch})
-                                : cell.pos >= after_.size(path))) {
+                // A cell that is not one batch has no offset to look for, and is gone if the file now ends before it.
+                const bool isGone = cell.batch
+                                        ? !kept.contains({cell.batch->baseOffset, cell.batch->partitionLeaderEpoch})
+                                        : cell.pos >= after_.size(path);
+                if (isGone && !unreadable) {
                     markCell(cell, Mark::Removed);
                     segment.removed.push_back(std::move(cell));
                 }
@@ -392,12 +532,15 @@ private:
         return all;
     }
 
-    /// From the end, where the markers and the later timestamps are.
+    /// Goes backwards, because a batch's mark depends on what follows it: its transaction marker, and the next
+    /// timestamp.
     void markBatches()
     {
-        std::map<std::int64_t, Mark> outcomes;
+        std::map<std::int64_t, Mark> outcomes; // by producer ID, according to its next marker
         std::optional<TimestampMs> next;
-        const std::int64_t keptMs = log_.settings.cleanupPolicy == "compact" ? -1 : log_.settings.retentionMs;
+        // retention.ms does not apply to a topic that is only compacted.
+        const std::int64_t keptMs =
+            log_.settings.cleanupPolicy == "compact" ? -1 : log_.settings.retentionMs; // -1: no limit
         const std::vector<DiagramCell*> all = batches();
         for (auto each = all.rbegin(); each != all.rend(); ++each) {
             DiagramCell& cell = **each;
@@ -408,6 +551,7 @@ private:
             } else if (header.isTransactional()) {
                 markCell(cell, outcomes.try_emplace(header.producerId, Mark::Open).first->second);
             } else if (running_ && header.baseOffset >= log_.lastStable() && header.baseOffset < log_.end) {
+                // Consumers wait at the last stable offset, for an open transaction or for the high watermark.
                 markCell(cell, Mark::Blocked);
             } else if (next && header.maxTimestamp > *next) {
                 markCell(cell, Mark::OutOfTime);
@@ -415,7 +559,9 @@ private:
                        after_.now().value - header.maxTimestamp.value > keptMs) {
                 markCell(cell, Mark::Expired);
             }
+
             next = header.maxTimestamp;
+            // Replicas are compared by leader epoch, so the epoch replaces the mark's words. The mark itself stays.
             if (log_.replicated && !header.isTransactional()) {
                 cell.note = sentence(CORE_TEXT("core", "epoch %1"), {arg::number(header.partitionLeaderEpoch)});
             }
@@ -432,6 +578,9 @@ private:
                 markLookupStep(*segment, step);
             }
         }
+
+        // `lookup.broker` is the record that the broker finds through its indexes, and `lookup.truth` the one that
+        // reading the log finds. A wrong index makes the broker miss the batches from the right answer up to its own.
         for (DiagramCell* const cell : batches()) {
             const BatchHeader& header = *cell->batch;
             if (lookup.broker && header.baseOffset == lookup.broker->batch.baseOffset) {
@@ -445,21 +594,18 @@ private:
 
     static void markLookupStep(DiagramSegment& segment, const LookupStep& step)
     {
-        const bool byTime = step.kind == LookupStep::Kind::TimeIndex;
         if (step.kind == LookupStep::Kind::OffsetIndex) {
             const std::uint64_t pos = step.pos.value_or(0);
             segment.flags.push_back({pos, sentence(CORE_TEXT("core", "reading starts at position %1"),
                                                    {arg::byte(static_cast<std::int64_t>(pos))})});
         }
-        for (DiagramFile& file : segment.companions) {
-            const bool used = (byTime || step.kind == LookupStep::Kind::OffsetIndex) && step.taken &&
-                              parseFileName(file.name).kind == (byTime ? FileKind::TimeIndex : FileKind::OffsetIndex);
-            for (DiagramCell& cell : file.cells) {
-                if (used && *step.taken * (byTime ? kTimeEntryBytes : kOffsetEntryBytes) - cell.pos < cell.length) {
-                    cell.mark = Mark::Passed;
-                }
-            }
+
+        if (step.taken && step.kind == LookupStep::Kind::OffsetIndex) {
+            markTakenEntry(segment, FileKind::OffsetIndex, *step.taken * kOffsetEntryBytes);
+        } else if (step.taken && step.kind == LookupStep::Kind::TimeIndex) {
+            markTakenEntry(segment, FileKind::TimeIndex, *step.taken * kTimeEntryBytes);
         }
+
         for (DiagramCell& cell : segment.log.cells) {
             if (cell.batch && std::ranges::count(step.passed, cell.batch->pos, &BatchHeader::pos) > 0) {
                 markCell(cell, Mark::Passed);
@@ -467,6 +613,21 @@ private:
         }
     }
 
+    static void markTakenEntry(DiagramSegment& segment, FileKind index, std::uint64_t pos)
+    {
+        for (DiagramFile& file : segment.companions) {
+            if (parseFileName(file.name).kind != index) {
+                continue;
+            }
+            for (DiagramCell& cell : file.cells) {
+                if (cellContains(cell, pos)) {
+                    cell.mark = Mark::Passed;
+                }
+            }
+        }
+    }
+
+    /// Puts the flag into the segment that contains `offset`, after the last batch below that offset.
     void addFlag(const char* label, Offset offset)
     {
         DiagramSegment* last = nullptr;
@@ -476,7 +637,9 @@ private:
                 last = &segment;
                 pos = 0;
                 for (const DiagramCell& cell : segment.log.cells) {
-                    pos = cell.batch && cell.batch->lastOffset < offset ? cell.pos + cell.length : pos;
+                    if (cell.batch && cell.batch->lastOffset < offset) {
+                        pos = cell.pos + cell.length;
+                    }
                 }
             }
         }
@@ -488,11 +651,13 @@ private:
     void addFlags()
     {
         if (log_.replicated) {
+            // On a single broker the high watermark is always the log end offset, so the recovery point is shown there
+            // instead.
             addFlag(CORE_TEXT("core", "high watermark %1"), log_.highWatermark());
         } else if (const Offset point = log_.partition(after_).recoveryPoint.value_or(Offset{}); point > log_.start) {
             addFlag(CORE_TEXT("core", "recovery point %1"), point);
         }
-        if (judges_ && running_ && log_.lastStable() < log_.highWatermark()) {
+        if (showsFaults_ && running_ && log_.lastStable() < log_.highWatermark()) {
             addFlag(CORE_TEXT("core", "last stable offset %1: read_committed consumers wait here"), log_.lastStable());
         }
         if (log_.start > Offset{}) {
@@ -503,18 +668,24 @@ private:
     const LabFiles& before_;
     const LabFiles& after_;
     bool running_;
-    bool judges_;
+    bool showsFaults_;
     const LabLog& log_;
     DiagramReplica replica_;
 };
 
 Text replicaRole(const LabBroker& broker, const LabCluster& cluster)
 {
-    return sentence(!broker.isRunning()                   ? CORE_TEXT("core", "Broker %1: stopped")
-                    : broker.node() == cluster.leader     ? CORE_TEXT("core", "Broker %1: leader in epoch %2")
-                    : cluster.isr.contains(broker.node()) ? CORE_TEXT("core", "Broker %1: follower, in sync")
-                                                          : CORE_TEXT("core", "Broker %1: follower, not in sync"),
-                    {arg::number(broker.node()), arg::number(cluster.leaderEpoch)});
+    const TextArgs args = {arg::number(broker.node()), arg::number(cluster.leaderEpoch)};
+    if (!broker.isRunning()) {
+        return sentence(CORE_TEXT("core", "Broker %1: stopped"), args);
+    }
+    if (broker.node() == cluster.leader) {
+        return sentence(CORE_TEXT("core", "Broker %1: leader in epoch %2"), args);
+    }
+    if (cluster.isr.contains(broker.node())) {
+        return sentence(CORE_TEXT("core", "Broker %1: follower, in sync"), args);
+    }
+    return sentence(CORE_TEXT("core", "Broker %1: follower, not in sync"), args);
 }
 
 std::vector<DiagramCell*> drawnBatches(LabDiagram& diagram)
@@ -534,8 +705,8 @@ std::vector<DiagramCell*> drawnBatches(LabDiagram& diagram)
     return all;
 }
 
-/// By producer if there are transactions, else by leader epoch if replicas have several, else by the keys that a
-/// compacted log has more than once.
+/// Colours the batches by producer if there are transactions, else by leader epoch if replicas have several, else by
+/// the keys that a compacted log has more than once.
 void groupBatches(LabDiagram& diagram, const LabBroker& broker, const LabLog& log)
 {
     std::map<std::int64_t, std::vector<DiagramCell*>> producers;
@@ -550,6 +721,7 @@ void groupBatches(LabDiagram& diagram, const LabBroker& broker, const LabLog& lo
             keys[cell->key].push_back(cell);
         }
     }
+
     const auto add = [&](const std::vector<DiagramCell*>& cells, Text name) {
         if (diagram.groups.size() < kDiagramGroupColours.size()) {
             std::ranges::for_each(cells, [&](DiagramCell* cell) { cell->group = diagram.groups.size(); });
@@ -564,19 +736,42 @@ void groupBatches(LabDiagram& diagram, const LabBroker& broker, const LabLog& lo
         }
         add(cells, sentence(CORE_TEXT("core", "producer %1"), {arg::name(name)}));
     }
+
     for (const auto& [epoch, cells] : epochs) {
         if (producers.empty() && epochs.size() > 1) {
             add(cells, sentence(CORE_TEXT("core", "epoch %1"), {arg::number(epoch)}));
         }
     }
+
     for (const auto& [key, cells] : keys) {
-        // The cleaner's output repeats records under their own offsets.
+        // Cells with the same offset are one record, which the cleaner's output repeats. That is not a repeated key.
         const Offset first = cells.front()->batch->baseOffset;
         if (producers.empty() &&
             std::ranges::any_of(cells, [&](const DiagramCell* cell) { return cell->batch->baseOffset != first; })) {
             add(cells, sentence(CORE_TEXT("core", "key %1"), {labQuote(key)}));
         }
     }
+}
+
+/// The size that fills the diagram's width: that of the longest segment, or segment.bytes to show the free room too.
+std::uint64_t diagramFullBytes(const LabDiagram& diagram, const Settings& settings)
+{
+    std::uint64_t longest = 1;
+    for (const DiagramReplica& replica : diagram.replicas) {
+        for (const DiagramSegment& segment : replica.segments) {
+            if (!segment.log.cells.empty()) {
+                longest = std::max(longest, segment.log.size.value_or(0));
+            }
+            if (!segment.removed.empty()) {
+                longest = std::max(longest, segment.removed.back().pos + segment.removed.back().length);
+            }
+        }
+    }
+
+    // The free room of a large segment would leave none for its batches.
+    const auto limit = static_cast<std::uint64_t>(settings.segmentBytes);
+    const bool showsFreeRoom = limit <= std::max<std::uint64_t>(2'048, 2 * longest);
+    return showsFreeRoom ? std::max(longest, limit) : longest;
 }
 
 } // namespace
@@ -588,29 +783,22 @@ LabDiagram labDiagram(const Lab& before, const Lab& after, DiagramMarks marks)
     if (focused == nullptr) {
         return diagram;
     }
+
     const std::vector<const LabBroker*> earlier = before.brokers();
-    const LabFiles none;
+    const LabFiles none; // what a broker had before the step created it
+    const bool showsFaults = marks != DiagramMarks::None;
     for (const LabBroker* const broker : after.brokers()) {
         const auto same = std::ranges::find(earlier, broker->node(), &LabBroker::node);
+        const LabFiles& filesBefore = same == earlier.end() ? none : (*same)->files;
         const bool searched = marks == DiagramMarks::WithLookup && broker == &after.broker();
-        DiagramReplica replica = ReplicaDrawing(same == earlier.end() ? none : (*same)->files, *broker,
-                                                broker->logs.at(after.focus().topic), marks != DiagramMarks::None)
+        DiagramReplica replica = ReplicaDrawing(filesBefore, *broker, broker->logs.at(after.focus().topic), showsFaults)
                                      .draw(searched ? after.state().lookup : LookupResult{});
         replica.role = focused->replicated ? replicaRole(*broker, after.state().cluster) : Text{};
-        for (const DiagramSegment& segment : replica.segments) {
-            const DiagramCell last = segment.removed.empty() ? DiagramCell{} : segment.removed.back();
-            diagram.fullBytes =
-                std::max({diagram.fullBytes, segment.log.cells.empty() ? 0 : segment.log.size.value_or(0),
-                          last.pos + last.length});
-        }
         diagram.replicas.push_back(std::move(replica));
     }
+
     groupBatches(diagram, after.broker(), *focused);
-    // The free room of a large segment would leave none for its batches.
-    if (const auto limit = static_cast<std::uint64_t>(focused->settings.segmentBytes);
-        limit <= std::max<std::uint64_t>(2'048, 2 * diagram.fullBytes)) {
-        diagram.fullBytes = std::max(diagram.fullBytes, limit);
-    }
+    diagram.fullBytes = diagramFullBytes(diagram, focused->settings);
     return diagram;
 }
 

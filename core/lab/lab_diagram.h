@@ -10,7 +10,7 @@
 
 namespace core {
 
-/// Of the batches that belong together: those of one key, producer or leader epoch.
+/// The colours for batches that belong together: those of one key, producer or leader epoch.
 inline constexpr std::array<ThemedColour, 6> kDiagramGroupColours = {{{0xA8327D, 0xF0A0D0},
                                                                       {0x0F6E8C, 0x7CCBE6},
                                                                       {0x666B00, 0xCFD46A},
@@ -65,8 +65,8 @@ struct DiagramFlag {
 
 struct DiagramSegment {
     DiagramFile log = {};
-    std::vector<DiagramFile> companions = {};
-    bool live = true; // neither .deleted nor removed
+    std::vector<DiagramFile> companions = {}; // the indexes and the producer snapshot with the same base offset
+    bool live = true;                         // neither .deleted nor removed
     Text state = {};
     std::vector<DiagramCell> removed = {}; // by this step, where they were
     std::vector<DiagramFlag> flags = {};
@@ -98,7 +98,7 @@ enum class DiagramMarks : std::uint8_t {
     WithLookup
 };
 
-/// Throws Error.
+/// Draws the focused topic of `after`, and marks how it differs from `before`. Throws Error.
 LabDiagram labDiagram(const Lab& before, const Lab& after, DiagramMarks marks);
 
 } // namespace core

@@ -1,3 +1,8 @@
+// The lab is a simulated broker, and this is its log dir in memory: a map from paths to files, in which directories
+// exist only as parts of those paths. A file's `head` is its stored bytes. The rest of core reads the files through
+// directory(), which builds an Overlay, a writable Directory in memory. A simulated startup or a repair changes such an
+// overlay, and adopt() copies the result back.
+
 #include "core/lab/lab_files.h"
 
 #include <algorithm>
@@ -12,6 +17,7 @@ namespace core {
 
 namespace {
 
+/// Keeps the bytes of a LabFile alive while a FileContent refers to them.
 class SharedHead : public FileContent::Backing {
 public:
     explicit SharedHead(std::shared_ptr<const void> head)
@@ -39,6 +45,8 @@ void addFile(Overlay& overlay, const std::string& path, const LabFile& file)
     orThrow(overlay.setTime(path, file.modified.value));
 }
 
+/// The content without the zeros at its end. A preallocated index has megabytes of them, so whole groups of eight bytes
+/// are skipped by the fast search that finds the last entry of an offset index.
 Bytes beforeZeros(Bytes content)
 {
     std::size_t used = content.size();
@@ -49,7 +57,7 @@ Bytes beforeZeros(Bytes content)
     };
     skipZeros(used - used % kOffsetEntryBytes);
     if (used % kOffsetEntryBytes == 0) {
-        used = OffsetIndexView(content.first(used), {}).entries() * kOffsetEntryBytes; // fast on megabytes
+        used = OffsetIndexView(content.first(used), {}).entries() * kOffsetEntryBytes;
         skipZeros(0);
     }
     return content.first(used);
@@ -73,6 +81,7 @@ void LabFiles::removeAfter(const std::string& path, std::int64_t delayMs)
 
 FileContent LabFiles::read(const std::string& path) const
 {
+    // An overlay knows how to supply the zeros after the head.
     Overlay overlay = emptyLogDir();
     addFile(overlay, "file", exists(path) ? files_.at(path) : LabFile{});
     return orThrow(overlay.open("file"));
@@ -81,6 +90,7 @@ FileContent LabFiles::read(const std::string& path) const
 std::shared_ptr<const Overlay> LabFiles::directory() const
 {
     auto overlay = std::make_shared<Overlay>(emptyLogDir());
+    // "." is the parent of a file in the root, and needs no creating.
     std::set<std::string> dirs = {"."};
     for (const auto& [path, file] : files_) {
         if (dirs.insert(parentPath(path)).second) {
@@ -121,6 +131,7 @@ void LabFiles::write(const std::string& path, std::uint64_t pos, Bytes bytes)
     const std::uint64_t end = pos + bytes.size();
     resize(path, std::max(size(path), end));
     std::vector<std::byte>& head = ownHead(files_.at(path));
+    // A write beyond the head also has to store the zeros in between.
     charge(end - std::min<std::uint64_t>(pos, head.size()));
     head.resize(std::max<std::uint64_t>(head.size(), end));
     std::ranges::copy(bytes, head.begin() + static_cast<std::ptrdiff_t>(pos));
@@ -158,6 +169,7 @@ void LabFiles::copyIn(const std::string& path, Bytes content, TimestampMs modifi
 {
     replace(path);
     resize(path, content.size());
+    // A batch usually ends in a zero, and the diagram takes the head of a .log for its data. So those zeros stay.
     write(path, 0, path.ends_with(".log") ? content : beforeZeros(content));
     setModified(path, modified);
 }
@@ -174,6 +186,8 @@ void LabFiles::adopt(const Directory& changed)
             paths.insert(joinPath(top.name, entry.name));
         }
     }
+
+    // A file with the same content as before keeps its modification time.
     std::erase_if(files_, [&](const auto& file) { return !paths.contains(file.first); });
     for (const std::string& path : paths) {
         const FileContent content = orThrow(changed.open(path));

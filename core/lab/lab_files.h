@@ -16,8 +16,9 @@ inline constexpr std::uint64_t kMaxLabFileBytes = std::uint64_t{128} << 20;
 inline constexpr std::uint64_t kMaxLabWrittenBytes = std::uint64_t{512} << 20;
 inline constexpr std::size_t kMaxLabFiles = 4'000;
 
+/// Only the first bytes are stored, and zeros follow them up to `size`. A preallocated index thus takes no memory.
 struct LabFile {
-    std::shared_ptr<std::vector<std::byte>> head = std::make_shared<std::vector<std::byte>>(); // zeros follow
+    std::shared_ptr<std::vector<std::byte>> head = std::make_shared<std::vector<std::byte>>();
     std::uint64_t size = 0;
     TimestampMs modified = {};
 
@@ -36,8 +37,10 @@ public:
     std::uint64_t size(const std::string& path) const { return exists(path) ? files_.at(path).size : 0; }
     /// Empty for a missing file.
     FileContent read(const std::string& path) const;
+    /// The files as they are now, as a log dir for the rest of core to read.
     std::shared_ptr<const Overlay> directory() const;
 
+    /// Creates the file, or replaces all of its content.
     void replace(const std::string& path, Bytes content = {});
     // These ignore a missing file: a broker keeps writing to a file that was removed while it had it open.
     void write(const std::string& path, std::uint64_t pos, Bytes bytes);
@@ -53,7 +56,9 @@ public:
     void copyIn(const std::string& path, Bytes content, TimestampMs modified);
 
 private:
+    /// Copies the bytes first if anything else shares them.
     std::vector<std::byte>& ownHead(LabFile& file);
+    /// Counts bytes against kMaxLabWrittenBytes.
     void charge(std::uint64_t bytes);
 
     TimestampMs now_ = {1'735'732'800'000}; // 2025-01-01T12:00:00Z

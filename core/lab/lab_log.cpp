@@ -1,3 +1,7 @@
+// Each operation changes the lab's files as a broker would, and keeps what a broker has in memory: the offsets, the
+// leader epochs, the producer state and the active segment. Retention and compaction decide nothing here. They carry
+// out the forecasts of core/insight, so the lab and the pages for real partitions cannot disagree.
+
 #include "core/lab/lab_log.h"
 
 #include <algorithm>
@@ -39,6 +43,23 @@ std::vector<std::byte> encodeRecords(const BatchHeader& header, const std::vecto
         writer.add(record);
     }
     return writer.finish();
+}
+
+struct CleanedBatch {
+    std::vector<std::byte> bytes;
+    std::optional<TxnEntry> aborted; // the transaction index entry of an ABORT marker
+};
+
+void writeCleanedSegment(LabFiles& files, LabSegment segment, const std::vector<CleanedBatch>& batches)
+{
+    segment.create(files);
+    for (const CleanedBatch& batch : batches) {
+        segment.append(files, batch.bytes, *readBatchHeader(batch.bytes, 0));
+        if (batch.aborted) {
+            segment.addAborted(files, *batch.aborted);
+        }
+    }
+    segment.close(files);
 }
 
 } // namespace
@@ -101,6 +122,8 @@ void LabLog::resume(LabFiles& files, const PartitionStart::Result& loaded, const
     start = loaded.logStart;
     end = loaded.logEnd;
     recoveryPoint = loaded.recoveryPoint;
+    // A replica keeps its high watermark, as far as its log still reaches. On a single broker, the high watermark is
+    // always the log end offset.
     committed = replicated ? std::optional(highWatermark()) : std::nullopt;
     active_ = LabSegment(dir(), loaded.segments.back().base, settings, files.now());
     active_.resume(files, trusted);
@@ -153,6 +176,7 @@ void LabLog::takeSnapshot(LabFiles& files)
     }
 }
 
+/// Loads the newest snapshot that is valid.
 void LabLog::loadSnapshot(const LabFiles& files)
 {
     producers_.clear();
@@ -170,6 +194,7 @@ void LabLog::loadSnapshot(const LabFiles& files)
     expireProducers(files.now());
 }
 
+/// Forgets the producers that have been idle for producer.id.expiration.ms, unless they have an open transaction.
 void LabLog::expireProducers(TimestampMs now)
 {
     for (const ProducerEntry& entry : std::exchange(producers_, ProducerState(labRules())).entries()) {
@@ -181,6 +206,7 @@ void LabLog::expireProducers(TimestampMs now)
 
 void LabLog::validate(const std::vector<Record>& records, TimestampMs now) const
 {
+    // The older message.timestamp.difference.max.ms applies where the setting for one direction is not given.
     const auto limit = [&](const char* setting) {
         return givenNumber(settings, {setting, "message.timestamp.difference.max.ms"}).value_or(INT64_MAX);
     };
@@ -201,6 +227,7 @@ void LabLog::validate(const std::vector<Record>& records, TimestampMs now) const
     }
 }
 
+/// Returns the batch as the broker stores it. The order of the checks decides which exception a producer gets.
 std::vector<std::byte> LabLog::encode(BatchHeader header, const std::vector<Record>& records, TimestampMs now) const
 {
     const auto encodeChecked = [&] {
@@ -212,18 +239,22 @@ std::vector<std::byte> LabLog::encode(BatchHeader header, const std::vector<Reco
         }
         return batch;
     };
+
     if (usesAppendTime(settings)) {
         header.attributes |= kAppendTimeAttribute;
         header.maxTimestamp = now;
     }
     std::vector<std::byte> batch = encodeChecked();
     validate(records, now);
+
+    // If the topic has a codec of its own, the broker recompresses the batch, and checks its size again.
     if (const std::string type = givenOr(settings, "compression.type", "producer");
         type != "producer" && !header.isControl()) {
-        const auto codec = static_cast<int>(labChoice(type, "uncompressed|gzip|snappy|lz4|zstd"));
+        const auto codec = static_cast<int>(labChoice(type, "uncompressed|gzip|snappy|lz4|zstd")); // as in CodecId
         header.attributes = static_cast<std::int16_t>((header.attributes & ~kCodecAttribute) | codec);
         batch = encodeChecked();
     }
+
     if (std::cmp_greater(batch.size(), settings.segmentBytes)) {
         labRefuse("RecordBatchTooLargeException",
                   fmt::format("Message batch size is {} bytes in append to partition {}, which exceeds the maximum "
@@ -242,11 +273,13 @@ BatchHeader LabLog::append(const LabWork& work, BatchHeader header, std::vector<
         header.lastOffset = record.offset = end + delta++;
     }
     const std::vector<std::byte> batch = encode(header, records, files.now());
-    header = *readBatchHeader(batch, 0);
+    header = *readBatchHeader(batch, 0); // encoding has set the size, the count and the timestamps
+
     if (const std::optional<SegmentRoll> due = active_.rollBefore(header, settings, files.now())) {
         work.lines.push_back(rollText(*due, settings));
         roll(files);
     }
+
     work.say(header.count > 1 ? CORE_TEXT("core", "Appended offsets %1 to %5 to segment %2: %3 bytes at position %4.")
                               : CORE_TEXT("core", "Appended offset %1 to segment %2: %3 bytes at position %4."),
              {arg::offset(end.value), arg::offset(active_.base().value), arg::count(std::ssize(batch)),
@@ -258,7 +291,9 @@ BatchHeader LabLog::append(const LabWork& work, BatchHeader header, std::vector<
     if (const std::optional<TxnEntry> aborted = producers_.take(batch, header)) {
         active_.addAborted(files, *aborted);
     }
+
     end = header.nextOffset();
+    // The lab has no page cache, so a flush only moves the recovery point.
     if (end - recoveryPoint >= givenNumber(settings, {"flush.messages"}).value_or(INT64_MAX)) {
         recoveryPoint = end;
     }
@@ -288,15 +323,18 @@ void LabLog::appendRaw(LabFiles& files, Bytes bytes)
         bytes = bytes.subspan(header.size);
         end = std::max(end, header.nextOffset());
     }
-    files.write(active_.path(".log"), active_.size(), bytes);
+    files.write(active_.path(".log"), active_.size(), bytes); // the rest, which is not a complete batch
 }
 
 void LabLog::roll(LabFiles& files)
 {
+    // As in Kafka, the new segment is named after the log end offset, which is a conflict if no offset was appended
+    // since the last roll.
     if (end > active_.base()) {
         active_.close(files);
     } else if (active_.size() == 0) {
-        deleteSegment(files, end, false);
+        // The new segment has the name of the empty active one, and replaces it.
+        deleteSegment(files, end, /*withSnapshot=*/false);
     } else {
         labRefuse(
             "KafkaException",
@@ -304,6 +342,7 @@ void LabLog::roll(LabFiles& files)
                 "Trying to roll a new log segment for topic partition {} with start offset {} while it already exists.",
                 dir(), end.value));
     }
+
     active_ = LabSegment(dir(), end, settings, files.now());
     active_.create(files);
     takeSnapshot(files);
@@ -348,13 +387,14 @@ Text LabLog::retain(const LabWork& work)
         orThrow(retentionForecast(partition(work.files), settings, work.files.now(), work.run));
     const auto going = std::span(forecast.segments).first(forecast.going);
     if (!going.empty()) {
+        // A log always has a segment, so the broker rolls before it deletes the active one.
         if (going.back().segment == active_.base()) {
             roll(work.files);
         }
         advanceStart(work.files, std::min(going.back().nextBase.value_or(end), active_.base()));
     }
     for (const SegmentFate& fate : going) {
-        deleteSegment(work.files, fate.segment, true);
+        deleteSegment(work.files, fate.segment, /*withSnapshot=*/true);
         work.say(CORE_TEXT("core", "Renamed the files of segment %1 to .deleted."), {arg::offset(fate.segment.value)});
     }
     return forecast.sentence;
@@ -362,45 +402,44 @@ Text LabLog::retain(const LabWork& work)
 
 void LabLog::clean(const LabWork& work, bool force)
 {
-    struct Kept {
-        std::vector<std::byte> batch;
-        std::optional<TxnEntry> aborted;
-    };
     LabFiles& files = work.files;
-    std::map<Offset, std::vector<Kept>> output;
+
+    // The forecast changes no file. It hands over each batch that the pass would write, with its new segment.
+    std::map<Offset, std::vector<CleanedBatch>> output;
     const auto keep = [&](Offset into, Bytes batch, const std::optional<TxnEntry>& aborted) {
         output[into].push_back({{batch.begin(), batch.end()}, aborted});
     };
     const PartitionDir before = partition(files);
     const CompactionForecast pass =
         orThrow(compactionForecast(before, settings, {files.now(), producers_.entries(), keep}, work.run));
-    if (!pass.passEnd || !(pass.isDue() || (force && pass.state == CleanerState::BelowRatio))) {
+
+    const bool runs = pass.passEnd && (pass.isDue() || (force && pass.state == CleanerState::BelowRatio));
+    if (!runs) {
+        // Even an idle cleaner corrects a checkpoint that is no longer valid for the log.
         if (pass.policy.compacts && before.cleanerPoint && before.cleanerPoint != pass.range.firstDirty) {
             writeCleanerPoint(files, pass.range.firstDirty);
         }
         work.lines.push_back(cleanerStateText(pass));
         return;
     }
+
+    // The cleaner merges neighbouring segments into one, which has the name of the first and the file time of the last.
     for (const SegmentCleaning& row : pass.segments) {
+        // `into` is the segment that replaces this one. The first segment without it is where the pass ends.
         if (!row.into) {
             break;
         }
-        deleteSegment(files, row.segment, row.into != row.segment);
-        if (row.into == row.segment) {
-            LabSegment cleaned(dir(), row.segment, settings, files.now());
-            cleaned.create(files);
-            for (const Kept& kept : output[row.segment]) {
-                cleaned.append(files, kept.batch, *readBatchHeader(kept.batch, 0));
-                if (kept.aborted) {
-                    cleaned.addAborted(files, *kept.aborted);
-                }
-            }
-            cleaned.close(files);
+        const bool isFirstOfGroup = row.into == row.segment;
+        // The base offset of the first segment lives on, so its snapshot stays.
+        deleteSegment(files, row.segment, /*withSnapshot=*/!isFirstOfGroup);
+        if (isFirstOfGroup) {
+            writeCleanedSegment(files, LabSegment(dir(), row.segment, settings, files.now()), output[row.segment]);
         }
         for (const char* const suffix : {".log", ".index", ".timeindex"}) {
             files.setModified(path(*row.into, suffix), {before.segment(row.segment)->log.mtimeMs});
         }
     }
+
     writeCleanerPoint(files, *pass.passEnd);
     work.lines.insert(work.lines.end(), {cleanerPassText(pass), uncleanableText(pass)});
 }
@@ -408,30 +447,43 @@ void LabLog::clean(const LabWork& work, bool force)
 void LabLog::truncate(LabFiles& files, Offset offset)
 {
     const std::optional<Offset> cleanerPoint = partition(files).cleanerPoint;
+
+    // Later segments are deleted, and the one that contains the offset becomes the active segment.
     std::vector<Offset> kept = bases(files);
     for (; kept.size() > 1 && kept.back() > offset; kept.pop_back()) {
-        deleteSegment(files, kept.back(), true);
+        deleteSegment(files, kept.back(), /*withSnapshot=*/true);
     }
     if (!kept.empty() && kept.back() != active_.base()) {
         active_ = LabSegment(dir(), kept.back(), settings, files.now());
+        // The indexes of a closed segment are trimmed, so their present sizes give the number of entries.
         active_.resume(files, &files);
     }
     end = active_.truncate(files, offset);
+
     start = std::min(start, end);
     recoveryPoint = std::min(recoveryPoint, end);
+    // On a leader, becomeLeader() follows with a new epoch and writes the file.
     if (epochs_.cutEnd(end) && !leads) {
         writeEpochs(files);
     }
+    // The cleaner never cleans the active segment, so its checkpoint must not lie beyond the start of that.
     if (cleanerPoint > active_.base()) {
         writeCleanerPoint(files, active_.base());
     }
+    reloadProducers(files, kept);
+}
+
+/// Rebuilds the producer state after a truncation, from the newest snapshot within the log and the batches after it.
+void LabLog::reloadProducers(LabFiles& files, const std::vector<Offset>& segments)
+{
     for (const Offset snapshot : bases(files, FileKind::ProducerSnapshot)) {
         if (snapshot > end || snapshot <= start) {
             files.remove(path(snapshot, ".snapshot"));
         }
     }
     loadSnapshot(files);
-    for (const Offset base : kept) {
+
+    for (const Offset base : segments) {
         const FileContent log = files.read(path(base, ".log"));
         for (const BatchHeader& header : framedBatches(log.bytes())) {
             if (header.lastOffset >= lastSnapshot_) {

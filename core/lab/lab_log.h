@@ -53,10 +53,11 @@ public:
     /// The base offsets of the files of one kind, ascending.
     std::vector<Offset> bases(const LabFiles& files, FileKind kind = FileKind::Log) const;
 
-    /// An empty log at `base`.
+    /// Makes this an empty log at `base`.
     void create(LabFiles& files, Offset base);
-    /// For `trusted` see LabSegment::resume().
+    /// Continues the log as startup has loaded it. For `trusted` see LabSegment::resume().
     void resume(LabFiles& files, const PartitionStart::Result& loaded, const LabFiles* trusted);
+    /// Starts `leaderEpoch` at the log end offset if this replica leads. Any replica gets a missing partition.metadata.
     void becomeLeader(LabFiles& files);
     void close(LabFiles& files);
 
@@ -68,10 +69,13 @@ public:
     void appendRaw(LabFiles& files, Bytes bytes);
     void roll(LabFiles& files);
     void expireProducers(TimestampMs now);
-    /// Returns the summary.
+    /// Deletes the segments that retention would delete now, and returns the summary.
     Text retain(const LabWork& work);
+    /// Runs one pass of the log cleaner if it is due. `force` ignores the dirty ratio.
     void clean(const LabWork& work, bool force);
+    /// Raises the log start offset, without deleting a segment.
     void advanceStart(LabFiles& files, Offset offset);
+    /// Removes the batches from the one that contains `offset` on.
     void truncate(LabFiles& files, Offset offset);
 
 private:
@@ -82,13 +86,14 @@ private:
     void writeCleanerPoint(LabFiles& files, Offset offset) const;
     void takeSnapshot(LabFiles& files);
     void loadSnapshot(const LabFiles& files);
+    void reloadProducers(LabFiles& files, const std::vector<Offset>& segments);
     void deleteLater(LabFiles& files, const std::string& file) const;
     void deleteSegment(LabFiles& files, Offset base, bool withSnapshot) const;
 
     LabSegment active_;
     LeaderEpochs epochs_;
     ProducerState producers_;
-    Offset lastSnapshot_;
+    Offset lastSnapshot_; // the offset of the newest producer snapshot
 };
 
 } // namespace core

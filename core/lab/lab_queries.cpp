@@ -1,4 +1,9 @@
 // The commands that only look: what a consumer gets, and what a script expects.
+//
+// The lab is a simulated broker whose files are in memory, and which is driven by a script. Each doX() runs one command
+// of the table at the end: it takes its arguments from `call.words`, and prints with call.say(). labMistake(),
+// labExpected() and labRefuse() throw. A LabLog is the broker's state of one partition, and is `replicated` if the lab
+// has several brokers. `state.results` keeps values for a later `expect`, and `state.focus` is what the window shows.
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -28,6 +33,29 @@ Offset logEndOf(const LabCall& call, const LabLog& log)
     return call.broker.isRunning() ? log.end : glanceLogEnd(log.partition(call.files)).value_or(log.start);
 }
 
+/// Reports the steps of a lookup, and keeps its outcome for `expect` and for the diagram.
+void reportLabLookup(LabCall& call, const LabLog& log, const LookupResult& result)
+{
+    std::uint64_t skipped = 0;
+    std::int64_t compared = 0; // index entries only
+    for (const LookupStep& step : result.steps) {
+        call.lines.push_back(step.text);
+        skipped += step.passedCount;
+        compared += step.kind == LookupStep::Kind::Segment ? 0 : std::ssize(step.slots);
+    }
+    call.setResult("compared", compared);
+    call.setResult("skipped", static_cast<std::int64_t>(skipped));
+    call.state.lookup = result;
+
+    // `broker` is the record that the broker finds through its indexes, if there is one.
+    if (result.broker) {
+        call.setResult("lookup", result.broker->offset.value);
+        call.state.focus.file = joinPath(log.dir(), segmentFileName(result.broker->segment, ".log"));
+        call.state.focus.pos = static_cast<std::uint64_t>(result.broker->batch.pos.value);
+        call.state.focus.length = result.broker->batch.size;
+    }
+}
+
 void doLookup(LabCall& call)
 {
     const std::optional<std::string> offset = call.words.option("--offset");
@@ -37,11 +65,14 @@ void doLookup(LabCall& call)
         labMistake(CORE_TEXT("core", "expected either --offset N or --timestamp TIME"));
     }
     const std::int64_t target = time ? labTime(*time).value : labNumber(*offset, 0, INT64_MAX);
+
+    // The outcome of the previous lookup must be gone, even if this one is refused.
     call.state.focus.lookup = target;
     call.state.focus.lookupByTime = time.has_value();
     call.state.lookup = {};
     call.state.results["lookup"] = "none";
     call.state.results["refused"] = "none";
+    // The log end offset itself is in range: a consumer waits there for the next record.
     if (const Offset end = logEndOf(call, log); offset && (target < log.start.value || target > end.value)) {
         labRefuse(
             "OffsetOutOfRangeException",
@@ -49,38 +80,36 @@ void doLookup(LabCall& call)
                 "Received request for offset {} for partition {}, but we only have log segments in the range {} to {}.",
                 target, log.dir(), log.start.value, end.value));
     }
+
     const PartitionDir partition = log.partition(call.files);
     const LookupResult result =
         orThrow(time ? findTimestamp(partition, {target}, call.run) : findOffset(partition, {target}, call.run));
-    std::uint64_t skipped = 0;
-    std::int64_t compared = 0;
-    for (const LookupStep& step : result.steps) {
-        call.lines.push_back(step.text);
-        skipped += step.passedCount;
-        compared += step.kind == LookupStep::Kind::Segment ? 0 : std::ssize(step.slots);
-    }
-    call.setResult("compared", compared);
-    call.state.lookup = result;
-    call.setResult("skipped", static_cast<std::int64_t>(skipped));
-    if (result.broker) {
-        call.setResult("lookup", result.broker->offset.value);
-        call.state.focus.file = joinPath(log.dir(), segmentFileName(result.broker->segment, ".log"));
-        call.state.focus.pos = static_cast<std::uint64_t>(result.broker->batch.pos.value);
-        call.state.focus.length = result.broker->batch.size;
-    }
+    reportLabLookup(call, log, result);
 }
 
-/// Reads from the log start offset until the end or the first corrupt batch.
+/// The offset at which a consumer has to wait.
+Offset labReadLimit(const LabLog& log, bool committed)
+{
+    if (committed) {
+        return log.lastStable();
+    }
+    // On a single broker, the consumer gets whatever the files hold.
+    return log.replicated ? log.highWatermark() : Offset{INT64_MAX};
+}
+
+/// Reads from the log start offset until the end or the first corrupt batch. `committed` stands for read_committed,
+/// with which the transaction indexes tell what to skip.
 class LabConsumer {
 public:
     LabConsumer(LabCall& call, const LabLog& log, bool committed)
         : call_(call)
         , log_(log)
-        , limit_(committed        ? log.lastStable()
-                 : log.replicated ? log.highWatermark()
-                                  : Offset{INT64_MAX})
+        , limit_(labReadLimit(log, committed))
     {
-        for (const Offset base : committed ? log.bases(call.files) : std::vector<Offset>()) {
+        if (!committed) {
+            return;
+        }
+        for (const Offset base : log.bases(call.files)) {
             const FileContent file = read(base, ".txnindex");
             const TxnIndexView index(file.bytes(), base);
             for (std::size_t slot = 0; slot < index.slots(); ++slot) {
@@ -90,6 +119,7 @@ public:
         }
     }
 
+    /// Returns the number of records received.
     std::int64_t consume()
     {
         for (const Offset base : log_.bases(call_.files)) {
@@ -103,12 +133,16 @@ public:
                               {arg::offset(limit_.value)});
                     return records_;
                 }
+                // At a corrupt batch `pos` stays before the end of the file, which is reported below.
                 if (header.lastOffset >= log_.start && !take(file.bytes(), header)) {
                     break;
                 }
                 pos = header.end();
             }
-            if (pos < (call_.broker.isRunning() && base == log_.active().base() ? log_.active().size() : file.size())) {
+
+            // The file of a running broker's active segment may be preallocated beyond its batches.
+            const bool isBeingWritten = call_.broker.isRunning() && base == log_.active().base();
+            if (pos < (isBeingWritten ? log_.active().size() : file.size())) {
                 call_.say(
                     CORE_TEXT("core", "The consumer stops at a corrupt or incomplete batch: segment %1, position %2."),
                     {arg::offset(base.value), arg::byte(static_cast<std::int64_t>(pos))});
@@ -129,18 +163,23 @@ private:
         return labQuote(bytes ? std::string_view(reinterpret_cast<const char*>(bytes->data()), bytes->size()) : "null");
     }
 
+    /// Receives the records of one batch. Returns false if the batch is corrupt.
     bool take(Bytes log, const BatchHeader& header)
     {
         if (computeBatchCrc(log.subspan(static_cast<std::size_t>(header.pos.value), header.size), header.magic) !=
             header.crc) {
             return false;
         }
-        const std::map<Offset, Offset>& own = aborted_[header.producerId];
-        const auto next = own.lower_bound(header.lastOffset);
-        if (header.isControl() ||
-            (header.isTransactional() && next != own.end() && next->second <= header.lastOffset)) {
+
+        // The batch is aborted if the next aborted transaction of its producer had begun by then.
+        const std::map<Offset, Offset>& firstOffsetByLast = aborted_[header.producerId];
+        const auto next = firstOffsetByLast.lower_bound(header.lastOffset);
+        const bool isAborted =
+            header.isTransactional() && next != firstOffsetByLast.end() && next->second <= header.lastOffset;
+        if (header.isControl() || isAborted) {
             return true;
         }
+
         const DecodeOutcome outcome = decoder_.decode(log, header, [&](const Record& record) {
             if (record.offset >= log_.start && static_cast<std::size_t>(++records_) <= kListedRecords) {
                 call_.say("%1: %2=%3", {arg::offset(record.offset.value), shown(record.key), shown(record.value)});
@@ -169,12 +208,29 @@ void doRead(LabCall& call)
     call.say(CORE_TEXT("core", "Records received: %1."), {arg::count(records)});
 }
 
+/// The offsets of the records from the log start offset on, without transaction markers.
+std::vector<std::int64_t> labRecordOffsets(const LabCall& call, const LabLog& log)
+{
+    std::vector<std::int64_t> offsets;
+    readRecordRange(log.partition(call.files), {.from = log.start}, call.run,
+                    [&](const BatchHeader& header, const Record& record) {
+                        if (!header.isControl()) {
+                            offsets.push_back(record.offset.value);
+                        }
+                        return true;
+                    });
+    return offsets;
+}
+
+/// The value that `expect TOPIC NAME=...` is compared with.
 std::string logFact(const LabCall& call, const LabLog& log, const std::string& name)
 {
+    // labChoice() throws for any other name.
     labChoice(name, "start|end|stable|size|segments|bases|records|offsets|watermark|epochs|leader|isr");
+
     const LabCluster& cluster = call.state.cluster;
-    if (name == "watermark" || name == "leader") {
-        return std::to_string(name == "leader" ? cluster.leader : log.highWatermark().value);
+    if (name == "leader") {
+        return std::to_string(cluster.leader);
     }
     if (name == "isr") {
         return commaList(std::vector(cluster.isr.begin(), cluster.isr.end()));
@@ -186,85 +242,107 @@ std::string logFact(const LabCall& call, const LabLog& log, const std::string& n
         }
         return commaList(entries);
     }
-    if (name == "start" || name == "end" || name == "stable") {
-        return std::to_string((name == "start" ? log.start
-                               : name == "end" ? logEndOf(call, log)
-                                               : log.lastStable())
-                                  .value);
+
+    if (name == "start") {
+        return std::to_string(log.start.value);
     }
+    if (name == "end") {
+        return std::to_string(logEndOf(call, log).value);
+    }
+    if (name == "stable") {
+        return std::to_string(log.lastStable().value);
+    }
+    if (name == "watermark") {
+        return std::to_string(log.highWatermark().value);
+    }
+
     if (name == "size") {
         return std::to_string(log.partition(call.files).logBytes());
     }
-    std::vector<std::int64_t> offsets;
     if (name == "segments" || name == "bases") {
-        std::ranges::transform(log.bases(call.files), std::back_inserter(offsets), &Offset::value);
-    } else {
-        readRecordRange(log.partition(call.files), {.from = log.start}, call.run,
-                        [&](const BatchHeader& header, const Record& record) {
-                            if (!header.isControl()) {
-                                offsets.push_back(record.offset.value);
-                            }
-                            return true;
-                        });
+        std::vector<std::int64_t> bases;
+        std::ranges::transform(log.bases(call.files), std::back_inserter(bases), &Offset::value);
+        return name == "segments" ? std::to_string(bases.size()) : commaList(bases);
     }
-    return name == "segments" || name == "records" ? std::to_string(offsets.size()) : commaList(offsets);
+    const std::vector<std::int64_t> offsets = labRecordOffsets(call, log);
+    return name == "records" ? std::to_string(offsets.size()) : commaList(offsets);
 }
 
-/// "byte@61" and "varint@61".
+/// The value of "byte@61" or "varint@61". `sign` is the position of the '@' in `name`.
 std::string byteFact(const FileContent& file, const std::string& name, std::size_t sign)
 {
-    const bool varint = labChoice(name.substr(0, sign), "byte|varint") == 1;
-    const Bytes bytes = file.bytes(static_cast<std::uint64_t>(labNumber(name.substr(sign + 1), 0, INT64_MAX)), 10);
-    if (varint) {
+    constexpr std::uint64_t kLongestVarint = 10;
+    const std::string kind = name.substr(0, sign);
+    labChoice(kind, "byte|varint");
+    const Bytes bytes =
+        file.bytes(static_cast<std::uint64_t>(labNumber(name.substr(sign + 1), 0, INT64_MAX)), kLongestVarint);
+    if (kind == "varint") {
         const auto decoded = decodeVarlong(bytes);
         return decoded ? std::to_string(decoded->value) : "none";
     }
     return bytes.empty() ? "none" : std::to_string(static_cast<int>(bytes[0]));
 }
 
+/// The entries of an index, each as two numbers with a colon between them.
+std::vector<std::string> labIndexEntries(const FileContent& file, const std::string& path)
+{
+    std::vector<std::string> entries;
+    const auto list = [&](const auto& index, const auto& textOf) {
+        for (std::size_t slot = 0, count = index.entries(); slot < count; ++slot) {
+            entries.push_back(textOf(index.at(slot)));
+        }
+    };
+
+    const FileName parsed = parseFileName(path.substr(path.find('/') + 1));
+    const Offset base = parsed.base.value_or(Offset{});
+    if (parsed.kind == FileKind::OffsetIndex) {
+        list(OffsetIndexView(file.bytes(), base),
+             [](const OffsetEntry& entry) { return fmt::format("{}:{}", entry.offset.value, entry.position); });
+    } else if (parsed.kind == FileKind::TimeIndex) {
+        list(TimeIndexView(file.bytes(), base),
+             [](const TimeEntry& entry) { return fmt::format("{}:{}", entry.timestamp.value, entry.offset.value); });
+    } else if (parsed.kind == FileKind::TxnIndex) {
+        list(TxnIndexView(file.bytes(), base), [](const TxnEntry& entry) {
+            return fmt::format("{}:{}", entry.firstOffset.value, entry.lastOffset.value);
+        });
+    } else {
+        labExpected(".index|.timeindex|.txnindex", path);
+    }
+    return entries;
+}
+
+/// The value that `expect FILE NAME=...` is compared with.
 std::string fileFact(const LabCall& call, const std::string& path, const std::string& name)
 {
     const FileContent file = call.files.read(path);
     if (const std::size_t sign = name.find('@'); sign != std::string::npos) {
         return byteFact(file, name, sign);
     }
+
     labChoice(name, "exists|size|entries|index|byte@POSITION|varint@POSITION");
-    if (name == "exists" || !call.files.exists(path)) {
-        return call.files.exists(path) ? "yes" : name == "exists" ? "no" : "missing";
+    if (name == "exists") {
+        return call.files.exists(path) ? "yes" : "no";
+    }
+    if (!call.files.exists(path)) {
+        return "missing";
     }
     if (name == "size") {
         return std::to_string(file.size());
     }
-    const FileName parsed = parseFileName(path.substr(path.find('/') + 1));
-    std::vector<std::string> entries;
-    const auto list = [&](const auto& index, const auto& pairOf) {
-        for (std::size_t slot = 0, count = index.entries(); slot < count; ++slot) {
-            const auto pair = pairOf(index.at(slot));
-            entries.push_back(fmt::format("{}:{}", pair.first.value, pair.second));
-        }
-    };
-    const Offset base = parsed.base.value_or(Offset{});
-    if (parsed.kind == FileKind::OffsetIndex) {
-        list(OffsetIndexView(file.bytes(), base),
-             [](const auto& entry) { return std::pair(entry.offset, entry.position); });
-    } else if (parsed.kind == FileKind::TimeIndex) {
-        list(TimeIndexView(file.bytes(), base),
-             [](const auto& entry) { return std::pair(entry.timestamp, entry.offset.value); });
-    } else if (parsed.kind == FileKind::TxnIndex) {
-        list(TxnIndexView(file.bytes(), base),
-             [](const auto& entry) { return std::pair(entry.firstOffset, entry.lastOffset.value); });
-    } else {
-        labExpected(".index|.timeindex|.txnindex", path);
-    }
+    const std::vector<std::string> entries = labIndexEntries(file, path);
     return name == "entries" ? std::to_string(entries.size()) : commaList(entries);
 }
 
+/// `subject` is a topic, a file, or empty for the result of an earlier command.
 std::string factOf(LabCall& call, const std::string& subject, const std::string& name)
 {
     if (subject.empty()) {
         labChoice(name, "lookup|skipped|compared|read|batch|refused|problems|finding");
         return call.state.results.contains(name) ? call.state.results.at(name) : "none";
     }
+
+    // A bare word that is neither a topic nor a root file is a mistake, unless the question is whether that file
+    // exists.
     const LabLog* const log = call.findLog(subject);
     if (log == nullptr && subject.find('/') == std::string::npos && !call.files.exists(subject) && name != "exists") {
         labExpected("TOPIC|FILE", subject);
@@ -273,6 +351,7 @@ std::string factOf(LabCall& call, const std::string& subject, const std::string&
                           : fileFact(call, withFullOffset(call.files, call.pathOf(subject)), name);
 }
 
+/// `expected` is a text, a number as people type it, or a range such as 300..450.
 bool matchesExpected(const std::string& found, const std::string& expected)
 {
     if (const std::size_t dots = expected.find(".."); dots != std::string::npos) {
@@ -285,7 +364,7 @@ bool matchesExpected(const std::string& found, const std::string& expected)
 
 void doExpect(LabCall& call)
 {
-    const LabFocus focus = call.state.focus;
+    const LabFocus focus = call.state.focus; // naming a topic moves the focus, which an expectation must not do
     const bool hasSubject = !call.words.empty() && call.words.peek().syntax.find('=') == std::string::npos;
     const std::string subject = hasSubject ? call.words.next("").text : "";
     do {
@@ -314,9 +393,10 @@ void doShow(LabCall& call)
         return;
     }
     if (call.findLog(call.words.peek().text) != nullptr) {
-        call.log();
+        call.log(); // takes the word, and moves the focus to the topic
         return;
     }
+
     focus.file = call.file();
     const auto size = static_cast<std::int64_t>(call.files.size(focus.file));
     const std::int64_t pos = call.words.empty() ? 0 : call.words.number("POSITION", 0, size);

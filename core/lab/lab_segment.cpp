@@ -1,3 +1,9 @@
+// The lab is a simulated broker whose files are in memory (LabFiles). This is its active segment. "indexes 4" in the
+// header is section 4 of resources/docs/indexes.md, which has Kafka's rules for writing index entries.
+//
+// LabFiles::write() and resize() ignore a file that does not exist. So the code below resizes an .index that has not
+// been opened yet, or the .txnindex of a segment without aborted transactions, and creates neither.
+
 #include "core/lab/lab_segment.h"
 
 #include <utility>
@@ -19,6 +25,7 @@ void writeIndexEntry(LabFiles& files, const std::string& path, std::uint64_t pos
     files.write(path, pos, bytes);
 }
 
+/// How many of the first `entries` entries have an offset below `limit` in `field`.
 template <class Entry>
 std::size_t entriesBelow(const FileContent& file, Offset base, std::size_t entries, Offset Entry::*field, Offset limit)
 {
@@ -79,6 +86,9 @@ void LabSegment::preallocateIndexes(LabFiles& files) const
     files.resize(path(".timeindex"), indexBytes_ - indexBytes_ % kTimeEntryBytes);
 }
 
+/// Kafka takes the number of entries from the size of an index file. `trusted` has the files at a moment when they were
+/// trimmed to their entries: before a clean startup, or now for a closed segment that a truncation makes active again.
+/// It is null after an unclean shutdown or a rebuild. The entries are then counted up to the trailing zeros.
 void LabSegment::resume(LabFiles& files, const LabFiles* trusted)
 {
     size_ = files.size(path(".log"));
@@ -121,16 +131,23 @@ std::optional<OffsetEntry> LabSegment::append(LabFiles& files, Bytes batch, cons
 {
     openOffsetIndex(files);
     files.write(path(".log"), size_, batch);
-    firstTime_ = size_ == 0 ? header.maxTimestamp : firstTime_;
+    if (size_ == 0) {
+        firstTime_ = header.maxTimestamp;
+    }
     noteTime(header);
+
+    // The indexes are sparse: a batch gets entries only if more than index.interval.bytes precede it since the last
+    // ones.
     std::optional<OffsetEntry> entry;
     if (unindexedBytes_ > intervalBytes_) {
+        // Before Kafka 2.0, an entry has the first offset of its batch, and since then the last.
         const Offset offset = indexesLastOffsets_ ? header.lastOffset : header.baseOffset;
         entry = {offset, static_cast<std::int32_t>(offset - base_), static_cast<std::int32_t>(size_)};
         writeIndexEntry(files, path(".index"), offsetEntries_++ * kOffsetEntryBytes, *entry);
         indexLargestTime(files);
         unindexedBytes_ = 0;
     }
+
     unindexedBytes_ += batch.size();
     size_ += batch.size();
     return entry;
@@ -148,17 +165,22 @@ void LabSegment::addAborted(LabFiles& files, const TxnEntry& entry) const
 std::optional<SegmentRoll> LabSegment::rollBefore(const BatchHeader& next, const Settings& settings,
                                                   TimestampMs now) const
 {
+    // As in Kafka, segment.ms counts in record timestamps. The clock is used only if the first batch has none.
     SegmentRoll roll{.segment = base_,
                      .bytes = static_cast<std::int64_t>(size_),
                      .nextBytes = static_cast<std::int64_t>(next.size),
                      .waitedMs = firstTime_.value >= 0 ? next.maxTimestamp - firstTime_ : now - created_,
                      .indexEntries = offsetEntries_,
                      .timeEntries = timeEntries_};
+
+    // The time index is full one entry early, because close() needs room for the last one.
+    const bool isIndexFull =
+        offsetEntries_ >= indexBytes_ / kOffsetEntryBytes || timeEntries_ + 1 >= indexBytes_ / kTimeEntryBytes;
     if (std::cmp_greater(size_ + next.size, settings.segmentBytes)) {
         roll.reason = RollReason::Size;
     } else if (size_ > 0 && roll.waitedMs > segmentMsOf(settings)) {
         roll.reason = RollReason::Time;
-    } else if (offsetEntries_ >= indexBytes_ / kOffsetEntryBytes || timeEntries_ + 1 >= indexBytes_ / kTimeEntryBytes) {
+    } else if (isIndexFull) {
         roll.reason = RollReason::IndexFull;
     } else if (next.lastOffset - base_ > kMostRelative) {
         roll.reason = RollReason::Offsets;
@@ -174,17 +196,21 @@ void LabSegment::close(LabFiles& files)
     indexLargestTime(files);
     files.resize(path(".index"), offsetEntries_ * kOffsetEntryBytes);
     files.resize(path(".timeindex"), timeEntries_ * kTimeEntryBytes);
+    // This trims a preallocated log. One that the lab's `cut` command has shortened behind the broker's back must not
+    // grow again.
     files.resize(path(".log"), std::min(size_, files.size(path(".log"))));
 }
 
 Offset LabSegment::truncate(LabFiles& files, Offset offset)
 {
     std::vector<BatchHeader> kept = framedBatches(files.read(path(".log")).bytes());
+    // If `offset` is inside a batch, it moves down to the start of that batch, but never below the segment's base.
     for (; !kept.empty() && kept.back().lastOffset >= offset; kept.pop_back()) {
         offset = std::max(base_, std::min(offset, kept.back().baseOffset));
     }
     size_ = kept.empty() ? 0 : kept.back().end();
     files.resize(path(".log"), size_);
+
     // The broker only forgets the later index entries; their bytes stay until they are overwritten or trimmed.
     offsetEntries_ = entriesBelow(files.read(path(".index")), base_, offsetEntries_, &OffsetEntry::offset, offset);
     timeEntries_ = entriesBelow(files.read(path(".timeindex")), base_, timeEntries_, &TimeEntry::offset, offset);
@@ -192,6 +218,7 @@ Offset LabSegment::truncate(LabFiles& files, Offset offset)
         entriesBelow(files.read(path(".txnindex")), base_, SIZE_MAX, &TxnEntry::lastOffset, offset);
     files.resize(path(".txnindex"), aborted * kTxnEntryBytes);
     preallocateIndexes(files);
+
     unindexedBytes_ = 0;
     loadTimes(files);
     for (const BatchHeader& header : kept) {

@@ -20,7 +20,8 @@ public:
     std::uint64_t size() const { return size_; }
     std::string path(const char* suffix) const { return joinPath(dir_, segmentFileName(base_, suffix)); }
 
-    /// The broker opens the offset index on first use, so a segment that retention rolled has none at first.
+    /// Creates the files. The broker opens the offset index on first use, so a segment that retention rolled has none
+    /// at first.
     void create(LabFiles& files);
     void openOffsetIndex(LabFiles& files);
     /// Continues existing files. After a clean shutdown, the index sizes in `trusted` give the number of entries.
@@ -28,6 +29,7 @@ public:
     /// Returns the offset index entry, if one was added.
     std::optional<OffsetEntry> append(LabFiles& files, Bytes batch, const BatchHeader& header);
     void addAborted(LabFiles& files, const TxnEntry& entry) const;
+    /// Why the log must roll before `next` is appended; nothing if the batch fits.
     std::optional<SegmentRoll> rollBefore(const BatchHeader& next, const Settings& settings, TimestampMs now) const;
     /// Adds the last time index entry and trims all files.
     void close(LabFiles& files);
@@ -51,12 +53,12 @@ private:
 
     bool lacksOffsetIndex_ = false;
     std::uint64_t size_ = 0;
-    std::uint64_t unindexedBytes_ = 0;
+    std::uint64_t unindexedBytes_ = 0; // appended since the last offset index entry
     std::size_t offsetEntries_ = 0;
     std::size_t timeEntries_ = 0;
-    TimestampMs firstTime_ = {-1};
-    TimestampMs indexedTime_ = {-1};
-    TimeEntry largest_ = {.timestamp = {-1}};
+    TimestampMs firstTime_ = {-1};            // of the first batch, from which segment.ms counts
+    TimestampMs indexedTime_ = {-1};          // of the last time index entry
+    TimeEntry largest_ = {.timestamp = {-1}}; // the largest timestamp so far, which the next time index entry gets
 };
 
 } // namespace core

@@ -1,3 +1,7 @@
+// The lab is a simulated broker that is driven by commands, one on each line. LabWords splits a line into words, up to
+// a word that begins with '#'. The command then takes the words that it knows, and converts them with labNumber() and
+// its like. CORE_TEXT marks a message for translation, and arg:: gives its placeholders %1, %2 a type.
+
 #include "core/lab/lab_words.h"
 
 #include <algorithm>
@@ -28,7 +32,7 @@ char takeChar(std::string_view& rest)
     return first;
 }
 
-/// What follows a backslash.
+/// Takes what follows a backslash, and returns the byte that it stands for.
 char takeEscape(std::string_view& rest)
 {
     const char letter = takeChar(rest);
@@ -36,30 +40,44 @@ char takeEscape(std::string_view& rest)
         const std::string digits{takeChar(rest), takeChar(rest)};
         return static_cast<char>(std::stoi(digits, nullptr, 16));
     }
-    return letter == 'n' ? '\n' : letter == 't' ? '\t' : letter;
+    switch (letter) {
+    case 'n':
+        return '\n';
+    case 't':
+        return '\t';
+    default:
+        return letter;
+    }
 }
 
+/// Takes characters up to the next blank outside quotes. As in a shell, quotes may open anywhere in a word, and a
+/// backslash has no meaning inside single quotes.
 LabWord takeWord(std::string_view& rest)
 {
     LabWord word;
-    char quote = 0;
-    bool json = false; // its double quotes belong to the value
+    char quote = 0;    // the one that is open
+    bool json = false; // the value is JSON, as in k={"id":1}, and keeps its double quotes
     while (!rest.empty() && (quote != 0 || kLabBlanks.find(rest.front()) == std::string_view::npos)) {
         const char next = takeChar(rest);
-        const bool escaped = next == '\\' && quote != '\'' && !rest.empty();
-        if (quote != 0 ? next == quote : next == '"' || next == '\'') {
-            quote = quote != 0 ? '\0' : next;
+        const bool opensQuote = quote == 0 && (next == '"' || next == '\'');
+        const bool closesQuote = quote != 0 && next == quote;
+        if (opensQuote || closesQuote) {
+            quote = opensQuote ? next : '\0';
             word.startsQuoted = word.startsQuoted || word.text.empty();
             if (json && next == '"') {
                 word.text += next;
                 word.syntax += ' ';
             }
-        } else {
-            json = json || (quote == 0 && (next == '{' || next == '[') && word.syntax.ends_with('='));
-            word.text += escaped ? takeEscape(rest) : next;
-            word.syntax += escaped || quote != 0 ? ' ' : next;
+            continue;
         }
+
+        const bool escaped = next == '\\' && quote != '\'' && !rest.empty();
+        json = json || (quote == 0 && (next == '{' || next == '[') && word.syntax.ends_with('='));
+        word.text += escaped ? takeEscape(rest) : next;
+        // Options and separators are looked for in `syntax`, so a quoted or escaped character is a blank there.
+        word.syntax += escaped || quote != 0 ? ' ' : next;
     }
+
     if (quote != 0) {
         labMistake(CORE_TEXT("core", "expected a closing quote"));
     }
@@ -99,7 +117,8 @@ std::optional<std::string> LabWords::option(const std::string& name)
     if (found == words_.end()) {
         return std::nullopt;
     }
-    const bool apart = found->text == name;
+
+    const bool apart = found->text == name; // the value is the next word
     if (apart && found + 1 == words_.end()) {
         labExpected(name + " VALUE", name);
     }
@@ -164,12 +183,12 @@ std::int64_t labDurationMs(const std::string& text)
     const char* next = text.data();
     double total = 0;
     do {
-        double count = -1;
+        double count = -1; // stays negative if there is no number
         const char* const suffix = std::from_chars(next, end, count, std::chars_format::fixed).ptr;
-        next = std::find_if(suffix, end, [](char c) { return c < 'a'; });
+        next = std::find_if(suffix, end, [](char c) { return c < 'a'; }); // a digit ends the unit
         const auto unit = kUnits.find(std::string_view(suffix, next));
-        if (unit == kUnits.end() || !(count >= 0) ||
-            total + count * unit->second > static_cast<double>(kMaxLabTimeMs)) {
+        const bool isCount = count >= 0; // false also for "nan"
+        if (unit == kUnits.end() || !isCount || total + count * unit->second > static_cast<double>(kMaxLabTimeMs)) {
             labMistake(CORE_TEXT("core", "expected a duration such as 500ms, 4s, 10m, 2h or 7d, found '%1'"),
                        {labQuote(text)});
         }

@@ -1,3 +1,11 @@
+// A lesson is parsed line by line (writing-lessons.md has the format):
+//   - "# " gives the title, and "## " starts a step. Text before the first step is the summary.
+//   - A code fence holds lab commands, the same for real Kafka, or text that is only shown.
+//   - The text of a step is its introduction up to the first command or answer, and its explanation from there on.
+//   - "- [ ]" and "- [x]" are answers. The first one makes the paragraph before it the question.
+//   - HTML comments are the speaker's notes, and may span lines.
+// In a plain script, every line is a command.
+
 #include "core/lab/lesson.h"
 
 #include <algorithm>
@@ -44,16 +52,10 @@ public:
         if (!markdown_) {
             addCommand(text);
         } else if (fenceLine_ != 0) {
-            fenceLine_ = text.starts_with("```") ? 0 : fenceLine_;
-            if (fence_ == Fence::Shown) {
-                addProse(raw);
-            } else if (fenceLine_ != 0 && fence_ == Fence::Kafka) {
-                checkProse(step().kafka.append(text).append("\n").size());
-            } else if (fenceLine_ != 0) {
-                addCommand(text);
-            }
+            takeFenced(raw, text);
         } else {
             const std::string visible = withoutNotes(raw);
+            // A line that has only a note must not become a blank line, which would end a paragraph.
             if (visible == raw || !withoutBlanks(visible).empty()) {
                 takeMarkdown(visible, withoutBlanks(visible));
             }
@@ -76,12 +78,42 @@ public:
     }
 
 private:
+    /// What a code fence holds.
+    enum class Fence : std::uint8_t { Run, Kafka, Shown };
+
     static void checkProse(std::size_t bytes)
     {
         checkLabLimit(bytes, kMaxProseBytes, CORE_TEXT("core", "a text in a lesson can have at most %1 bytes"));
     }
 
-    /// HTML comments are the speaker's notes. One that is never closed is text, and so is one in a code span.
+    /// Takes a line inside a code fence, or the one that closes it.
+    void takeFenced(std::string_view raw, std::string_view trimmed)
+    {
+        const bool closes = trimmed.starts_with("```");
+        if (closes) {
+            fenceLine_ = 0;
+        }
+
+        if (fence_ == Fence::Shown) {
+            addProse(raw); // the closing line too, since the block stays Markdown
+        } else if (!closes && fence_ == Fence::Kafka) {
+            checkProse(step().kafka.append(trimmed).append("\n").size());
+        } else if (!closes) {
+            addCommand(trimmed);
+        }
+    }
+
+    Fence fenceFor(std::string_view language) const
+    {
+        if (language.empty() || language == "lab" || language == "seglens") {
+            return Fence::Run;
+        }
+        // Only a step has a place for Kafka's commands.
+        return language == "kafka" && !lesson_.steps.empty() ? Fence::Kafka : Fence::Shown;
+    }
+
+    /// Moves the HTML comments of a line to the speaker's notes, and returns the rest. A comment that is never closed
+    /// is text, and so is one in a code span.
     std::string withoutNotes(std::string_view raw)
     {
         checkProse(raw.size());
@@ -110,11 +142,8 @@ private:
         const std::string plain = plainText(trimmed);
         const std::string_view text = plain;
         if (text.starts_with("```")) {
-            const std::string_view language = withoutBlanks(text.substr(3));
             fenceLine_ = line_;
-            fence_ = language.empty() || language == "lab" || language == "seglens" ? Fence::Run
-                     : language == "kafka" && !lesson_.steps.empty()                ? Fence::Kafka
-                                                                                    : Fence::Shown;
+            fence_ = fenceFor(withoutBlanks(text.substr(3)));
             addProse(fence_ == Fence::Shown ? raw : "");
         } else if (text.starts_with("## ")) {
             finishStep();
@@ -124,12 +153,13 @@ private:
         } else if (text.starts_with("# ") && lesson_.title.empty()) {
             lesson_.title = text.substr(2);
         } else if (text.starts_with("- [ ] ") || text.starts_with("- [x] ") || text.starts_with("- [X] ")) {
-            addChoice(text.substr(6), text[3] != ' ');
+            addChoice(text.substr(6), /*correct=*/!text.starts_with("- [ ] "));
         } else {
             addProse(raw);
         }
     }
 
+    /// The current step. Commands or answers before any "## " open one, with the lesson's title and summary.
     LessonStep& step()
     {
         if (lesson_.steps.empty()) {
@@ -146,32 +176,45 @@ private:
         }
     }
 
-    void addProse(std::string_view text)
+    std::string& currentProse()
     {
-        std::string& prose = lesson_.steps.empty()                               ? lesson_.summary
-                             : step().commands.empty() && step().choices.empty() ? step().introduction
-                                                                                 : step().explanation;
-        checkProse(prose.append(text).append("\n").size());
+        if (lesson_.steps.empty()) {
+            return lesson_.summary;
+        }
+        return step().isOnlyText() ? step().introduction : step().explanation;
+    }
+
+    void addProse(std::string_view text) { checkProse(currentProse().append(text).append("\n").size()); }
+
+    /// At the first answer it turns out that all text so far, also that after commands, leads up to a question. Its
+    /// last paragraph is the question, and the rest is the introduction.
+    void startQuestion(LessonStep& current)
+    {
+        current.prepared = current.commands.size();
+        questionLine_ = line_;
+
+        trimProse(current.introduction);
+        trimProse(current.explanation);
+        current.introduction += "\n\n" + std::exchange(current.explanation, {});
+        trimProse(current.introduction);
+
+        const std::size_t gap = current.introduction.rfind("\n\n");
+        current.question = current.introduction.substr(gap == std::string::npos ? 0 : gap);
+        current.introduction.resize(current.introduction.size() - current.question.size());
     }
 
     void addChoice(std::string_view text, bool correct)
     {
         LessonStep& current = step();
-        if (!current.choices.empty() &&
-            (current.commands.size() > current.prepared || !withoutBlanks(current.explanation).empty())) {
+        const bool startsSecondQuestion = !current.choices.empty() && (current.commands.size() > current.prepared ||
+                                                                       !withoutBlanks(current.explanation).empty());
+        if (startsSecondQuestion) {
             labMistake(CORE_TEXT("core", "expected a new step (## TITLE): a step has one question"));
         }
         if (current.choices.empty()) {
-            current.prepared = current.commands.size();
-            trimProse(current.introduction);
-            trimProse(current.explanation);
-            current.introduction += "\n\n" + std::exchange(current.explanation, {});
-            questionLine_ = line_;
-            trimProse(current.introduction);
-            const std::size_t gap = current.introduction.rfind("\n\n");
-            current.question = current.introduction.substr(gap == std::string::npos ? 0 : gap);
-            current.introduction.resize(current.introduction.size() - current.question.size());
+            startQuestion(current);
         }
+
         if (correct) {
             ++correctChoices_;
             current.answer = current.choices.size();
@@ -189,11 +232,13 @@ private:
             line_ = questionLine_;
             labMistake(CORE_TEXT("core", "expected exactly one answer marked with [x]"));
         }
-        // A question about a new topic is asked in front of it.
+
+        // If a step begins by creating a topic, that happens before the question, so that the question has a diagram.
         if (LessonStep& last = step(); !last.choices.empty() && last.prepared == 0 && last.commands.size() > 1 &&
                                        last.commands.front().text.starts_with("topic ")) {
             last.prepared = 1;
         }
+
         for (std::string* const text :
              {&step().introduction, &step().question, &step().explanation, &step().kafka, &step().notes}) {
             trimProse(*text);
@@ -203,8 +248,7 @@ private:
     Lesson lesson_;
     bool markdown_;
     int line_ = 0;
-    int fenceLine_ = 0; // where the open fence started
-    enum class Fence : std::uint8_t { Run, Kafka, Shown };
+    int fenceLine_ = 0; // where the open fence started; 0 outside a fence
     Fence fence_ = Fence::Shown;
     int lastNoteEnd_; // the last line with "-->"
     bool inNote_ = false;
@@ -212,6 +256,25 @@ private:
     int correctChoices_ = 0;
     std::size_t commands_ = 0;
 };
+
+/// The number of the last line with "-->", or 0. A comment that opens after that line is never closed.
+int lastLineEndingNote(std::string_view text)
+{
+    int last = 0;
+    LineReader lines(text);
+    for (int number = 1; const std::optional<TextLine> line = lines.next(); ++number) {
+        if (line->text.find("-->") != std::string_view::npos) {
+            last = number;
+        }
+    }
+    return last;
+}
+
+bool hasCodeFence(std::string_view text)
+{
+    return text.starts_with("```") || text.find("\n```") != std::string_view::npos ||
+           text.find("\r```") != std::string_view::npos;
+}
 
 } // namespace
 
@@ -226,18 +289,13 @@ Result<Lesson> parseLesson(const std::string& file, std::string_view text)
         return errorAtLine(
             file, 1, makeError(Errc::Malformed, CORE_TEXT("core", "the file is in UTF-16; save it as UTF-8"), {}));
     }
+
+    constexpr std::string_view kUtf8Bom = "\xEF\xBB\xBF";
     const std::size_t bytes = text.size();
-    text = text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0, kMaxLabTextBytes);
-    int lastNoteEnd = 0;
-    LineReader ahead(text);
-    for (int number = 1; const std::optional<TextLine> line = ahead.next(); ++number) {
-        lastNoteEnd = line->text.find("-->") == std::string_view::npos ? lastNoteEnd : number;
-    }
-    LessonParser parser(file,
-                        file.ends_with(".md") || text.starts_with("```") ||
-                            text.find("\n```") != std::string_view::npos ||
-                            text.find("\r```") != std::string_view::npos,
-                        lastNoteEnd);
+    text = text.substr(text.starts_with(kUtf8Bom) ? kUtf8Bom.size() : 0, kMaxLabTextBytes);
+
+    const bool isMarkdown = file.ends_with(".md") || hasCodeFence(text);
+    LessonParser parser(file, isMarkdown, lastLineEndingNote(text));
     try {
         checkLabLimit(bytes, kMaxLabTextBytes, CORE_TEXT("core", "a lesson or script can have at most %1 bytes"));
         LineReader lines(text);
@@ -256,6 +314,7 @@ std::vector<Lesson> builtInLessons(std::string_view language)
     for (const ManualPage& page : lessonPages()) {
         if (const std::string name = page.name; name.ends_with(".zh_CN") == (language == "zh_CN")) {
             lessons.push_back(parseLesson(name + ".md", page.markdown).value());
+            // The first exercise follows the last lesson.
             lessons.back().next = std::ssize(lessons) < kBuiltInLessons ? std::to_string(lessons.size() + 1)
                                                                         : fmt::format("{}1", kExercisePrefix);
         }
@@ -265,6 +324,7 @@ std::vector<Lesson> builtInLessons(std::string_view language)
 
 Result<Lesson> loadLesson(const std::string& name, std::string_view language)
 {
+    // A file of this name takes precedence over an exercise or a built-in lesson.
     if (name.starts_with(kExercisePrefix) && !isOfKind(name, PathKind::File)) {
         if (const auto seed = parseTypedNumber(name.substr(kExercisePrefix.size())); seed && *seed >= 0) {
             return exerciseLesson(static_cast<std::uint64_t>(*seed), language);
@@ -278,6 +338,7 @@ Result<Lesson> loadLesson(const std::string& name, std::string_view language)
         }
         return std::move(lessons[static_cast<std::size_t>(*number - 1)]);
     }
+
     const Result<FileContent> file = openDiskFile(name);
     if (!file) {
         return file.error();
@@ -300,15 +361,18 @@ std::string lessonMarkdown(const Lesson& lesson)
         block("lab", lines);
     };
     const auto note = [&](const std::string& notes) { paragraph(notes.empty() ? "" : "<!-- " + notes + " -->"); };
+
     paragraph(lesson.summary);
     note(lesson.notes);
     for (const LessonStep& step : lesson.steps) {
+        // The parser would not take "##" without a title for a heading.
         paragraph("## " + (step.title.empty() ? "-" : step.title));
         paragraph(step.introduction);
         script(std::span(step.commands).first(step.prepared));
         paragraph(step.question);
         for (std::size_t i = 0; i < step.choices.size(); ++i) {
-            text += fmt::format("{}- [{}] {}\n", i == 0 ? "\n" : "", step.answer == i ? 'x' : ' ', step.choices[i]);
+            text += i == 0 ? "\n" : "";
+            text += fmt::format("- [{}] {}\n", step.answer == i ? 'x' : ' ', step.choices[i]);
         }
         script(std::span(step.commands).subspan(step.prepared));
         paragraph(step.explanation);

@@ -17,7 +17,7 @@ struct LessonCommand {
     std::string text = {};
 
     bool is(std::string_view name) const { return std::string_view(text).substr(0, text.find_first_of(" \t")) == name; }
-    /// It directs the lesson, and tells the class nothing.
+    /// Such a command only directs the lesson, and is not shown to the audience.
     bool isSilent() const { return is("expect") || is("show"); }
 };
 
@@ -56,6 +56,7 @@ Result<Lesson> parseLesson(const std::string& file, std::string_view text);
 Result<Lesson> loadLesson(const std::string& name, std::string_view language = "en");
 /// In the order of their numbers, which start at 1.
 std::vector<Lesson> builtInLessons(std::string_view language);
+/// The lesson as a file that parseLesson() reads.
 std::string lessonMarkdown(const Lesson& lesson);
 /// Puts "FILE:LINE: " in front.
 Error errorAtLine(const std::string& file, int line, const Error& error);

@@ -1,3 +1,11 @@
+// A diagnosis starts as a question: a known message of a server log with the place that it names, or a finding id, or a
+// file. diagnose() answers all questions with one check:
+//   1. locate() finds the partition directories that each place can mean.
+//   2. Those are checked, as deeply as the wanted findings need.
+//   3. Each finding goes to the diagnoses whose directories it is in, as a related finding or as another problem.
+//   4. The state follows from the related findings, and from whether the files were there and could be read.
+// The second half of the file writes the messages and their diagnoses as Markdown.
+
 #include "core/manual/diagnosis.h"
 
 #include <array>
@@ -7,6 +15,7 @@
 #include "core/base/escape.h"
 #include "core/base/pieces.h"
 #include "core/case/read_evidence.h"
+#include "core/health/file_requests.h"
 #include "core/manual/reference.h"
 #include "core/report/ticket/markup.h"
 #include "core/server_log/messages/message_rows.h"
@@ -35,8 +44,10 @@ bool isRelated(const Diagnosis& diagnosis, const Finding& finding)
 {
     const LogPlace& place = diagnosis.place;
     if (!diagnosis.wanted) {
+        // The question is about a file, so any finding in that file is related.
         return finding.file == place.file;
     }
+    // The message may name another file of the segment than the finding does, such as the .log for its index.
     const bool samePlace = place.file.empty() || finding.file.empty() || finding.file == place.file ||
                            (place.segment && finding.segment == place.segment);
     return samePlace && asksForId(diagnosis, finding.id);
@@ -52,10 +63,11 @@ DirSet locate(Diagnosis& diagnosis, const Opened& opened, const std::vector<std:
               const std::shared_ptr<const RootState>& root)
 {
     LogPlace& place = diagnosis.place;
-    if (diagnosis.message != nullptr && !partitions.empty() && partitions[0].find('/') != std::string::npos &&
-        isRootFile(parseFileName(place.file).kind)) {
+    const bool hasSeveralLogDirs = !partitions.empty() && partitions[0].find('/') != std::string::npos;
+    if (diagnosis.message != nullptr && hasSeveralLogDirs && isRootFile(parseFileName(place.file).kind)) {
         place = {}; // in a folder of several log directories, any of them may be meant
     }
+    // Nothing names a place, so all partitions and the root count.
     if (place == LogPlace{}) {
         DirSet all(partitions.begin(), partitions.end());
         all.emplace();
@@ -65,11 +77,13 @@ DirSet locate(Diagnosis& diagnosis, const Opened& opened, const std::vector<std:
         diagnosis.located = true;
         return {std::string()};
     }
+
     DirSet dirs;
     for (const std::string& dir : partitions) {
         // A partition that was copied out of its log directory can have any name.
         const bool renamed = !opened.partitionDir.empty() && !parsePartitionDirName(dir);
-        if (!place.dir.empty() && dir != place.dir && !dir.ends_with("/" + place.dir) && !renamed) {
+        const bool mayBeMeant = place.dir.empty() || dir == place.dir || dir.ends_with("/" + place.dir) || renamed;
+        if (!mayBeMeant) {
             continue;
         }
         const Result<PartitionDir> partition = glancePartition(opened.directory, dir, root);
@@ -78,6 +92,8 @@ DirSet locate(Diagnosis& diagnosis, const Opened& opened, const std::vector<std:
             continue;
         }
         const PartitionDir& files = partition.value();
+
+        // A message that names only a partition and an offset is about the segment with that offset.
         if (place.offset && place.file.empty() && !place.dir.empty()) {
             const Segment* segment = files.segmentOf(*place.offset);
             if (segment == nullptr) {
@@ -86,12 +102,15 @@ DirSet locate(Diagnosis& diagnosis, const Opened& opened, const std::vector<std:
             place.segment = segment->base;
             place.file = segment->log.name;
         }
+
+        // Even without the file, the directory counts if the message names it, or if it has the rest of the segment.
         const bool exists = place.file.empty() || containsFile(files.files, place.file);
         diagnosis.located = diagnosis.located || exists;
         if (exists || !place.dir.empty() || (place.segment && files.segment(*place.segment) != nullptr)) {
             dirs.insert(dir);
         }
     }
+
     if (dirs.size() == 1) {
         place.dir = *dirs.begin();
     }
@@ -101,6 +120,7 @@ DirSet locate(Diagnosis& diagnosis, const Opened& opened, const std::vector<std:
 void addFinding(Diagnosis& diagnosis, const Finding& finding)
 {
     if (!isRelated(diagnosis, finding)) {
+        // A finding that only repeats the server log is not a further problem in the files.
         diagnosis.otherProblems += isProblem(finding) && !finding.has(Trait::Logged) ? 1 : 0;
         return;
     }
@@ -126,6 +146,57 @@ State stateOf(const Diagnosis& diagnosis, bool unreadable)
     return diagnosis.located || diagnosis.place == LogPlace{} ? State::NotFound : State::Absent;
 }
 
+/// A copy that someone sent for support can lack files that the broker has. Their absence then neither refutes the
+/// message nor shows that they were deleted, so the diagnosis asks for them.
+void askForUnsentFiles(Diagnosis& diagnosis, const Case& subject)
+{
+    if (diagnosis.state == State::NotChecked || diagnosis.state == State::Confirmed) {
+        return;
+    }
+    const std::vector<UnsentPlace> unsent = unsentAt(subject, diagnosis.place);
+    if (unsent.empty()) {
+        return;
+    }
+    diagnosis.state = State::NotSent;
+    if (!diagnosis.place.dir.empty()) { // otherwise any partition may be meant
+        diagnosis.requests = requestsFor(subject, unsent);
+    }
+}
+
+/// The check that answers a list of diagnoses.
+struct DiagnosisCheck {
+    std::vector<DirSet> scopes = {}; // for each diagnosis, the result of locate()
+    DirSet dirs = {};                // those of the diagnoses that the files can confirm
+    bool wholeLogDir = false;
+    AssessOptions options = AssessOptions::atDepth(Depth::Glance);
+
+    void add(const Diagnosis& diagnosis, DirSet scope, const Opened& opened)
+    {
+        if (isCheckable(diagnosis)) {
+            dirs.insert(scope.begin(), scope.end());
+            wholeLogDir = wholeLogDir || (diagnosis.place == LogPlace{} && opened.partitionDir.empty());
+            for (const CheckInfo& check : allChecks()) {
+                if (asksForId(diagnosis, check.id)) {
+                    options.depth = std::max(options.depth, check.depth);
+                }
+            }
+        }
+        scopes.push_back(std::move(scope));
+    }
+};
+
+/// Gives the finding to each diagnosis in whose scope it is. A line of a checkpoint also counts for its partition.
+void distributeFinding(const Finding& finding, std::vector<Diagnosis>& diagnoses, const std::vector<DirSet>& scopes)
+{
+    for (std::size_t i = 0; i < diagnoses.size(); ++i) {
+        const bool inScope = diagnoses[i].place == LogPlace{} || scopes[i].contains(finding.dir) ||
+                             (!finding.lineOf.empty() && scopes[i].contains(finding.lineOf));
+        if (inScope && isCheckable(diagnoses[i])) {
+            addFinding(diagnoses[i], finding);
+        }
+    }
+}
+
 struct StateText {
     std::string_view name;
     const char* sentence;
@@ -137,8 +208,11 @@ constexpr auto kStateTexts = std::to_array<StateText>({
     {"confirmed", CORE_TEXT("core", "The check confirms a problem.")},
     {"informational", CORE_TEXT("core", "The files have related findings, but no problem.")},
     {"not-found", CORE_TEXT("core", "No such problem was found in the files as they are now.")},
-    {"absent", CORE_TEXT("core", "Not in the opened directory. It was deleted, or it is in another directory.")},
+    {"absent",
+     CORE_TEXT("core",
+               "Not found in the opened directory. The file or partition was deleted, or is in another directory.")},
     {"unreadable", CORE_TEXT("core", "Unknown, because some files could not be read.")},
+    {"not-sent", CORE_TEXT("core", "Unknown, because files that would show it were not sent.")},
 });
 
 std::string pathMarkdown(const std::string& dir, const std::string& file)
@@ -151,15 +225,15 @@ const char* failureSentence(MessageRole role)
 {
     switch (role) {
     case MessageRole::EndedStart:
-        return CORE_TEXT("core", "This is why the last start failed.");
+        return CORE_TEXT("core", "This is why the last startup failed.");
     case MessageRole::DelaysStart:
         return CORE_TEXT("core", "This is why the broker does not become ready.");
     case MessageRole::EndedRun:
         return CORE_TEXT("core", "This is why the broker stopped.");
     case MessageRole::TookDirOffline:
-        return CORE_TEXT("core", "This took a log dir offline.");
+        return CORE_TEXT("core", "This error took a log directory offline.");
     case MessageRole::EndedEarlierRun:
-        return CORE_TEXT("core", "This ended an earlier run.");
+        return CORE_TEXT("core", "This error stopped the broker in an earlier run.");
     default:
         return nullptr;
     }
@@ -172,35 +246,77 @@ Text timesLogged(const LogMatch& match)
             match.count};
 }
 
-/// What the log itself says about a message. Pasted text is not quoted back.
+/// A list item for each partition that the message is about.
+std::string partitionItemsMarkdown(const LogMatch& match, bool pasted, const Translate& translate)
+{
+    std::string out;
+    for (LogQuote quote : match.byPartition) {
+        // Without its text, sentenceOf() only says where the line is, and does not repeat it for each partition.
+        quote.text.clear();
+        const std::string& dir = quote.values.place.dir;
+        std::string item = dir.empty() ? "" : escapeName(dir) + ": ";
+        item += translate(detailOf(match, quote)) + ' ';
+        if (!pasted) {
+            item += translate(sentenceOf(quote));
+        }
+        if (const std::string_view trimmed = withoutBlanks(item); !trimmed.empty()) {
+            out += "- " + markdownEscaped(std::string(trimmed)) + '\n';
+        }
+    }
+    return out;
+}
+
+/// What the log itself says about a message. `alone`: the log has no other match.
 std::string occurrenceMarkdown(const LogMatch& match, bool alone, const Translate& translate)
 {
     std::string out;
     const auto add = [&](const Text& text) {
-        out += text.empty() ? "" : (out.empty() ? "" : " ") + markdownEscaped(translate(text));
+        if (!text.empty()) {
+            out += out.empty() ? "" : " ";
+            out += markdownEscaped(translate(text));
+        }
     };
+
     const bool pasted = match.last.source.empty();
     if (const char* const failure = failureSentence(match.role)) {
         add(sentence(failure));
     }
+    // A message from a log file has its place in the quote below. For pasted text the line is named here, unless it is
+    // the first line and the only match.
     if (match.count > 1 || (pasted && (match.firstLine > 1 || !alone))) {
         add(timesLogged(match));
     }
+    // Only a message about deleted or lost logs has `byPartition`, with a quote for each partition.
     if (match.byPartition.empty()) {
         add(detailOf(match, match.last));
-        add(!pasted          ? sentenceOf(match.last)
-            : isKnown(match) ? Text()
-                             : sentence(CORE_TEXT("core", "%1"), {arg::words(match.last.text)}));
+        // Pasted text is quoted back only for an unknown error, which has no title to tell it by.
+        if (!pasted) {
+            add(sentenceOf(match.last));
+        } else if (!isKnown(match)) {
+            add(sentence(CORE_TEXT("core", "%1"), {arg::words(match.last.text)}));
+        }
     }
     out += out.empty() ? "" : "\n\n";
-    for (LogQuote quote : match.byPartition) {
-        quote.text.clear();
-        const std::string& dir = quote.values.place.dir;
-        const std::string item = (dir.empty() ? "" : escapeName(dir) + ": ") + translate(detailOf(match, quote)) + ' ' +
-                                 (pasted ? "" : translate(sentenceOf(quote)));
-        out += withoutBlanks(item).empty() ? "" : "- " + markdownEscaped(std::string(withoutBlanks(item))) + '\n';
+
+    if (!match.byPartition.empty()) {
+        out += partitionItemsMarkdown(match, pasted, translate) + '\n';
     }
-    return match.byPartition.empty() ? out : out + '\n';
+    return out;
+}
+
+/// Whether a message gets only a line under "Also in the log". `logHasFailure`: some message decided how a run ended.
+bool isSideNote(const LogMatch& match, bool logHasFailure, bool alone)
+{
+    if (failureSentence(match.role) != nullptr) {
+        return false;
+    }
+    // Past: the message no longer applies, or a more exact one names its cause. Transient: healthy clusters log it for
+    // a moment too.
+    const bool isOver = match.role == MessageRole::Past;
+    if (isOver && match.message->runEffect == RunEffect::Transient && !alone) {
+        return true;
+    }
+    return logHasFailure && (isOver || match.last.level == LogLevel::Info);
 }
 
 std::string listMarkdown(const char* heading, const std::string& items, const Translate& translate)
@@ -265,23 +381,15 @@ Result<std::vector<Diagnosis>> diagnose(std::vector<Diagnosis> diagnoses, const 
     if (!root || !listing) {
         return root ? listing.error() : root.error();
     }
-    std::vector<DirSet> scopes;
-    DirSet toCheck;
-    bool wholeLogDir = false;
-    AssessOptions options = AssessOptions::atDepth(Depth::Glance);
+
+    DiagnosisCheck check;
     for (Diagnosis& each : diagnoses) {
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "the check was stopped"};
         }
-        scopes.push_back(locate(each, opened, listing.value().partitionDirs, root.value()));
-        if (isCheckable(each)) {
-            toCheck.insert(scopes.back().begin(), scopes.back().end());
-            wholeLogDir = wholeLogDir || (each.place == LogPlace{} && opened.partitionDir.empty());
-            for (const CheckInfo& check : allChecks()) {
-                options.depth = asksForId(each, check.id) ? std::max(options.depth, check.depth) : options.depth;
-            }
-        }
+        check.add(each, locate(each, opened, listing.value().partitionDirs, root.value()), opened);
     }
+
     DirSet unreadable;
     AssessEvents events;
     events.failed = [&](const std::string& dir, const Error&) { unreadable.insert(dir); };
@@ -289,26 +397,23 @@ Result<std::vector<Diagnosis>> diagnose(std::vector<Diagnosis> diagnoses, const 
         if (finding.has(Trait::Unreadable)) {
             unreadable.insert(finding.dir);
         }
-        for (std::size_t i = 0; i < diagnoses.size(); ++i) {
-            const bool inScope = diagnoses[i].place == LogPlace{} || scopes[i].contains(finding.dir) ||
-                                 (!finding.lineOf.empty() && scopes[i].contains(finding.lineOf));
-            if (inScope && isCheckable(diagnoses[i])) {
-                addFinding(diagnoses[i], finding);
-            }
-        }
+        distributeFinding(finding, diagnoses, check.scopes);
     };
-    if (!toCheck.empty()) {
-        toCheck.erase(std::string());
-        const Assessment checked = assess(wholeLogDir ? subject : subject.narrowedTo({toCheck.begin(), toCheck.end()}),
-                                          options, context, events);
+    if (!check.dirs.empty()) {
+        check.dirs.erase(std::string()); // the root is no partition directory
+        const Assessment checked =
+            assess(check.wholeLogDir ? subject : subject.narrowedTo({check.dirs.begin(), check.dirs.end()}),
+                   check.options, context, events);
         if (checked.isCancelled()) {
             return *checked.error;
         }
     }
+
     for (std::size_t i = 0; i < diagnoses.size(); ++i) {
         const bool failed =
-            std::ranges::any_of(unreadable, [&](const std::string& dir) { return scopes[i].contains(dir); });
+            std::ranges::any_of(unreadable, [&](const std::string& dir) { return check.scopes[i].contains(dir); });
         diagnoses[i].state = isCheckable(diagnoses[i]) ? stateOf(diagnoses[i], failed) : State::NotChecked;
+        askForUnsentFiles(diagnoses[i], subject);
     }
     return diagnoses;
 }
@@ -318,8 +423,8 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
     const std::string path = pathMarkdown(diagnosis.place.dir, diagnosis.place.file);
     std::string state = translate(sentence(kStateTexts.at(static_cast<std::size_t>(diagnosis.state)).sentence));
     if (diagnosis.state == State::Informational && std::ranges::all_of(diagnosis.findings, &Finding::harmless)) {
-        state =
-            translate(sentence(CORE_TEXT("core", "The files explain this message, and it does not mean corruption.")));
+        state = translate(
+            sentence(CORE_TEXT("core", "The files explain this log message. It does not indicate corruption.")));
     }
     if (diagnosis.state == State::NotChecked && path.empty()) {
         return {};
@@ -330,12 +435,16 @@ std::string diagnosisMarkdown(const Diagnosis& diagnosis, const Translate& trans
                                   {},
                                   diagnosis.otherProblems});
     }
+
     std::string out = labelled(path.empty() ? translate(sentence(CORE_TEXT("core", "Opened directory"))) : path, state);
     for (const Finding& finding : diagnosis.findings) {
         const std::string where = pathMarkdown(finding.dir, finding.file);
         out += fmt::format("- {}{} {} (`{}`)\n", where == path || where.empty() ? "" : where + ": ",
                            markdownEscaped(translate(finding.sentence)), markdownEscaped(translate(finding.repair.how)),
                            finding.id);
+    }
+    for (const Step& request : diagnosis.requests) {
+        out += fmt::format("{}\n\n```text\n{}\n```\n", markdownEscaped(translate(request.text)), request.command);
     }
     return out + "\n";
 }
@@ -344,23 +453,24 @@ std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const D
                             const Translate& translate, const std::function<std::string(std::size_t)>& nextStep)
 {
     const bool failed = std::ranges::any_of(matches, [](const LogMatch& each) { return failureSentence(each.role); });
+    const bool alone = matches.size() == 1;
+
+    // A message that matters gets a section. The others are only listed at the end.
     std::string out;
     std::string unknown;
-    std::string earlier;
+    std::string sideNotes;
     for (const LogMatch& match : matches) {
         const std::string title = markdownEscaped(translate(sentence(match.message->title)));
         if (!isKnown(match) && failureSentence(match.role) == nullptr) {
-            unknown += "- " + std::string(withoutBlanks(occurrenceMarkdown(match, false, translate))) + '\n';
+            unknown += "- " + std::string(withoutBlanks(occurrenceMarkdown(match, /*alone=*/false, translate))) + '\n';
             continue;
         }
-        const bool over = match.role == MessageRole::Past;
-        const bool passing = over && match.message->runEffect == RunEffect::Transient && matches.size() > 1;
-        if ((passing || (failed && (over || match.last.level == LogLevel::Info))) &&
-            failureSentence(match.role) == nullptr) {
-            earlier += fmt::format("- {} (`{}`). {}\n", title, match.message->id, translate(timesLogged(match)));
+        if (isSideNote(match, failed, alone)) {
+            sideNotes += fmt::format("- {} (`{}`). {}\n", title, match.message->id, translate(timesLogged(match)));
             continue;
         }
-        out += fmt::format("## {}\n\n", title) + occurrenceMarkdown(match, matches.size() == 1, translate);
+
+        out += fmt::format("## {}\n\n", title) + occurrenceMarkdown(match, alone, translate);
         out += messageMarkdown(*match.message, translate);
         for (std::size_t i = 0; i < diagnoses.size() && match.byPartition.empty(); ++i) {
             if (diagnoses[i].message == match.message) {
@@ -369,11 +479,12 @@ std::string matchesMarkdown(std::span<const LogMatch> matches, std::span<const D
         }
         if (match.morePlaces) {
             out +=
-                translate(sentence(CORE_TEXT("core", "The log names more locations than are listed here."))) + "\n\n";
+                translate(sentence(CORE_TEXT("core", "The server log mentions more locations than are listed here."))) +
+                "\n\n";
         }
     }
-    return out + listMarkdown(CORE_TEXT("core", "Errors that Seglens does not know"), unknown, translate) +
-           listMarkdown(CORE_TEXT("core", "Also in the log"), earlier, translate);
+    return out + listMarkdown(CORE_TEXT("core", "Errors that Seglens does not recognise"), unknown, translate) +
+           listMarkdown(CORE_TEXT("core", "Also in the server log"), sideNotes, translate);
 }
 
 } // namespace core

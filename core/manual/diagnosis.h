@@ -13,23 +13,26 @@ struct Diagnosis {
         Informational, // there are related findings, but no problem among them
         NotFound,
         Absent, // the partition or file is not in this directory
-        Unreadable
+        Unreadable,
+        NotSent // the broker has the files that would show it, or may have them, and this copy does not
     };
     const LogMessage* message = nullptr;   // null if a finding or a file was asked for
-    std::optional<FindingSet> wanted = {}; // as in LogMessage; nothing: any finding
+    std::optional<FindingSet> wanted = {}; // the ids that confirm it. Empty: the files cannot; nothing: any finding
     LogPlace place = {};
 
+    // The result of diagnose():
     State state = State::NotChecked;
     bool located = false;               // `place` names a file or partition of this directory
     std::vector<Finding> findings = {}; // the worst related ones
     std::int64_t otherProblems = 0;     // in the same partitions
+    std::vector<Step> requests = {};    // for the files that were not sent
 };
 
 std::string_view diagnosisStateName(Diagnosis::State state);
 
 /// The messages and unknown errors of the logs, broker by broker.
 std::vector<LogMatch> matchesOf(const std::vector<LogDigest>& logs);
-/// Of a file, a folder or an archive. An error also if a log can only be read in part.
+/// The matches in a file, a folder or an archive. A log that can only be read in part is an error too.
 Result<std::vector<LogMatch>> scanLogFile(const std::string& path, const RunContext& context);
 bool isKnown(const LogMatch& match);
 

@@ -1,3 +1,12 @@
+// The manual is a flat list of sections, one for each heading, page after page. A section is known by several names:
+// its link, its heading, a citation such as "indexes 1.1", and those of a "<!-- names: ... -->" line.
+//
+// find() returns the first of these that gives anything:
+//   1. sections with that name, or else table rows with it in their first cell, in the reader's language;
+//   2. the same in the other language;
+//   3. the place to which a former page or heading has moved (former_names.h);
+//   4. for a link with an unknown anchor, its page.
+
 #include "core/manual/manual.h"
 
 #include <algorithm>
@@ -13,7 +22,7 @@ namespace core {
 
 namespace {
 
-/// The form in which names are compared.
+/// The form in which names are compared: in lower case, with blanks for hyphens, and without Markdown's marks.
 std::string lookupKey(std::string_view name)
 {
     std::string key;
@@ -27,12 +36,13 @@ std::string lookupKey(std::string_view name)
     return key;
 }
 
+/// Anything beyond ASCII counts, since the manual has only these two languages.
 bool hasChinese(std::string_view text)
 {
     return std::ranges::any_of(text, [](char c) { return (c & 0x80) != 0; });
 }
 
-/// As Git hosts derive it, so that links also work in the repository.
+/// The anchor of a heading as Git hosts derive it, so that links also work in the repository.
 std::string anchorOf(std::string_view heading)
 {
     std::string anchor = lookupKey(heading);
@@ -46,7 +56,8 @@ std::string anchorOf(std::string_view heading)
     return anchor;
 }
 
-/// A file name or path stands for its kind, or for its temporary suffix.
+/// The key under which the manual explains a file name or path: its kind, or its suffix such as .swap or -delete. Empty
+/// if it is not one of Kafka's.
 std::string fileKey(std::string_view path)
 {
     const std::string_view name = path.substr(path.rfind('/') + 1);
@@ -69,7 +80,7 @@ void addTableRows(std::vector<ManualEntry>& found, const ManualEntry& section, c
     std::vector<std::string_view> header;
     for (const std::string_view line : piecesOf(section.markdown, "\n")) {
         const auto cells = piecesOf(line.starts_with('|') ? line.substr(1) : std::string_view(), "|");
-        if (cells.empty() || header.empty()) {
+        if (cells.empty() || header.empty()) { // a table ends, or begins with its header
             header = cells;
         } else if (std::ranges::count(piecesOf(cells[0], ","), key, lookupKey) > 0) {
             const std::string name(withoutBlanks(cells[0]));
@@ -83,7 +94,7 @@ void addTableRows(std::vector<ManualEntry>& found, const ManualEntry& section, c
     }
 }
 
-/// At least one.
+/// The cells of a table row; at least one. An escaped '|' does not end a cell.
 std::vector<std::string> tableCells(std::string_view row)
 {
     std::vector<std::string> cells;
@@ -98,6 +109,8 @@ std::vector<std::string> tableCells(std::string_view row)
     return cells;
 }
 
+/// Appends the line without escapes, entities and bold marks. "[text](link)" becomes "text (link)". Code spans stay as
+/// they are.
 void appendPlainLine(std::string& out, std::string_view line)
 {
     bool code = false;
@@ -132,6 +145,8 @@ Manual::Manual(const Translate& translate, bool chinese)
     pairTranslations();
 }
 
+/// Links each English section to its Chinese one, which also gets its names. A page is paired only if both versions
+/// have the same sequence of heading levels.
 void Manual::pairTranslations()
 {
     const auto pageAt = [this](std::size_t top) {
@@ -141,6 +156,7 @@ void Manual::pairTranslations()
         }
         return std::span(sections_).subspan(top, end - top);
     };
+
     for (std::size_t top = 0; top < sections_.size(); ++top) {
         const std::string& link = sections_[top].entry.link;
         // The Chinese README is a quick start, which links to the English contents.
@@ -152,6 +168,7 @@ void Manual::pairTranslations()
         if (original == sections_.end()) {
             continue;
         }
+
         const std::span<Section> english = pageAt(static_cast<std::size_t>(original - sections_.begin()));
         const std::span<Section> chinese = pageAt(top);
         const bool inStep = std::ranges::equal(english, chinese, {}, &Section::level, &Section::level);
@@ -167,9 +184,11 @@ void Manual::addPage(const std::string& name, std::string_view markdown)
     const std::size_t top = sections_.size();
     const std::string file = name + ".md";
     sections_.push_back({{file, name, {}}, 1, {lookupKey(name), lookupKey(file)}});
+    // A Chinese page is also found by the name of the English one.
     if (name.ends_with(".zh_CN")) {
         sections_.back().names.push_back(lookupKey(name.substr(0, name.rfind('.'))));
     }
+
     bool fenced = false;
     for (const std::string_view line : piecesOf(markdown, "\n")) {
         fenced = fenced != line.starts_with("```");
@@ -181,21 +200,28 @@ void Manual::addPage(const std::string& name, std::string_view markdown)
         }
         const std::size_t level = line.find_first_not_of('#');
         if (!fenced && level > 0 && level < line.size()) {
-            const std::string title(withoutBlanks(line.substr(level)));
-            if (level > 1) {
-                const std::string link = file + "#" + anchorOf(title);
-                sections_.push_back({{link, {}, {}}, level, {lookupKey(link)}});
-            }
-            Section& section = sections_.back();
-            section.entry.title = title;
-            const bool numbered = level > 1 && title[0] >= '0' && title[0] <= '9';
-            const std::size_t space = numbered ? std::min(title.find(' '), title.size()) : 0;
-            section.names.push_back(lookupKey(title.substr(space)));
-            for (std::size_t i = 0; numbered && i < sections_[top].names.size(); ++i) {
-                section.names.push_back(sections_[top].names[i] + " " + title.substr(0, space));
-            }
+            addHeading(top, std::string(withoutBlanks(line.substr(level))), level);
         }
         sections_.back().entry.markdown.append(line).append("\n");
+    }
+}
+
+/// `top` is the section of the page itself, which a heading of level 1 only names.
+void Manual::addHeading(std::size_t top, const std::string& title, std::size_t level)
+{
+    if (level > 1) {
+        const std::string link = sections_[top].entry.link + "#" + anchorOf(title);
+        sections_.push_back({{link, {}, {}}, level, {lookupKey(link)}});
+    }
+    Section& section = sections_.back();
+    section.entry.title = title;
+
+    // "1.1 Entries" is found as "Entries", and as "1.1" after any name of the page.
+    const bool numbered = level > 1 && title[0] >= '0' && title[0] <= '9';
+    const std::size_t space = numbered ? std::min(title.find(' '), title.size()) : 0;
+    section.names.push_back(lookupKey(title.substr(space)));
+    for (std::size_t i = 0; numbered && i < sections_[top].names.size(); ++i) {
+        section.names.push_back(sections_[top].names[i] + " " + title.substr(0, space));
     }
 }
 
@@ -215,8 +241,9 @@ std::vector<ManualEntry> Manual::find(std::string_view what) const
             return found;
         }
     }
+
     const bool asksInChinese = chinese_ || hasChinese(what) || what.find(".zh_CN") != std::string_view::npos;
-    // Of a link whose heading is gone, the heading's words may be known, or else its page.
+    // A link may point to a heading that is gone. Its words may be among the former names, and else its page is shown.
     const std::size_t anchor = what.find(".md#");
     const std::string heading = lookupKey(anchor == std::string_view::npos ? what : what.substr(anchor + 4));
     for (const FormerNames& former : formerNames()) {
@@ -232,6 +259,7 @@ std::vector<ManualEntry> Manual::findIn(std::string_view what, bool chinese) con
 {
     const auto isInLanguage = [&](const Section& section) { return section.isChinese() == chinese; };
     std::vector<ManualEntry> found;
+    // `what` is tried as a name first, and only then as a Kafka file, such as 00000000000000000000.index.
     for (const std::string& key : {lookupKey(what), fileKey(what)}) {
         if (key.empty() || !found.empty()) {
             break;
@@ -261,6 +289,7 @@ std::vector<ManualEntry> Manual::search(std::string_view words) const
             return folded.find(word) != std::string::npos;
         });
     };
+
     std::vector<ManualEntry> inTitle;
     std::vector<ManualEntry> inText;
     std::set<const Section*> listed;
@@ -268,9 +297,10 @@ std::vector<ManualEntry> Manual::search(std::string_view words) const
     const bool chinese = chinese_ || hasChinese(key);
     for (const Section& section : sections_) {
         const Section& shown = chinese && section.translation ? sections_[*section.translation] : section;
-        if (!wanted.empty() && (chinese || !section.isChinese()) && hasAll(section.entry.markdown) &&
-            listed.insert(&shown).second) {
-            (hasAll(section.entry.title) || hasAll(shown.entry.title) ? inTitle : inText).push_back(shown.entry);
+        const bool isSearched = !wanted.empty() && (chinese || !section.isChinese());
+        if (isSearched && hasAll(section.entry.markdown) && listed.insert(&shown).second) {
+            const bool matchesTitle = hasAll(section.entry.title) || hasAll(shown.entry.title);
+            (matchesTitle ? inTitle : inText).push_back(shown.entry);
         }
     }
     inTitle.insert(inTitle.end(), inText.begin(), inText.end());
@@ -287,10 +317,11 @@ std::string withStackedTables(std::string_view markdown)
             out.append(line).append("\n");
         } else if (header.empty()) {
             header = tableCells(line);
-        } else if (line.find_first_not_of("|-: ") != std::string_view::npos) {
+        } else if (line.find_first_not_of("|-: ") != std::string_view::npos) { // not the rule below the header
             const std::vector<std::string> cells = tableCells(line);
             out += "#### " + cells.front() + "\n\n";
             for (std::size_t i = 1; i < std::min(cells.size(), header.size()); ++i) {
+                // With only two columns, the one paragraph needs no label.
                 out += header.size() > 2 && !cells[i].empty() ? "*" + header[i] + "*: " : "";
                 out += cells[i] + "\n\n";
             }

@@ -31,13 +31,14 @@ public:
 private:
     struct Section {
         ManualEntry entry;
-        std::size_t level = 1;
-        std::vector<std::string> names;
+        std::size_t level = 1;                       // of its heading; 1 is a whole page
+        std::vector<std::string> names;              // lookup keys by which find() knows it
         std::optional<std::size_t> translation = {}; // the same section of the Chinese page
 
         bool isChinese() const { return entry.link.find(".zh_CN.md") != std::string::npos; }
     };
     void addPage(const std::string& name, std::string_view markdown);
+    void addHeading(std::size_t top, const std::string& title, std::size_t level);
     void pairTranslations();
     ManualEntry withSubsections(std::size_t index) const;
 

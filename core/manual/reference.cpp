@@ -1,6 +1,9 @@
+// Each directive is expanded in two ways. withReference() makes the text that the program shows: translated, and with a
+// section for each finding and message, so that each can be looked up. withStoredReference() makes the compact English
+// tables that are kept in the Markdown files, between kGeneratedStart and kGeneratedEnd.
+
 #include "core/manual/reference.h"
 
-#include <array>
 #include <fmt/format.h>
 #include <map>
 #include <set>
@@ -18,6 +21,7 @@ namespace core {
 
 namespace {
 
+/// Adds the fields and those nested in them, each name only once.
 void addControlFields(std::vector<FieldSpec>& out, std::span<const FlexField> fields)
 {
     for (const FlexField& field : fields) {
@@ -28,6 +32,7 @@ void addControlFields(std::vector<FieldSpec>& out, std::span<const FlexField> fi
     }
 }
 
+/// The fields for "<!-- fields: NAME -->"; empty for an unknown name.
 std::span<const FieldSpec> fieldTable(std::string_view name)
 {
     static const std::vector<FieldSpec> control = [] {
@@ -37,6 +42,7 @@ std::span<const FieldSpec> fieldTable(std::string_view name)
         }
         return fields;
     }();
+
     static const std::map<std::string_view, std::span<const FieldSpec>> tables = {
         {"batch", kBatchV2},
         {"record", kRecord},
@@ -57,6 +63,7 @@ std::span<const FieldSpec> fieldTable(std::string_view name)
         {"meta.properties", kMetaPropertiesLines},
         {"JSON files", kJsonMembers},
     };
+
     const auto found = tables.find(name);
     return found == tables.end() ? std::span<const FieldSpec>() : found->second;
 }
@@ -72,7 +79,8 @@ std::string placeholderName(std::string_view key)
     return name;
 }
 
-/// A catalogue text without a finding to fill it in. One that is only a placeholder says nothing.
+/// A text of the catalogue, with a name in capitals for each placeholder, since there is no finding to fill it in.
+/// Empty if the text is only a placeholder.
 std::string catalogueText(const char* source, const Translate& translate)
 {
     const std::string_view words = source == nullptr ? "" : source;
@@ -135,33 +143,45 @@ std::string byteLayout(std::span<const FieldSpec> fields)
 {
     constexpr std::size_t kColumns = 90;
     std::string out;
-    std::array<std::string, 4> rows; // position, border, name, size
-    const auto endRow = [&] {
-        rows[0].erase(rows[0].find_last_not_of(' ') + 1);
-        out += fmt::format("{0}{1}{2}+\n{3}|\n{4}|\n{2}+\n", rows[0], rows[0].empty() ? "" : "\n", rows[1], rows[2],
-                           rows[3]);
-        rows = {};
+
+    // The lines of one row of boxes.
+    struct BoxRow {
+        std::string positions = {};
+        std::string border = {};
+        std::string names = {};
+        std::string sizes = {};
     };
+    BoxRow row;
+    const auto endRow = [&] {
+        row.positions.erase(row.positions.find_last_not_of(' ') + 1);
+        if (!row.positions.empty()) {
+            out += row.positions + "\n";
+        }
+        out += fmt::format("{0}+\n{1}|\n{2}|\n{0}+\n", row.border, row.names, row.sizes);
+        row = {};
+    };
+
     std::int64_t next = 0; // -1 after a field of variable size
     for (const FieldSpec& field : fields) {
         const auto bytes = static_cast<std::int64_t>(fixedSize(field.type));
         const std::int64_t at = field.at == kAfterPrevious ? next : field.at;
         const std::string size = bytes > 0 ? fmt::format("{} B", bytes) : "varies";
         const std::size_t width = std::max(std::string_view(field.name).size(), size.size()) + 2;
-        if (rows[1].size() + width + 2 > kColumns) {
+        if (row.border.size() + width + 2 > kColumns) {
             endRow();
         }
-        rows[0] += fmt::format("{:{}}", at < 0 ? "" : std::to_string(at), width + 1);
-        rows[1] += "+" + std::string(width, '-');
-        rows[2] += fmt::format("| {:{}}", field.name, width - 1);
-        rows[3] += fmt::format("| {:{}}", size, width - 1);
+        row.positions += fmt::format("{:{}}", at < 0 ? "" : std::to_string(at), width + 1);
+        row.border += "+" + std::string(width, '-');
+        row.names += fmt::format("| {:{}}", field.name, width - 1);
+        row.sizes += fmt::format("| {:{}}", size, width - 1);
         next = at < 0 || bytes == 0 ? -1 : at + bytes;
     }
     endRow();
     return "```text\n" + out + "```\n\n";
 }
 
-/// The findings that belong under this heading of the page, each only once.
+/// The findings for "<!-- findings: SECTION -->", each only once in a page. The section "remaining" gets those whose
+/// own section has no directive in the page.
 std::vector<const CheckRow*> findingsUnder(std::string_view section, std::string_view page,
                                            std::set<std::string_view>& listed)
 {
@@ -226,6 +246,7 @@ std::optional<std::string_view> directiveArgument(std::string_view line, std::st
     if (!line.starts_with("<!-- ") || !line.ends_with("-->")) {
         return std::nullopt;
     }
+    // Drop the five characters of "<!-- " and the three of "-->".
     const auto pieces = piecesOf(line.substr(5, line.size() - 8), ":");
     return pieces.size() == 2 && pieces[0] == name ? std::optional(withoutBlanks(pieces[1])) : std::nullopt;
 }
@@ -233,11 +254,13 @@ std::optional<std::string_view> directiveArgument(std::string_view line, std::st
 std::string labelled(std::string_view label, std::string_view markdown)
 {
     const auto endsInChinese = [](std::string_view text) { return !text.empty() && (text.back() & 0x80) != 0; };
-    // Markdown does not end emphasis between a punctuation mark and a letter, so that colon stays outside.
+    // No blank follows the Chinese colon, and Markdown does not end bold text between a punctuation mark and a letter.
+    // So that colon stays outside the bold label.
     const bool chinese = endsInChinese(label) || markdown.ends_with("。");
-    return markdown.empty() ? std::string()
-           : chinese        ? fmt::format("**{}**：{}\n\n", label, markdown)
-                            : fmt::format("**{}:** {}\n\n", label, markdown);
+    if (markdown.empty()) {
+        return {};
+    }
+    return chinese ? fmt::format("**{}**：{}\n\n", label, markdown) : fmt::format("**{}:** {}\n\n", label, markdown);
 }
 
 std::string messageMarkdown(const LogMessage& message, const Translate& translate)

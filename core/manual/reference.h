@@ -16,6 +16,7 @@ std::optional<std::string_view> directiveArgument(std::string_view line, std::st
 /// A paragraph with a bold label; nothing for an empty value.
 std::string labelled(std::string_view label, std::string_view markdown);
 
+/// The page as the program shows it: each directive is replaced by its text.
 std::string withReference(std::string_view markdown, const Translate& translate);
 /// The meaning, the versions and the fix, without a heading.
 std::string messageMarkdown(const LogMessage& message, const Translate& translate);

@@ -12,6 +12,7 @@ std::vector<std::string> settingNamesOf(std::span<const ManualEntry> entries)
 {
     std::vector<std::string> names;
     for (const ManualEntry& entry : entries) {
+        // The title of a row of settings.md lists the names of one setting: "`topic.name`, `broker.name`".
         if (entry.link.starts_with("settings.md") && entry.title.starts_with('`')) {
             const auto pieces = piecesOf(entry.title, "`, ");
             names.assign(pieces.begin(), pieces.end());
@@ -24,11 +25,14 @@ std::vector<std::string> settingNamesOf(std::span<const ManualEntry> entries)
 EffectiveSetting lookUpSetting(const std::vector<std::string>& names, const std::string& topic,
                                const Settings& settings)
 {
+    // The settings that Seglens itself uses are resolved already.
     for (const SettingValue& effective : settingValues(settings)) {
         if (effective.name == names.front() && effective.source != SettingSource::Default) {
             return {topic, effective.name, effective.value, effective.source};
         }
     }
+
+    // For any other, the source of the highest rank wins, and within one source the first name.
     EffectiveSetting found{topic, names.front()};
     for (const std::string& name : names) {
         if (settings.isGiven(name) && settings.sourceOf(name) > found.source) {

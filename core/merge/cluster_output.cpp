@@ -36,36 +36,37 @@ std::vector<Text> replicaNotes(const ClusterReport& report)
     };
     if (counts.clusters > 1) {
         note(counts.clusters,
-             {CORE_TEXT_N("core", "%n cluster IDs found: replicas were compared only within a cluster.")});
+             {CORE_TEXT_N("core", "%n cluster IDs were found. Replicas were compared only within each cluster.")});
     }
-    note(counts.single, {CORE_TEXT_N("core", "%n partitions found on one node only: nothing to compare."),
-                         "%n partition found on one node only: nothing to compare."});
-    note(
-        counts.unusable,
-        {CORE_TEXT_N(
-             "core",
-             "%n partitions with a replica that was left out: its log end or leader epochs are corrupt or unreadable."),
-         "%n partition with a replica that was left out: its log end or leader epochs are corrupt or unreadable."});
-    note(counts.withoutEpochs,
-         {CORE_TEXT_N("core", "%n partitions without leader epochs for the common offsets: divergence would not show."),
-          "%n partition without leader epochs for the common offsets: divergence would not show."});
+    note(counts.single,
+         {CORE_TEXT_N("core", "%n partitions were found on only one node, so there is nothing to compare."),
+          "%n partition was found on only one node, so there is nothing to compare."});
+    note(counts.unusable, {CORE_TEXT_N("core", "%n partitions have a replica that was not compared, because its log "
+                                               "end or leader epochs are corrupt or unreadable."),
+                           "%n partition has a replica that was not compared, because its log end or leader epochs are "
+                           "corrupt or unreadable."});
+    note(counts.withoutEpochs, {CORE_TEXT_N("core", "%n partitions have no leader epochs for the offsets that the "
+                                                    "replicas share, so divergence cannot be detected."),
+                                "%n partition has no leader epochs for the offsets that the replicas share, so "
+                                "divergence cannot be detected."});
     note(counts.behindCleaner,
-         {CORE_TEXT_N("core",
-                      "%n compacted partitions with a replica that lags behind the others' compaction: missed "
-                      "tombstones and transaction markers would not show. To compare the keys, run seglens check on "
-                      "copies of all replicas."),
-          "%n compacted partition with a replica that lags behind the others' compaction: missed tombstones and "
-          "transaction markers would not show. To compare the keys, run seglens check on copies of all replicas."});
-    note(counts.running, {CORE_TEXT_N("core", "%n replicas on running brokers: compared up to the high watermark. "
-                                              "Their log end offsets were read at different times and are not judged."),
-                          "%n replica on running brokers: compared up to the high watermark. Their log end offsets "
-                          "were read at different times and are not judged."});
+         {CORE_TEXT_N("core", "%n compacted partitions have a replica that lags behind the other replicas' compaction. "
+                              "If it missed tombstones or transaction markers, this comparison cannot detect that. To "
+                              "compare the keys, run seglens check on copies of all replicas."),
+          "%n compacted partition has a replica that lags behind the other replicas' compaction. If it missed "
+          "tombstones or transaction markers, this comparison cannot detect that. To compare the keys, run seglens "
+          "check on copies of all replicas."});
+    note(counts.running,
+         {CORE_TEXT_N("core", "%n replicas on running brokers were compared up to the high watermark. Their log end "
+                              "offsets were not evaluated, because they were read at different times."),
+          "%n replica on a running broker was compared up to the high watermark. Its log end offset was not evaluated, "
+          "because the replicas were read at different times."});
 
     if (const RunningLag& lag = report.largestRunningLag; lag.offsets > 0) {
         note(lag.offsets,
-             {CORE_TEXT_N("core", "Furthest behind is %1 on %2, by %n offsets. Confirm with kafka-topics.sh --describe "
+             {CORE_TEXT_N("core", "%1 on %2 lags the most, by %n offsets. Confirm with kafka-topics.sh --describe "
                                   "--under-replicated-partitions."),
-              "Furthest behind is %1 on %2, by %n offset. Confirm with kafka-topics.sh --describe "
+              "%1 on %2 lags the most, by %n offset. Confirm with kafka-topics.sh --describe "
               "--under-replicated-partitions."},
              {arg::name(lag.partition), arg::name(report.hosts[lag.host].name)});
     }

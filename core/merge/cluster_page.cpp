@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "core/report/ticket/report_damage.h"
+#include "core/report/ticket/report_opening.h"
 #include "core/report/ticket/report_words.h"
 
 namespace core {
@@ -42,9 +43,10 @@ void addProblems(FrontPage& page, const ClusterReport& report)
         if (incident.first.kind != Incident::Kind::Problem) {
             continue;
         }
+        const Finding& cause = report.assessment.findings[incident.first.cause];
         page.incidents.push_back({.severity = incident.first.severity,
                                   .title = incident.title,
-                                  .why = incident.why,
+                                  .why = whatHappened(incident, cause, page.incidents.empty()),
                                   .inferred = incident.inferred});
         // Problems come before notes, so the index among all incidents is also the one on the page.
         const bool isShown = incident.index < FrontPage::kMaxIncidents;

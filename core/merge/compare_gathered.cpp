@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "core/replicas/early_deletion.h"
+
 namespace core {
 
 namespace {
@@ -101,11 +103,9 @@ std::optional<ReplicaComparison> compareGathered(GatheredPartition& partition, c
         return std::nullopt;
     }
 
-    // A host alone cannot always tell lost first segments from retention: a running replica's leader epochs can lag
-    // behind retention, and a stopped replica may have lost its epochs. Such a replica now gets a hole before its first
-    // segment, if another replica still has those records and retention would keep them. A stopped replica with epochs
-    // has got that hole from its own host.
-    confirmBeginnings(partition.replicas);
+    // A host alone cannot always tell lost first segments from retention. A replica now gets a hole before its first
+    // segment, if another one still has those records and they were not due for deletion.
+    findEarlyDeletions(partition, lastRetentionTimeOf(partition));
     const Offset cleanedOnAny = shareCleanerPoint(partition);
     ReplicaComparison comparison = compareReplicas(partition);
 

@@ -186,7 +186,11 @@ private:
         // Normally only the partitions are fetched whose repair depends on other replicas. But a check of a whole log
         // dir would report a partition that was not fetched as absent from the other brokers. So it gets the copies of
         // all partitions that have a problem on this host. Healthy partitions are never fetched for their own sake.
-        const PartitionNames& wanted = checksWholeLogDirs_ ? trouble_.partitions : trouble_.needingOtherReplicas;
+        PartitionNames wanted = trouble_.needingOtherReplicas;
+        if (checksWholeLogDirs_) {
+            wanted.insert(trouble_.partitions.begin(), trouble_.partitions.end());
+            wanted.insert(trouble_.needingNoRepair.begin(), trouble_.needingNoRepair.end());
+        }
 
         HostProcedure steps;
         for (std::size_t source = 0; source < logDirs_.size(); ++source) {
@@ -244,9 +248,10 @@ private:
         command += ' ' + shellPath(folder);
 
         const char* const wording =
-            lacksAll ? CORE_TEXT("core", "%2 lacks %1. Fetch its root files into a new folder outside "
-                                         "the log dir, beside an empty directory of that name.")
-                     : CORE_TEXT("core", "Fetch %1 from %2 into a new folder outside the log dir.");
+            lacksAll
+                ? CORE_TEXT("core", "%2 does not have %1. Fetch that broker's top-level files into a new folder "
+                                    "outside the log directory, and add an empty directory named after the partition.")
+                : CORE_TEXT("core", "Fetch %1 from %2 into a new folder outside the log directory.");
         const Text text = sentence(wording, {arg::text(namesPhrase(dirs)), arg::name(source.hostName)});
         return {.text = onHost(hosts_[host_].name, text), .command = command, .kind = StepSpec::Fetch};
     }
@@ -307,11 +312,11 @@ private:
     Text checkText(bool hasCopies) const
     {
         const Text checked =
-            checksWholeLogDirs_ ? sentence(CORE_TEXT("core", "the log dir")) : namesPhrase(trouble_.partitions);
+            checksWholeLogDirs_ ? sentence(CORE_TEXT("core", "the log directory")) : namesPhrase(trouble_.partitions);
         Text text = sentence(
-            hasCopies ? CORE_TEXT("core", "Check %1 together with the fetched copies, and follow the steps that you "
-                                          "get, but start no broker yet.")
-                      : CORE_TEXT("core", "Check %1, and follow the steps that you get, but start no broker yet."),
+            hasCopies ? CORE_TEXT("core", "Check %1 together with the fetched copies and follow the steps shown, but "
+                                          "do not start any broker yet.")
+                      : CORE_TEXT("core", "Check %1 and follow the steps shown, but do not start any broker yet."),
             {arg::text(checked)});
 
         // Nothing was fetched from a host without a usable result, so the check may call records lost that it has.
@@ -324,9 +329,9 @@ private:
         if (uncheckedHosts.empty() || trouble_.needingOtherReplicas.empty()) {
             return text;
         }
-        return sentence(CORE_TEXT("core", "%1 Accept no loss before you have a result of %2, which may have the "
-                                          "records."),
-                        {arg::text(text), arg::text(namesPhrase(uncheckedHosts))});
+        return sentence(
+            CORE_TEXT("core", "%1 Do not accept any loss until you have a result from %2, which may have the records."),
+            {arg::text(text), arg::text(namesPhrase(uncheckedHosts))});
     }
 
     std::size_t host_;

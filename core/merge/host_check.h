@@ -10,6 +10,7 @@ namespace core {
 struct HostTrouble {
     PartitionNames partitions = {};           // "" stands for the root of a log dir
     PartitionNames needingOtherReplicas = {}; // those of them whose other replicas the check must see
+    PartitionNames needingNoRepair = {};      // others, which only a check of whole log dirs comes across
     bool needsStop = false;
 };
 

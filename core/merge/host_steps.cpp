@@ -13,7 +13,9 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/manual_fixes.h"
 #include "core/steps/case_commands.h"
+#include "core/steps/step_limit.h"
 
 namespace core {
 
@@ -60,8 +62,8 @@ Text finalCheckText(bool thenStartBrokers)
     if (!thenStartBrokers) {
         return mergeAgain;
     }
-    return sentence(CORE_TEXT("core", "%1 Start the stopped brokers if that shows no new problem, and the "
-                                      "last check on each host allowed it."),
+    return sentence(CORE_TEXT("core", "%1 Start the stopped brokers if the merge shows no new problem and the last "
+                                      "check on each host allowed you to start them."),
                     {arg::text(mergeAgain)});
 }
 
@@ -98,6 +100,10 @@ Text onHost(const std::string& hostName, const Text& text)
 
 HostProcedure adviceFor(const Finding& finding, const HostedLogDir& logDir)
 {
+    if (isProblem(finding) && needsNoAction(finding)) {
+        return {};
+    }
+
     HostProcedure steps;
     // `confirmFrom` and `stepsFrom` point to the texts in the catalogue that have the confirmation and the steps.
     if (finding.confirmFrom != nullptr) {
@@ -137,6 +143,10 @@ void orderOnHosts(Assessment& assessment, std::span<const std::vector<HostProced
         }
     }
     assessment.steps = orderedSteps(ofProblems, incidentOfProcedure, hosts);
+    const bool hasOneCause = !incidentOfProcedure.empty() && incidentOfProcedure.front() == incidentOfProcedure.back();
+    if (hasOneCause) {
+        joinAdviceToFit(assessment.steps);
+    }
 
     for (const Step& step : assessment.steps) {
         for (const std::size_t incident : step.incidents) {

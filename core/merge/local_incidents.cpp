@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/manual_fixes.h"
 #include "core/io/path.h"
 #include "core/merge/replica_collector.h"
 
@@ -49,6 +50,10 @@ void fillInMissingTexts(HostIncident& incident)
 HostProcedure takeAdvice(HostIncident& incident, bool getsCheck)
 {
     const Finding& cause = incident.cause();
+    if (isProblem(cause) && needsNoAction(cause)) {
+        return {};
+    }
+
     // The check may not see a finding from a server log again, because that log may not be among its paths.
     const bool checkGivesSteps = getsCheck && !cause.has(Trait::Logged);
     if (incident.advice.empty() && !checkGivesSteps && !cause.repair.how.empty()) {
@@ -142,6 +147,15 @@ void LocalIncidents::supersede(const std::string& partition, std::span<const Rep
     for (const auto& [incident, replica] : on(partition, replicas)) {
         if (causes.contains(incident->cause().id)) {
             incident->superseded = true;
+        }
+    }
+}
+
+void LocalIncidents::supersedeOnHost(std::size_t host, std::string_view causeId)
+{
+    for (LocalIncident& incident : incidents_) {
+        if (incident.host() == host && incident.cause().id == causeId) {
+            incident.superseded = true;
         }
     }
 }

@@ -39,6 +39,8 @@ public:
     std::vector<IncidentOnReplica> on(const std::string& partition, std::span<const ReplicaState> replicas);
     /// Supersedes those incidents on the replicas whose cause is one of `causes`.
     void supersede(const std::string& partition, std::span<const ReplicaState> replicas, const FindingSet& causes);
+    /// Supersedes the incidents of `host` whose cause has this finding ID.
+    void supersedeOnHost(std::size_t host, std::string_view causeId);
 
     /// Ends the comparisons: adds the incidents that remain to `causes`, with their advice or the need for a check.
     /// A host with a superseded incident loses the recommended action in its summary.

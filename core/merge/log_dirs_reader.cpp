@@ -150,6 +150,39 @@ void readDamage(const JsonNode& damage, ResultReplica& replica)
     }
 }
 
+std::optional<TimestampMs> readTime(const JsonNode& json)
+{
+    const std::optional<std::int64_t> time = naturalOf(json);
+    return time ? std::optional(TimestampMs{*time}) : std::nullopt;
+}
+
+RetentionFacts readRetention(const JsonNode& json)
+{
+    return {.logStart = offsetOf(json["logStart"]).value_or(Offset{}),
+            .retentionMs = naturalOf(json["ms"]).value_or(-1),
+            .onlyCompacts = isTrue(json["onlyCompacts"]),
+            .mayDeleteBySize = isTrue(json["bySize"]),
+            .knowsTimeLimit = !isTrue(json["timeUnknown"]),
+            .knowsSizeLimit = !isTrue(json["sizeUnknown"]),
+            .firstKept = offsetOf(json["firstKept"]),
+            .firstKeptTime = readTime(json["firstKeptTime"]).value_or(TimestampMs{0}),
+            .lastRun = readTime(json["lastRun"]),
+            .startUnchangedSince = readTime(json["unchangedSince"]),
+            .metadataTime = readTime(json["metadataTime"])};
+}
+
+/// Results of 0.4.0 say only whether retention would keep a replica's first segment. That can still confirm the loss
+/// which the leader epochs of another replica suggest.
+std::optional<RetentionFacts> retentionOfOlderResult(const ReplicaState& state, bool keepsItsStart)
+{
+    if (!keepsItsStart && !state.possibleEarlierStart) {
+        return std::nullopt;
+    }
+    const Offset epochsStart = state.epochs.empty() ? state.start : state.epochs.front().startOffset;
+    return RetentionFacts{.logStart = std::max(state.start, epochsStart),
+                          .firstKept = keepsItsStart ? std::optional(state.start) : std::nullopt};
+}
+
 ResultReplica readReplica(const JsonNode& json)
 {
     // A replica that has no log end and is not absent is one that its host could not read, or that has too many holes.
@@ -167,9 +200,14 @@ ResultReplica readReplica(const JsonNode& json)
     state.formerEnd = state.end;
     state.highWatermark = offsetOf(json["highWatermark"]);
     state.facts.ownCleanerPoint = offsetOf(json["cleanedTo"]).value_or(Offset{});
+    state.facts.tieredEnd = offsetOf(json["tieredEnd"]).value_or(Offset{});
     state.possibleEarlierStart = offsetOf(json["claimedStart"]);
-    state.keepsItsStart = isTrue(json["keepsItsStart"]);
     state.epochs = readNewestEpochs(json["epochs"]);
+    if (const JsonNode retention = json["retention"]; retention.is_object()) {
+        state.retention = readRetention(retention);
+    } else {
+        state.retention = retentionOfOlderResult(state, isTrue(json["keepsItsStart"]));
+    }
 
     if (const JsonNode damage = json["damage"]; damage.is_object()) {
         readDamage(damage, replica);
@@ -193,10 +231,17 @@ HostMetadata readMetadata(const JsonNode& json)
         rules.asOf = TimestampMs{*time};
     }
 
+    std::optional<KnownElection> lastElection;
+    if (const JsonNode election = json["lastElection"]; untrusted::isPresent(election)) {
+        lastElection = KnownElection{.leader = untrusted::int32Of(election["leader"]),
+                                     .epoch = untrusted::int32Of(election["epoch"])};
+    }
+
     return {.progress = {.epoch = naturalOf(json["epoch"]).value_or(MetadataProgress::kUnknown),
                          .offset = naturalOf(json["offset"]).value_or(MetadataProgress::kUnknown)},
             .rules = std::make_shared<const ElectionRules>(std::move(rules)),
-            .dynamicQuorum = isTrue(json["dynamicQuorum"])};
+            .dynamicQuorum = isTrue(json["dynamicQuorum"]),
+            .lastElection = lastElection};
 }
 
 LogDirInfo readLogDirInfo(const JsonNode& json)
@@ -209,7 +254,9 @@ LogDirInfo readLogDirInfo(const JsonNode& json)
     if (const std::int32_t node = int32Of(json["nodeId"]); node >= 0) {
         info.broker.node = node;
     }
-    info.broker.running = isTrue(json["running"]);
+    // A broker that was copied while running is compared, and stopped, like one that runs.
+    info.source = parseSourceName(textOf(json["source"]));
+    info.broker.running = isTrue(json["running"]) || info.source == BrokerSource::LiveCopy;
     // Null means that there is no clean shutdown file, and -1 that the file names no broker epoch.
     if (const JsonNode brokerEpoch = json["cleanShutdown"]; brokerEpoch.is_int64()) {
         info.broker.cleanShutdown = naturalOf(brokerEpoch).value_or(-1);

@@ -123,6 +123,41 @@ void writeDamage(JsonWriter& json, const ResultReplica& replica)
     json.endObject();
 }
 
+/// "keepsItsStart" is for the merge of an earlier version of Seglens, which does not read "retention". It says that
+/// nothing allows the deletion of a running replica's first segment.
+void writeRetention(JsonWriter& json, const ReplicaState& state)
+{
+    const RetentionFacts& facts = *state.retention;
+    const bool keepsFirstRecord = facts.firstKept && *facts.firstKept <= state.start && facts.logStart <= state.start;
+    if (state.running && keepsFirstRecord && facts.knowsTimeLimit && !facts.mayDeleteBySize) {
+        json.member("keepsItsStart", true);
+    }
+
+    json.key("retention").beginObject();
+    json.member("logStart", facts.logStart.value);
+    if (facts.retentionMs >= 0) {
+        json.member("ms", facts.retentionMs);
+    }
+    if (facts.firstKept) {
+        json.member("firstKept", facts.firstKept->value);
+        json.member("firstKeptTime", facts.firstKeptTime.value);
+    }
+    json.member("lastRun", valueOf(facts.lastRun));
+    json.member("unchangedSince", valueOf(facts.startUnchangedSince));
+    json.member("metadataTime", valueOf(facts.metadataTime));
+
+    const auto writeIfTrue = [&json](const char* name, bool value) {
+        if (value) {
+            json.member(name, true);
+        }
+    };
+    writeIfTrue("onlyCompacts", facts.onlyCompacts);
+    writeIfTrue("bySize", facts.mayDeleteBySize);
+    writeIfTrue("timeUnknown", !facts.knowsTimeLimit);
+    writeIfTrue("sizeUnknown", !facts.knowsSizeLimit);
+    json.endObject();
+}
+
 void writeReplica(JsonWriter& json, const ResultReplica& replica)
 {
     const ReplicaState& state = replica.state;
@@ -140,15 +175,17 @@ void writeReplica(JsonWriter& json, const ResultReplica& replica)
     if (state.facts.wasCleaned()) {
         json.member("cleanedTo", state.facts.cleanedBelow().value);
     }
+    if (state.facts.tieredEnd > Offset{}) {
+        json.member("tieredEnd", state.facts.tieredEnd.value);
+    }
 
     // One host cannot always tell whether its first segments were lost or deleted by retention. So it writes where its
-    // log may have begun ("claimedStart"). The merge takes that for a loss if another replica still has those records,
-    // and retention would not remove them there ("keepsItsStart" of that replica). See confirmBeginnings().
+    // log may have begun ("claimedStart"), and what retention allows. See early_deletion.h.
     if (state.possibleEarlierStart) {
         json.member("claimedStart", state.possibleEarlierStart->value);
     }
-    if (state.keepsItsStart) {
-        json.member("keepsItsStart", true);
+    if (state.retention) {
+        writeRetention(json, state);
     }
 
     writeNewestEpochs(json, state.epochs);
@@ -182,6 +219,12 @@ void writeMetadata(JsonWriter& json, const HostMetadata& metadata)
     if (metadata.dynamicQuorum) {
         json.member("dynamicQuorum", true);
     }
+    if (const std::optional<KnownElection>& election = metadata.lastElection) {
+        json.key("lastElection").beginObject();
+        json.member("leader", std::int64_t{election->leader});
+        json.member("epoch", std::int64_t{election->epoch});
+        json.endObject();
+    }
 
     json.key("brokerEpochs").beginArray();
     for (const auto& [node, epoch] : metadata.rules->brokerEpochs) {
@@ -201,6 +244,9 @@ void writeLogDir(JsonWriter& json, const ResultLogDir& logDir)
     json.member("clusterId", unlessEmpty(info.clusterId));
     json.member("nodeId", std::optional<std::int64_t>(info.broker.node));
     json.member("running", info.broker.running);
+    if (info.source) {
+        json.member("source", sourceName(*info.source));
+    }
     json.member("path", unlessEmpty(info.path));
     json.member("cleanShutdown", info.broker.cleanShutdown);
 

@@ -5,7 +5,8 @@
 //      (local_incidents.h) are kept in the order of the files.
 //   2. For each partition, the replicas are gathered (gather_replicas.h) and compared (compare_gathered.h), and the
 //      differences become incidents (partition_incidents.h). These can supersede what a host concluded alone.
-//   3. Hosts with only empty folders are matched with the brokers that are missing (wiped_hosts.h).
+//   3. Hosts with only empty folders are matched with the brokers that are missing (wiped_hosts.h), and the voters'
+//      last elections are compared (forgotten_elections.h).
 //   4. The hosts' own incidents that remain are added.
 //   5. Each cause is listed once (merged_causes.h). Its steps are advice (host_steps.h), or lead to a check on each
 //      affected host (host_check.h): the merge has no partition files, so it never chooses a repair.
@@ -17,8 +18,10 @@
 
 #include "core/base/escape.h"
 #include "core/base/parallel.h"
+#include "core/health/source_question.h"
 #include "core/io/path.h"
 #include "core/merge/compare_gathered.h"
+#include "core/merge/forgotten_elections.h"
 #include "core/merge/partition_incidents.h"
 #include "core/merge/result_reader.h"
 #include "core/merge/wiped_hosts.h"
@@ -77,6 +80,20 @@ PartitionNames partitionsOfDeletedTopics(std::span<const HostIncident> incidents
         }
     }
     return partitions;
+}
+
+/// A host prints each finding at once, and may find only later that its broker has crashed.
+void withdrawQuestionIfCrashed(HostResult& result)
+{
+    const auto isOpen = [](const PackedLogDir& logDir) { return logDir.info.source == BrokerSource::CrashedOrCopied; };
+    if (std::ranges::any_of(result.logDirs, isOpen)) {
+        return;
+    }
+    for (HostIncident& incident : result.incidents) {
+        for (Finding& finding : incident.findings) {
+            finding.copyExplains = false;
+        }
+    }
 }
 
 /// Returns the headline for a report without a problem.
@@ -152,6 +169,7 @@ public:
         HostSummary& summary = report_.hosts.emplace_back(std::move(result.summary));
 
         const PartitionNames dirsOfDeletedTopics = partitionsOfDeletedTopics(result.incidents);
+        withdrawQuestionIfCrashed(result);
         for (HostIncident& incident : result.incidents) {
             localIncidents_.add(std::move(incident), host);
         }
@@ -183,9 +201,11 @@ public:
             gatherPartitions(cluster, logDirs_, localIncidents_, report_.counts, compareAndReport);
         }
 
-        reportWipedHosts(logDirs_, causes);
+        reportWipedHosts(logDirs_, localIncidents_, causes);
+        reportForgottenElections(logDirs_, localIncidents_, causes);
         std::move(localIncidents_).reportRemaining(causes, report_.hosts);
         std::move(causes).finish();
+        askForSource(report_.assessment, LikelierSource::Copy);
         addVerdict(report_);
         return std::move(report_);
     }

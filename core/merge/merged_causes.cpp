@@ -12,6 +12,7 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/manual_fixes.h"
 #include "core/health/incident_text.h"
 #include "core/merge/step_brokers.h"
 
@@ -38,9 +39,11 @@ HostProcedure mergeAgainProcedure(Severity severity)
 /// The order of causes in the report. The members are compared one after the other, and the lesser rank comes first.
 struct CauseRank {
     bool isNote = false;
-    bool canWait = false;  // false for a cause that the others must wait for, such as an interrupted repair
-    bool inferred = false; // what the files prove comes before what they suggest
+    bool canWait = false; // false for a cause that the others must wait for, such as an interrupted repair
+    bool endsByItself = false;
+    bool yieldsToProven = false; // what the files prove comes before what they suggest, whatever its severity
     Severity severity = Severity::Info;
+    bool inferred = false;
     std::ptrdiff_t minusHosts = 0; // negated, so that the cause on more hosts comes first
 
     // NOLINTNEXTLINE(modernize-use-nullptr): it mistakes the 0 of the generated comparison for a pointer
@@ -50,11 +53,27 @@ struct CauseRank {
 CauseRank rankOf(const MergedCause& cause, std::span<const Finding> findings)
 {
     const Incident& first = cause.incident.first;
+
+    // A loss of replicas that no live copy explains is too grave to be listed below a milder problem.
+    const Finding& finding = findings[first.cause];
+    const bool isLossOfReplicas =
+        first.severity == Severity::Loss && finding.has(Trait::Replicas) && !finding.copyExplains;
     return {.isNote = first.kind != Incident::Kind::Problem,
-            .canWait = !findings[first.cause].has(Trait::ComesFirst),
-            .inferred = cause.incident.inferred,
+            .canWait = !finding.has(Trait::ComesFirst),
+            .endsByItself = first.severity == Severity::Degraded && needsNoAction(finding),
+            .yieldsToProven = cause.incident.inferred && !isLossOfReplicas,
             .severity = first.severity,
+            .inferred = cause.incident.inferred,
             .minusHosts = -std::ssize(cause.lastFindingOnHost)};
+}
+
+/// A problem that ends by itself has no step, so its reasons say that. Those from a host's result may do so already.
+void sayWhyNoStep(CaseIncident& incident, const Finding& cause)
+{
+    const auto saysSo = [&cause](const Text& reason) { return english(reason) == english(cause.repair.how); };
+    if (isProblem(cause) && needsNoAction(cause) && std::ranges::none_of(incident.why, saysSo)) {
+        incident.why.push_back(cause.repair.how);
+    }
 }
 
 /// Begins a cause with the texts of its first incident, whose first finding will have the index `causeIndex`.
@@ -166,6 +185,10 @@ void MergedCauses::addProcedure(MergedCause& cause, HostProcedure steps)
 void MergedCauses::noteTrouble(std::size_t host, const std::string& partition, CheckNeeds needs)
 {
     HostTrouble& trouble = troubles_[host];
+    if (needs.needsNoRepair) {
+        trouble.needingNoRepair.insert(partition);
+        return;
+    }
     trouble.partitions.insert(partition);
     if (needs.otherReplicas) {
         trouble.needingOtherReplicas.insert(partition);
@@ -185,6 +208,7 @@ void MergedCauses::finish() &&
     for (MergedCause* const cause : inReportOrder()) {
         addChecks(*cause);
         describeRepeats(*cause);
+        sayWhyNoStep(cause->incident, assessment.findings[cause->incident.first.cause]);
         cause->incident.index = assessment.incidents.size();
         assessment.incidents.push_back(std::move(cause->incident));
         proceduresByIncident.push_back(std::move(cause->procedures));

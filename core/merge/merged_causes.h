@@ -23,6 +23,7 @@ struct MergedCause {
 struct CheckNeeds {
     bool otherReplicas = false;
     bool stoppedBroker = false;
+    bool needsNoRepair = false; // the check need not look at the partition, but may come across it
 };
 
 /// The references to a MergedCause that this class returns stay valid until finish().

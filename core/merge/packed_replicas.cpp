@@ -37,8 +37,12 @@ void eachPackedMember(Struct& value, Visitor& visit)
         auto& state = value.state;
         visitAll(value.usable, state.absent, state.indexAhead, state.topicId, state.start, state.end, state.formerEnd,
                  state.tail, state.highWatermark, state.recoveryCut, state.facts.ownCleanerPoint, state.epochs,
-                 state.holes, state.segments, state.transactional, value.assignment, value.logStart,
-                 value.provenMarkers, value.givenUp, state.possibleEarlierStart, state.keepsItsStart);
+                 state.facts.tieredEnd, state.holes, state.segments, state.transactional, value.assignment,
+                 value.logStart, value.provenMarkers, value.givenUp, state.possibleEarlierStart, state.retention);
+    } else if constexpr (std::is_same_v<Type, RetentionFacts>) {
+        visitAll(value.logStart, value.retentionMs, value.onlyCompacts, value.mayDeleteBySize, value.knowsTimeLimit,
+                 value.knowsSizeLimit, value.firstKept, value.firstKeptTime, value.lastRun, value.startUnchangedSince,
+                 value.metadataTime);
     } else if constexpr (std::is_same_v<Type, Assignment>) {
         auto& state = value.state;
         visitAll(state.replicas, state.isr, state.elr, state.lastKnownElr, state.adding, state.leader, value.topicId,
@@ -49,7 +53,8 @@ void eachPackedMember(Struct& value, Visitor& visit)
     } else if constexpr (std::is_same_v<Type, EpochEntry>) {
         visitAll(value.epoch, value.startOffset);
     } else {
-        static_assert(std::is_same_v<Type, Offset>, "list the members of the new struct above");
+        static_assert(std::is_same_v<Type, Offset> || std::is_same_v<Type, TimestampMs>,
+                      "list the members of the new struct above");
         visitAll(value.value);
     }
 }

@@ -14,9 +14,14 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/manual_fixes.h"
+#include "core/health/catalogue/single_findings.h"
+#include "core/health/copy_judge.h"
+#include "core/health/dirs/root_check.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/merge/replica_collector.h"
 #include "core/report/ticket/report_damage.h"
+#include "core/steps/joint_stop.h"
 
 namespace core {
 
@@ -29,13 +34,24 @@ constexpr std::size_t kMaxTimelines = 1000;
 /// Whether a replica may need a repair although its offsets look right. Offsets do not show what a compacted replica
 /// lacks, nor where a lost transaction marker must be written again. The answer is no as soon as one broker runs, so in
 /// a running cluster only the replicas that visibly differ get a check.
-bool mayDifferInContent(const GatheredPartition& partition)
+bool mayDifferInContent(const GatheredPartition& partition, const ReplicaComparison& comparison,
+                        std::span<const Finding> findings)
 {
-    const auto isCompactedOrTransactional = [](const ReplicaState& replica) {
-        return replica.facts.wasCleaned() || replica.transactional;
+    // A marker that some replica still has is copied with the batches around it, which changes no other replica.
+    const bool mayHaveLostMarker =
+        !partition.provenMarkers.empty() ||
+        std::ranges::any_of(comparison.needs, [](const ReplicaNeeds& needs) { return !needs.lost.empty(); }) ||
+        std::ranges::any_of(findings, [](const Finding& finding) { return finding.has(Trait::LostMarker); });
+    const auto mayDiffer = [mayHaveLostMarker](const ReplicaState& replica) {
+        return replica.facts.wasCleaned() || (replica.transactional && mayHaveLostMarker);
     };
     return std::ranges::none_of(partition.replicas, &ReplicaState::running) &&
-           std::ranges::any_of(partition.replicas, isCompactedOrTransactional);
+           std::ranges::any_of(partition.replicas, mayDiffer);
+}
+
+bool stopsAllReplicas(const Finding& finding)
+{
+    return finding.has(Trait::StopsAllReplicas);
 }
 
 class PartitionReporter {
@@ -92,9 +108,58 @@ private:
         reportReplicas(partition_, comparison_, words, [this](std::size_t replica, Finding finding) {
             finding.logDir = static_cast<std::uint32_t>(partition_.replicas[replica].logDir);
             finding.input = static_cast<std::uint32_t>(logDirOfReplica(replica).host);
+            finding.copyExplains = mayResultFromCopy(finding) && hasOnlyEffectsOfCopy(replica);
             findings_.push_back(std::move(finding));
         });
+        if (findings_.empty()) {
+            addAbsenceEverywhere();
+        }
         comparedCount_ = findings_.size();
+    }
+
+    /// The comparison has nothing to say if no replica is left. Each host has then warned that its empty replica could
+    /// erase the others, and only the merge sees that those are gone too.
+    void addAbsenceEverywhere()
+    {
+        if (!partition_.hasAllReplicas() || !std::ranges::all_of(partition_.replicas, &ReplicaState::absent)) {
+            return;
+        }
+        for (const auto& [incident, replica] : localIncidents_.on(partition_.name, partition_.replicas)) {
+            const Finding& ofHost = incident->cause();
+            if (ofHost.has(Trait::Replicas) && ofHost.severity == Severity::Loss) {
+                FindingDraft draft = draftOfLogDir("replica-absent", Severity::Loss, partition_.name, /*file=*/{});
+                draft.variant("everywhere");
+                if (const std::optional<TextArg> highWatermark = ofHost.evidence.find("highWatermark")) {
+                    draft.variant("everywhere-checkpointed").fact("highWatermark", highWatermark->number);
+                }
+                Finding& finding = findings_.emplace_back(std::move(draft).finish());
+                finding.logDir = static_cast<std::uint32_t>(replica->logDir);
+                finding.input = ofHost.input;
+                return;
+            }
+        }
+    }
+
+    /// Whether the replica may be a live copy, and its host has found nothing in it that a copy does not explain.
+    bool hasOnlyEffectsOfCopy(std::size_t replica) const
+    {
+        const ReplicaState& state = partition_.replicas[replica];
+        if (logDirOfReplica(replica).info.source != BrokerSource::CrashedOrCopied) {
+            return false;
+        }
+
+        bool hasExplainedFinding = false;
+        const auto isOwnProblem = [](const Finding& each) { return isProblem(each) && !each.copyExplains; };
+        for (const auto& [incident, onReplica] : localIncidents_.on(partition_.name, partition_.replicas)) {
+            if (onReplica->logDir != state.logDir) {
+                continue;
+            }
+            if (std::ranges::any_of(incident->findings, isOwnProblem)) {
+                return false;
+            }
+            hasExplainedFinding = true;
+        }
+        return state.holes.empty() || hasExplainedFinding;
     }
 
     /// Returns a row for each replica, named after its host.
@@ -115,6 +180,14 @@ private:
             if (incident->cause().has(Trait::OpenTransaction) && lagsBehind(partition_, comparison_, *replica)) {
                 incident->superseded = true;
             }
+        }
+
+        // A host that has lost its first segments says that groups have missed them. The restore brings them back.
+        const auto lacksUnexpiredRecords = [](const ReplicaState& each) {
+            return each.earlyDeletion && each.earlyDeletion->isProven();
+        };
+        if (std::ranges::any_of(partition_.replicas, lacksUnexpiredRecords)) {
+            localIncidents_.supersede(partition_.name, partition_.replicas, kGroupBelowLogStart);
         }
 
         // A host's own findings about replicas (Trait::Replicas), such as that one is absent, were made without knowing
@@ -182,10 +255,15 @@ private:
             }
         }
 
+        // A replica that has adopted a wrong log start offset gets its own back from the repair on its host.
+        if (std::ranges::any_of(findings_, stopsAllReplicas)) {
+            hostsToCheck_.merge(hostsOfReplicas());
+        }
+
         // The repair that a check offers changes only the broker on its own host. So once one host is checked, so is
         // every other host whose replica may need a repair too. A running broker is not stopped for that alone.
         const bool isCheckDue = !hostsToCheck_.empty();
-        const bool anyMayChange = mayDifferInContent(partition_);
+        const bool anyMayChange = mayDifferInContent(partition_, comparison_, findings_);
         for (const ReplicaState& replica : partition_.replicas) {
             const std::size_t host = logDirs_.of(replica).host;
             const bool differs = replica.absent || hasProblemOn(host);
@@ -199,15 +277,29 @@ private:
             // The call orders no check. A running broker whose replica differs, for example, may get none at all.
             const bool isChecked = hostsToCheck_.contains(host);
             if (differs || isChecked) {
-                causes_.noteTrouble(host, partition_.name, {.otherReplicas = isChecked, .stoppedBroker = isChecked});
+                const bool needsNoRepair = !isChecked && (replica.absent || !hasProblemOn(host));
+                causes_.noteTrouble(
+                    host, partition_.name,
+                    {.otherReplicas = isChecked, .stoppedBroker = isChecked, .needsNoRepair = needsNoRepair});
             }
         }
     }
 
+    std::set<std::size_t> hostsOfReplicas() const
+    {
+        std::set<std::size_t> hosts;
+        for (const ReplicaState& replica : partition_.replicas) {
+            hosts.insert(logDirs_.of(replica).host);
+        }
+        return hosts;
+    }
+
+    /// Whether the host's replica has a problem that needs an action.
     bool hasProblemOn(std::size_t host) const
     {
-        return std::ranges::any_of(
-            findings_, [host](const Finding& finding) { return finding.input == host && isProblem(finding); });
+        return std::ranges::any_of(findings_, [host](const Finding& finding) {
+            return finding.input == host && isProblem(finding) && !needsNoAction(finding);
+        });
     }
 
     void reportCompared(const Incident& incident)
@@ -230,6 +322,11 @@ private:
         }
 
         MergedCause& cause = causes_.addCompared(findings_, incident, comparedCount_);
+        const bool anyRuns = std::ranges::any_of(partition_.replicas, &ReplicaState::running);
+        if (const Finding& fix = findings_[incident.fix]; stopsAllReplicas(fix) && anyRuns) {
+            causes_.addProcedure(cause, {jointStopMark({fix.input}, hostsOfReplicas())});
+        }
+
         // The steps are either the checks on the hosts, or the catalogue's advice. Once kMostAdvisedPartitions have
         // advice, reserveAdvice() refuses, and gives a problem one step that says to merge again for the rest.
         if (!isNote && isCheckDue) {

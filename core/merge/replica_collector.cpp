@@ -15,9 +15,12 @@
 #include "core/case/broker_disks.h"
 #include "core/case/case_evidence.h"
 #include "core/case/option_words.h"
+#include "core/health/replicas/copied_replica.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/input/log_dir_set.h"
+#include "core/io/path.h"
+#include "core/offsets/gap_causes.h"
 #include "core/segment/cleanup_policy.h"
 
 namespace core {
@@ -131,6 +134,34 @@ void surveyAgain(ResultReplica& replica, const PartitionChecked& checked, const 
     }
 }
 
+/// Only the merge can tell whether the records before the first segment were due, by what the other replicas still have
+/// (early_deletion.h). This notes what it needs.
+void addFactsOfBeginning(ResultReplica& replica, const PartitionChecked& checked, const Case& checkedCase,
+                         const RunContext& context)
+{
+    ReplicaState& state = replica.state;
+    const bool isTopicKnown = replica.assignment.has_value();
+    state.possibleEarlierStart =
+        possibleEarlierStartOf(state, checked.files, tieringOf(checked.settings, isTopicKnown));
+
+    const ClusterState* const cluster = checkedCase.brokerOf(checked.logDir).cluster.get();
+    const std::optional<TimestampMs> metadataTime = cluster != nullptr ? cluster->lastTime : std::nullopt;
+    state.retention = retentionFactsOf(checked.files, checked.settings, isTopicKnown, metadataTime);
+    if (!state.retention) {
+        return;
+    }
+
+    // The merge has no time of its own, so one that the user has given takes the place of the broker's.
+    RetentionFacts& facts = *state.retention;
+    if (checkedCase.given().now) {
+        facts.lastRun = checkedCase.given().now;
+        facts.startUnchangedSince.reset();
+    }
+    if (facts.lastRun) {
+        findFirstKeptRecord(facts, checked.files, *facts.lastRun, context);
+    }
+}
+
 /// Returns LogDirInfo::checkedWith. The paths are absolute, because the merge's step may run in another directory.
 std::string evidenceArguments(const Case& checkedCase)
 {
@@ -141,6 +172,33 @@ std::string evidenceArguments(const Case& checkedCase)
         }
     }
     return arguments + settingWords(checkedCase.given().settings);
+}
+
+/// Returns the settings files that were found in the folders of hosts, as further arguments. A check that names only
+/// partitions does not find them, and needs them to tell whether the records before a log's start had expired.
+std::string hostSettingsArguments(const Case& checkedCase, const ResultLogDir& logDir)
+{
+    const auto hasDeletedRecords = [](const ResultReplica& each) {
+        return each.state.retention && each.state.start > Offset{0};
+    };
+    if (std::ranges::none_of(logDir.replicas, hasDeletedRecords)) {
+        return {};
+    }
+
+    std::string arguments;
+    for (const Host& host : checkedCase.evidence().hosts) {
+        if (host.nodeId != logDir.info.broker.node) {
+            continue;
+        }
+        // The source is named relative to the folder in which it was found.
+        for (const std::string& folder : checkedCase.paths()) {
+            const std::optional<std::string> real = realPath(joinPath(folder, host.source));
+            if (real && logDir.info.checkedWith.find(shellPath(*real)) == std::string::npos) {
+                arguments += ' ' + shellPath(*real);
+            }
+        }
+    }
+    return arguments;
 }
 
 HostMetadata hostMetadataOf(const ClusterState& cluster)
@@ -198,19 +256,21 @@ void ReplicaCollector::add(const PartitionChecked& checked)
         surveyAgain(replica, checked, givenUp, context_.withoutProgress());
     }
 
-    // Leader epochs that begin before the first segment hint at lost segments. For a stopped broker, the survey above
-    // has made a hole of that. On a running broker the epochs can just lag behind retention, so only the merge can
-    // decide, by whether another replica still has those records. addRetentionFacts() notes what it needs: where the
-    // epochs say that the log began, and whether retention would keep the first segment at the time `now`.
-    if (replica.state.running) {
-        const bool topicKnown = replica.assignment.has_value();
-        const TimestampMs now = case_.given().now.value_or(context_.clock());
-        addRetentionFacts(replica.state, partition, checked.settings, topicKnown, now);
+    // What tiered storage has is not lost, even if no other host has it.
+    const auto isUploadedDamage = [](const AccountRange& range) { return isDamage(range.state) && range.uploaded; };
+    if (isDamaged && (isTiered(checked.settings) || std::ranges::any_of(checked.account.ranges, isUploadedDamage))) {
+        const std::shared_ptr<RemoteUploads> uploads = uploadsIn(case_, case_.brokerOf(checked.logDir));
+        replica.state.facts.tieredEnd = tieredEndOf(partition, *uploads, context_.withoutProgress());
+    }
+
+    addFactsOfBeginning(replica, checked, case_, context_.withoutProgress());
+    if (const Broker& broker = case_.brokerOf(checked.logDir); broker.source == BrokerSource::LiveCopy) {
+        leaveOutEffectsOfCopy(replica.state, partition, CopyWindow(partition, broker));
     }
     entryOf(checked.logDir, *partition.root).replicas.push_back(std::move(replica));
 }
 
-std::vector<ResultLogDir> ReplicaCollector::finish() &&
+std::vector<ResultLogDir> ReplicaCollector::finish(std::span<const BrokerSource> sources) &&
 {
     for (const Broker& broker : case_.brokers()) {
         // Only a check of whole log dirs can tell what a broker lacks. onlyDirs() is set if the user named single
@@ -229,12 +289,19 @@ std::vector<ResultLogDir> ReplicaCollector::finish() &&
     std::vector<ResultLogDir> all;
     all.reserve(logDirs_.size());
     for (auto& [index, logDir] : logDirs_) {
+        logDir.info.source = sources.empty() ? case_.brokerOf(index).source : sources[case_.logDirs()[index].broker];
+        logDir.info.checkedWith += hostSettingsArguments(case_, logDir);
         all.push_back(std::move(logDir));
     }
     // An empty folder may be the wiped log dir of a broker that the other hosts miss.
     for (const Unread& unread : case_.unread()) {
         if (unread.kind == Unread::Kind::EmptyFolder) {
             all.push_back({.info = {.path = escapeName(unread.path), .isUnformatted = true}});
+        }
+    }
+    for (const Host& host : case_.evidence().hosts) {
+        if (host.logDirs.empty() && !host.emptyDirs.empty()) {
+            all.push_back({.info = {.path = escapeName(host.emptyDirs.front()), .isUnformatted = true}});
         }
     }
     return all;
@@ -263,6 +330,7 @@ ResultLogDir& ReplicaCollector::entryOf(std::size_t logDir, const RootState& roo
     info.checkedWith = evidenceArguments(case_);
     if (const Broker& broker = case_.brokerOf(logDir); broker.cluster != nullptr) {
         info.metadata = hostMetadataOf(*broker.cluster);
+        info.metadata.lastElection = lastElectionOfVoter(case_, broker);
     }
     return entry;
 }

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/manual_fixes.h"
 #include "core/health/incident.h"
 #include "core/io/path.h"
 
@@ -121,6 +122,14 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     finding.cause = storedTextOf(json["cause"]);
     finding.repair.how = storedTextOf(json["repair"]["how"]);
     finding.variantTraits = traitsOfVariant(finding.id, title);
+    finding.copyExplains = isTrue(json["copyExplains"]);
+
+    // Of an absent replica, only its finding has the high watermark, which is the only measure of what it held.
+    const std::optional<std::int64_t> highWatermark = naturalOf(json["evidence"]["highWatermark"]);
+    if (highWatermark && finding.has(Trait::Replicas)) {
+        finding.evidence = {
+            TextArg{.kind = TextArg::Kind::LogOffset, .number = *highWatermark, .key = "highWatermark"}};
+    }
 
     // A finding about replicas that limits the check says that the host has not seen the other brokers. The merge has
     // seen them, so result_reader.cpp drops the note with this sentence from the host's verdict.
@@ -130,7 +139,8 @@ void ResultFindings::add(const JsonNode& json, Severity severity)
     }
 
     // Unless the host's steps say otherwise (takeSteps), a repair is assumed to need a stopped broker.
-    const bool hasRepair = isProblem(finding) && textOf(json["repair"]["verb"]) != repairVerbName(RepairVerb::None);
+    const bool hasFix = textOf(json["repair"]["verb"]) != repairVerbName(RepairVerb::None);
+    const bool hasRepair = isProblem(finding) && hasFix && !needsNoAction(finding);
     incidentOfCause_.push_back({.title = title,
                                 .path = joinPath(joinPath(logDirPath, finding.dir), finding.file),
                                 .need = hasRepair ? HostIncident::Need::StopAndCheck : HostIncident::Need::Nothing});
@@ -155,13 +165,17 @@ void ResultFindings::addIncidentTexts(const JsonNode& incident)
     // If orders-0 and orders-1 have the same incident, only orders-0 gets texts and steps here. The report shows only
     // the texts of the first. But orders-1 also keeps the `need` that add() assumed. That errs on the cautious side: if
     // its finding has a fix, the report stops the broker and checks the host, even if advice was enough for orders-0.
-    described.consequence = storedTextOf(incident["title"]);
+    // The merge asks about the source once for all hosts, so it takes the title without the host's own question.
+    described.consequence = storedTextOf(incident[isPresent(incident["ifCrashed"]) ? "ifCrashed" : "title"]);
     for (const JsonNode& reason : elementsOf(incident["why"])) {
         if (described.why.size() < kMaxReasonsOfIncident) {
             described.why.push_back(storedSentence(textOf(reason)));
         }
     }
-    takeSteps(described, elementsOf(incident["steps"]));
+    // Earlier versions gave steps to a problem that ends by itself.
+    if (!needsNoAction(findings_[cause])) {
+        takeSteps(described, elementsOf(incident["steps"]));
+    }
 }
 
 std::vector<HostIncident> ResultFindings::intoIncidents(const HostSummary& summary,

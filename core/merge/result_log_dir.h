@@ -5,6 +5,8 @@
 
 #include <compare>
 
+#include "core/case/broker_source.h"
+#include "core/health/last_quorum_leader.h"
 #include "core/replicas/replica_model.h"
 
 namespace core {
@@ -44,7 +46,8 @@ struct MetadataProgress {
 struct HostMetadata {
     MetadataProgress progress = {};
     std::shared_ptr<const ElectionRules> rules = {};
-    bool dynamicQuorum = false; // the voters are listed in the metadata log, not in the settings
+    bool dynamicQuorum = false;                     // the voters are listed in the metadata log, not in the settings
+    std::optional<KnownElection> lastElection = {}; // see lastElectionOfVoter()
 
     bool exists() const { return rules != nullptr; }
 };
@@ -60,6 +63,7 @@ struct LogDirInfo {
     bool isUnformatted = false; // a folder that is not even formatted, so only `path` is known
     /// The server logs, tool output and settings that the check was given, as the end of a command line.
     std::string checkedWith = {};
+    std::optional<BrokerSource> source = {}; // nothing in the result of an older version, and for an empty folder
 };
 
 /// One log dir in a result.

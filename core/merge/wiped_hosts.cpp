@@ -63,7 +63,7 @@ ClusterState assignmentsOf(const HostedCluster& cluster, const HostedLogDirs& lo
 
 } // namespace
 
-void reportWipedHosts(const HostedLogDirs& logDirs, MergedCauses& causes)
+void reportWipedHosts(const HostedLogDirs& logDirs, LocalIncidents& localIncidents, MergedCauses& causes)
 {
     // With several clusters, an empty folder could belong to any of them.
     if (logDirs.clusters.size() != 1) {
@@ -89,8 +89,11 @@ void reportWipedHosts(const HostedLogDirs& logDirs, MergedCauses& causes)
         finding = withEmptyStart(std::move(finding), *node, &assignments);
         finding.input = static_cast<std::uint32_t>(folder->host); // in a merge, the input is the host
 
-        // No host has reported this finding, so it is added like one from the comparison of replicas, as an incident of
-        // its own. The report lists only the first `comparedCount` findings of such an incident, which here is all.
+        // A host that was checked with its settings has reported the folder too, but could not tell what is at stake.
+        localIncidents.supersedeOnHost(folder->host, finding.id);
+
+        // The finding is added like one from the comparison of replicas, as an incident of its own. The report lists
+        // only the first `comparedCount` findings of such an incident, which here is all.
         const std::vector findings{finding};
         MergedCause& cause =
             causes.addCompared(findings, incidentsOf(findings).front(), /*comparedCount=*/findings.size());

@@ -42,7 +42,7 @@ void AccountBuilder::append(AccountRange range)
         return;
     }
     if (isDamage(range.state)) {
-        range.uploaded = uploadedTo_ && *uploadedTo_ >= range.offsets.to;
+        range.uploaded = uploaded_.contains(range.offsets.from) && range.offsets.to <= uploaded_.to;
     }
 
     // A compacted log can have millions of gaps, and the account must not grow with them. So they are only counted in

@@ -8,9 +8,9 @@ namespace core {
 
 class AccountBuilder {
 public:
-    /// `uploadedTo` is the end of the finished uploads to tiered storage, if that is known.
-    explicit AccountBuilder(std::optional<Offset> uploadedTo)
-        : uploadedTo_(uploadedTo)
+    /// `uploaded` are the offsets that tiered storage is known to have.
+    explicit AccountBuilder(OffsetSpan uploaded)
+        : uploaded_(uploaded)
     {
     }
 
@@ -32,7 +32,7 @@ private:
     bool endsWith(OffsetState state) const;
     bool canExtendLastRange(const AccountRange& range) const;
 
-    std::optional<Offset> uploadedTo_;
+    OffsetSpan uploaded_;
     TimestampMs lastBatchTime_ = kNoBatchTime;
     Account account_;
 };

@@ -30,15 +30,15 @@ constexpr auto kStateWords = std::to_array<StateWords>({
     {"readable", CORE_TEXT("core", "%1 readable"), CORE_TEXT("core", "Offset %1 is in a valid batch.")},
     {"present", CORE_TEXT("core", "%1 present"), CORE_TEXT("core", "Offset %1 is in a file that was not read.")},
     {"tiered", CORE_TEXT("core", "%1 in tiered storage"),
-     CORE_TEXT("core", "Offset %1 is in tiered storage, with offsets %2 to %3.")},
+     CORE_TEXT("core", "Offset %1 is in tiered storage, which holds offsets %2 to %3.")},
     {"compacted", CORE_TEXT("core", "%1 removed by compaction"),
      CORE_TEXT("core", "Offset %1 was removed by log compaction.")},
-    {"given-up", CORE_TEXT("core", "%1 given up in a repair"),
-     CORE_TEXT("core", "Offset %1 was given up in a repair, with offsets %2 to %3.")},
+    {"given-up", CORE_TEXT("core", "%1 accepted as lost in a repair"),
+     CORE_TEXT("core", "Offset %1 is gone: a repair accepted the loss of offsets %2 to %3.")},
     {"not-sent", CORE_TEXT("core", "%1 not sent"),
      CORE_TEXT("core", "Offset %1 is in a .log file that this copy does not include.")},
     {"corrupt", CORE_TEXT("core", "%1 corrupt"),
-     CORE_TEXT("core", "Offset %1 is corrupt: the bytes of offsets %2 to %3 hold no valid batch.")},
+     CORE_TEXT("core", "Offset %1 is corrupt: the data for offsets %2 to %3 contains no valid batch.")},
     {"missing", CORE_TEXT("core", "%1 missing"),
      CORE_TEXT("core", "Offset %1 is missing: nothing explains why offsets %2 to %3 are gone.")},
 });
@@ -47,10 +47,11 @@ constexpr auto kStateWords = std::to_array<StateWords>({
 constexpr auto kUnlessWords = std::to_array<StateWords>({
     {"", "", ""},
     {"compacted", CORE_TEXT("core", "%1 missing unless compaction removed them"),
-     CORE_TEXT("core", "Offset %1 is missing, with offsets %2 to %3, unless compaction removed them.")},
+     CORE_TEXT("core",
+               "Offset %1 is in a range that is missing (offsets %2 to %3), unless compaction removed those records.")},
     {"not-copied", CORE_TEXT("core", "%1 missing unless this is a partial copy"),
-     CORE_TEXT("core", "Offset %1 is missing, with offsets %2 to %3, unless only the newest segments were copied or "
-                       "the topic is tiered.")},
+     CORE_TEXT("core", "Offset %1 is in a range that is missing (offsets %2 to %3), unless only the newest segments "
+                       "were copied or the topic is tiered.")},
 });
 
 const StateWords& wordsOf(OffsetState state)

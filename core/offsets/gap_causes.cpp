@@ -13,6 +13,7 @@
 #include "core/base/kafka_names.h"
 #include "core/case/case_evidence.h"
 #include "core/case/listed_files.h"
+#include "core/case/unsent_files.h"
 #include "core/insight/remote_uploads.h"
 #include "core/offsets/partial_copy.h"
 #include "core/offsets/witnesses.h"
@@ -75,12 +76,6 @@ OffsetSet uploadsOfSameHistory(const std::vector<UploadedEpochs::Part>& parts, c
         }
     }
     return OffsetSet(std::move(spans));
-}
-
-/// Names such as .log.swap and .log.gz count too, because those files can hold a segment.
-bool mayHoldSegment(const DirEntry& file)
-{
-    return file.name.find(".log") != std::string::npos && !file.name.ends_with(".deleted");
 }
 
 } // namespace
@@ -185,8 +180,10 @@ GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, con
     causes.unsent = unsentSegments(openedCase, logDir, partition);
     // Without any segment, the whole log, and so its end, may just have been left out of the copy. A file list says
     // exactly what was left out, so this guess is only for a partition without one.
-    causes.notSent = partition.segments.empty() && listedPartition(openedCase, logDir, partition.dir) == nullptr &&
-                     segmentsWereNotSent(openedCase);
+    const bool seemsLeftOut = partition.segments.empty() &&
+                              listedPartition(openedCase, logDir, partition.dir) == nullptr &&
+                              segmentsWereNotSent(openedCase);
+    causes.notSent = seemsLeftOut || isLogNotSent(openedCase, logDir, partition.dir);
     return causes;
 }
 
@@ -207,6 +204,7 @@ void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads&
     if (const std::optional<Offset> last = uploads.uploadedOffset(partition, context)) {
         causes.tiered = Tri::Yes;
         causes.uploadedTo = *last + 1;
+        causes.uploadsDeletedBelow = uploads.deletedBelow(partition, context);
         return;
     }
 
@@ -215,6 +213,26 @@ void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads&
     if (causes.tiered == Tri::Yes && partition.metadata && uploads.isComplete(context)) {
         causes.uploadedTo = Offset{0};
     }
+}
+
+Offset tieredEndOf(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context)
+{
+    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
+    // The quick question comes first, and spares most partitions the reading of their uploads.
+    if (epochs.empty() || !uploads.uploadedOffset(partition, context)) {
+        return {};
+    }
+
+    // Each of these follows the log start offset, and each can lag behind it. If the local log begins even earlier,
+    // its first records are not in tiered storage.
+    const Offset checkpointed = partition.logStartCheckpoint.value_or(Offset{});
+    const Offset start = std::max({checkpointed, epochs.front().startOffset, uploads.deletedBelow(partition, context)});
+    if (!partition.segments.empty() && start > std::max(checkpointed, partition.segments.front().base)) {
+        return {};
+    }
+
+    const OffsetSet served = uploadsOfSameHistory(uploads.storedParts(partition, context), epochs).from(start);
+    return !served.empty() && served.first() == start ? served.spans().front().to : Offset{};
 }
 
 Offset replaceableBelow(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context)

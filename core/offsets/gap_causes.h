@@ -42,6 +42,7 @@ struct GapCauses {
     std::optional<Witness::Kind> againstCleaner = {};
     Tri tiered = Tri::Unknown;
     std::optional<Offset> uploadedTo = {}; // the end of the finished uploads; nothing: unknown
+    Offset uploadsDeletedBelow = {};       // the remote segments below this offset have been deleted again
     GivenUp givenUp = {};
     /// The offsets after the last segment at hand are in files that this copy leaves out, and so are no lost end.
     bool notSent = false;
@@ -49,6 +50,8 @@ struct GapCauses {
 
     /// Whether compaction touches or touched the partition.
     Tri compacted() const;
+    /// The offsets that were uploaded and not deleted since. Empty if the uploads are unknown.
+    OffsetSpan inTieredStorage() const { return {uploadsDeletedBelow, uploadedTo.value_or(Offset{})}; }
 };
 
 /// What the partition's own log dir and settings tell. `cluster` may be null. `cleanShutdown` overrides the clean
@@ -62,6 +65,11 @@ GapCauses gapCausesIn(const Case& openedCase, const PartitionDir& partition, con
 std::shared_ptr<RemoteUploads> uploadsIn(const Case& openedCase, const Broker& broker);
 /// Sets `uploadedTo` if `uploads` tell, and `tiered` if they have a record of the partition.
 void addUploads(GapCauses& causes, const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context);
+
+/// Tiered storage has every offset from the log start offset up to this one, with the epochs of the replica's
+/// leader-epoch-checkpoint. It can lie inside a local segment or beyond the log end. 0 if the files do not show any
+/// such upload. Slow; ask only about damage.
+Offset tieredEndOf(const PartitionDir& partition, RemoteUploads& uploads, const RunContext& context);
 
 /// The segments below this offset can be removed, because the broker then reads their records from tiered storage:
 /// all their offsets are stored there, with the epochs of leader-epoch-checkpoint. Slow; ask only about damage.

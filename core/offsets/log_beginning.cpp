@@ -1,6 +1,7 @@
 // Retention deletes whole segments and leaves no trace of them, so a log that has lost its oldest files looks almost
 // like a healthy one. beginningOf() asks the witnesses in this order:
-//   1. log-start-offset-checkpoint. If it reaches the first segment, nothing is left to explain.
+//   1. log-start-offset-checkpoint. If it reaches the first segment, nothing is left to explain. The metadata log
+//      has no entry there, and its newest snapshot takes that place.
 //   2. The high watermark. Retention never deletes above it, so the offsets from there on are missing. This step is
 //      skipped if the end of the uploads to tiered storage is known, because step 3 then tells more exactly.
 //   3. Tiered storage, which has the offsets before the local segments as far as they were uploaded.
@@ -17,7 +18,7 @@
 // two things: the log is tiered, or segments were deleted after the entry was written.
 //
 // `claimedStart` passes on what the leader epochs say, whether or not a loss is reported here. For a running broker,
-// confirmBeginnings() holds it against the other replicas. The account names retention as the cause of a deletion only
+// findEarlyDeletions() holds it against the other replicas. The account names retention as the cause of a deletion only
 // if `claimedStart` does not contradict that.
 
 #include "core/offsets/log_beginning.h"
@@ -28,7 +29,7 @@
 #include "core/insight/local_replicas.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
-#include "core/segment/setting_value.h"
+#include "core/segment/metadata_snapshots.h"
 
 namespace core {
 
@@ -50,6 +51,14 @@ std::optional<Offset> plausibleLogStartCheckpoint(const PartitionDir& partition)
     return isPlausible ? partition.logStartCheckpoint : std::nullopt;
 }
 
+/// The offsets before the first segment that a snapshot of the metadata log stands for count as deleted, whoever has
+/// removed their segments. 0 for other partitions.
+Offset replacedBySnapshot(const PartitionDir& partition)
+{
+    const Offset covered = coveredBySnapshot(partition);
+    return partition.segments.empty() ? covered : std::min(covered, partition.segments.front().base);
+}
+
 /// Whether the checkpointed high watermark proves that segments before `firstBase` were removed by hand.
 bool isHighWatermarkBelow(Offset firstBase, const PartitionDir& partition, const GapCauses& causes)
 {
@@ -65,8 +74,12 @@ bool isHighWatermarkBelow(Offset firstBase, const PartitionDir& partition, const
 
 /// A broker deletes a local segment only after its upload. So the offsets before `firstBase` are in tiered storage,
 /// unless __remote_log_metadata says that the uploads end earlier.
-Beginning tieredBeginning(Offset logStart, Offset firstBase, const GapCauses& causes)
+Beginning tieredBeginning(Offset recordedStart, Offset firstBase, const GapCauses& causes)
 {
+    // The replica's files lag behind a deletion of remote segments if its broker was down, or if the segments were
+    // deleted when tiered storage was turned off for the topic.
+    const Offset logStart = std::max(recordedStart, std::min(causes.uploadsDeletedBelow, firstBase));
+
     // A running broker may have uploaded more since its metadata was read.
     const bool mayHaveUploadedMore = causes.brokerStop == BrokerStop::StillRunning && causes.uploadedTo < firstBase;
     const bool uploadsAreKnown = causes.uploadedTo && !mayHaveUploadedMore;
@@ -148,7 +161,7 @@ Beginning beginningByEpochs(const PartitionDir& partition, const GapCauses& caus
 Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
 {
     const std::optional<Offset> checkpoint = plausibleLogStartCheckpoint(partition);
-    const Offset checkpointedStart = std::max(checkpoint.value_or(Offset{}), Offset{});
+    const Offset checkpointedStart = std::max(checkpoint.value_or(Offset{}), replacedBySnapshot(partition));
     if (partition.segments.empty() || partition.segments.front().base <= checkpointedStart) {
         return {.logStart = checkpointedStart};
     }
@@ -184,38 +197,6 @@ Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes)
         return {.logStart = firstBase};
     }
     return beginningByEpochs(partition, causes, {epochsStart, firstBase}, checkpoint.has_value());
-}
-
-bool keepsFirstSegment(const PartitionDir& partition, const Settings& settings, TimestampMs now)
-{
-    if (partition.segments.empty()) {
-        return false;
-    }
-    const Segment& first = partition.segments.front();
-    const std::vector<EpochEntry> epochs = checkpointedEpochs(partition);
-    const Offset epochsStart = epochs.empty() ? Offset{} : epochs.front().startOffset;
-    // Say that DeleteRecords has moved the log start offset to 50, and this replica's first segment still begins at 0.
-    // Other replicas may then rightly lack 0 to 49. Normally the leader epochs begin at 50 too, and confirmBeginnings()
-    // claims no loss below them. If they begin earlier or are gone, it would call the deleted records lost, so this
-    // replica must not serve as proof.
-    if (partition.logStartCheckpoint && *partition.logStartCheckpoint > std::max(first.base, epochsStart)) {
-        return false;
-    }
-
-    // Another replica may have rolled at other offsets, so that its segments expire earlier. The time limit must
-    // therefore be far away, or spare even the first batch. Half the retention time is a safety margin, and no rule of
-    // Kafka's.
-    const CleanupPolicy policy = cleanupPolicyOf(partition, settings);
-    const SegmentGlance times = glanceSegment(partition, first);
-    const TimestampMs newest = times.lastTimestamp.value_or(TimestampMs{first.log.mtimeMs});
-    const bool limitIsFarAway = now - newest < policy.retentionMs / 2;
-    const bool sparesFirstBatch = times.firstTimestamp && now - *times.firstTimestamp < policy.retentionMs;
-    const bool keptByTime = policy.retentionMs < 0 || limitIsFarAway || sparesFirstBatch;
-
-    const std::int64_t mostBytes = givenNumber(settings, {"retention.bytes", "log.retention.bytes"}).value_or(-1);
-    const bool keptBySize = mostBytes < 0 || partition.logBytes() < static_cast<std::uint64_t>(mostBytes);
-
-    return !policy.deletes || (keptByTime && keptBySize);
 }
 
 } // namespace core

@@ -15,8 +15,4 @@ struct Beginning {
 };
 Beginning beginningOf(const PartitionDir& partition, const GapCauses& causes);
 
-/// Whether nothing allows the deletion of the first segment: neither time, nor size, nor DeleteRecords. Then the other
-/// replicas cannot have deleted these offsets by right either.
-bool keepsFirstSegment(const PartitionDir& partition, const Settings& settings, TimestampMs now);
-
 } // namespace core

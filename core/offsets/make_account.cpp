@@ -23,6 +23,7 @@
 #include "core/offsets/partial_copy.h"
 #include "core/offsets/replica_facts.h"
 #include "core/offsets/tally_segments.h"
+#include "core/offsets/unread_offsets.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/misnamed.h"
@@ -55,7 +56,7 @@ public:
         , tally_(tally)
         , causes_(causes)
         , explainer_(partition, tally, causes, context)
-        , account_(causes.uploadedTo)
+        , account_(causes.inTieredStorage())
     {
         for (const SegmentPart& part : tally.parts()) {
             partsByOffset_.push_back(&part);
@@ -251,6 +252,7 @@ private:
         std::int64_t countedOffsets = part.gapOffsets;
         OffsetState countedState = OffsetState::Compacted;
         bool compactionIsInferred = false;
+        bool hasGivenUpGap = false;
 
         for (const InnerGap& gap : part.gaps) {
             if (gap.offsets.to <= end()) { // it is deleted, or an overlapping segment has it
@@ -270,10 +272,19 @@ private:
             if (isDamage(range.state)) { // the gaps that were too many to list are taken to be like this one
                 countedState = range.state;
             }
+            hasGivenUpGap = hasGivenUpGap || range.state == OffsetState::GivenUp;
             account_.append({.offsets = {end(), gap.offsets.from}, .state = OffsetState::Readable});
             range.witnesses.push_back({Witness::Kind::NextBatch, gap.offsets.to});
             account_.setLastBatchTime(gap.timeBefore);
             account_.appendGap(std::move(range), gap.timeAfter);
+        }
+
+        if (hasGivenUpGap && part.gapCount > part.gaps.size()) {
+            countedOffsets -= addUnlistedGivenUpGaps(part, countedOffsets);
+            // What the journal leaves unexplained is a new loss in a log that is not compacted.
+            if (countedState == OffsetState::Compacted && causes_.compacted() == Tri::No) {
+                countedState = OffsetState::Missing;
+            }
         }
 
         // The records that the cleaner has removed from inside batches are holes too. Corrupt offsets can make the sum
@@ -285,6 +296,24 @@ private:
                          .holes = holes.value,
                          .holeState = countedOffsets > 0 ? countedState : OffsetState::Compacted});
         account_.setLastBatchTime(part.lastTime);
+    }
+
+    /// A repair can leave more gaps than the tally lists, but its journal has their places. Appends them and returns
+    /// the number of their offsets. If the journal names more than the `absent` offsets of the part, some were restored
+    /// since, and it is unknown which. Then nothing is appended.
+    std::int64_t addUnlistedGivenUpGaps(const SegmentPart& part, std::int64_t absent)
+    {
+        const Offset listedEnd = std::max(end(), part.gaps.back().offsets.to);
+        const OffsetSet journaled = causes_.givenUp.offsets.from(listedEnd).below(part.offsets.to);
+        if (journaled.size() > absent) {
+            return 0;
+        }
+        account_.setLastBatchTime(kNoBatchTime);
+        for (const OffsetSpan& gap : journaled.spans()) {
+            account_.append({.offsets = {end(), gap.from}, .state = OffsetState::Readable});
+            account_.appendGap(givenUpRange(gap, Location::InSegment), kNoBatchTime);
+        }
+        return journaled.size();
     }
 
     // Step 3: the gaps between the parts.
@@ -313,8 +342,8 @@ private:
 
         const TimestampMs nextBatchTime = next != nullptr ? next->firstTime : kNoBatchTime;
         // A local segment is gone between two others. As far as it was uploaded, tiered storage still has its records.
-        if (causes_.uploadedTo && *causes_.uploadedTo > offsets.from) {
-            account_.appendGap({.offsets = {offsets.from, std::min(*causes_.uploadedTo, to)},
+        if (const OffsetSpan uploaded = causes_.inTieredStorage(); uploaded.contains(offsets.from)) {
+            account_.appendGap({.offsets = {offsets.from, std::min(uploaded.to, to)},
                                 .state = OffsetState::Tiered,
                                 .location = Location::BetweenSegments,
                                 .uploaded = true},
@@ -507,6 +536,7 @@ Account accountOf(const PartitionDir& partition, const OffsetTally& tally, const
                   const RunContext& context)
 {
     Account account = Accountant(partition, tally, causes, context).run();
+    markWhatDidNotArrive(account, partition);
 
     // Lost offsets can be called records if the readable ones show neither compaction nor transaction markers.
     const bool isCompacted = causes.compacted() == Tri::Yes || account.count(OffsetState::Compacted) != 0;

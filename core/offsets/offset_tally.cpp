@@ -18,6 +18,7 @@ namespace {
 // only counted.
 constexpr std::size_t kMostIntactPartsPerSegment = 100;
 constexpr std::size_t kMostListedGapsPerPart = 100;
+constexpr std::size_t kMostListedCorruptGapsPerPart = 2'000; // a repair and a restore go by their places
 constexpr std::size_t kMostListedGaps = 20'000;
 
 } // namespace
@@ -112,7 +113,8 @@ void OffsetTally::startIntactPart(Offset from, std::uint64_t pos, TimestampMs fi
 void OffsetTally::addGap(SegmentPart& part, const BatchHeader& header, OffsetSpan offsets, TimestampMs timeAfter)
 {
     // The first gap of a part is always listed, because the state of the unlisted ones is taken from the listed.
-    const bool hasRoom = part.gaps.size() < kMostListedGapsPerPart && listedGaps_ < kMostListedGaps;
+    const std::size_t mostInPart = part.gapsHoldBytes ? kMostListedCorruptGapsPerPart : kMostListedGapsPerPart;
+    const bool hasRoom = part.gaps.size() < mostInPart && listedGaps_ < kMostListedGaps;
     if (part.gaps.empty() || hasRoom) {
         part.gaps.push_back({.offsets = offsets,
                              .pos = static_cast<std::uint64_t>(header.pos.value),

@@ -6,9 +6,12 @@
 #include "core/offsets/partial_copy.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/kafka_names.h"
 #include "core/case/listed_files.h"
+#include "core/case/unsent_files.h"
+#include "core/offsets/copy_window.h"
 #include "core/offsets/make_account.h"
 #include "core/offsets/tally_segments.h"
 #include "core/offsets/witnesses.h"
@@ -16,10 +19,6 @@
 namespace core {
 
 namespace {
-
-/// Stands in if the list gives no size. It is the most that a segment can have, so the file is neither taken for empty,
-/// nor for shorter than its indexes say.
-constexpr std::uint64_t kUnknownLogSize = INT32_MAX;
 
 /// A segment whose .log file is only on the broker, with those of its other files that the copy has.
 Segment listedSegment(const PartitionDir& partition, Offset base, std::optional<std::uint64_t> size)
@@ -89,12 +88,25 @@ void withdrawLossesIfRenamed(Account& account, const PartitionDir& whole)
     }
 }
 
+/// Whether the collector was asked for the whole partition, and only missed this segment because the running broker
+/// created, deleted or cleaned it. Asking for the partition again would end the same way.
+bool changedWhileCollected(const Broker& broker, const PartitionDir& partition, Offset base)
+{
+    const bool wasAdded = broker.manifest != nullptr && std::ranges::count(broker.manifest->added, partition.dir) > 0;
+    if (!wasAdded || broker.source != BrokerSource::LiveCopy || partition.segments.empty()) {
+        return false;
+    }
+    const CopyWindow window(partition, broker);
+    return base > partition.segments.back().base || window.wasCleaned() || window.wasDue(base);
+}
+
 } // namespace
 
 std::vector<Segment> unsentSegments(const Case& openedCase, std::size_t logDir, const PartitionDir& partition)
 {
     const PartitionOnBroker* const listed = listedPartition(openedCase, logDir, partition.dir);
-    // The metadata log is never treated as a partial copy. It is judged by the files at hand.
+    // The metadata log is never treated as a partial copy. It is either judged by the files at hand, or counts as not
+    // sent at all (isLogNotSent()).
     if (listed == nullptr || partition.dir == kClusterMetadataDir) {
         return {};
     }
@@ -106,6 +118,13 @@ std::vector<Segment> unsentSegments(const Case& openedCase, std::size_t logDir, 
         if (sent == nullptr || sent->log.size < listedSize.value_or(0)) {
             unsentSizes.emplace(base, listedSize);
         }
+    }
+
+    const auto changedMeanwhile = [&](const auto& unsent) {
+        return changedWhileCollected(openedCase.brokerOf(logDir), partition, unsent.first);
+    };
+    if (!unsentSizes.empty() && std::ranges::all_of(unsentSizes, changedMeanwhile)) {
+        return {};
     }
 
     // A list with fewer other files than the copy is older or cut off, and proves the absence of nothing. Nor does a
@@ -131,12 +150,32 @@ std::vector<Segment> unsentSegments(const Case& openedCase, std::size_t logDir, 
 
 bool lacksSegments(const Case& openedCase, std::size_t logDir, const std::string& dir)
 {
+    if (openedCase.logDirs()[logDir].isCutOff || isLogNotSent(openedCase, logDir, dir)) {
+        return true;
+    }
     if (listedPartition(openedCase, logDir, dir) == nullptr) {
         return false;
     }
+
     const Result<PartitionDir> partition =
         glancePartition(openedCase.logDirs()[logDir].directory, dir, std::make_shared<const RootState>());
-    return partition && !unsentSegments(openedCase, logDir, partition.value()).empty();
+    if (!partition) {
+        return isPartitionDirNotSent(openedCase, openedCase.brokerOf(logDir), dir);
+    }
+    return !unsentSegments(openedCase, logDir, partition.value()).empty();
+}
+
+std::vector<Segment> segmentsOfOrphanIndexes(const PartitionDir& partition)
+{
+    std::set<Offset> bases;
+    for (const Witness& index : orphanIndexesOf(partition)) {
+        bases.insert(index.offset);
+    }
+
+    std::vector<Segment> segments;
+    std::ranges::transform(bases, std::back_inserter(segments),
+                           [&partition](Offset base) { return listedSegment(partition, base, std::nullopt); });
+    return segments;
 }
 
 PartitionDir withUnsent(PartitionDir partition, const std::vector<Segment>& unsent)

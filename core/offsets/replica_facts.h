@@ -27,6 +27,8 @@ struct ReplicaFacts {
     Offset ownCleanerPoint = {};
     /// The offsets without a valid batch that are no new loss: uploaded, given up in a repair, or not sent.
     std::vector<AccountRange> explainedGaps = {};
+    /// Tiered storage has this log up to here (tieredEndOf()). Only looked up for a partition with damage.
+    Offset tieredEnd = {};
 
     /// Below this offset, compaction on this or another replica may have removed records from this log.
     Offset cleanedBelow() const { return std::max(ownCleanerPoint, furthestCleanerPoint); }

@@ -1,3 +1,10 @@
+// A tally (OffsetTally) lists which offsets of a replica are in intact batches, where bytes are corrupt, and which
+// segments were not read. It explains nothing: make_account.h later turns it into the offset summary that users see.
+//
+// tallySegmentOnce() walks a segment, which means that it reads every batch header and checks the CRC. For the other
+// segments, addUnread() only notes up to which offset they reach. The glance functions find that from the last batch
+// headers, and checkpointedEnd() from the checkpoints and file names.
+
 #include "core/offsets/tally_segments.h"
 
 #include <algorithm>
@@ -129,6 +136,7 @@ OffsetTally tallyOfNames(const PartitionDir& partition)
         if (segment.log.size == 0) {
             continue;
         }
+        // Only the active segment has no next base offset.
         const Offset end =
             segment.nextBase ? *segment.nextBase : glanceLogEnd(partition).value_or(checkpointedEnd(partition));
         tally.addUnread(segment, end);

@@ -1,3 +1,10 @@
+// Each function reads one kind of file beside a replica's .log files, and returns the offsets that the file proves to
+// have existed. Callers compare these with the batches that are there, to find a lost segment or a truncated log. A
+// Witness is such an offset with the kind of its source. An account is the resulting summary of a replica's offsets.
+//
+// `partition.root` is the files directly in the log dir, and its `cleanMarker` is the clean shutdown file.
+// `recoveryPoint` and `highWatermark` are this partition's entries in the checkpoints there.
+
 #include "core/offsets/witnesses.h"
 
 #include <algorithm>
@@ -53,6 +60,7 @@ std::optional<Witness::Kind> orphanKindOf(FileKind kind)
 
 std::vector<EpochEntry> checkpointedEpochs(const PartitionDir& partition)
 {
+    // `fault` is set if the file could not be parsed.
     if (!partition.leaderEpochs || partition.leaderEpochs->fault || partition.leaderEpochs->entries.empty()) {
         return {};
     }

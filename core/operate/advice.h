@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/operate/batch_sample.h"
@@ -29,7 +30,7 @@ struct SettingAdvice {
 struct TopicAdvice {
     std::string topic = {};
     std::int64_t logBytes = 0;
-    std::optional<std::int64_t> bytesPerDay = {}; // of the largest partition, by record timestamps
+    std::optional<std::int64_t> bytesPerDay = {}; // the write rate of the largest partition, by record timestamps
     BatchSample sample = {};
     std::size_t codecs = 0; // how many of kSampledCodecs the message format and the Kafka version allow
     std::vector<SettingAdvice> advice = {};
@@ -40,7 +41,16 @@ struct TopicAdvice {
     std::int64_t projected(std::int64_t sampleBytes) const;
 };
 
-/// For every topic except Kafka's internal ones.
+/// Advises on every topic except Kafka's internal ones.
 Result<std::vector<TopicAdvice>> adviseTopics(const Storage& storage, const RunContext& context);
+
+/// Advises as if the partition were its whole topic. About `sampleBytes` of it are read. An internal topic gets no
+/// advice.
+TopicAdvice advisePartition(const PartitionDir& partition, const Settings& settings, std::uint64_t sampleBytes,
+                            const RunContext& context);
+
+/// The worthwhile advice of one kind ("segment" or "index") for a partition, as sentences. Reads a few batches.
+std::vector<Text> partitionAdviceSentences(const PartitionDir& partition, const Settings& settings,
+                                           std::string_view kind, const RunContext& context);
 
 } // namespace core

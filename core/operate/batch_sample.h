@@ -18,8 +18,8 @@ struct BatchSample {
     std::int64_t records = 0;
     std::int64_t storedBytes = 0;
     std::int64_t legacyBatches = 0;
-    std::array<std::int64_t, kSampledCodecs.size()> recompressed = {};
-    std::int64_t mergedBatches = 0;
+    std::array<std::int64_t, kSampledCodecs.size()> recompressed = {}; // the size with each codec
+    std::int64_t mergedBatches = 0; // as a producer with linger.ms = kSampledLingerMs would have sent them
     std::int64_t mergedBytes = 0;
     std::int64_t keyedRecords = 0;
 };

@@ -14,20 +14,20 @@ namespace core {
 
 struct MoveRequest {
     std::set<PartitionKey> partitions = {}; // with neither these nor `drain`, the log dirs are balanced
-    std::optional<std::size_t> drain = {};  // indexes of log dirs
-    std::optional<std::size_t> target = {};
-    Reassignment current = {}; // for clusters without a metadata log
+    std::optional<std::size_t> drain = {};  // the index of the log dir to empty
+    std::optional<std::size_t> target = {}; // the index of the only log dir to move into
+    Reassignment current = {};              // the replica lists, for clusters without a metadata log
 };
 
 enum class MoveState : std::uint8_t {
     Planned,
-    NotStarted,
-    Copying,
+    NotStarted, // the replica is still in another log dir
+    Copying,    // the broker is filling a future replica
     Done,
-    Missing,
-    Duplicate,
-    ReplicasChanged,
-    Incomplete,
+    Missing,         // none of the log dirs has the replica
+    Duplicate,       // several log dirs have it
+    ReplicasChanged, // the replica list is no longer that of the plan
+    Incomplete,      // the moved log ends below the high watermark, or before its source
     Corrupt
 };
 
@@ -65,7 +65,7 @@ Status saveReassignment(const MovePlan& plan, const std::string& file);
 
 inline constexpr const char* kDefaultBootstrapServer = "localhost:9092";
 
-/// To start the moves, follow them, and remove the throttle.
+/// The three commands that start the moves, follow them, and remove the throttle.
 std::vector<std::string> moveCommands(const Storage& storage, const std::string& file,
                                       const std::string& bootstrapServer = kDefaultBootstrapServer,
                                       std::optional<std::uint64_t> throttle = {});

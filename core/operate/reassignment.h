@@ -14,7 +14,7 @@ namespace core {
 struct ReplicaAssignment {
     std::vector<std::int32_t> replicas = {};
     std::vector<std::string> logDirs = {}; // empty, or one per replica: a path or kAnyLogDir
-    bool reassigning = false;
+    bool reassigning = false;              // kafka-topics.sh lists "Adding Replicas", so `replicas` is about to change
 };
 
 inline constexpr const char* kAnyLogDir = "any";

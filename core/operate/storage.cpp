@@ -1,3 +1,7 @@
+// The survey is repeated every few seconds by `monitor --watch`, so it has to read little. Closed segments count by
+// their file sizes. Of the active segment it reads the first batch header and those after the last index entry, which
+// is enough to forecast its roll and its retention.
+
 #include "core/operate/storage.h"
 
 #include <algorithm>
@@ -17,6 +21,7 @@
 namespace core {
 namespace {
 
+/// Returns the number of entries and the last one.
 /// An active index is preallocated with 10 MiB of zeros. Searching from the front leaves them unread.
 template <class Entry>
 std::pair<std::size_t, Entry> lastIndexEntry(const PartitionDir& partition, const std::optional<DirEntry>& file)
@@ -24,6 +29,8 @@ std::pair<std::size_t, Entry> lastIndexEntry(const PartitionDir& partition, cons
     const Result<FileContent> content = file ? openFile(partition, file->name) : FileContent();
     const IndexView<Entry> index(content ? content.value().bytes() : Bytes(), Offset{});
     const auto hasAtLeast = [&](std::size_t count) { return count <= index.slots() && index.at(count - 1) != Entry{}; };
+
+    // Double the step until it passes the end, then search by halves.
     std::size_t step = 1;
     while (hasAtLeast(step)) {
         step *= 2;
@@ -37,16 +44,19 @@ std::pair<std::size_t, Entry> lastIndexEntry(const PartitionDir& partition, cons
 
 struct ActiveSegment {
     ActiveSegmentEnd end = {};
-    TimestampMs first = {-1};
+    TimestampMs first = {-1};    // the largest timestamp of the first batch, from which segment.ms counts
     std::uint64_t usedBytes = 0; // less than the file with preallocate=true
-    double indexFill = 0;
+    double indexFill = 0;        // of the fuller index, as a fraction of segment.index.bytes
 };
 
 ActiveSegment readActiveSegment(const PartitionDir& partition, Bytes log, const Settings& settings)
 {
     constexpr int kMaxHeaders = 4096;
     const Segment& segment = partition.segments.back();
-    ActiveSegment active{{{-1}, segment.base}};
+    ActiveSegment active{.end = {.maxTimestamp = {-1}, .nextOffset = segment.base}};
+
+    // Skip to the last indexed batch. A log below kSmallestMapped is in memory already, so it is read from its start
+    // and its indexes stay unopened, unless segment.index.bytes is so small that they can fill up.
     const auto indexBytes = static_cast<std::size_t>(settings.segmentIndexBytes);
     std::uint64_t pos = 0;
     if (log.size() >= kSmallestMapped || indexBytes < kSmallestMapped) {
@@ -56,9 +66,12 @@ ActiveSegment readActiveSegment(const PartitionDir& partition, Bytes log, const 
                            static_cast<double>(indexBytes);
         active.end.maxTimestamp = times > 0 ? lastTime.timestamp : TimestampMs{-1};
         const auto indexed = static_cast<std::uint64_t>(lastOffset.position);
+        // If the entry does not point to a batch, as in a corrupt index, the log is read from its start.
         pos = indexed < log.size() && wholeEntryAt(log, indexed) ? indexed : 0;
     }
     active.first = wholeEntryAt(log, 0).value_or(BatchHeader{}).maxTimestamp;
+
+    // The end stays unknown if too many batches follow, or if one is corrupt.
     for (int read = 0; const std::optional<BatchHeader> header = wholeEntryAt(log, pos); ++read) {
         if (read == kMaxHeaders || !plausibleHeader(*header)) {
             active.end = {};
@@ -67,19 +80,28 @@ ActiveSegment readActiveSegment(const PartitionDir& partition, Bytes log, const 
         active.end = {std::max(active.end.maxTimestamp, header->maxTimestamp), header->nextOffset()};
         pos = header->end();
     }
+
     const Frame rest = frameAt(log, pos);
-    active.usedBytes = rest.state == Frame::State::BadSize && rest.sizeField == 0 ? pos : log.size();
+    const bool restIsPreallocated = rest.state == Frame::State::BadSize && rest.sizeField == 0;
+    active.usedBytes = restIsPreallocated ? pos : log.size();
     return active;
 }
 
+/// A segment rolls at segment.ms, or earlier when the log or an index is full. The time of the latter is extrapolated
+/// from how fast they have filled so far.
 void forecastRoll(PartitionStorage& out, const ActiveSegment& active, const Settings& settings)
 {
+    // No roll is forecast without a first timestamp to count from, for a directory that is being moved or deleted, or
+    // for the metadata log, to which the topic settings do not apply.
     if (active.first.value < 0 || out.state() != PartitionDirState::Live || out.topic() == kMetadataTopic) {
         return;
     }
+
+    // segment.ms can be Long.MAX_VALUE, and the sum below must not overflow.
     std::int64_t lifeMs =
         std::min(segmentMsOf(settings), std::numeric_limits<std::int64_t>::max() - active.first.value);
     out.nextRollReason = RollReason::Time;
+
     const double sizeFill = static_cast<double>(active.usedBytes) / settings.segmentBytes;
     const double fullAfterMs = static_cast<double>(std::max(out.now, active.end.maxTimestamp) - active.first) /
                                std::max(sizeFill, active.indexFill);
@@ -113,6 +135,7 @@ Result<PartitionStorage> surveyPartition(const Storage& storage, PartitionStorag
     }
     const PartitionDir& partition = opened.value();
     const Settings settings = storage.settingsOf(out);
+
     ActiveSegment active;
     if (!partition.segments.empty()) {
         const Result<FileContent> log = openFile(partition, partition.segments.back().log.name);
@@ -121,17 +144,22 @@ Result<PartitionStorage> surveyPartition(const Storage& storage, PartitionStorag
         }
         active = readActiveSegment(partition, log.value().bytes(), settings);
     }
+
+    // Partitions are surveyed in parallel, so each one gets a single thread.
     const TimestampMs now = storage.logDirs[out.logDir].broker.timeOf(partition);
     const Result<RetentionForecast> forecast =
-        retentionForecast(partition, settings, now, {context.stop, {}, 1}, &uploads, &active.end);
+        retentionForecast(partition, settings, now, {.stop = context.stop, .threads = 1}, &uploads, &active.end);
     if (!forecast) {
         return forecast.error();
     }
     addRetention(out, forecast.value());
     forecastRoll(out, active, settings);
+
+    // The size of a preallocated file would hide what is appended to it.
     if (!out.segments.empty()) {
         out.segments.back().bytes = static_cast<std::int64_t>(active.usedBytes);
     }
+
     out.topicId = partition.metadata ? partition.metadata->topicId : "";
     out.end = active.end;
     out.segmentLimitBytes = settings.segmentBytes;
@@ -148,6 +176,8 @@ StorageDir storageDirOf(const std::shared_ptr<const Directory>& directory, const
     if (const auto root = readRoot(*directory)) {
         dir.root = root.value();
     }
+    // The directory of a partition that was opened alone lists only that one. It is opened again in full, because other
+    // partitions in the same folder share this StorageDir.
     if (const std::optional<std::string> path = directory->diskPath()) {
         dir.directory = diskDirectory(*path, directory->hasRootFiles()); // a lone partition hides its siblings
         if (const std::optional<DiskSpace> space = spaceAt(*path)) {
@@ -170,6 +200,8 @@ void listPartitions(Storage& storage, const CaseLogDir& logDir, const Broker& br
     if (index == storage.logDirs.size()) {
         storage.logDirs.push_back(storageDirOf(logDir.directory, broker));
     }
+
+    // A directory with another name counts too if it holds segments.
     const auto isPartition = [&](const DirEntry& entry) {
         if (parsePartitionDirName(entry.name)) {
             return true;
@@ -190,6 +222,28 @@ void listPartitions(Storage& storage, const CaseLogDir& logDir, const Broker& br
             }
         }
     }
+}
+
+/// Adds the log dirs in view to `storage`, and returns their partitions, not yet surveyed, by topic and number.
+std::vector<PartitionStorage> findPartitionsToSurvey(Storage& storage, const Case& subject)
+{
+    std::set<PartitionPlace> places;
+    for (const CaseLogDir& logDir : subject.logDirs()) {
+        // A log dir without views was opened only as context, and no input asks about it.
+        if (!logDir.views.empty()) {
+            listPartitions(storage, logDir, subject.brokers()[logDir.broker], places);
+        }
+    }
+
+    std::vector<PartitionStorage> found;
+    found.reserve(places.size());
+    for (const auto& [logDir, dir] : places) {
+        found.push_back({.logDir = logDir, .dir = dir, .name = parsePartitionDirName(dir)});
+    }
+    std::ranges::stable_sort(found, {}, [](const PartitionStorage& each) {
+        return std::pair(each.topic(), each.name ? each.name->partition : 0);
+    });
+    return found;
 }
 
 void addUse(StorageUse& sum, const StorageUse& part)
@@ -254,18 +308,17 @@ Text Storage::settingsNote() const
     const bool known = std::ranges::all_of(logDirs, [](const StorageDir& dir) {
         return dir.broker.cluster != nullptr && dir.broker.cluster->skippedCount == 0;
     });
-    return sentence(
-        known
-            ? CORE_TEXT("core",
-                        "Settings that are neither in the metadata log nor given are assumed to have Kafka's defaults.")
-            : CORE_TEXT("core", "The metadata log is missing or incomplete, so topic settings that were not given are "
-                                "assumed to have Kafka's defaults."));
+    return sentence(known ? CORE_TEXT("core", "Kafka's defaults are assumed for any settings that you did not provide "
+                                              "and that are not in the metadata log.")
+                          : CORE_TEXT("core", "The metadata log is missing or incomplete, so Kafka's defaults are "
+                                              "assumed for any topic settings that you did not provide."));
 }
 
 Result<Storage> surveyStorage(const Case& subject, const RunContext& context)
 {
     Storage storage{.given = subject.contextOf(subject.indexOf()).settings};
     for (const Unread& unread : subject.unread()) {
+        // Evidence is a server log, a settings file or tool output. No partition is missing if that is unreadable.
         if (unread.kind != Unread::Kind::Evidence) {
             storage.errors.push_back(unread.why);
         }
@@ -275,23 +328,13 @@ Result<Storage> surveyStorage(const Case& subject, const RunContext& context)
             storage.errors.push_back(*broker.clusterError);
         }
     }
-    std::set<PartitionPlace> places;
-    for (const CaseLogDir& logDir : subject.logDirs()) {
-        if (!logDir.views.empty()) {
-            listPartitions(storage, logDir, subject.brokers()[logDir.broker], places);
-        }
-    }
+
+    const std::vector<PartitionStorage> found = findPartitionsToSurvey(storage, subject);
     std::vector<std::shared_ptr<const Directory>> directories(storage.logDirs.size());
     std::ranges::transform(storage.logDirs, directories.begin(), &StorageDir::directory);
     RemoteUploads uploads(directories);
-    std::vector<PartitionStorage> found;
-    found.reserve(places.size());
-    for (const auto& [logDir, dir] : places) {
-        found.push_back({logDir, dir, parsePartitionDirName(dir)});
-    }
-    std::ranges::stable_sort(found, {}, [](const PartitionStorage& each) {
-        return std::pair(each.topic(), each.name ? each.name->partition : 0);
-    });
+
+    // A running broker can delete a partition during the survey, which is not an error.
     const Status done = parallelOrdered<Result<PartitionStorage>>(
         found.size(), context, [&](std::size_t i) { return surveyPartition(storage, found[i], uploads, context); },
         [&](std::size_t i, Result<PartitionStorage> partition) {
@@ -314,12 +357,16 @@ Text largestTopicText(const Storage& storage)
         total += partition.use.diskBytes;
         if (partition.state() == PartitionDirState::Live && partition.topic() != kMetadataTopic) {
             const std::int64_t bytes = topics[partition.topic()] += partition.use.diskBytes;
-            largest = bytes > (largest != nullptr ? topics[largest->topic()] : 0) ? &partition : largest;
+            const std::int64_t mostBytes = largest != nullptr ? topics[largest->topic()] : 0;
+            if (bytes > mostBytes) {
+                largest = &partition;
+            }
         }
     }
     if (largest == nullptr) {
         return {};
     }
+
     const Result<PartitionDir> files = storage.open(*largest);
     return files
                ? topicSizeText(files.value(), storage.settingsOf(*largest),
@@ -333,12 +380,15 @@ void addGrowth(Storage& storage, const Storage& earlier, std::int64_t elapsedMs)
     for (const PartitionStorage& partition : earlier.partitions) {
         before[{partition.logDir, partition.dir}] = &partition;
     }
+
     const double seconds = static_cast<double>(std::max<std::int64_t>(elapsedMs, 1)) / 1000;
     for (PartitionStorage& partition : storage.partitions) {
         const PartitionStorage* const old = before[{partition.logDir, partition.dir}];
         if (old == nullptr || old->segments.empty()) {
             continue;
         }
+
+        // New bytes are in the segment that was active then, and in those that have been rolled since.
         const PartitionStorage::SegmentSize& wasActive = old->segments.back();
         std::int64_t appended = 0;
         for (const auto& [base, bytes] : partition.segments) {

@@ -25,21 +25,21 @@ struct StorageDir {
     Broker broker = {};
     std::optional<std::int64_t> freeBytes = {}; // of the file system; nothing in an archive
     std::optional<std::int64_t> capacityBytes = {};
-    std::uint64_t device = 0;
+    std::uint64_t device = 0; // equal for log dirs on one file system
 };
 
-/// Of one partition directory, or the sum of several.
+/// The disk use of one partition directory, or the sum of several.
 struct StorageUse {
     std::int64_t partitions = 0;
     std::vector<std::int64_t> segmentSizes = {}; // ascending
     std::int64_t logBytes = 0;
     std::int64_t diskBytes = 0; // allocated to all files
     std::int64_t expiredBytes = 0;
-    std::int64_t expiringBytes = 0; // within a day, including the expired ones
-    std::optional<std::int64_t> growthPerSecond = {};
-    std::optional<std::int64_t> appendedPerSecond = {};
+    std::int64_t expiringBytes = 0;                     // within a day, including the expired ones
+    std::optional<std::int64_t> growthPerSecond = {};   // in bytes, less what was deleted; see addGrowth()
+    std::optional<std::int64_t> appendedPerSecond = {}; // in bytes
 
-    /// By nearest rank; nothing without segments.
+    /// The segment size at this percentile, by nearest rank; nothing without segments.
     std::optional<std::int64_t> segmentSize(std::size_t percentile) const;
 };
 
@@ -68,8 +68,8 @@ struct PartitionStorage {
 struct Storage {
     Settings given = {};
     std::vector<StorageDir> logDirs = {};
-    std::vector<PartitionStorage> partitions = {};
-    std::vector<Error> errors = {}; // what could not be read
+    std::vector<PartitionStorage> partitions = {}; // sorted by topic and partition number
+    std::vector<Error> errors = {};                // what could not be read
 
     Settings settingsOf(const PartitionStorage& partition) const;
     Result<PartitionDir> open(const PartitionStorage& partition) const;
@@ -81,9 +81,10 @@ struct Storage {
 
 Result<Storage> surveyStorage(const Case& subject, const RunContext& context);
 
-/// Empty if no topic has records.
+/// Describes the topic that takes the most disk space. Empty if no topic has records.
 Text largestTopicText(const Storage& storage);
 
+/// Fills in the rates of each partition by comparing it with an earlier survey of the same log dirs.
 void addGrowth(Storage& storage, const Storage& earlier, std::int64_t elapsedMs);
 
 } // namespace core

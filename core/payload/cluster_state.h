@@ -131,6 +131,13 @@ struct ClusterState {
         return liveAsOf && (created >= *liveAsOf || quorum.deletedTopicIds.contains(topicId));
     }
 
+    /// The topic was deleted, and no other has taken its name. Otherwise a directory with the old ID may stand where
+    /// the new topic's records should be.
+    bool isDeletedForGood(const std::string& topicId, const std::string& name) const
+    {
+        return quorum.deletedTopicIds.contains(topicId) && !topicIdByName.contains(name);
+    }
+
     Offset asOf = {};                                // every record below it is in
     std::string snapshot = {};                       // the file that it starts from; empty: the log alone
     std::map<std::string, ClusterTopic> topics = {}; // by id

@@ -41,10 +41,9 @@ void takeValue(InternalRecord& record, Bytes bytes)
 {
     PayloadMessage message = readValue(*record.kind, *record.version, bytes, record.early);
     if (record.kind->value.newest < 0 && record.early == nullptr) {
-        record.why = {
-            {CORE_TEXT("core",
-                       "A record of kind %1, which only early-access releases wrote, fits none of their layouts.")},
-            {arg::name(record.kind->name)}};
+        record.why = {{CORE_TEXT("core", "Records of kind %1 were written only by early-access Kafka versions, and "
+                                         "this one matches none of their formats.")},
+                      {arg::name(record.kind->name)}};
         return;
     }
     if (!message.isExact()) {
@@ -126,17 +125,17 @@ Text unknownRecordType(InternalTopic topic, std::int16_t type)
     const auto of = [&](const char* sentence) { return Text{{sentence}, {arg::number(type)}}; };
     switch (topic) {
     case InternalTopic::Groups:
-        return of(CORE_TEXT("core", "A group record of type %1, which Kafka 4.4 does not know."));
+        return of(CORE_TEXT("core", "This group record has type %1, which is unknown in Kafka 4.4."));
     case InternalTopic::Transactions:
-        return of(CORE_TEXT("core", "A transaction record of type %1, which Kafka 4.4 does not know."));
+        return of(CORE_TEXT("core", "This transaction record has type %1, which is unknown in Kafka 4.4."));
     case InternalTopic::ShareStates:
-        return of(CORE_TEXT("core", "A share state record of type %1, which Kafka 4.4 does not know."));
+        return of(CORE_TEXT("core", "This share state record has type %1, which is unknown in Kafka 4.4."));
     case InternalTopic::ClusterMetadata:
-        return of(CORE_TEXT("core", "Metadata records of kind %1 are not known."));
+        return of(CORE_TEXT("core", "This metadata record has type %1, which is unknown in Kafka 4.4."));
     case InternalTopic::RemoteLogMetadata:
         break;
     }
-    return of(CORE_TEXT("core", "A remote log record of type %1, which Kafka 4.4 does not know."));
+    return of(CORE_TEXT("core", "This remote log record has type %1, which is unknown in Kafka 4.4."));
 }
 
 std::optional<Numbered> readNumbered(Bytes bytes)

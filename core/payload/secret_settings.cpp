@@ -1,4 +1,7 @@
 // Kafka's rule for sensitive settings (KafkaConfig.maybeSensitive): the type is PASSWORD, or the name is unknown.
+//
+// isSecretSetting() decides whether Seglens hides the value of a broker or topic setting that it shows. The list below
+// has the names that are safe to show, so a setting of a newer Kafka version stays hidden until it is added there.
 
 #include <algorithm>
 #include <array>
@@ -174,6 +177,7 @@ constexpr std::array<std::string_view, 4> kPublicMechanismSuffixes = {
 
 bool isSecretSetting(std::string_view name)
 {
+    // A setting for one listener, listener.name.LISTENER.NAME, is as secret as NAME.
     const std::size_t listenerEnd = name.find('.', kListenerPrefix.size());
     if (name.starts_with(kListenerPrefix) && listenerEnd != std::string_view::npos) {
         name.remove_prefix(listenerEnd + 1);
@@ -181,6 +185,8 @@ bool isSecretSetting(std::string_view name)
             return false;
         }
     }
+
+    // A name with a space could match two neighbours in the list.
     return name.find(' ') != std::string_view::npos ||
            kPublicNames.find(std::string(" ").append(name).append(" ")) == std::string_view::npos;
 }

@@ -1,3 +1,10 @@
+// The coordinator writes a record to __transaction_state whenever a transaction changes its state. The key is the
+// transactional ID, and the states follow each other as Ongoing, PrepareCommit or PrepareAbort, and CompleteCommit or
+// CompleteAbort. The markers are sent to the partitions between Prepare and Complete.
+//
+// TransactionLog keeps the last record of each ID, which tells what will happen. transactionHistories() keeps all the
+// decisions of a few producers, which tells what has happened.
+
 #include "core/payload/transaction_log.h"
 
 #include <algorithm>
@@ -18,6 +25,7 @@ namespace {
 constexpr std::size_t kMaxTransactionBytes = std::size_t{16} << 20;
 constexpr std::size_t kMaxDecisions = 500'000;
 
+/// Kafka's numbers for the field TransactionStatus.
 enum State : std::uint8_t { Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, Dead };
 
 TransactionFate fateByStatus(const PayloadValue& value)
@@ -41,7 +49,8 @@ TransactionFate fateByStatus(const PayloadValue& value)
     }
 }
 
-/// The longest replica of each, because a lagging one has outdated states.
+/// The partitions of __transaction_state by number. The longest replica is taken, because a lagging one has outdated
+/// states.
 std::map<std::int32_t, PartitionDir> coordinatorPartitions(const std::vector<std::shared_ptr<const Directory>>& logDirs)
 {
     std::map<std::int32_t, PartitionDir> longest;
@@ -67,8 +76,8 @@ std::map<std::int32_t, PartitionDir> coordinatorPartitions(const std::vector<std
     return longest;
 }
 
-/// False unless all of it was read and accepted, because any unreadable record may be the latest state of a
-/// transaction.
+/// Passes every record to `accept`. Returns false unless all were read and accepted, because any unreadable record may
+/// be the latest state of a transaction.
 bool readCoordinatorLog(const PartitionDir& partition, const RunContext& context,
                         const std::function<bool(const Record&)>& accept)
 {
@@ -79,6 +88,7 @@ bool readCoordinatorLog(const PartitionDir& partition, const RunContext& context
         if (!log) {
             return false;
         }
+
         bool intact = true;
         const auto readRecord = [&](const Record& record) { return intact = accept(record); };
         const auto readBatch = [&](const WalkedBatch& batch) {
@@ -94,6 +104,7 @@ bool readCoordinatorLog(const PartitionDir& partition, const RunContext& context
         }
         end = walked.value().nextOffset.value_or(segment.base);
     }
+    // A log that ends below its high watermark has lost records.
     return end >= partition.highWatermark.value_or(Offset{0});
 }
 
@@ -110,9 +121,11 @@ bool includesPartition(const PayloadValue& state, const PartitionDirName& partit
     return false;
 }
 
+/// `included`: the transaction has written to the partition that the history is about.
 void addToHistory(TransactionHistory& history, const PayloadValue& state, TimestampMs time, bool included)
 {
     const std::int64_t status = state.at("TransactionStatus").number;
+    // A decision is pending between its Prepare and its Complete record. A repeated Prepare is the same decision.
     const bool pending = !history.decisions.empty() && !history.decisions.back().completed;
     history.ongoing = status == Ongoing && included;
     if ((status == PrepareCommit || status == PrepareAbort) && included && !pending) {
@@ -136,20 +149,25 @@ transactionHistories(const std::vector<std::shared_ptr<const Directory>>& logDir
         bool fromTheFirst = true;
         std::size_t kept = 0;
         const auto accept = [&](const Record& record) {
+            // Compaction has removed states at a gap, so the history starts again after it. It does so too if it grows
+            // too long.
             if (record.offset != next || kept > kMaxDecisions) {
                 histories.clear();
                 fromTheFirst = false;
                 kept = 0;
             }
             next = record.offset + 1;
+
             // Every version of the value has the producer ID first, and decoding the rest is slow.
             constexpr std::size_t kIdAt = sizeof(std::int16_t);
             if (record.value && record.value->size() >= kIdAt + sizeof(std::int64_t) &&
                 !producerIds.contains(loadBe<std::int64_t>(record.value->data() + kIdAt))) {
                 return true;
             }
+
             const InternalRecord decoded = readInternalRecord(InternalTopic::Transactions, record.key, record.value);
             if (!decoded.value) {
+                // A tombstone adds nothing to a history. A value that cannot be decoded makes the partition unusable.
                 return decoded.tombstone;
             }
             const PayloadValue& state = decoded.value->root;
@@ -177,6 +195,7 @@ TransactionLog::TransactionLog(std::vector<std::shared_ptr<const Directory>> log
         for (const auto& [number, partition] : topic->partitions) {
             missingPartitions_.insert(number);
         }
+        // A metadata log with corrupt or missing records may not list all partitions of the topic.
         partitionCountKnown_ = !missingPartitions_.empty() && !cluster->lacksRecords();
     }
 }
@@ -186,10 +205,13 @@ TransactionFate TransactionLog::fateOf(const ProducerEntry& producer, const Part
     read();
     const auto found = byProducer_.find(producer.producerId);
     if (found == byProducer_.end()) {
+        // The producer is known to no coordinator only if all partitions of the topic were read.
         return partitionCountKnown_ && missingPartitions_.empty() ? TransactionFate::Untracked
                                                                   : TransactionFate::Unknown;
     }
-    // A higher epoch is normal: fencing and transaction version 2 bump it before the markers are sent.
+
+    // A lower epoch than the partition has seen means that this replica of the coordinator's log is behind. A higher
+    // one is normal: fencing and transaction version 2 bump it before the markers are sent.
     const Transaction& transaction = found->second;
     if (transaction.epoch < producer.producerEpoch || transaction.fate == TransactionFate::Unknown) {
         return TransactionFate::Unknown;
@@ -221,7 +243,9 @@ void TransactionLog::read()
 bool TransactionLog::readPartition(const PartitionDir& partition)
 {
     ById transactions;
+    const std::size_t keptBefore = keptBytes_;
     if (!readCoordinatorLog(partition, context_, [&](const Record& record) { return apply(record, transactions); })) {
+        keptBytes_ = keptBefore; // its transactions are dropped, so they must not use up the limit of other partitions
         return false;
     }
     for (auto& [id, transaction] : transactions) {
@@ -232,12 +256,14 @@ bool TransactionLog::readPartition(const PartitionDir& partition)
     return true;
 }
 
+/// Replaces the state of the record's transactional ID. Returns false if the record is unreadable or exceeds the limit.
 bool TransactionLog::apply(const Record& record, ById& transactions)
 {
     const InternalRecord decoded = readInternalRecord(InternalTopic::Transactions, record.key, record.value);
     if (!decoded.key || (!decoded.value && !decoded.tombstone)) {
         return false;
     }
+
     const std::string id(decoded.key->root.at("TransactionalId").text());
     if (const auto previous = transactions.extract(id)) {
         keptBytes_ -= previous.mapped().recordBytes;
@@ -245,15 +271,19 @@ bool TransactionLog::apply(const Record& record, ById& transactions)
     if (decoded.tombstone) {
         return true;
     }
+
     const std::size_t recordBytes = id.size() + record.value->size();
     if (keptBytes_ + recordBytes > kMaxTransactionBytes) {
         return false;
     }
     keptBytes_ += recordBytes;
+
     const PayloadValue& value = decoded.value->root;
     Transaction& transaction = transactions[id];
-    transaction = {
-        value.at("ProducerId").number, value.at("ProducerEpoch").number, fateByStatus(value), {}, recordBytes};
+    transaction = {.producerId = value.at("ProducerId").number,
+                   .epoch = value.at("ProducerEpoch").number,
+                   .fate = fateByStatus(value),
+                   .recordBytes = recordBytes};
     for (const PayloadValue& topic : value.at("TransactionPartitions").of) {
         std::set<std::int64_t>& partitions = transaction.partitions[std::string(topic.at("Topic").text())];
         const PayloadValue& numbers = topic.at("PartitionIds");

@@ -37,8 +37,8 @@ struct TransactionDecision {
 /// log.
 struct TransactionHistory {
     std::vector<TransactionDecision> decisions = {};
-    bool fromTheFirst = false; // there is no such gap
-    bool ongoing = false;      // another one is open
+    bool fromTheFirst = false; // there is no such gap, so these are all of the producer's transactions
+    bool ongoing = false;      // a further transaction is open
 };
 
 /// By producer ID. A coordinator partition that is corrupt or behind its high watermark contributes nothing.
@@ -76,10 +76,10 @@ private:
     std::vector<std::shared_ptr<const Directory>> logDirs_;
     bool read_ = false;
     RunContext context_;
-    std::set<std::int32_t> missingPartitions_;
+    std::set<std::int32_t> missingPartitions_; // of __transaction_state, that have not been read completely
     bool partitionCountKnown_ = false;
     std::map<std::int64_t, Transaction> byProducer_;
-    std::size_t keptBytes_ = 0;
+    std::size_t keptBytes_ = 0; // the sum of Transaction::recordBytes
 };
 
 } // namespace core

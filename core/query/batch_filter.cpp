@@ -348,7 +348,7 @@ private:
         std::string_view word;
         Field field;
     };
-    static constexpr std::array<FieldWord, 22> kFieldWords = {{
+    static constexpr std::array<FieldWord, 23> kFieldWords = {{
         {"offset", Field::LogOffset},
         {"position", Field::Byte},
         {"byte", Field::Byte},
@@ -367,6 +367,7 @@ private:
         {"state", Field::Flag},
         {"key-size", Field::KeySize},
         {"value-size", Field::ValueSize},
+        {"record-size", Field::RecordSize},
         {"key", Field::Key},
         {"value", Field::Value},
         {"header", Field::Header},

@@ -36,8 +36,14 @@ public:
     bool mayMatch(Bytes log, const BatchRow& row) const;
     /// `offset` and `time` are the record's own here.
     bool matches(const BatchRow& row, const Record& record) const;
-    /// The position of the searched text in a record's value, or 0.
-    std::size_t firstMatchIn(Bytes value) const;
+    /// A condition on keys, values or headers. `name: content` has both a pattern and a field.
+    struct ContentTest {
+        std::optional<RecordField::Part> part = {}; // nothing: any
+        std::shared_ptr<const Pattern> pattern = {};
+        std::shared_ptr<const FieldTest> field = {};
+    };
+    /// Those that are not negated.
+    std::vector<ContentTest> soughtContent() const;
     /// In an internal topic, `key =` also matches a name inside the key, such as a group id.
     void setPartition(const PartitionDir& partition);
     /// Tests decoded fields. Without schemas it reaches only those of plain JSON.
@@ -63,6 +69,7 @@ private:
         Flag,    // a kind or a state
         KeySize, // record fields from here on
         ValueSize,
+        RecordSize,
         Decoded, // with a pattern, that text anywhere in the record passes too
         Key,     // with a pattern from here on
         Value,

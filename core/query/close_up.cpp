@@ -1,9 +1,17 @@
+// readCloseUp() does this for each segment that overlaps the range:
+//   1. The offset index gives a position a little before the range.
+//   2. The log is walked from there, and each batch or corrupt range becomes a brick. Offsets from a corrupt header are
+//      moved to where they can be drawn: after the brick before, and inside the segment.
+//   3. The bricks to which an index entry points are marked.
+// At the end, the markers among the bricks give the transactions their outcomes.
+
 #include "core/query/close_up.h"
 
 #include <algorithm>
 #include <array>
 #include <map>
 
+#include "core/format/record.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/walk_order.h"
 
@@ -12,8 +20,9 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kMostCloseUpBytes = std::uint64_t{128} << 20;
-constexpr std::size_t kRatesPerSegment = 400;
+constexpr std::size_t kBricksOfAnySize = 4; // so that even huge batches can be seen
 
+/// An empty view if the file is missing or unreadable.
 template <class View>
 View indexViewOf(const PartitionDir& partition, const Segment& segment, const std::optional<DirEntry>& file)
 {
@@ -37,60 +46,46 @@ std::size_t entriesBelow(const View& index, std::size_t entries, std::int64_t of
     return low;
 }
 
-void addRates(CloseUp& closeUp, const TimeIndexView& index)
-{
-    const std::size_t entries = index.entries();
-    const std::size_t first = std::max<std::size_t>(entriesBelow(index, entries, closeUp.from), 1) - 1;
-    const std::size_t last = std::min(entriesBelow(index, entries, closeUp.to) + 1, entries);
-    const std::size_t step = (last - std::min(first, last)) / kRatesPerSegment + 1;
-    for (std::size_t slot = first; slot + step < last; slot += step) {
-        const TimeEntry a = index.at(slot);
-        const TimeEntry b = index.at(slot + step);
-        if (a.relative >= 0 && a.offset < b.offset && a.timestamp.value >= 0 && a.timestamp < b.timestamp) {
-            closeUp.rates.push_back(
-                {a.offset.value, b.offset.value,
-                 1000 * static_cast<double>(b.offset - a.offset) / static_cast<double>(b.timestamp - a.timestamp)});
-        }
-    }
-}
-
-class BrickLayer {
+class BrickCollector {
 public:
-    BrickLayer(CloseUp& closeUp, const RunContext& context)
+    BrickCollector(CloseUp& closeUp, const RunContext& context)
         : closeUp_(closeUp)
         , context_({.stop = context.stop, .threads = 1})
     {
     }
 
-    void lay(const Segment& segment, const FileContent& log, const OffsetIndexView& index)
+    void addSegment(const Segment& segment, const FileContent& log, const OffsetIndexView& index)
     {
         segment_ = &segment;
         log_ = log.bytes();
         previous_.reset();
         const std::size_t entries = index.entries();
         const std::size_t below = entriesBelow(index, entries, closeUp_.from);
-        const std::size_t first = closeUp_.bricks.size();
-        const auto walked = walkLog(log, {.from = start(index, below)}, context_, [this](const WalkBlock& block) {
+        const std::size_t firstBrick = closeUp_.bricks.size();
+
+        const WalkOptions options{.from = startPosition(index, below)};
+        const auto walked = walkLog(log, options, context_, [this](const WalkBlock& block) {
             return visitInOrder(
-                block, [this](const WalkedBatch& found) { return batch(found); },
-                [this](const DamagedRange& found) { return damage(found); });
+                block, [this](const WalkedBatch& found) { return addBatch(found); },
+                [this](const DamagedRange& found) { return addDamage(found); });
         });
         if (walked && previous_) {
             keep(*previous_);
         }
-        const std::span<Brick> laid = std::span(closeUp_.bricks).subspan(first);
+
+        const std::span<Brick> added = std::span(closeUp_.bricks).subspan(firstBrick);
         for (std::size_t slot = below; slot < std::min(entries, below + CloseUp::kMostBricks); ++slot) {
             const auto pos = static_cast<std::uint64_t>(index.at(slot).position);
-            if (const auto at = std::ranges::lower_bound(laid, pos, {}, &Brick::pos);
-                at != laid.end() && at->pos() == pos) {
+            if (const auto at = std::ranges::lower_bound(added, pos, {}, &Brick::pos);
+                at != added.end() && at->pos() == pos) {
                 at->indexed = true;
             }
         }
     }
 
 private:
-    /// The index may be corrupt, so an entry counts only if the log confirms it.
-    std::uint64_t start(const OffsetIndexView& index, std::size_t below) const
+    /// The index may be corrupt, so an entry counts only if the log confirms it. Otherwise ever earlier ones are tried.
+    std::uint64_t startPosition(const OffsetIndexView& index, std::size_t below) const
     {
         for (std::size_t back = 1; back <= below; back *= 2) {
             const OffsetEntry entry = index.at(below - back);
@@ -104,28 +99,35 @@ private:
         return 0;
     }
 
-    std::int64_t next() const { return previous_ ? previous_->to : segment_->base.value; }
-    std::int64_t end() const { return segment_->nextBase.value_or(Offset{INT64_MAX}).value; }
+    std::int64_t nextOffset() const { return previous_ ? previous_->to : segment_->base.value; }
+    std::int64_t segmentEnd() const { return segment_->nextBase.value_or(Offset{INT64_MAX}).value; }
 
-    bool batch(const WalkedBatch& walked)
+    /// This and addDamage() return whether the walk should go on.
+    bool addBatch(const WalkedBatch& walked)
     {
         const BatchHeader& header = walked.header;
         const std::int64_t base = header.baseOffset.value;
-        const bool inOrder = base >= (previous_ ? previous_->from : segment_->base.value) && base < end();
-        const bool wrapper = header.count < 0 && header.isLegacy(); // it tells only its last offset
-        Brick brick{segment_->base, inOrder && !(wrapper && next() < base) ? base : next()};
-        const std::int64_t delta = wrapper && inOrder ? base - brick.from : std::max(header.lastOffsetDelta, 0);
-        brick.to = delta < end() - brick.from ? brick.from + delta + 1 : end();
+        const bool inOrder = base >= (previous_ ? previous_->from : segment_->base.value) && base < segmentEnd();
+
+        // A compressed legacy message stores only its last offset, so it begins where the brick before it ends.
+        const bool isWrapper = header.count < 0 && header.isLegacy();
+        const bool beginsAtBase = inOrder && !(isWrapper && nextOffset() < base);
+        Brick brick{.segment = segment_->base, .from = beginsAtBase ? base : nextOffset()};
+
+        // A corrupt header can have a negative delta, or one that leads beyond the segment or overflows.
+        const std::int64_t lastDelta = isWrapper && inOrder ? base - brick.from : std::max(header.lastOffsetDelta, 0);
+        brick.to = lastDelta < segmentEnd() - brick.from ? brick.from + lastDelta + 1 : segmentEnd();
         brick.batch = batchRow(log_, header, walked.crcValid());
         return add(brick);
     }
 
-    bool damage(const DamagedRange& range)
+    /// A corrupt range gets the offsets between the batches around it.
+    bool addDamage(const DamagedRange& range)
     {
-        Brick brick{segment_->base, next()};
+        Brick brick{.segment = segment_->base, .from = nextOffset()};
         const std::optional<Offset> after = range.atEnd ? segment_->nextBase : range.nextGood;
-        brick.to = std::clamp(after.value_or(Offset{brick.from}).value, brick.from, std::max(brick.from, end()));
-        brick.batch = {{.pos = range.from, .size = range.bytes}, false};
+        brick.to = std::clamp(after.value_or(Offset{brick.from}).value, brick.from, std::max(brick.from, segmentEnd()));
+        brick.batch = {.header = {.pos = range.from, .size = range.bytes}, .crcValid = false};
         brick.damage = range.kind;
         return add(brick);
     }
@@ -147,7 +149,8 @@ private:
             closeUp_.bricks.push_back(brick);
             bytes_ += brick.damage ? 0 : brick.batch.header.size;
             const std::size_t count = closeUp_.bricks.size();
-            closeUp_.hasBricks = count <= CloseUp::kMostBricks && (bytes_ <= kMostCloseUpBytes || count <= 4);
+            closeUp_.hasBricks =
+                count <= CloseUp::kMostBricks && (bytes_ <= kMostCloseUpBytes || count <= kBricksOfAnySize);
         }
     }
 
@@ -159,21 +162,28 @@ private:
     std::uint64_t bytes_ = 0;
 };
 
-/// The next marker of the producer decides, unless corrupt or missing bytes lie before it.
+/// The next marker of the producer decides, unless corrupt or missing bytes lie before it. So this goes backwards.
 void addOutcomes(std::vector<Brick>& bricks)
 {
-    std::map<std::int64_t, TxnOutcome> next;
+    constexpr auto kAbortType = static_cast<std::int16_t>(ControlType::Abort);
+    constexpr auto kCommitType = static_cast<std::int16_t>(ControlType::Commit);
+
+    std::map<std::int64_t, TxnOutcome> nextMarker; // by producer ID
     for (auto brick = bricks.rbegin(); brick != bricks.rend(); ++brick) {
         BatchRow& row = brick->batch;
-        if (!row.crcValid || (brick != bricks.rbegin() && (brick - 1)->from != brick->to)) {
-            next.clear();
+        const bool isFollowedByGap = brick != bricks.rbegin() && (brick - 1)->from != brick->to;
+        if (!row.crcValid || isFollowedByGap) {
+            nextMarker.clear();
         }
+
         if (row.header.isTransactional()) {
-            if (row.crcValid && row.control && *row.control <= 1 && *row.control >= 0) {
-                next[row.header.producerId] = *row.control == 0 ? TxnOutcome::Aborted : TxnOutcome::Committed;
+            if (row.crcValid && row.control == kAbortType) {
+                nextMarker[row.header.producerId] = TxnOutcome::Aborted;
+            } else if (row.crcValid && row.control == kCommitType) {
+                nextMarker[row.header.producerId] = TxnOutcome::Committed;
             }
-            const auto known = next.find(row.header.producerId);
-            row.transaction = known != next.end() ? known->second : TxnOutcome::Unknown;
+            const auto known = nextMarker.find(row.header.producerId);
+            row.transaction = known != nextMarker.end() ? known->second : TxnOutcome::Unknown;
         }
     }
 }
@@ -184,19 +194,19 @@ Result<CloseUp> readCloseUp(const PartitionDir& partition, std::int64_t from, st
                             const RunContext& context)
 {
     CloseUp closeUp{from, to};
-    BrickLayer layer(closeUp, context);
+    BrickCollector collector(closeUp, context);
     for (const Segment& segment : partition.segments) {
         if (segment.base.value > to || (segment.nextBase && segment.nextBase->value <= from)) {
             continue;
         }
-        addRates(closeUp, indexViewOf<TimeIndexView>(partition, segment, segment.timeIndex));
         if (const Result<FileContent> log = openFile(partition, segment.log.name); log && closeUp.hasBricks) {
-            layer.lay(segment, log.value(), indexViewOf<OffsetIndexView>(partition, segment, segment.index));
+            collector.addSegment(segment, log.value(), indexViewOf<OffsetIndexView>(partition, segment, segment.index));
         }
         if (context.stopRequested()) {
             return Error{Errc::Cancelled, "reading batches was cancelled"};
         }
     }
+
     if (!closeUp.hasBricks) {
         closeUp.bricks = {};
     }
@@ -228,15 +238,21 @@ BatchInside readInside(const PartitionDir& partition, const Brick& brick, std::u
     const BatchHeader& header = brick.batch.header;
     BatchInside inside{brick, std::clamp(from, brick.pos(), header.end())};
     inside.to = std::clamp(to, inside.from, header.end());
+
+    // The file may have changed since the brick was read.
     const Segment* const segment = partition.segment(brick.segment);
     const Result<FileContent> log =
         segment != nullptr ? openFile(partition, segment->log.name) : Result<FileContent>(FileContent());
+    // The limit of 32 bits is that of the batch positions in FieldsOf.
     if (!log || header.end() > std::min<std::uint64_t>(log.value().size(), UINT32_MAX) ||
         wholeEntryAt(log.value().bytes(), brick.pos()) != header) {
         return inside;
     }
+
     inside.computedCrc = computeBatchCrc(log.value().bytes(brick.pos(), header.size), header.magic);
     inside.parts = storedParts(log.value(), header, inside.from, inside.to, kMostParts, context);
+
+    // If the records are too many to list, the last part stands for the rest of them, and the fields end before it.
     const std::array starts = {static_cast<std::uint32_t>(brick.pos())};
     const FieldsOf of{log.value(), parseFileName(segment->log.name), {starts, {}, header.end()}};
     const bool crowded = !inside.parts.empty() && inside.parts.back().kind == BatchPart::Kind::Records;

@@ -1,6 +1,6 @@
 #pragma once
-// What a timeline needs of a stretch of offsets, and of a stretch of one batch. The cost depends on the stretch, not on
-// the size of the log.
+// What the timeline needs when it is zoomed in: the batches of a range of offsets, each of which it draws as a "brick",
+// and the inside of one batch. The cost depends on the range, not on the size of the log.
 
 #include <vector>
 
@@ -13,21 +13,14 @@ namespace core {
 /// and inside their segment.
 struct Brick {
     Offset segment = {};
-    std::int64_t from = 0;
-    std::int64_t to = 0;  // exclusive; `from` if no offset is left for it
-    BatchRow batch = {};  // of damage only the position and the size
-    bool indexed = false; // an entry of the offset index points to it
+    std::int64_t from = 0; // an offset
+    std::int64_t to = 0;   // exclusive; `from` if no offset is left for it
+    BatchRow batch = {};   // of damage only the position and the size
+    bool indexed = false;  // an entry of the offset index points to it
     std::optional<DamageKind> damage = {};
 
     std::uint64_t pos() const { return static_cast<std::uint64_t>(batch.header.pos.value); }
     bool is(const Brick& other) const { return segment == other.segment && pos() == other.pos(); }
-};
-
-/// Between two entries of a time index.
-struct WriteRate {
-    std::int64_t from = 0;
-    std::int64_t to = 0;
-    double perSecond = 0;
 };
 
 struct CloseUp {
@@ -35,12 +28,11 @@ struct CloseUp {
 
     std::int64_t from = 0;
     std::int64_t to = 0;
-    bool hasBricks = true; // false: the stretch has too many batches or bytes
+    bool hasBricks = true; // false: the range has too many batches or bytes
     std::vector<Brick> bricks = {};
-    std::vector<WriteRate> rates = {};
 };
 
-/// A transaction whose marker lies beyond the stretch has the outcome Unknown. The only error is Cancelled.
+/// A transaction whose marker lies beyond the range has the outcome Unknown. The only error is Cancelled.
 Result<CloseUp> readCloseUp(const PartitionDir& partition, std::int64_t from, std::int64_t to,
                             const RunContext& context);
 /// Finds those outcomes, which can mean reading to the end of the log.

@@ -1,3 +1,10 @@
+// The caller reads a partition in log order, and asks delivers() about each batch. The first open transaction, corrupt
+// place or unknown outcome sets `end_`, and nothing is delivered after that. The constructor looks for an open
+// transaction in what the caller will not read: first in deleted segments, then in the segments before `from`.
+//
+// TxnOutcomes tells how the transaction of a batch ends, by reading ahead to the next marker of its producer.
+// walkPartition() hands out the batch headers of some segments, block by block, until the callback returns false.
+
 #include "core/query/committed_reader.h"
 
 #include <algorithm>
@@ -13,9 +20,11 @@ CommittedReader::CommittedReader(const PartitionDir& partition, const TxnOutcome
 {
     findEarlierOpen(outcomes, context);
     const Segment* const first = from ? partition.segmentOf(*from) : nullptr;
+    // `first` is the segment in which the caller begins. Without one, it skips no segment.
     if (ended() || first == nullptr) {
         return;
     }
+
     const RunContext quiet{.stop = context.stop, .threads = context.threads};
     // The caller notices a stop by itself.
     static_cast<void>(walkPartition(
@@ -36,6 +45,7 @@ void CommittedReader::findEarlierOpen(const TxnOutcomes& outcomes, const RunCont
 {
     for (auto newest = partition_.files.rbegin(); newest != partition_.files.rend(); ++newest) {
         const NamedFile& file = *newest;
+        // A snapshot from before the first segment is of no use: its transactions may have ended in a deleted segment.
         if (file.name.kind != FileKind::ProducerSnapshot || file.name.state != FileState::Live ||
             partition_.segments.empty() || file.name.base < partition_.segments.front().base) {
             continue;
@@ -46,6 +56,8 @@ void CommittedReader::findEarlierOpen(const TxnOutcomes& outcomes, const RunCont
         if (!snapshot || !snapshot.value().crcValid()) {
             continue;
         }
+
+        // Only the newest valid snapshot counts.
         for (const ProducerEntry& entry : snapshot.value().entries) {
             const Offset first = entry.currentTxnFirstOffset;
             if (first >= Offset{0} && first < partition_.segments.front().base &&
@@ -61,9 +73,11 @@ void CommittedReader::findEarlierOpen(const TxnOutcomes& outcomes, const RunCont
 bool CommittedReader::delivers(const WalkedBatch& batch, TxnOutcome outcome)
 {
     const BatchHeader& header = batch.header;
+    // A batch before the start does not matter, unless its transaction is open: that holds back all later offsets.
     if (ended() || (header.lastOffset < start_ && outcome != TxnOutcome::Open)) {
         return false;
     }
+
     if (outcome == TxnOutcome::Open) {
         endAtOpen(header.producerId, header.baseOffset);
     } else if (!batch.crcValid()) {
@@ -73,6 +87,7 @@ bool CommittedReader::delivers(const WalkedBatch& batch, TxnOutcome outcome)
                                           "read, so the outcome is unknown."),
                         {arg::offset(header.baseOffset.value), arg::number(header.producerId)});
     }
+
     if (ended() || header.isControl() || outcome == TxnOutcome::Aborted) {
         return false;
     }
@@ -82,6 +97,9 @@ bool CommittedReader::delivers(const WalkedBatch& batch, TxnOutcome outcome)
 
 void CommittedReader::pass(const Segment& segment, const DamagedRange& range)
 {
+    // Corrupt bytes end the reading, unless they lie before the start or are zeros in whose place no offset is missing.
+    // `expected` is the offset after the last good batch before the range, and `nextGood` that of the first one behind
+    // it. With `atEnd`, no good batch follows in this file.
     const std::optional<Offset> after = range.atEnd ? segment.nextBase : range.nextGood;
     const bool preallocated = range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes &&
                               (!after || after == range.expected.value_or(segment.base));
@@ -112,9 +130,10 @@ std::vector<Text> CommittedReader::notes() const
     }
     // The checkpoint lags by seconds, and the high watermark moves on after a restart, so it ends nothing.
     if (partition_.highWatermark && last_ >= *partition_.highWatermark) {
-        notes.push_back(sentence(CORE_TEXT("core", "The checkpointed high watermark is %1. Consumers get the records "
-                                                   "from there on only once they are replicated."),
-                                 {arg::offset(partition_.highWatermark->value)}));
+        notes.push_back(
+            sentence(CORE_TEXT("core", "The checkpointed high watermark is %1. Consumers receive records at or after "
+                                       "that offset only once those records have been replicated."),
+                     {arg::offset(partition_.highWatermark->value)}));
     }
     return notes;
 }

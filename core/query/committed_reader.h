@@ -16,7 +16,7 @@ public:
     /// Records before it are not delivered, even if their batch is.
     Offset start() const { return start_; }
 
-    // To be called for everything in the remaining segments, in log order.
+    // To be called for each batch and each corrupt range of the remaining segments, in log order.
     bool delivers(const WalkedBatch& batch, TxnOutcome outcome);
     void pass(const Segment& segment, const DamagedRange& range);
 
@@ -32,7 +32,7 @@ private:
     const PartitionDir& partition_;
     Offset start_;
     Offset last_ = {-1}; // of the delivered batches
-    Text end_;
+    Text end_;           // why the consumer stops; empty until it does
 };
 
 } // namespace core

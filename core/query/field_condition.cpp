@@ -16,7 +16,7 @@ FieldCondition::FieldCondition(std::string_view sign, const std::string& operand
 {
     if (sign[0] == '<' || sign[0] == '>') {
         (sign[0] == '<' ? high_ : low_) = boundOf(operand, quoted);
-        exclusive_ = sign.size() == 1;
+        exclusive_ = sign.size() == 1; // < and >, but not <= and >=
         isRange_ = true;
         return;
     }
@@ -47,16 +47,18 @@ bool FieldCondition::accepts(std::string_view text) const
     if (pattern_ != nullptr) {
         return pattern_->matches(std::as_bytes(std::span(text)));
     }
-    if (text == "null" && isRange_) {
+    if (text == "null" && isRange_) { // as text, it would sort between other words
         return false;
     }
 
+    constexpr int kAbove = 1;
+    constexpr int kBelow = -1;
     const auto isOn = [&](int side, const Bound& bound) {
         const std::optional<int> order =
             bound.isNumber ? compareDecimals(text, bound.text) : std::clamp(text.compare(bound.text), -1, 1);
         return order && (*order * side > 0 || (*order == 0 && !exclusive_));
     };
-    return (!low_ || isOn(1, *low_)) && (!high_ || isOn(-1, *high_));
+    return (!low_ || isOn(kAbove, *low_)) && (!high_ || isOn(kBelow, *high_));
 }
 
 std::optional<bool> FieldCondition::acceptsRounded(double number) const

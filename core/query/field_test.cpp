@@ -34,6 +34,19 @@ bool mayBeArrayIndex(std::string_view step)
     return step.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
+/// Whether the path of a filter leads to the field at `actual`. It may leave out the indexes of arrays.
+bool leadsTo(std::span<const std::string> wanted, std::span<const std::string> actual)
+{
+    for (const std::string& step : actual) {
+        if (!wanted.empty() && step == wanted.front()) {
+            wanted = wanted.subspan(1);
+        } else if (!mayBeArrayIndex(step)) {
+            return false;
+        }
+    }
+    return wanted.empty();
+}
+
 } // namespace
 
 bool FieldTest::namesPart(std::string_view name)
@@ -76,6 +89,27 @@ bool FieldTest::passes(const SchemaDecoder& schemas, const Record& record) const
            passesIn(RecordPart::Key, schemas, record);
 }
 
+bool FieldTest::holdsFor(const RecordField& field, std::string_view content) const
+{
+    if (field.part == RecordField::Part::Header) {
+        return !part_ && field.path == Path{name_} && condition_.accepts(content);
+    }
+    const RecordPart part = field.part == RecordField::Part::Key ? RecordPart::Key : RecordPart::Value;
+    if (part_.value_or(part) != part) {
+        return false;
+    }
+
+    // Without "key." or "value.", the path can start at any depth.
+    const std::size_t startDepths = part_ ? 1 : field.path.size();
+    for (std::size_t depth = 0; depth < startDepths; ++depth) {
+        const std::span<const std::string> below = std::span(field.path).subspan(depth);
+        if (std::ranges::any_of(paths_, [below](const Path& path) { return leadsTo(path, below); })) {
+            return condition_.accepts(content);
+        }
+    }
+    return false;
+}
+
 bool FieldTest::passesInHeaders(const Record& record) const
 {
     return std::ranges::any_of(record.headers, [this](const RecordHeader& header) {
@@ -102,6 +136,7 @@ bool FieldTest::passesIn(RecordPart part, const SchemaDecoder& schemas, const Re
 
     const PathStart start = part_ ? PathStart::Root : PathStart::AnyDepth;
     return std::ranges::any_of(paths_, [&](const Path& path) {
+        // lookUpInJson() takes only names that need no escape, and gives no answer where it cannot be sure.
         if (isPlain && hasPlainName_) {
             if (const std::optional<bool> passed = lookUpInJson(textOf(*payload), path, start, condition_)) {
                 return *passed;

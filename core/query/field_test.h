@@ -2,6 +2,7 @@
 // A test of a filter on a field: value.customer.name = "Li", key.id > 5, traceId contains b77.
 
 #include "core/query/field_condition.h"
+#include "core/query/record_field.h"
 #include "core/schema/schema_decoder.h"
 
 namespace core {
@@ -15,6 +16,8 @@ public:
     FieldTest(std::string_view name, FieldCondition condition);
 
     bool passes(const SchemaDecoder& schemas, const Record& record) const;
+    /// Whether a record passes because this field of it has this content.
+    bool holdsFor(const RecordField& field, std::string_view content) const;
 
 private:
     using Path = std::vector<std::string>;

@@ -1,4 +1,11 @@
 // The part of BatchFilter that looks inside records.
+//
+// A BatchFilter is a parsed search such as `key = a and size > 100`. Its `steps_` are the expression in postfix order.
+// A Test step names a field, and has either the bounds `low` and `high` (inclusive) or a `pattern` for text.
+// Field::Decoded is a named field inside a record, as in `customer.tier: gold`, and `decoded` is its test.
+//
+// A search first asks mayHoldMatch() whether a batch is worth decoding, and then testRecord() about each record.
+// `topic_` is set only for one of Kafka's internal topics.
 
 #include <algorithm>
 
@@ -11,6 +18,7 @@ namespace core {
 
 namespace {
 
+/// The name or the value may match, and for a pattern with an equals sign also NAME=VALUE.
 bool headerMatches(const RecordHeader& header, const Pattern& pattern)
 {
     if (pattern.matches(header.key) || (header.value && pattern.matches(*header.value))) {
@@ -32,6 +40,7 @@ void BatchFilter::setPartition(const PartitionDir& partition)
 
 bool BatchFilter::needsRecords() const
 {
+    // From KeySize on, Field lists what only a record can tell.
     return std::ranges::any_of(steps_, [](const Step& step) { return step.field >= Field::KeySize; });
 }
 
@@ -40,16 +49,41 @@ bool BatchFilter::needsSchemas() const
     return std::ranges::any_of(steps_, [](const Step& step) { return step.field == Field::Decoded; });
 }
 
-std::size_t BatchFilter::firstMatchIn(Bytes value) const
+std::vector<BatchFilter::ContentTest> BatchFilter::soughtContent() const
 {
-    for (const Step& step : steps_) {
-        if (step.pattern != nullptr && step.field != Field::Key && step.field != Field::Header) {
-            if (const auto found = step.pattern->find(value)) {
-                return *found;
+    // In postfix order, the operand of a "not" reaches from the first step of that operand up to the "not".
+    std::vector<bool> negated(steps_.size());
+    std::vector<std::size_t> operandStarts;
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+        if (steps_[i].kind == Step::Kind::Test) {
+            operandStarts.push_back(i);
+        } else if (steps_[i].kind == Step::Kind::Not) {
+            for (std::size_t inside = operandStarts.back(); inside < i; ++inside) {
+                negated[inside].flip();
             }
+        } else {
+            operandStarts.pop_back(); // two operands become one
         }
     }
-    return 0;
+
+    std::vector<ContentTest> tests;
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+        const Step& step = steps_[i];
+        // A step without a pattern or a decoded field is no test of the content.
+        if (negated[i] || (step.pattern == nullptr && step.decoded == nullptr)) {
+            continue;
+        }
+        ContentTest sought{.pattern = step.pattern, .field = step.decoded};
+        if (step.field == Field::Key) {
+            sought.part = RecordField::Part::Key;
+        } else if (step.field == Field::Value) {
+            sought.part = RecordField::Part::Value;
+        } else if (step.field == Field::Header) {
+            sought.part = RecordField::Part::Header;
+        }
+        tests.push_back(std::move(sought));
+    }
+    return tests;
 }
 
 bool BatchFilter::testRecord(const Step& step, const Record& record) const
@@ -72,9 +106,11 @@ bool BatchFilter::testRecord(const Step& step, const Record& record) const
         return within(record.key ? std::ssize(*record.key) : -1);
     case Field::ValueSize:
         return within(record.value ? std::ssize(*record.value) : -1);
-    case Field::Decoded:
+    case Field::RecordSize:
+        return within(static_cast<std::int64_t>(contentBytesOf(record)));
+    case Field::Decoded: // `name: content` also has a pattern, for the same words as literal text
         return step.decoded->passes(schemas_, record) || (step.pattern != nullptr && foundAnywhere());
-    case Field::Key:
+    case Field::Key: // the key of an internal topic is binary, but it also matches by a name in it
         return found(record.key) || (topic_ && record.key && step.pattern->kind() == Pattern::Kind::Equals &&
                                      keyNames(*topic_, *record.key, step.pattern->text()));
     case Field::Value:
@@ -83,15 +119,18 @@ bool BatchFilter::testRecord(const Step& step, const Record& record) const
         return std::ranges::any_of(record.headers,
                                    [&](const RecordHeader& header) { return headerMatches(header, *step.pattern); });
     default:
+        // Field::AnyText
         return foundAnywhere();
     }
 }
 
+/// False only if no record of the batch can pass the step, which saves decoding it.
 bool BatchFilter::mayHoldMatch(const Step& step, Bytes log, const BatchHeader& header)
 {
     if (step.field == Field::LogOffset) { // a compressed legacy batch stores only its last offset
         return header.lastOffset.value >= step.low && (header.count < 0 || header.baseOffset.value <= step.high);
     }
+    // The bytes of a batch show a match only if they are not compressed. NAME=VALUE and decoded fields are not in them.
     return step.pattern == nullptr || step.field == Field::Header || step.field == Field::Decoded ||
            header.codec() != CodecId::None || step.pattern->mayOccurIn(payloadOf(log, header));
 }

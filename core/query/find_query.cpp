@@ -1,3 +1,11 @@
+// Turns what was typed into a filter. parseSearch() takes the first of these readings that applies:
+//   1. a prefix such as `re:`, or text in quotes,
+//   2. an expression such as `size > 100 and tier = gold`,
+//   3. one `name: content` (named content), which looks for a field or header of that name,
+//   4. plain text, unless it has an operator. Then it is taken for an expression with a mistake.
+// A parsed filter has a `fault` if the text could not be read. parseBatchFilter() knows only the names of the filter
+// language, while parseRecordFilter() takes any other name for a field of the records.
+
 #include "core/query/find_query.h"
 
 #include <algorithm>
@@ -13,6 +21,12 @@ namespace {
 bool containsAnyOf(std::string_view text, std::initializer_list<std::string_view> parts)
 {
     return std::ranges::any_of(parts, [text](std::string_view part) { return text.find(part) != text.npos; });
+}
+
+std::string_view withoutSpacesAround(std::string_view text)
+{
+    text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+    return text.substr(0, text.find_last_not_of(' ') + 1);
 }
 
 bool hasFilterOperator(std::string_view text)
@@ -39,6 +53,46 @@ std::string hexLiteral(std::string_view bytes)
     return literal;
 }
 
+/// Nothing for invalid hexadecimal digits.
+std::optional<std::string> expressionOfQuery(const FindQuery& query)
+{
+    switch (query.mode) {
+    case FindQuery::Mode::Substring:
+        return "text contains " + quotedLiteral(query.text);
+    case FindQuery::Mode::Regex:
+        return "text matches " + quotedLiteral(query.text);
+    case FindQuery::Mode::Key:
+        return "key = " + quotedLiteral(query.text);
+    case FindQuery::Mode::Header:
+        return "header = " + quotedLiteral(query.text);
+    case FindQuery::Mode::Hex:
+        if (const auto bytes = parseHexBytes(query.text)) {
+            return "text contains " + hexLiteral(*bytes);
+        }
+        return std::nullopt;
+    case FindQuery::Mode::Filter:
+        break;
+    }
+    return query.text;
+}
+
+/// Tries the readings in the same order as parseSearch(). The search must have no fault.
+std::string expressionOfSearch(std::string_view typed)
+{
+    if (const std::optional<FindQuery> query = parseFindQuery(typed)) {
+        return expressionOfQuery(*query).value_or(std::string());
+    }
+    if (!parseRecordFilter(typed).fault) {
+        return std::string(typed);
+    }
+    if (mayBeNamedContent(typed) && parseNamedContent(typed)) {
+        const std::size_t colon = typed.find(':');
+        return quotedLiteral(withoutSpacesAround(typed.substr(0, colon))) + ": " +
+               quotedLiteral(withoutSpacesAround(typed.substr(colon + 1)));
+    }
+    return "text contains " + quotedLiteral(typed);
+}
+
 } // namespace
 
 std::optional<FindQuery> parseFindQuery(std::string_view typed)
@@ -55,8 +109,10 @@ std::optional<FindQuery> parseFindQuery(std::string_view typed)
             return FindQuery{mode, std::string(typed.substr(start))};
         }
     }
-    if (typed.starts_with("pid:")) {
-        return FindQuery{Mode::Filter, "producer = " + std::string(typed.substr(4))};
+
+    constexpr std::string_view kProducerPrefix = "pid:";
+    if (typed.starts_with(kProducerPrefix)) {
+        return FindQuery{Mode::Filter, "producer = " + std::string(typed.substr(kProducerPrefix.size()))};
     }
     if (typed.size() > 2 && typed.front() == '"' && typed.back() == '"') {
         return FindQuery{Mode::Substring, std::string(typed.substr(1, typed.size() - 2))};
@@ -66,24 +122,11 @@ std::optional<FindQuery> parseFindQuery(std::string_view typed)
 
 ParsedBatchFilter compileQuery(const FindQuery& query)
 {
-    switch (query.mode) {
-    case FindQuery::Mode::Substring:
-        return parseBatchFilter("text contains " + quotedLiteral(query.text));
-    case FindQuery::Mode::Regex:
-        return parseBatchFilter("text matches " + quotedLiteral(query.text));
-    case FindQuery::Mode::Key:
-        return parseBatchFilter("key = " + quotedLiteral(query.text));
-    case FindQuery::Mode::Header:
-        return parseBatchFilter("header = " + quotedLiteral(query.text));
-    case FindQuery::Mode::Hex:
-        if (const auto bytes = parseHexBytes(query.text)) {
-            return parseBatchFilter("text contains " + hexLiteral(*bytes));
-        }
+    const std::optional<std::string> expression = expressionOfQuery(query);
+    if (!expression) {
         return {{}, sentence(CORE_TEXT("core", "Expected pairs of hexadecimal digits, such as 00 0B FF."))};
-    case FindQuery::Mode::Filter:
-        break;
     }
-    return parseRecordFilter(query.text);
+    return query.mode == FindQuery::Mode::Filter ? parseRecordFilter(*expression) : parseBatchFilter(*expression);
 }
 
 ParsedBatchFilter parseSearch(std::string_view typed)
@@ -114,10 +157,22 @@ ParsedBatchFilter parseFilterOption(std::string_view typed)
     return typed.starts_with('"') ? parseRecordFilter(typed) : parseSearch(typed);
 }
 
+std::string searchAsOperandOfAnd(std::string_view typed)
+{
+    if (parseSearch(typed).filter.empty()) {
+        return {};
+    }
+    // "and" binds more tightly than "or", so an expression with "or" needs parentheses.
+    static const Pattern kAlternative(Pattern::Kind::Regex, R"((?i)\bor\b|\|\|)");
+    const std::string expression(withoutSpacesAround(expressionOfSearch(typed)));
+    return kAlternative.matches(std::as_bytes(std::span(expression))) ? '(' + expression + ')' : expression;
+}
+
 std::string quotedLiteral(std::string_view text)
 {
     std::string literal = "\"";
     for (const char c : text) {
+        // A filter escapes a quote by doubling it.
         literal.append(c == '"' ? 2 : 1, c);
     }
     return literal + '"';
@@ -125,6 +180,7 @@ std::string quotedLiteral(std::string_view text)
 
 std::string filterLiteral(std::string_view bytes)
 {
+    // escapeName() changes backslashes, control characters and bytes that are not UTF-8.
     return escapeName(bytes) == bytes ? quotedLiteral(bytes) : hexLiteral(bytes);
 }
 

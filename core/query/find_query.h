@@ -24,6 +24,8 @@ ParsedBatchFilter compileQuery(const FindQuery& query);
 ParsedBatchFilter parseSearch(std::string_view typed);
 /// The same for --filter, where `"a" or "b"` is an expression and not one text in quotes.
 ParsedBatchFilter parseFilterOption(std::string_view typed);
+/// The search as an expression that "and" can follow without changing its meaning. Empty if it has a fault.
+std::string searchAsOperandOfAnd(std::string_view typed);
 /// Text as a value in a filter.
 std::string quotedLiteral(std::string_view text);
 /// Arbitrary bytes as a value in a filter: quoted text, or x:00ff.

@@ -1,3 +1,9 @@
+// Each poll has three steps:
+//   1. List the segments, and report those that are gone.
+//   2. Check that the last batch that was read is still in its place. If it is not, the log was truncated or compacted,
+//      and the follower seeks to where it can go on. It remembers the last few thousand batches to find that place.
+//   3. Read on to the end of the log, from one segment into the next.
+
 #include "core/query/follow.h"
 
 #include <algorithm>
@@ -23,7 +29,7 @@ FollowEvent segmentEvent(FollowEvent::Kind kind, Offset segment, const char* mes
 
 std::string_view followEventName(FollowEvent::Kind kind)
 {
-    constexpr std::array kNames = {"batch", "roll", "truncated", "deleted", "rewritten", "corrupt"};
+    constexpr std::array kNames = {"batch", "roll", "truncated", "deleted", "rewritten", "corrupt"}; // by Kind
     return kNames.at(static_cast<std::size_t>(kind));
 }
 
@@ -82,20 +88,24 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
     }
     reportDeleted(listed.value(), sink);
     logs_ = std::move(listed).value();
+    // With no segment yet, all that appears later is new. So the poll that finds it must not skip to the end.
     if (logs_.empty()) {
         from_ = from_.value_or(next_);
         return Done{};
     }
+
     if (!segment_) {
         if (const auto found = seek(from_, context); !found) {
             return found.error();
         }
     }
-    Status status = checkPosition(context, sink);
+    Status status = recoverIfLogChanged(context, sink);
+
     while (status) {
         const auto later = logs_.upper_bound(*segment_);
-        status = readSegment(later == logs_.end(), context, sink);
-        if (!status || later == logs_.end() || context.stopRequested()) {
+        const bool isActive = later == logs_.end();
+        status = readSegment(isActive, context, sink);
+        if (!status || isActive || context.stopRequested()) {
             break;
         }
         segment_ = next_ = later->first;
@@ -105,6 +115,8 @@ Status LogFollower::advance(const RunContext& context, const Sink& sink)
                               CORE_TEXT("core", "Rolled new log segment at offset %1.")));
         }
     }
+
+    // Without a start offset, the first poll only finds the end of the log.
     if (status && !from_) {
         from_ = next_;
     }
@@ -122,15 +134,19 @@ Result<Offset> LogFollower::seek(std::optional<Offset> target, const RunContext&
     if (partition.segments.empty()) {
         return Error{Errc::Io, "the partition has no log segments"};
     }
+
     const Offset end = glanceLogEnd(partition).value_or(target.value_or(partition.segments.back().base));
     const Offset wanted = std::min(target.value_or(end), end);
     const Segment* const segment = partition.segmentOf(wanted);
     segment_ = next_ = (segment != nullptr ? *segment : partition.segments.front()).base;
     pos_ = searchedSize_ = 0;
     recent_.clear();
+
+    // Far into a segment, the index saves reading it from its start.
     if (wanted - next_ > kRememberedBatches) {
         const auto found = findOffset(partition, wanted + -kRememberedBatches, context, {.withTruth = false});
         const auto place = found ? found.value().broker : std::nullopt;
+        // The index may be corrupt, so its answer counts only inside this segment and not beyond the target.
         if (place && place->segment == next_ && place->batch.baseOffset <= wanted) {
             pos_ = static_cast<std::uint64_t>(place->batch.pos.value);
         }
@@ -138,7 +154,7 @@ Result<Offset> LogFollower::seek(std::optional<Offset> target, const RunContext&
     return wanted;
 }
 
-/// How many of `recent_` there are up to the newest one that is still in place.
+/// The number of batches in `recent_`, up to and including the newest one that is still in its place on disk.
 Result<std::size_t> LogFollower::countIntact() const
 {
     std::optional<Offset> opened;
@@ -160,8 +176,10 @@ Result<std::size_t> LogFollower::countIntact() const
     return count;
 }
 
-Status LogFollower::checkPosition(const RunContext& context, const Sink& sink)
+/// If what was last read is no longer in the log, reports that and moves to where following goes on.
+Status LogFollower::recoverIfLogChanged(const RunContext& context, const Sink& sink)
 {
+    // Nothing that was read is in question if retention has deleted all of it, or if the segment was not begun yet.
     const Offset segment = *segment_;
     const bool exists = logs_.contains(segment);
     const bool expired = logs_.begin()->first > segment && logs_.begin()->first >= next_;
@@ -175,7 +193,9 @@ Status LogFollower::checkPosition(const RunContext& context, const Sink& sink)
     if (exists && intact.value() == recent_.size()) {
         return Done{};
     }
-    // Once a segment has rolled, the cleaner can have changed it too.
+
+    // Once a segment has rolled, the cleaner can have changed it too, and following goes on at the same offset.
+    // Otherwise it is a truncation, and following goes back to the last batch that is left, or as far as it remembers.
     const bool rolled = logs_.rbegin()->first >= next_;
     const Offset oldEnd = next_;
     Offset resume = next_;
@@ -186,7 +206,10 @@ Status LogFollower::checkPosition(const RunContext& context, const Sink& sink)
     if (!found) {
         return found.error();
     }
+
+    // seek() has moved to before that offset. The batches in between are read again, but not reported again.
     from_ = found.value();
+
     if (rolled) {
         sink({FollowEvent::Kind::Rewritten, segment,
               sentence(CORE_TEXT("core", "Segment %1 was rewritten by compaction or truncation."),
@@ -211,6 +234,7 @@ Status LogFollower::readSegment(bool active, const RunContext& context, const Si
     if (!log) {
         return log.error();
     }
+
     PagesBehind pages(log.value(), pos_);
     while (pos_ < log.value().size() && !context.stopRequested()) {
         if (const auto batch = validBatchAt(log.value().bytes(), pos_)) {
@@ -234,19 +258,23 @@ Status LogFollower::readSegment(bool active, const RunContext& context, const Si
 /// False if the bytes at the position may still become a batch, or are preallocated space.
 bool LogFollower::skipCorrupt(const FileContent& log, bool active, const RunContext& context, const Sink& sink)
 {
-    if (active && log.size() == searchedSize_) {
+    if (active && log.size() == searchedSize_) { // an earlier poll has searched these very bytes
         return false;
     }
     const std::uint64_t next = findNextBatch(log, pos_ + 1, context);
     if (validBatchAt(log.bytes(), pos_) || context.stopRequested()) {
         return true; // the broker finished writing it meanwhile
     }
+
     const bool zeros =
         std::ranges::all_of(log.bytes(pos_, kLogOverhead), [](std::byte b) { return b == std::byte{0}; });
+    // No batch follows. In a closed segment, that is corruption unless the rest is preallocated zeros.
     if (next == log.size() && (active || zeros)) {
         searchedSize_ = log.size();
         return false;
     }
+
+    // Corrupt bytes that lie wholly before the start offset are skipped silently.
     const auto after = validBatchAt(log.bytes(), next);
     if (from_ && (!after || after->baseOffset > *from_ || !isSkipping())) {
         sink({FollowEvent::Kind::Corrupt, *segment_,

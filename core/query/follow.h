@@ -50,7 +50,7 @@ private:
     void reportDeleted(const Logs& current, const Sink& sink) const;
     Result<Offset> seek(std::optional<Offset> target, const RunContext& context);
     Result<std::size_t> countIntact() const;
-    Status checkPosition(const RunContext& context, const Sink& sink);
+    Status recoverIfLogChanged(const RunContext& context, const Sink& sink);
     Status readSegment(bool active, const RunContext& context, const Sink& sink);
     bool skipCorrupt(const FileContent& log, bool active, const RunContext& context, const Sink& sink);
     bool isSkipping() const { return !from_ || next_ < *from_; }
@@ -58,14 +58,14 @@ private:
     std::shared_ptr<const Directory> logDir_;
     std::shared_ptr<const Directory> directory_; // logDir_ as the current poll sees it
     std::string dir_;
-    std::optional<Offset> from_; // batches before it are not reported
-    Logs logs_;
-    std::optional<Offset> segment_;
-    std::uint64_t pos_ = 0;
-    Offset next_ = {};
+    std::optional<Offset> from_;     // batches before it are not reported
+    Logs logs_;                      // as last listed
+    std::optional<Offset> segment_;  // that is being read; nothing before the first seek()
+    std::uint64_t pos_ = 0;          // of the next batch in that segment
+    Offset next_ = {};               // the offset after the last batch that was read
     std::deque<Seen> recent_;        // reveals a truncation even if the log has grown again
     std::uint64_t searchedSize_ = 0; // of the file when no batch was found after pos_
-    int failures_ = 0;
+    int failures_ = 0;               // polls in a row
 };
 
 } // namespace core

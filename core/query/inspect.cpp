@@ -1,3 +1,6 @@
+// formatValue() has no schema, so it guesses: JSON, then Protobuf's wire format, then text, and otherwise a hex dump.
+// Each formatter stops a little after kMaxFormattedBytes, which shows formatValue() that the result is truncated.
+
 #include "core/query/inspect.h"
 
 #include <algorithm>
@@ -54,7 +57,14 @@ std::string indentJson(std::string_view json)
         } else if (static_cast<unsigned char>(c) > ' ') {
             const bool opened = out.ends_with('{') || out.ends_with('[');
             const bool closes = c == '}' || c == ']';
-            depth = depth + (opened ? 1 : 0) - (closes ? 1 : 0);
+            if (opened) {
+                ++depth;
+            }
+            if (closes) {
+                --depth;
+            }
+
+            // A line ends after an opening bracket, before a closing one and after a comma. {} and [] stay together.
             if (opened != closes || out.ends_with(',')) {
                 out.append("\n").append(2 * std::min(depth, kMaxNesting), ' ');
             }
@@ -81,6 +91,7 @@ std::string hexDump(Bytes bytes)
     return out;
 }
 
+/// A plain varint: this undoes the zigzag decoding of ByteCursor.
 std::optional<std::uint64_t> readWireVarint(ByteCursor& cursor)
 {
     const auto zigzag = cursor.readVarlong();
@@ -92,6 +103,7 @@ std::optional<std::uint64_t> readWireVarint(ByteCursor& cursor)
 
 std::optional<std::string> wireMessage(Bytes bytes, std::size_t depth);
 
+/// Without a schema, a field with a length can be a string or a nested message. Printable bytes count as a string.
 std::string wireBytes(Bytes bytes, std::size_t depth)
 {
     // A line feed is also the tag of a string in field 1.
@@ -126,6 +138,7 @@ std::optional<std::string> wireValue(ByteCursor& cursor, std::uint64_t type, std
     if (type == kFixed32) {
         return wireFixed<std::uint32_t, float>(cursor);
     }
+
     const auto number = readWireVarint(cursor);
     if (number && type == kVarint) {
         return fmt::format(": {}", static_cast<std::int64_t>(*number));
@@ -171,6 +184,7 @@ FormattedValue formatContent(Bytes bytes, bool afterSchemaId)
     if (printable && parsable && text.find_first_of("{[") != std::string_view::npos && nlohmann::json::accept(text)) {
         return {sentence("JSON"), indentJson(text)};
     }
+    // Short text often parses as Protobuf by chance. A line feed is the tag with which many messages begin.
     if (parsable && (!printable || text.starts_with('\n'))) {
         if (auto fields = formatProtobuf(afterSchemaId ? skipMessageIndexes(bytes) : bytes)) {
             return {sentence(CORE_TEXT("core", "parses as Protobuf")), std::move(*fields)};
@@ -205,6 +219,7 @@ FormattedValue formatValue(Bytes bytes)
     const std::int32_t id =
         bytes.size() > kPrefixBytes && bytes[0] == std::byte{0} ? loadBe<std::int32_t>(&bytes[1]) : 0;
     const bool hasId = id > 0 && id < kMaxLikelyId && bytes.size() != sizeof(std::int64_t); // more likely a long
+
     FormattedValue value = formatContent(bytes.subspan(hasId ? kPrefixBytes : 0), hasId);
     if (hasId) {
         value.schemaId = id;
@@ -222,6 +237,7 @@ std::vector<Interpretation> interpretBytes(Bytes bytes, std::size_t selected)
     addInteger<std::int16_t>(all, bytes, "int16", "uint16");
     addInteger<std::int32_t>(all, bytes, "int32", "uint32");
     addInteger<std::int64_t>(all, bytes, "int64", "uint64");
+
     if (ByteCursor cursor(bytes); const auto value = readWireVarint(cursor)) {
         all.push_back({"varint (zigzag)", arg::number(*ByteCursor(bytes).readVarlong())});
         all.push_back({CORE_TEXT("core", "unsigned varint"), arg::words(std::to_string(*value))});
@@ -235,10 +251,13 @@ std::vector<Interpretation> interpretBytes(Bytes bytes, std::size_t selected)
     if (bytes.size() >= kUuidBytes) {
         all.push_back({"UUID", arg::words(uuidText(bytes.first(kUuidBytes)))});
     }
+
     if (selected > 0 && selected <= std::min(bytes.size(), kMaxInspectedBytes)) {
         all.push_back({CORE_TEXT("core", "CRC-32C of selection"), arg::hex32(crc32c(bytes.first(selected)))});
         all.push_back({CORE_TEXT("core", "CRC-32 of selection"), arg::hex32(crc32(bytes.first(selected)))});
     }
+
+    // The bytes count as a batch only if its CRC is right.
     const auto batch = batchAt(bytes, 0);
     if (batch && batch->size <= kMaxInspectedBytes &&
         computeBatchCrc(bytes.first(batch->size), batch->magic) == batch->crc) {

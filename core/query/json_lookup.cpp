@@ -1,3 +1,10 @@
+// The fast path for a search such as `customer.tier = gold` in records that hold JSON. lookUpInJson() parses the value,
+// and JsonFieldWalk follows the path through it, from the root or from any depth. Each field that it reaches is tested
+// by the FieldCondition, which compares text.
+//
+// simdjson keeps the value of a number and not its spelling, so judge() cannot always tell. One accepted field still
+// decides. Otherwise such a doubt leaves the answer to the caller's slower decoder.
+
 #include "core/query/json_lookup.h"
 
 #include <simdjson.h>
@@ -28,7 +35,7 @@ public:
             padded_.resize(capacity + simdjson::SIMDJSON_PADDING);
         }
         json.copy(padded_.data(), json.size());
-        return parser_.parse(padded_.data(), json.size(), false);
+        return parser_.parse(padded_.data(), json.size(), /*realloc_if_needed=*/false);
     }
 
 private:
@@ -56,6 +63,8 @@ public:
             return true;
         }
 
+        // A step can name an element by its index. Otherwise an array stands for each of its elements, and uses up no
+        // step.
         if (simdjson::dom::array array; value.get(array) == simdjson::SUCCESS) {
             std::size_t index = 0;
             for (const JsonElement element : array) {
@@ -117,6 +126,7 @@ private:
         case JsonType::NULL_VALUE:
             return condition_.accepts("null");
         default:
+            // An array or an object, which the condition would compare as JSON text.
             return condition_.mayAcceptContainers() ? std::nullopt : std::optional(false);
         }
     }

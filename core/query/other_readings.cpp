@@ -1,3 +1,10 @@
+// When a search finds nothing, the window suggests a similar one that does. A reading is one way to understand the
+// typed text. otherReadings() rewrites the text into candidates in the search syntax (find_query.h), and
+// nearestReadingWithMatch() runs them in that order over the list of records.
+//
+// The `reading` of a parsed search is a sentence that says how it was understood, so equal sentences mean equal
+// searches. The Go field is the window's input for jumping to a place or searching.
+
 #include "core/query/other_readings.h"
 
 #include <re2/re2.h>
@@ -10,13 +17,16 @@ namespace {
 
 constexpr std::uint64_t kBytesSearchedPerReading = std::uint64_t{256} << 20;
 
-constexpr const char* kAsRegexText = CORE_TEXT("core", "There are matches if it is read as a regular expression.");
+constexpr const char* kAsRegexText =
+    CORE_TEXT("core", "There are matches if the query is read as a regular expression.");
 constexpr const char* kAsFieldText =
     CORE_TEXT("core", "There are matches if the name is read as a field of the value.");
-constexpr const char* kAsPartText = CORE_TEXT("core", "There are matches for a part of the content, ignoring case.");
-constexpr const char* kAsFilterText = CORE_TEXT("core", "There are matches if it is read as several conditions.");
+constexpr const char* kAsPartText =
+    CORE_TEXT("core", "There are matches if the query is read as a substring and case is ignored.");
+constexpr const char* kAsFilterText =
+    CORE_TEXT("core", "There are matches if the query is read as several conditions.");
 constexpr const char* kWithoutQuotesText = CORE_TEXT("core", "There are matches without the quotes.");
-constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if it is read as literal text.");
+constexpr const char* kAsLiteralText = CORE_TEXT("core", "There are matches if the query is read as literal text.");
 constexpr const char* kElsewhereText = CORE_TEXT("core", "The content occurs elsewhere in the records.");
 
 bool hasRegexSyntax(std::string_view text)
@@ -45,6 +55,7 @@ void addReadingsOfField(std::vector<OtherReading>& readings, const std::string& 
 
 std::vector<OtherReading> otherReadings(std::string_view typed)
 {
+    // Matches `name: content`, `name = content` and `name == content`.
     static const re2::RE2 kOneField(R"re(\s*([^\s:=!<>()"]+)\s*(?::|==?)\s*(.*\S)\s*)re");
     const std::string text(typed);
     const std::optional<FindQuery> prefixed = parseFindQuery(typed);
@@ -69,6 +80,7 @@ std::vector<OtherReading> otherReadings(std::string_view typed)
     }
     readings.push_back({'"' + searched + '"', sentence(kAsLiteralText)});
 
+    // Drop the readings that are invalid, and those that mean the same as the search that has just found nothing.
     const std::string understood = english(parseSearch(typed).reading);
     std::erase_if(readings, [&understood](const OtherReading& reading) {
         const ParsedBatchFilter parsed = parseSearch(reading.search);
@@ -87,6 +99,7 @@ std::optional<OtherReading> nearestReadingWithMatch(std::string_view typed, cons
             return !found;
         };
         const ListQuery query{.filter = parseSearch(reading.search).filter, .rows = rows};
+        // A read that fails or is cancelled ends the attempt.
         if (!list.read(query, {}, list.end(), context, stopAtRecord, kBytesSearchedPerReading)) {
             break;
         }

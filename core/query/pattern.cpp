@@ -1,3 +1,6 @@
+// Text that ignores case and regular expressions go to RE2. Bytes, and text that is not UTF-8, go to memmem(). Before
+// RE2 looks for a text, the much quicker mayContain() rules out most of the data.
+
 #include "core/query/pattern.h"
 
 #include <algorithm>
@@ -27,7 +30,7 @@ std::string withStrayBytesAsCharacters(std::string_view chars)
     while (!chars.empty()) {
         const auto byte = static_cast<unsigned char>(chars.front());
         const std::size_t length = byte < 0x80 ? 1 : utf8SequenceLength(chars);
-        if (length == 0) {
+        if (length == 0) { // U+0080 to U+00FF take two bytes in UTF-8
             *to++ = static_cast<char>(0xc0 | byte >> 6);
             *to++ = static_cast<char>(byte & 0xbf);
         }
@@ -52,11 +55,14 @@ std::size_t originalPosition(std::string_view chars, std::size_t converted)
     return pos;
 }
 
-std::optional<std::size_t> firstMatch(const re2::RE2& regex, std::string_view chars)
+std::optional<MatchedRange> firstMatch(const re2::RE2& regex, std::string_view chars)
 {
     re2::StringPiece match;
-    const bool found = regex.Match({chars.data(), chars.size()}, 0, chars.size(), re2::RE2::UNANCHORED, &match, 1);
-    return found ? std::optional(static_cast<std::size_t>(match.data() - chars.data())) : std::nullopt;
+    if (!regex.Match({chars.data(), chars.size()}, 0, chars.size(), re2::RE2::UNANCHORED, &match, 1)) {
+        return std::nullopt;
+    }
+    const auto from = static_cast<std::size_t>(match.data() - chars.data());
+    return MatchedRange{.from = from, .to = from + match.size()};
 }
 
 bool hasMatch(const re2::RE2& regex, std::string_view chars)
@@ -114,22 +120,32 @@ Text Pattern::fault() const
                                    {arg::words(escapeName(regex_->error()))});
 }
 
-std::optional<std::size_t> Pattern::find(Bytes bytes) const
+std::optional<MatchedRange> Pattern::find(Bytes bytes) const
 {
+    // An empty span can have a null pointer, which memmem() would return for a match of the empty text.
     const std::string_view chars = bytes.empty() ? std::string_view("") : textOf(bytes);
     if (!mayContain(chars, requiredText_)) {
         return std::nullopt;
     }
+
     if (binaryRegex_ != nullptr && isBinaryData(chars)) {
-        const std::optional<std::size_t> pos = firstMatch(*binaryRegex_, withStrayBytesAsCharacters(chars));
-        return pos ? std::optional(originalPosition(chars, *pos)) : std::nullopt;
+        const std::optional<MatchedRange> match = firstMatch(*binaryRegex_, withStrayBytesAsCharacters(chars));
+        if (!match) {
+            return std::nullopt;
+        }
+        return MatchedRange{.from = originalPosition(chars, match->from), .to = originalPosition(chars, match->to)};
     }
     if (regex_ != nullptr) {
         return firstMatch(*regex_, chars);
     }
+
     const auto* const found =
         static_cast<const char*>(::memmem(chars.data(), chars.size(), text_.data(), text_.size()));
-    return found == nullptr ? std::nullopt : std::optional(static_cast<std::size_t>(found - chars.data()));
+    if (found == nullptr) {
+        return std::nullopt;
+    }
+    const auto from = static_cast<std::size_t>(found - chars.data());
+    return MatchedRange{.from = from, .to = from + text_.size()};
 }
 
 bool Pattern::matches(Bytes bytes) const

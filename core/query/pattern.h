@@ -17,6 +17,13 @@ class RE2;
 
 namespace core {
 
+/// Bytes [from, to) of a text.
+struct MatchedRange {
+    std::size_t from = 0;
+    std::size_t to = 0;
+    friend bool operator==(const MatchedRange&, const MatchedRange&) = default;
+};
+
 class Pattern {
 public:
     enum class Kind : std::uint8_t { Equals, ContainsBytes, ContainsText, Regex }; // ContainsText ignores case
@@ -27,8 +34,8 @@ public:
     const std::string& text() const { return text_; }
     /// Empty if the pattern is usable.
     Text fault() const;
-    /// The position of the first match.
-    std::optional<std::size_t> find(Bytes bytes) const;
+    /// The first match.
+    std::optional<MatchedRange> find(Bytes bytes) const;
     bool matches(Bytes bytes) const;
     /// False only if no part of `bytes` can match.
     bool mayOccurIn(Bytes bytes) const;

@@ -1,3 +1,9 @@
+// Forwards, ListScan walks the logs from a place and gives each row to a sink. It keeps an "edge", the place up to
+// which everything was looked at, so that a read that ends early can be continued.
+//
+// A log cannot be walked backwards. So findBack() steps back by a growing number of bytes to the start of a batch
+// (BatchStarts), reads forwards from there, and repeats that until it has seen enough rows.
+
 #include "core/query/record_list.h"
 
 #include <algorithm>
@@ -15,8 +21,8 @@ constexpr std::size_t kOpenPartitions = 8;
 constexpr std::uint64_t kFirstBackStep = std::uint64_t{32} << 10;
 constexpr std::uint64_t kLargestBackStep = std::uint64_t{8} << 20;
 constexpr std::uint64_t kMarkSpacing = std::uint64_t{256} << 10;
-constexpr std::uint64_t kCostOfOpening = std::uint64_t{256} << 10; // a file, counted as bytes read
-constexpr std::int64_t kPastBatch = std::numeric_limits<std::int64_t>::max();
+constexpr std::uint64_t kCostOfOpening = std::uint64_t{256} << 10;            // a file, counted as bytes read
+constexpr std::int64_t kPastBatch = std::numeric_limits<std::int64_t>::max(); // as an index: after all of its records
 
 const Error kListStopped{Errc::Cancelled, "listing records was cancelled"};
 
@@ -38,7 +44,7 @@ public:
         }
     }
 
-    /// Calls must come with descending positions.
+    /// The start of some batch not far before `pos`. Calls must come with descending positions.
     std::uint64_t atOrBefore(std::uint64_t pos, const RunContext& context)
     {
         if (pos < kMarkSpacing) {
@@ -47,6 +53,8 @@ public:
         if (const auto indexed = marks_.empty() ? byIndex(pos) : std::nullopt) {
             return *indexed;
         }
+
+        // Without a usable index, the segment is walked once, and the later calls use the starts noted on the way.
         if (marks_.empty()) {
             marks_.push_back(0);
             std::ignore = walkLog(log_, {.to = pos + 1}, context, [this](const WalkBlock& block) {
@@ -79,9 +87,11 @@ private:
         if (low == 0) {
             return std::nullopt;
         }
+
         const OffsetEntry entry = index_.at(low - 1);
         const auto start = static_cast<std::uint64_t>(entry.position);
         const auto header = wholeEntryAt(log_.bytes(), start);
+        // The header of a compressed legacy batch has only its last offset, so its base offset is not compared.
         const bool confirmed = header && header->lastOffset >= index_.base() &&
                                (header->isLegacy() || header->baseOffset <= entry.offset) &&
                                checkedBatchRow(log_.bytes(), *header).crcValid;
@@ -90,12 +100,17 @@ private:
 
     const FileContent& log_;
     OffsetIndexView index_;
-    std::vector<std::uint64_t> marks_;
+    std::vector<std::uint64_t> marks_; // starts of batches, at least kMarkSpacing apart
 };
+
+bool isTailOfZeros(const DamagedRange& range)
+{
+    return range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes;
+}
 
 Text damageSentence(const DamagedRange& range)
 {
-    if (range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes) {
+    if (isTailOfZeros(range)) {
         return sentence(CORE_TEXT("core", "The segment ends with %1 of zeros."), {arg::fileSize(range.bytes)});
     }
     if (range.kind == DamageKind::TornTail) {
@@ -116,13 +131,15 @@ Text batchSentence(const BatchRow& batch)
 
 Text restSentence(const DecodeOutcome& outcome)
 {
-    return sentence(outcome.state == DecodeOutcome::State::OverLimit
-                        ? CORE_TEXT("core", "The rest of this batch is too large to decompress.")
-                    : outcome.records == 0 ? CORE_TEXT("core", "The records of this batch cannot be decoded.")
-                                           : CORE_TEXT("core", "The rest of this batch cannot be decoded."));
+    if (outcome.state == DecodeOutcome::State::OverLimit) {
+        return sentence(CORE_TEXT("core", "The rest of this batch is too large to decompress."));
+    }
+    return sentence(outcome.records == 0 ? CORE_TEXT("core", "The records of this batch cannot be decoded.")
+                                         : CORE_TEXT("core", "The rest of this batch cannot be decoded."));
 }
 
-/// Gives the entries in [from, to) to a sink, one segment at a time.
+/// Gives the entries in [from, to) to a sink, one segment at a time. `entry_` is filled in on the way down from the
+/// partition to the record. The functions whose names begin with scan, give or pass return whether to go on.
 class ListScan {
 public:
     ListScan(const ListQuery& query, const ListPlace& from, const ListPlace& to, const RunContext& context,
@@ -139,83 +156,102 @@ public:
 
     const ListPlace& edge() const { return edge_; }
 
-    /// Each of these returns whether to go on.
-    bool partition(std::size_t number, const Result<RecordList::Shared>& opened)
+    bool scanPartition(std::size_t number, const Result<RecordList::Shared>& opened)
     {
         entry_ = {.place = {number}};
         if (!opened) {
-            return unreadable(opened.error()) && pass(kCostOfOpening);
+            return giveUnreadable(opened.error()) && pass(kCostOfOpening);
         }
+
         const ListedPartition& listed = *opened.value();
         entry_.partition = &listed;
         filter_ = listed.adapted(query_.filter);
         stop_ = isAsConsumer() ? listed.consumerStop(context_) : ListedPartition::Stop();
         return pass(listed.dir.segments.empty() ? kCostOfOpening : 0) &&
-               std::ranges::all_of(listed.dir.segments, [this](const Segment& one) { return segment(one); });
+               std::ranges::all_of(listed.dir.segments, [this](const Segment& one) { return scanSegment(one); });
     }
 
 private:
-    bool segment(const Segment& one)
+    bool scanSegment(const Segment& segment)
     {
-        entry_.segment = &one;
+        entry_.segment = &segment;
         entry_.batch = {};
-        entry_.place = {entry_.place.partition, one.base};
-        const auto order = [&](const ListPlace& other) {
-            return std::tie(entry_.place.partition, one.base) <=> std::tie(other.partition, other.segment);
+        entry_.place = {entry_.place.partition, segment.base};
+        const auto comparedWith = [&](const ListPlace& other) {
+            return std::tie(entry_.place.partition, segment.base) <=> std::tie(other.partition, other.segment);
         };
-        if (std::is_lt(order(from_))) {
+        if (std::is_lt(comparedWith(from_))) {
             return true;
         }
         if (entry_.place >= to_) {
             return false;
         }
-        const Result<FileContent> log = openFile(entry_.partition->dir, one.log.name);
+
+        const Result<FileContent> log = openFile(entry_.partition->dir, segment.log.name);
         if (!log) {
-            return unreadable(log.error()) && pass(kCostOfOpening);
+            return giveUnreadable(log.error()) && pass(kCostOfOpening);
         }
         entry_.log = log.value().bytes();
         spent_ += kCostOfOpening;
-        previous_ = std::is_eq(order(from_)) ? std::min(from_.walkFrom, log.value().size()) : 0;
+
+        // Only the segments of `from_` and `to_` are walked in part.
+        previous_ = std::is_eq(comparedWith(from_)) ? std::min(from_.walkFrom, log.value().size()) : 0;
         WalkOptions options{.from = previous_};
-        if (std::is_eq(order(to_)) && to_.pos < entry_.log.size()) {
+        if (std::is_eq(comparedWith(to_)) && to_.pos < entry_.log.size()) {
             options.to = to_.pos + 1;
         }
+
         bool goOn = true;
         const auto walked = walkLog(log.value(), options, context_, [&](const WalkBlock& block) {
             goOn = visitInOrder(
-                block, [this](const WalkedBatch& found) { return batch(found); },
-                [this](const DamagedRange& found) { return damage(found); });
+                block, [this](const WalkedBatch& found) { return scanBatch(found); },
+                [this](const DamagedRange& found) { return scanDamage(found); });
             return goOn;
         });
         return walked && goOn;
     }
 
-    bool unreadable(const Error& error)
+    bool giveUnreadable(const Error& error)
     {
         return give(ListEntry::Kind::Unreadable, ListPlace::kWholeBatch,
                     sentence(CORE_TEXT("core", "Not listed: %1."), {arg::error(error)}));
     }
 
-    bool damage(const DamagedRange& range)
+    bool scanDamage(const DamagedRange& range)
     {
-        enter({{.pos = range.from, .size = range.bytes}, false});
-        const bool onlyZeros = range.kind == DamageKind::ZeroTail && range.zeroBytes == range.bytes;
+        enter({.header = {.pos = range.from, .size = range.bytes}, .crcValid = false});
         entry_.damage = &range;
-        const bool listed = !isAsConsumer() && (filter_.needsRecords() ? !onlyZeros : filter_.matches(range));
-        const bool goOn = isStopped()
-                              ? tellStop()
-                              : !listed || give(ListEntry::Kind::Damage, ListPlace::kWholeBatch, damageSentence(range));
+
+        // Corrupt bytes could hide a match of any filter on records, unless they are only zeros.
+        const bool listed =
+            !isAsConsumer() && (filter_.needsRecords() ? !isTailOfZeros(range) : filter_.matches(range));
+        bool goOn = true;
+        if (hasConsumerStopped()) {
+            goOn = giveConsumerStop();
+        } else if (listed) {
+            goOn = give(ListEntry::Kind::Damage, ListPlace::kWholeBatch, damageSentence(range));
+        }
+
         entry_.damage = nullptr;
         return goOn && pass(range.bytes);
     }
 
-    bool batch(const WalkedBatch& walked)
+    bool scanBatch(const WalkedBatch& walked)
     {
         enter(batchRow(entry_.log, walked.header, walked.crcValid()));
         previous_ = entry_.place.pos;
         entry_.place.index = kPastBatch;
-        return entry_.place <= from_ ||
-               ((isStopped() ? tellStop() : !mayBeListed() || records()) && pass(walked.header.size));
+        if (entry_.place <= from_) { // the walk can begin some batches earlier
+            return true;
+        }
+
+        bool goOn = true;
+        if (hasConsumerStopped()) {
+            goOn = giveConsumerStop();
+        } else if (mayBeListed()) {
+            goOn = scanRecords();
+        }
+        return goOn && pass(walked.header.size);
     }
 
     void enter(const BatchRow& row)
@@ -225,6 +261,8 @@ private:
         entry_.place.walkFrom = previous_; // from the batch before it, a corrupt range knows its first offset
     }
 
+    /// Also fills in the outcome of the batch's transaction. Finding it can mean reading far ahead, so a filter that
+    /// does not need it is asked first.
     bool mayBeListed()
     {
         BatchRow& row = entry_.batch;
@@ -238,25 +276,30 @@ private:
     }
 
     bool isAsConsumer() const { return query_.rows == ListQuery::Rows::ReadCommitted; }
-    bool isStopped() const
+    bool hasConsumerStopped() const
     {
         return std::tie(entry_.place.segment, entry_.place.pos) >= std::tie(stop_.segment, stop_.pos);
     }
 
-    bool tellStop()
+    /// The stop is one row. Nothing after it is listed.
+    bool giveConsumerStop()
     {
-        return entry_.place.segment != stop_.segment || entry_.place.pos != stop_.pos ||
-               give(ListEntry::Kind::ConsumerStop, ListPlace::kWholeBatch, stop_.why);
+        const bool isAtStop = entry_.place.segment == stop_.segment && entry_.place.pos == stop_.pos;
+        return !isAtStop || give(ListEntry::Kind::ConsumerStop, ListPlace::kWholeBatch, stop_.why);
     }
 
-    bool records()
+    /// A batch has a row of its own in a list of batches, and otherwise only if it is corrupt or empty. That row comes
+    /// before its first matching record.
+    bool scanRecords()
     {
         using Kind = ListEntry::Kind;
         const BatchRow& row = entry_.batch;
-        const bool grouped = query_.rows == ListQuery::Rows::Batches;
-        bool needsHead = grouped || !row.crcValid || (row.header.count == 0 && !isAsConsumer());
+        const bool listsBatches = query_.rows == ListQuery::Rows::Batches;
+        bool needsBatchRow = listsBatches || !row.crcValid || (row.header.count == 0 && !isAsConsumer());
+
         bool goOn = true;
         std::int64_t index = 0;
+        // A consumer gets nothing below the log start offset. An empty `start` compares below every offset.
         const std::optional<Offset> start = isAsConsumer() ? entry_.partition->dir.logStart() : std::nullopt;
         const DecodeOutcome outcome = decoder_.decode(entry_.log, row.header, [&](const Record& record) {
             const std::int64_t number = index++;
@@ -264,19 +307,26 @@ private:
                 return !context_.stopRequested();
             }
             entry_.record = &record;
-            goOn = !std::exchange(needsHead, false) || give(Kind::Batch, ListPlace::kWholeBatch, batchSentence(row));
-            goOn = goOn && (grouped || give(Kind::Record, number, {}));
+            if (std::exchange(needsBatchRow, false)) {
+                goOn = give(Kind::Batch, ListPlace::kWholeBatch, batchSentence(row));
+            }
+            goOn = goOn && (listsBatches || give(Kind::Record, number, {}));
             entry_.record = nullptr;
-            return goOn && !grouped && !context_.stopRequested();
+            return goOn && !listsBatches && !context_.stopRequested();
         });
+
+        // A batch that gave no record at all is listed if it could hide a match, or if the filter matches its header.
         const bool whole = outcome.state == DecodeOutcome::State::Whole;
-        if (goOn && needsHead && index == 0 && (filter_.needsRecords() ? !whole : filter_.matches(row))) {
+        if (goOn && needsBatchRow && index == 0 && (filter_.needsRecords() ? !whole : filter_.matches(row))) {
             goOn = give(Kind::Batch, ListPlace::kWholeBatch,
                         whole || !row.crcValid ? batchSentence(row) : restSentence(outcome));
         }
-        return goOn && (grouped || whole || give(Kind::Undecodable, index, restSentence(outcome)));
+
+        // Records that could not be decoded may hide a match, so they get a row whatever the filter is.
+        return goOn && (listsBatches || whole || give(Kind::Undecodable, index, restSentence(outcome)));
     }
 
+    /// Gives the current entry to the sink, if it lies in [from, to).
     bool give(ListEntry::Kind kind, std::int64_t index, Text problem)
     {
         entry_.place.index = index;
@@ -290,6 +340,7 @@ private:
         return sink_(entry_);
     }
 
+    /// Moves the edge past the current batch, corrupt range or file, and charges `bytes` to the limit of this read.
     bool pass(std::uint64_t bytes)
     {
         entry_.place.index = kPastBatch;
@@ -329,11 +380,12 @@ bool stepBack(const PartitionDir& partition, const ListPlace& to, const RunConte
         const Result<FileContent> opened = openFile(partition, segment.log.name);
         const FileContent log = opened ? opened.value() : FileContent();
         BatchStarts starts(partition, segment, log);
+
         std::uint64_t pos = segment.base == to.segment ? std::min(to.pos, log.size()) : log.size();
         do {
             const std::uint64_t start = starts.atOrBefore(pos - std::min(pos, length), context);
-            if (!step({to.partition, segment.base, start, ListPlace::kWholeBatch, start},
-                      pos - start + kCostOfOpening)) {
+            const ListPlace place{.partition = to.partition, .segment = segment.base, .pos = start, .walkFrom = start};
+            if (!step(place, pos - start + kCostOfOpening)) {
                 return false;
             }
             pos = start;
@@ -358,6 +410,7 @@ ListedPartition::Stop ListedPartition::consumerStop(const RunContext& context) c
     if (stop_) {
         return *stop_;
     }
+
     CommittedReader reader(dir, outcomes, std::nullopt, context);
     Stop stop;
     const auto walkBlock = [&](const Segment& segment, const WalkBlock& block) {
@@ -380,6 +433,8 @@ ListedPartition::Stop ListedPartition::consumerStop(const RunContext& context) c
     };
     std::ignore = walkPartition(dir, dir.segments, context, walkBlock,
                                 [&](const Segment&, const Result<WalkSummary>&) { return stop.why.empty(); });
+
+    // A walk that was cancelled may have missed the stop, so its result is not kept.
     if (!context.stopRequested()) {
         stop_ = stop;
     }
@@ -414,7 +469,7 @@ Result<ListEdge> RecordList::read(const ListQuery& query, const ListPlace& from,
     ListScan scan(query, from, to, context, sink, maxBytes);
     bool goOn = true;
     for (std::size_t number = from.partition; goOn && number < names_.size() && ListPlace{number} < to; ++number) {
-        goOn = scan.partition(number, open(number, context));
+        goOn = scan.scanPartition(number, open(number, context));
     }
     if (context.stopRequested()) {
         return kListStopped;
@@ -427,6 +482,9 @@ Result<ListEdge> RecordList::findBack(const ListQuery& query, const ListPlace& t
 {
     ListPlace edge = to;
     std::uint64_t spent = 0;
+
+    // Reads from `from` up to the edge, and moves the edge back: to the earliest entry that is still wanted, or else to
+    // `from`. The limit of bytes counts only once the edge has moved.
     const auto step = [&](const ListPlace& from, std::uint64_t bytes) {
         std::deque<ListPlace> found;
         std::ignore = read(query, from, edge, context, [&](const ListEntry& entry) {
@@ -441,20 +499,27 @@ Result<ListEdge> RecordList::findBack(const ListQuery& query, const ListPlace& t
         spent += bytes;
         return entries > 0 && (spent < maxBytes || edge == to) && !context.stopRequested();
     };
+
+    // The last step in a partition goes to its very start, where the row of an unreadable partition is.
     bool goOn = true;
     for (std::size_t number = std::min(to.partition + 1, names_.size()); goOn && number-- > 0;) {
         const Result<Shared> opened = open(number, context);
-        const ListPlace last = std::min(to, ListPlace{number, {std::numeric_limits<std::int64_t>::max()}, UINT64_MAX});
+        const ListPlace endOfPartition{
+            .partition = number, .segment = {std::numeric_limits<std::int64_t>::max()}, .pos = UINT64_MAX};
+        const ListPlace last = std::min(to, endOfPartition);
         goOn = (!opened || stepBack(opened.value()->dir, last, serially(context), step)) && step({number}, 0);
     }
     if (context.stopRequested()) {
         return kListStopped;
     }
+
+    // The start of the list is reached if no step ended the search, or if the last one ended exactly there.
     return ListEdge{edge, goOn || edge == ListPlace()};
 }
 
 ListPlace RecordList::aligned(ListPlace place, const RunContext& context) const
 {
+    // If the segment cannot be read, for whatever reason, the result is its start.
     const Result<Shared> opened = place.partition < names_.size() ? open(place.partition, context) : kListStopped;
     const Segment* const segment = opened ? opened.value()->dir.segment(place.segment) : nullptr;
     const Result<FileContent> log =
@@ -464,6 +529,8 @@ ListPlace RecordList::aligned(ListPlace place, const RunContext& context) const
     if (!log || wanted == 0) {
         return place;
     }
+
+    // The walk goes from a known start up to the position, and the last thing that it meets holds that position.
     const std::uint64_t pos = std::min(wanted, log.value().size());
     place.walkFrom = BatchStarts(opened.value()->dir, *segment, log.value()).atOrBefore(pos, serially(context));
     place.pos = place.walkFrom;
@@ -507,6 +574,8 @@ double RecordList::shareOf(const ListEntry& entry) const
         for (const Segment* segment = dir.segments.data(); segment != entry.segment; ++segment) {
             before += segment->log.size;
         }
+
+        // The records of a batch count as equally large.
         const BatchHeader& header = entry.batch.header;
         const double inBatch = header.count > 0 && entry.place.index > 0
                                    ? static_cast<double>(header.size) * static_cast<double>(entry.place.index) /

@@ -16,7 +16,7 @@
 
 namespace core {
 
-/// The default is the start of the list.
+/// Where a row is in the list, which is ordered by partition, segment, position and record. The default is its start.
 struct ListPlace {
     static constexpr std::int64_t kWholeBatch = -1;
 
@@ -139,7 +139,7 @@ private:
     std::vector<std::string> names_;
     Opener opener_;
     mutable std::mutex mutex_;
-    mutable std::deque<std::pair<std::size_t, Shared>> recent_;
+    mutable std::deque<std::pair<std::size_t, Shared>> recent_; // the partitions that were opened last, by number
 };
 
 } // namespace core

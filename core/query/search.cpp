@@ -182,7 +182,9 @@ public:
             flush();
             return false;
         }
-        return (bytes_ < kChunkBytes && batches_.size() < kChunkBatches) || flush();
+        // One thread searches at once, while the bytes that the walk has read are still in the processor's cache.
+        const bool gathersMore = !hasOneThread() && bytes_ < kChunkBytes && batches_.size() < kChunkBatches;
+        return gathersMore || flush();
     }
 
     bool flush()
@@ -223,6 +225,8 @@ public:
     std::int64_t undecodable() const { return undecodable_; }
 
 private:
+    bool hasOneThread() const { return context_.threads == 1; }
+
     TxnOutcome outcomeOf(const WalkedBatch& batch) const
     {
         return outcomes_.of(segment_->base, batch.header, context_);
@@ -252,7 +256,9 @@ private:
         BatchSearch search(*segment_, log_.bytes(), target_, context_);
         const HitSink stopAtFirst = [](const SearchHit&) { return false; };
         for (std::size_t i = from; i < to && !context_.stopRequested(); ++i) {
-            if (!search.search(batches_[i], stopAtFirst)) {
+            // A batch with a hit is decoded twice. With one thread, that only pays if it saves looking up an outcome.
+            const bool skipsPicking = hasOneThread() && !batches_[i].walked.header.isTransactional();
+            if (skipsPicking || !search.search(batches_[i], stopAtFirst)) {
                 found.batches.push_back(i);
             }
         }

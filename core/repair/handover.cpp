@@ -13,7 +13,7 @@ constexpr Sentence kDropMarkerWhy{
                       "replicas, the broker also leaves the ISR of all its partitions until it has caught up.")};
 constexpr Sentence kLower{CORE_TEXT("core", "Lower the recovery point")};
 constexpr Sentence kLowerWhy{
-    CORE_TEXT("core", "Log recovery at the next startup begins at the recovery point and must include segment %1.")};
+    CORE_TEXT("core", "The next startup must run log recovery on %2, beginning with segment %1.")};
 constexpr Sentence kNoRoot{
     CORE_TEXT("core", "The log directory's top-level files are missing. Before starting a broker on the modified log, "
                       "delete %1 and remove the partition's line from %2.")};
@@ -27,7 +27,7 @@ void lower(const RepairStage& stage, const std::string& dir, Offset base, std::v
     }
     if (checkpoint.find(name->topic, name->partition) > base) {
         stage.setCheckpointLine(kRecoveryPointFile, *name, base);
-        notes.push_back({kRecoveryPointFile, base, {kLower}, {kLowerWhy, {arg::offset(base.value)}}});
+        notes.push_back({kRecoveryPointFile, base, {kLower}, {kLowerWhy, {arg::offset(base.value), arg::path(dir)}}});
     }
 }
 

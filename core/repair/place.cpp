@@ -136,7 +136,8 @@ private:
         const std::string inCopy = joinPath(copy_, path);
         if (isOfKind(inCopy, PathKind::Link)) {
             return isAtOrBelow(resolvedPath(inCopy).value_or(""), original_)
-                       ? Status(makeError(Errc::Refused, CORE_TEXT("core", "%1 is a link into the original"),
+                       ? Status(makeError(Errc::Refused,
+                                          CORE_TEXT("core", "%1 is a link that points into the original directory"),
                                           {arg::path(inCopy)}))
                        : Done{};
         }
@@ -203,8 +204,9 @@ Text whyLost(const std::vector<std::string>& partitions)
     for (std::size_t i = 0; i < std::min(partitions.size(), kMostNamed); ++i) {
         names += (i == 0 ? "" : ", ") + partitions[i];
     }
-    return sentence(CORE_TEXT("core", "The copy lacks records of %1. They remain only in the backup."),
-                    {arg::path(partitions.size() > kMostNamed ? names + ", ..." : names)});
+    return sentence(
+        CORE_TEXT("core", "The copy is missing some records of %1. Those records remain only in the backup."),
+        {arg::path(partitions.size() > kMostNamed ? names + ", ..." : names)});
 }
 
 PlanStep moveStep(StepKind kind, const std::string& name, const std::string& to)

@@ -183,8 +183,9 @@ private:
         // copying a scrubbed partition out would not help, so checkPartition() refuses it with the real reason.
         const bool liesInLogDir = copyRoot_->known && isInService(copy_.opened.partitionDir);
         if (liesInLogDir && !writtenFromOriginal_ && !markOf(copy_.path, kScrubbedMark)) {
-            return refusal(CORE_TEXT("core", "%1 is inside a log dir, and place would remove it from there. To replace "
-                                             "%2 with it, copy it out of its log dir first"));
+            return refusal(
+                CORE_TEXT("core", "%1 is inside a log directory, and the place command would move it out. To use it as "
+                                  "a replacement for %2, first copy it out of that log directory"));
         }
 
         // The user chooses the name of an --output directory, so the name of its source counts if that is known.
@@ -306,9 +307,11 @@ private:
 
         const TextArgs where = {arg::path(dir), arg::offset(compared.divergence->offset.value)};
         if (differsOnlyInContent(*compared.divergence)) {
-            return notACopy(sentence(CORE_TEXT("core", "in %1 it has the same batch at offset %2 with other keys or "
-                                                       "values, as a scrubbed copy does"),
-                                     where));
+            return notACopy(sentence(
+                CORE_TEXT(
+                    "core",
+                    "in %1, the batch at offset %2 is the same except for its keys or values, as in a scrubbed copy"),
+                where));
         }
 
         // A true copy can have other records at some offsets, because a repair that corrects a base offset moves them.
@@ -318,8 +321,9 @@ private:
         if (writtenFromOriginal_ || commonBatches > 0) {
             return Done{};
         }
-        return notACopy(
-            sentence(CORE_TEXT("core", "in %1 it has other records at offset %2, and no batch in common"), where));
+        return notACopy(sentence(
+            CORE_TEXT("core", "in %1, the records at offset %2 differ, and the two logs have no batch in common"),
+            where));
     }
 
     /// In `pattern`, %1 is the copy and %2 the original.

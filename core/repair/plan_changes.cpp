@@ -254,7 +254,7 @@ private:
             }
             if (entryNamed(after_.entriesBefore(dirAfter_[dir]), entry.name) == nullptr) {
                 // Nobody has decided that it should go.
-                throw makeError(Errc::Refused, CORE_TEXT("core", "%1 was created during planning"),
+                throw makeError(Errc::Refused, CORE_TEXT("core", "%1 was created while the repair was being planned"),
                                 {arg::path(joinPath(plan_.rootPath, path))});
             }
             addUnlink(path, entry);
@@ -410,7 +410,8 @@ private:
         std::map<std::string_view, RepairNote> joined; // a log may be corrected, and then lose what is still corrupt
         for (const RepairNote& note : outcome_.notes) {
             const RepairNote*& first = byPath.at(note.path);
-            if (note.path.ends_with(".log") && first->what != note.what && !joined.contains(note.path)) {
+            if (note.path.ends_with(".log") && first->what != note.what && !note.why.empty() &&
+                !joined.contains(note.path)) {
                 RepairNote& both = joined[note.path] = *first;
                 both.why = sentence(CORE_TEXT("core", "%1 Then: %2. %3"),
                                     {arg::text(both.why), arg::text(note.what), arg::text(note.why)});
@@ -419,6 +420,34 @@ private:
         }
         for (PlanStep& step : plan_.steps) {
             explain(step, byPath);
+            if (step.dir.empty() && step.file.ends_with("-offset-checkpoint")) {
+                mentionFurtherEntries(step);
+            }
+        }
+    }
+
+    /// A checkpoint is written once, even if the entries of several partitions change, and the step has the first note.
+    /// A note with a segment lowers a recovery point, and can override the others, so it is not combined with them.
+    void mentionFurtherEntries(PlanStep& step) const
+    {
+        std::vector<const Text*> further;
+        for (const RepairNote& note : outcome_.notes) {
+            if (note.path == step.file && !note.segment && note.what != step.what) {
+                further.push_back(&note.what);
+            }
+        }
+        if (step.segment || further.empty()) {
+            return;
+        }
+
+        const TextArgs args{arg::text(step.why), arg::text(*further.front())};
+        if (further.size() == 1) {
+            step.why = sentence(CORE_TEXT("core", "%1 Then: %2."), args);
+        } else {
+            step.why =
+                Text{{CORE_TEXT_N("core", "%1 Then: %2, and %n more changes."), "%1 Then: %2, and %n more change."},
+                     args,
+                     std::ssize(further) - 1};
         }
     }
 
@@ -438,7 +467,11 @@ private:
                 break;
             }
         }
-        if (step.what.empty()) {
+        // A file that the repair deletes and then creates again is only rewritten on disk.
+        PlanStep deletion;
+        deletion.kind = StepKind::Unlink;
+        const bool isRecreated = step.kind == StepKind::Write && step.what == defaultWhat(deletion);
+        if (step.what.empty() || isRecreated) {
             step.what = defaultWhat(step);
         }
         if (step.why.empty()) {

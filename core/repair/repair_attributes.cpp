@@ -50,9 +50,10 @@ void giveTo(RepairWork& work, const PathStatus& broker, const std::string& path,
             std::uint32_t needed)
 {
     const bool own = entry.uid == broker.uid;
-    work.setOwner(path, broker.uid, own ? entry.gid : broker.gid, entry.mode | needed, ownerWords(broker, entry.uid),
-                  {{CORE_TEXT("core", "It belongs to user %1, and the broker runs as the owner of the log directory.")},
-                   {arg::number(entry.uid)}});
+    work.setOwner(
+        path, broker.uid, own ? entry.gid : broker.gid, entry.mode | needed, ownerWords(broker, entry.uid),
+        {{CORE_TEXT("core", "The current owner is user %1, but the broker runs as the owner of the log directory.")},
+         {arg::number(entry.uid)}});
 }
 
 } // namespace
@@ -105,7 +106,9 @@ void modifiedTimesStep(RepairWork& work)
             work.setTime(
                 work.in(segment.log.name), newest,
                 {{CORE_TEXT("core", "Set the modification time to %1")}, {arg::time(newest)}},
-                {{CORE_TEXT("core", "This is its largest record timestamp; the current modification time is %1.")},
+                {{CORE_TEXT(
+                     "core",
+                     "This is the largest record timestamp in the segment. The current modification time is %1.")},
                  {arg::time(segment.log.mtimeMs)}});
         }
     }

@@ -99,17 +99,20 @@ void rewriteCheckpointStep(RepairWork& work, const std::string& file)
 {
     const std::vector<PartitionOffset> kept = entriesToKeep(work, file);
     if (kept.empty()) {
-        work.write(file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
-                   {{CORE_TEXT("core",
-                               "The broker cannot read it, and treats an empty checkpoint like a missing one.")}});
+        work.write(
+            file, writeOffsetCheckpoint({}), {{CORE_TEXT("core", "Empty the checkpoint")}},
+            {{CORE_TEXT("core",
+                        "The broker cannot read this file. It treats an empty checkpoint like a missing one.")}});
         return;
     }
-    work.write(file, writeOffsetCheckpoint(kept),
-               {{CORE_TEXT_N("core", "Rewrite the checkpoint with its %n intact entries"),
-                 "Rewrite the checkpoint with its one intact entry"},
-                {},
-                std::ssize(kept)},
-               {{CORE_TEXT("core", "The broker cannot read it. It uses offset 0 for a partition without an entry.")}});
+    work.write(
+        file, writeOffsetCheckpoint(kept),
+        {{CORE_TEXT_N("core", "Rewrite the checkpoint with its %n intact entries"),
+          "Rewrite the checkpoint with its one intact entry"},
+         {},
+         std::ssize(kept)},
+        {{CORE_TEXT("core",
+                    "The broker cannot read this file. For a partition without an entry, the broker uses offset 0.")}});
 }
 
 void nameLostEndStep(RepairWork& work)

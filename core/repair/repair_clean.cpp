@@ -120,7 +120,7 @@ private:
             return;
         }
         remove(file.entry.name,
-               {CORE_TEXT("core", "It was already marked for deletion, and the live log does not need it.")});
+               {CORE_TEXT("core", "The file was already marked for deletion, and the live log does not need it.")});
     }
 
     void lookAtUnfinished(const NamedFile& file)
@@ -143,7 +143,7 @@ private:
         const Offset base = *file.name.base;
         if (isCovered({base, base + 1})) {
             remove(file.entry.name,
-                   {CORE_TEXT("core", "An orphaned index; the live log contains its offsets or starts after them.")});
+                   {CORE_TEXT("core", "This index has no .log file, but no records are missing.")});
         } else {
             keep(file,
                  {CORE_TEXT(

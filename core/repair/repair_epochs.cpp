@@ -37,13 +37,10 @@ std::optional<LeaderEpochs> fromBatches(RepairWork& work, const PartitionDir& pa
     // No checksum covers the epoch of a batch, and one that is too high would hide all later ones.
     if (decrease && partition.leaderEpochs && !partition.leaderEpochs->fault &&
         !partition.leaderEpochs->entries.empty()) {
-        work.omit(
-            {}, kLeaderEpochFile,
-            sentence(
-                CORE_TEXT(
-                    "core",
-                    "The leader epoch decreases at offset %1, so the batches may be wrong instead of the checkpoint."),
-                {arg::offset(decrease->value)}));
+        work.omit({}, kLeaderEpochFile,
+                  sentence(CORE_TEXT("core", "The leader epoch decreases at offset %1, so the error may be in the "
+                                             "batches rather than in the checkpoint."),
+                           {arg::offset(decrease->value)}));
         return std::nullopt;
     }
     return epochs;
@@ -72,10 +69,11 @@ void leaderEpochsStep(RepairWork& work, EpochSource source)
     if (const std::optional<Offset> end = glanceLogEnd(partition)) {
         epochs.cutEnd(*end);
     }
-    writeEpochsStep(work, epochs.entries(),
-                    sentence(source == EpochSource::File
-                                 ? CORE_TEXT("core", "Its entries are inconsistent with the log or with each other.")
-                                 : CORE_TEXT("core", "Its entries do not match the leader epochs in the batches.")));
+    writeEpochsStep(
+        work, epochs.entries(),
+        sentence(source == EpochSource::File
+                     ? CORE_TEXT("core", "The checkpoint's entries are inconsistent with the log or with each other.")
+                     : CORE_TEXT("core", "The checkpoint's entries do not match the leader epochs in the batches.")));
 }
 
 void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Text& why)
@@ -88,10 +86,10 @@ void writeEpochsStep(RepairWork& work, std::vector<EpochEntry> entries, const Te
     if (partition.logStartCheckpoint) {
         epochs.cutStart(*partition.logStartCheckpoint);
     }
-    work.write(
-        work.in(kLeaderEpochFile), writeLeaderEpochCheckpoint(epochs.entries()),
-        {{CORE_TEXT_N("core", "Write %n leader epochs"), "Write %n leader epoch"}, {}, std::ssize(epochs.entries())},
-        why);
+    const bool exists = work.exists(work.in(kLeaderEpochFile));
+    work.write(work.in(kLeaderEpochFile), writeLeaderEpochCheckpoint(epochs.entries()),
+               sentence(CORE_TEXT("core", "Rebuild the leader epoch checkpoint")),
+               exists ? why : sentence(CORE_TEXT("core", "The file is missing.")));
 }
 
 } // namespace core

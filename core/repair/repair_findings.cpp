@@ -9,6 +9,7 @@
 #include "core/format/file_name.h"
 #include "core/health/catalogue/check_row.h"
 #include "core/health/incident.h"
+#include "core/repair/repair_markers.h"
 #include "core/repair/repair_steps.h"
 #include "core/repair/tiered_epochs.h"
 
@@ -16,13 +17,9 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kProposal{CORE_TEXT("core", "%1: %2")};
 constexpr Sentence kGiveTopicId{
     CORE_TEXT("core", "partition.metadata has two lines, \"version: 0\" and \"topic_id: ID\". The cluster assigns the "
                       "id: copy it from another replica and pass it with --topic-id.")};
-constexpr const char* kRemoteCopyUnread =
-    CORE_TEXT("core", "Seglens has not read the remote segments, and undo refuses once the broker has written to the "
-                      "partition. Keep a copy of the partition until a consumer has read these offsets.");
 constexpr Sentence kNormal{CORE_TEXT("core", "This is normal, so there is nothing to repair.")};
 
 bool restoresBits(const Finding& finding, const FindingRepairRequest& request)
@@ -166,7 +163,7 @@ private:
 
     void tell(const Finding& finding, const Text& why)
     {
-        work_.omit(finding.segment, finding.file, {kProposal, {arg::words(finding.id), arg::text(why)}});
+        work_.omit(finding.segment, finding.file, problemWithReason(finding, why));
     }
 
     /// In a list of planned changes, advice would read as a further step. It is the answer only if it was asked for.
@@ -182,9 +179,7 @@ private:
             if (error.code != Errc::Refused) {
                 throw;
             }
-            work_.omit(finding.segment, finding.file,
-                       {kProposal,
-                        {arg::words(finding.id), arg::text(sentence(CORE_TEXT("core", "%1."), {arg::error(error)}))}});
+            tell(finding, sentence(CORE_TEXT("core", "%1."), {arg::error(error)}));
         }
     }
 
@@ -239,12 +234,7 @@ private:
         }
         if (!std::ranges::all_of(with(RepairVerb::Salvage),
                                  [](const Finding* each) { return hasOneFlippedBit(*each); })) {
-            work_.omit(
-                {}, {},
-                {{CORE_TEXT(
-                    "core",
-                    "The corrupt bytes stay in the log, because removing them loses their records. With --replica, "
-                    "repair restores those from another replica; with --accept-loss, it gives them up.")}});
+            work_.omit({}, {}, corruptDataStaysSentence());
         }
     }
 
@@ -256,7 +246,7 @@ private:
             if (const std::optional<Offset> last = lastUploadedOffset(*finding)) {
                 attempt(*finding, [&] {
                     dropUploadedStep(work_, *last);
-                    work_.omit({}, {}, sentence(kRemoteCopyUnread));
+                    work_.omit({}, {}, remoteSegmentsWereNotRead());
                 });
                 continue;
             }
@@ -513,6 +503,12 @@ private:
                 handOverFrom(partition.segments.back().base);
             }
         }
+        if (handOver_ && request_.ids.empty()) {
+            if (const std::optional<Text> hang = orThrow(whyRecoveryBlocksConsumers(partition, work_.run()))) {
+                work_.omit({}, {}, sentence(CORE_TEXT("core", "Log recovery is not forced. %1"), {arg::text(*hang)}));
+                handOver_.reset();
+            }
+        }
         if (handOver_) {
             handOverStep(work_, *handOver_);
         }
@@ -593,13 +589,31 @@ Text whyLeft(const Finding& finding)
 {
     if (finding.count > 1 && mayHaveFlippedBits(finding)) {
         return sentence(CORE_TEXT(
-            "core", "With --restore-bits, repair saves each of these batches that has only one flipped bit."));
+            "core", "With --restore-bits, the repair recovers each of these batches that has only one flipped bit."));
     }
-    return sentence(
-        hasOneFlippedBit(finding)
-            ? CORE_TEXT("core",
-                        "One flipped bit explains this. With --restore-bits, repair restores it and loses nothing.")
-            : CORE_TEXT("core", "The plan does not repair this. `seglens check` lists the steps for it."));
+    if (hasOneFlippedBit(finding)) {
+        return sentence(CORE_TEXT(
+            "core",
+            "The cause is a single flipped bit. With --restore-bits, the repair corrects it without any loss."));
+    }
+    // No repair changes a server log, but one may well remove the cause of the failure in it.
+    if (finding.has(Trait::Logged)) {
+        return sentence(
+            CORE_TEXT("core", "After this repair, run `seglens check` again to see whether the problem remains."));
+    }
+    return sentence(CORE_TEXT("core", "Run `seglens check` for the steps that fix this."));
+}
+
+Text problemWithReason(const Finding& finding, const Text& reason)
+{
+    return sentence(CORE_TEXT("core", "%1 (%2). %3"),
+                    {arg::text(findingTitle(finding)), arg::words(finding.id), arg::text(reason)});
+}
+
+Text corruptDataStaysSentence()
+{
+    return sentence(CORE_TEXT("core", "The corrupt data stays in the log. Restore its records from another replica "
+                                      "with --replica, or discard them with --accept-loss."));
 }
 
 std::optional<Text> whyNotRepaired(const Finding& finding, const FindingRepairRequest& request)

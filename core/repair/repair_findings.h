@@ -36,6 +36,10 @@ std::optional<Offset> lastUploadedOffset(const Finding& finding);
 bool isCorruptButUploaded(const Finding& finding);
 /// For a plan that leaves this finding as it is.
 Text whyLeft(const Finding& finding);
+/// Names a problem that a plan leaves, followed by the reason or by what to do instead.
+Text problemWithReason(const Finding& finding, const Text& reason);
+/// What a plan says about a log whose corrupt data it leaves.
+Text corruptDataStaysSentence();
 
 /// Why this finding is nothing that a repair mends in place; nothing: it has a verb for it.
 std::optional<Text> whyNotRepaired(const Finding& finding, const FindingRepairRequest& request);

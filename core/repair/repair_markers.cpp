@@ -36,6 +36,7 @@
 #include "core/base/release_rules.h"
 #include "core/io/growing_content.h"
 #include "core/offsets/replica_facts.h"
+#include "core/segment/file_roles.h"
 
 namespace core {
 
@@ -139,11 +140,11 @@ void stateTieredTransactions(RepairWork& work, const PartitionDir& partition)
     work.change({.dir = work.dir(),
                  .firstOffset = remote.from,
                  .lastOffset = lost.first() + -1,
-                 .consequence = sentence(
-                     CORE_TEXT("core", "%1 may lack transaction markers from offset %2 on. If a transaction was "
-                                       "open there, read_committed consumers can get the wrong outcome for its "
-                                       "records in tiered storage."),
-                     {arg::path(work.dir()), arg::offset(lost.first().value)})});
+                 .consequence =
+                     sentence(CORE_TEXT("core", "%1 may be missing transaction markers at or after offset %2. If a "
+                                                "transaction was open at that point, read_committed consumers can get "
+                                                "the wrong outcome for that transaction's records in tiered storage."),
+                              {arg::path(work.dir()), arg::offset(lost.first().value)})});
 }
 
 /// Takes the offsets of the markers that are written again out of the lost ranges. A marker that only takes the first
@@ -202,11 +203,10 @@ void insertMarkers(RepairWork& work, const Segment& segment, const std::vector<c
 {
     const std::string path = work.in(segment.log.name);
     const FileContent log = work.open(path);
-    work.write(
-        path, logWithMarkers(log, markers, work.run().withoutProgress()),
-        sentence(CORE_TEXT("core", "Write the lost transaction markers again")),
-        sentence(CORE_TEXT("core", "A transaction without its marker takes the outcome of the producer's next one.")));
+    work.write(path, logWithMarkers(log, markers, work.run().withoutProgress()),
+               sentence(CORE_TEXT("core", "Write the lost transaction markers again")), /*why=*/{});
 
+    // The markers are the reason. If the repair has already changed this file, they follow the reason for that change.
     for (std::size_t i = 0; i < std::min(markers.size(), kMostNamedMarkers); ++i) {
         work.addReason(path, describeMarker(*markers[i]));
     }
@@ -308,6 +308,27 @@ void stateCutOffTransactionsStep(RepairWork& work)
     }
 }
 
+Result<std::optional<Text>> whyRecoveryBlocksConsumers(const PartitionDir& partition, const RunContext& context)
+{
+    const auto isSnapshot = [](const NamedFile& file) {
+        return liveBase(file.name, FileKind::ProducerSnapshot).has_value();
+    };
+    const bool forgetsTransactions = partition.root->cleanMarker && std::ranges::none_of(partition.files, isSnapshot);
+    if (!forgetsTransactions || partition.highWatermark <= glanceLogEnd(partition)) {
+        return std::optional<Text>();
+    }
+
+    const auto found = findLostMarkers(partition, {.beyondEnd = true}, context);
+    if (!found) {
+        return found.error();
+    }
+    const auto hanging = std::ranges::find_if(found.value(), &LostMarker::atEnd);
+    if (hanging == found.value().end()) {
+        return std::optional<Text>();
+    }
+    return std::optional(lostMarkerText(*hanging, partition.dir));
+}
+
 std::optional<Text> whyProducerFilesStay(RepairWork& work)
 {
     if (work.markersAreSettled()) { // restoreMarkersStep() has already used what these files show
@@ -321,9 +342,8 @@ std::optional<Text> whyProducerFilesStay(RepairWork& work)
     // Only a transaction that has provably ended counts here. Any other may as well have gone on after the gap.
     const auto inside = std::ranges::find_if(found, [](const LostMarker& lost) { return lost.ended && !lost.atEnd; });
     if (inside != found.end()) {
-        return sentence(CORE_TEXT("core",
-                                  "%1 The transaction indexes and producer snapshots show this, so they are not "
-                                  "rebuilt. Restore or salvage the log first."),
+        return sentence(CORE_TEXT("core", "%1 The transaction indexes and producer snapshots are the evidence of this, "
+                                          "so they are not rebuilt. Restore or salvage the log first."),
                         {arg::text(lostMarkerText(*inside, work.dir()))});
     }
 

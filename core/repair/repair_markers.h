@@ -30,6 +30,11 @@ Result<std::vector<ChangedTransaction>> transactionsCutOff(const Overlay& after,
 /// Records in `work` the transactions whose markers were in the end that it has cut off its partition.
 void stateCutOffTransactionsStep(RepairWork& work);
 
+/// Says which transaction would hang only because log recovery is forced on this partition. Without a producer
+/// snapshot, a clean startup forgets the open transactions. Log recovery finds them again, also those whose markers
+/// were lost with the end of the log. Nothing if there is no such transaction.
+Result<std::optional<Text>> whyRecoveryBlocksConsumers(const PartitionDir& partition, const RunContext& context);
+
 /// Call this before the transaction indexes and producer snapshots are replaced. It returns why they must stay, if they
 /// are the only trace of a lost marker inside the log.
 ///

@@ -36,8 +36,10 @@ void removeDirectoryIdStep(RepairWork& work)
     }
     work.write(
         kMetaPropertiesFile, bytesOf(kept), sentence(CORE_TEXT("core", "Remove directory.id")),
-        sentence(CORE_TEXT("core", "Kafka 2.8 to 3.3 (to 3.6 with ZooKeeper) requires identical meta.properties in all "
-                                   "log dirs. Repeat this for each log dir. It does not lower metadata.version.")));
+        sentence(CORE_TEXT(
+            "core",
+            "Kafka 2.8 to 3.3 (up to 3.6 with ZooKeeper) requires identical meta.properties in all log directories, so "
+            "repeat this repair for each of them. The repair does not lower metadata.version.")));
 }
 
 } // namespace core

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/decode.h"
@@ -13,7 +14,6 @@ namespace core {
 
 namespace {
 
-constexpr const char* kLostAndFound = "lost+found";
 constexpr Sentence kMoveOut{CORE_TEXT("core", "Move it into the backup")};
 
 /// A log that does not get its data's place: an empty one that a start made may go, with its indexes.
@@ -162,7 +162,7 @@ void fileNameStep(RepairWork& work, const std::string& file)
             work.in(file), {kMoveOut},
             {{CORE_TEXT(
                 "core",
-                "It has a Kafka file extension but an invalid name, which prevents the broker from starting.")}});
+                "The file has a Kafka extension but an invalid name, which prevents the broker from starting.")}});
         return;
     }
     if (parsed.kind == FileKind::Log) {
@@ -171,7 +171,7 @@ void fileNameStep(RepairWork& work, const std::string& file)
         const std::string original = segmentFileName(first ? first->baseOffset : *parsed.base, ".log");
         if (work.exists(work.in(original)) && haveSameBytes(work.open(work.in(original)), log)) {
             work.unlink(work.in(file), {kMoveOut},
-                        sentence(CORE_TEXT("core", "It is a copy of %1."), {arg::name(original)}));
+                        sentence(CORE_TEXT("core", "The file is a copy of %1."), {arg::name(original)}));
             return;
         }
         renameAll(work, work.partition(), *parsed.base);
@@ -180,12 +180,12 @@ void fileNameStep(RepairWork& work, const std::string& file)
     const std::string name = segmentFileName(*parsed.base, kindName(parsed.kind));
     if (work.exists(work.in(name))) {
         work.unlink(work.in(file), {kMoveOut},
-                    {{CORE_TEXT("core", "The broker ignores it, and %1 exists.")}, {arg::name(name)}});
+                    {{CORE_TEXT("core", "The broker ignores this file, and %1 already exists.")}, {arg::name(name)}});
         return;
     }
     // What an index of such a name says is of unknown age; a new one is right.
     work.unlink(work.in(file), {kMoveOut},
-                {{CORE_TEXT("core", "The broker ignores it, and the index is rebuilt from the log.")}});
+                {{CORE_TEXT("core", "The broker ignores this file, and the index is rebuilt from the log.")}});
     RebuildRequest request;
     request.settings = work.settings();
     request.segments = {*parsed.base};
@@ -197,7 +197,7 @@ void fileNameStep(RepairWork& work, const std::string& file)
 
 void moveOutStep(RepairWork& work, const std::string& dir, const Text& why)
 {
-    if (dir == kLostAndFound) {
+    if (dir == kLostAndFoundDir) {
         refuse({{CORE_TEXT(
             "core",
             "lost+found belongs to the file system and is left in place. Use a subdirectory as the log directory.")}});

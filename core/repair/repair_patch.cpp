@@ -1,14 +1,18 @@
 // Header fields that no checksum covers are put right (health checks 4 and 5: magic, length, base offset, epoch).
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/escape.h"
 #include "core/format/batch_layout.h"
 #include "core/format/file_name.h"
 #include "core/health/log/bit_flip.h"
+#include "core/offsets/offset_set.h"
+#include "core/offsets/witnesses.h"
 #include "core/repair/repair_steps.h"
 #include "core/segment/batch_row.h"
 #include "core/segment/decode.h"
+#include "core/segment/file_roles.h"
 #include "core/segment/lookup.h"
 #include "core/segment/walk.h"
 
@@ -72,6 +76,50 @@ bool misleadsBroker(const RepairWork& work, Offset segment, std::span<const Head
     });
 }
 
+using PatchesBySegment = std::map<Offset, std::vector<HeaderPatch>>;
+
+/// Whether a broker can have taken `end` from a batch while that had its wrong base offset.
+bool followsFromWrongBaseOffset(const RepairWork& work, const PatchesBySegment& patched, Offset end)
+{
+    for (const auto& [segment, patches] : patched) {
+        const FileContent log = work.open(work.in(segmentFileName(segment, ".log")));
+        for (const HeaderPatch& patch : patches) {
+            const bool isOfBaseOffset = patch.bytes == fixedSize(FieldType::Int64);
+            const std::optional<BatchHeader> batch =
+                isOfBaseOffset ? batchAt(log.bytes(), patch.filePos) : std::nullopt;
+            if (!batch || end.value < patch.from) {
+                continue;
+            }
+            // A wrong base offset can have any value, so a signed difference could overflow.
+            const std::uint64_t distance =
+                static_cast<std::uint64_t>(end.value) - static_cast<std::uint64_t>(patch.from);
+            const OffsetSpan offsets{batch->baseOffset, batch->lastOffset + 1};
+            if (std::cmp_less_equal(distance, offsets.size())) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/// Whether a producer snapshot or an index of the active segment reaches beyond the end of the corrected log, and no
+/// corrected header explains that.
+bool filesShowLostEnd(const RepairWork& work, const PartitionDir& partition, const PatchesBySegment& patched)
+{
+    const std::optional<Offset> logEnd = glanceLogEnd(partition);
+    if (!logEnd || partition.segments.empty()) {
+        return false;
+    }
+    const auto showsLoss = [&](Offset end) { return end > *logEnd && !followsFromWrongBaseOffset(work, patched, end); };
+
+    const auto isSnapshotOfLoss = [&showsLoss](const NamedFile& file) {
+        const std::optional<Offset> snapshot = liveBase(file.name, FileKind::ProducerSnapshot);
+        return snapshot && showsLoss(*snapshot);
+    };
+    return showsLoss(indexedEnd(partition, partition.segments.back())) ||
+           std::ranges::any_of(partition.files, isSnapshotOfLoss);
+}
+
 std::optional<HeaderPatch> bitRestoration(Bytes log, const WalkedBatch& batch)
 {
     const std::optional<BitFlip> flip = findBitFlip(batch);
@@ -108,19 +156,19 @@ void patchStep(RepairWork& work, const PartitionDir& partition, Offset segment, 
     }
     FileContent patched = orThrow(patchedLog(log, patches, work.fileBehind(path, log.size())));
     if (patchesInGoodBatches(work, patched, patches) != patches.size()) {
-        refuse({{CORE_TEXT("core", "A batch in %1 still fails its checksum after correcting the header fields.")},
+        refuse({{CORE_TEXT("core", "A batch in %1 still fails its checksum after the header fields are corrected.")},
                 {name}});
     }
     const auto count = static_cast<std::int64_t>(patches.size());
-    writePatched(
-        work, path, std::move(patched), patches,
-        {{CORE_TEXT_N("core", "Correct %n batch header fields"), "Correct a batch header field"}, {}, count},
-        {{CORE_TEXT_N("core", "The checksum does not cover them, and each has only one consistent value. The first is "
-                              "at position %1: %2 becomes %3."),
-          "The checksum does not cover it, and it has only one consistent value: at position %1, %2 becomes %3."},
-         {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::count(patches.front().from),
-          arg::count(patches.front().to)},
-         count});
+    writePatched(work, path, std::move(patched), patches,
+                 {{CORE_TEXT_N("core", "Correct %n batch header fields"), "Correct a batch header field"}, {}, count},
+                 {{CORE_TEXT_N("core", "The checksum does not cover these fields, and each has only one consistent "
+                                       "value. The first field, at position %1, changes from %2 to %3."),
+                   "The checksum does not cover this field, and only one value is consistent. The field at position %1 "
+                   "changes from %2 to %3."},
+                  {arg::byte(static_cast<std::int64_t>(patches.front().filePos)), arg::count(patches.front().from),
+                   arg::count(patches.front().to)},
+                  count});
 }
 
 void rebuildAfterPatches(RepairWork& work, const std::map<Offset, std::vector<HeaderPatch>>& patched)
@@ -145,10 +193,23 @@ void rebuildAfterPatches(RepairWork& work, const std::map<Offset, std::vector<He
     if (indexes.segments.empty()) {
         return;
     }
+    const Offset firstSegment = *indexes.segments.begin();
+
+    // The files that reach beyond the log end can be the only evidence of a loss. A correction loses nothing, so it
+    // leaves them to the repair that restores those records or lists them as lost.
+    const bool hasLostEnd = filesShowLostEnd(work, partition, patched);
+    if (hasLostEnd) {
+        indexes.segments.erase(partition.segments.back().base);
+        producers.segments.clear();
+    }
+
     const std::size_t changes = work.outcome().notes.size();
-    rebuildStep(work, indexes);
+    if (!indexes.segments.empty()) { // an empty set would ask for all segments
+        rebuildStep(work, indexes);
+    }
     const std::optional<Offset> end = glanceLogEnd(work.partition());
-    const bool brokerRanOnIt = epochs || work.outcome().notes.size() > changes || partition.recoveryPoint > end;
+    const bool hasWrongRecoveryPoint = !hasLostEnd && partition.recoveryPoint > end;
+    const bool brokerRanOnIt = epochs || work.outcome().notes.size() > changes || hasWrongRecoveryPoint;
     for (std::set<Offset>& left = producers.segments; hasProducers && !left.empty();) {
         const Offset from = *left.begin();
         const std::optional<Offset> corrupt = rebuildStep(work, producers, from);
@@ -160,7 +221,7 @@ void rebuildAfterPatches(RepairWork& work, const std::map<Offset, std::vector<He
     // Otherwise the files are those that the broker wrote, and log recovery would truncate at any other corruption.
     if (brokerRanOnIt) {
         work.changedLog();
-        handOverStep(work, *indexes.segments.begin());
+        handOverStep(work, firstSegment);
     }
 }
 
@@ -192,8 +253,10 @@ bool restoreBitsStep(RepairWork& work, Offset segment)
     const auto odds = static_cast<std::int64_t>(std::max<std::uint64_t>(1, (std::uint64_t{1} << 32) / searchedBits));
     writePatched(
         work, path, orThrow(patchedLog(log, patches, work.fileBehind(path, log.size()))), patches,
-        sentence(CORE_TEXT("core", "Restore flipped bits: %1, starting at position %2"),
-                 {arg::count(std::ssize(patches)), arg::byte(static_cast<std::int64_t>(patches.front().filePos))}),
+        Text{{CORE_TEXT_N("core", "Restore %n flipped bits, the first at position %1"),
+              "Restore the flipped bit at position %1"},
+             {arg::byte(static_cast<std::int64_t>(patches.front().filePos))},
+             std::ssize(patches)},
         sentence(CORE_TEXT("core", "Exactly one bit per batch makes the CRC match, and the records then decode. The "
                                    "chance that random corruption gives a false match is about 1 in %1."),
                  {arg::count(odds)}));

@@ -179,7 +179,7 @@ void tellOfTheNextStart(RepairOutcome& outcome, const RecoverRequest& request, c
                  {{CORE_TEXT(
                       "core",
                       "This startup follows a clean shutdown and skips log recovery for %1. It deletes the clean "
-                      "shutdown file, so the following startup recovers the log and truncates it at offset %2.")},
+                      "shutdown file, so the subsequent startup recovers the log and truncates it at offset %2.")},
                   {arg::name(escapeName(partition.dir)), arg::offset(lost.from.value)}}});
         }
     }

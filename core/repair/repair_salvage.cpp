@@ -112,8 +112,8 @@ private:
             const bool stays = kind != FileKind::Foreign && file.name.state == FileState::Live && file.name.canonical &&
                                (!ofSegment || (file.name.base && partition_.segment(*file.name.base) != nullptr));
             if (!stays) {
-                work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Skip the file")}},
-                             {{CORE_TEXT("core", "It does not belong to any segment.")}});
+                work_.unlink(work_.in(file.entry.name), {{CORE_TEXT("core", "Remove the file")}},
+                             {{CORE_TEXT("core", "The file does not belong to any segment.")}});
             }
         }
     }
@@ -203,10 +203,12 @@ private:
         }
         if (asked || backwards || ahead || inverted || stopsReplay(decoder_, log_->bytes(), header)) {
             if (backwards && !std::exchange(anyBackwards_, true)) {
-                work_.omit(segment_->base, segment_->log.name,
-                           {{CORE_TEXT("core", "The batch at position %1 has offset %2, but at least %3 is expected.")},
-                            {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
-                             arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
+                work_.omit(
+                    segment_->base, segment_->log.name,
+                    {{CORE_TEXT("core",
+                                "The batch at position %1 has offset %2, but an offset of at least %3 is expected.")},
+                     {arg::byte(header.pos.value), arg::offset(header.baseOffset.value),
+                      arg::offset((anyBatch_ ? kept_ : segment_->base).value)}});
             }
             leaveOut(header.size, Offset{0});
             if (backwards && !header.isControl()) {
@@ -340,7 +342,7 @@ private:
         firstChanged_ = firstChanged_.value_or(segment.base);
         for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex"}) {
             work_.unlinkIfThere(
-                work_.in(segmentFileName(segment.base, suffix)), {{CORE_TEXT("core", "Skip the file")}},
+                work_.in(segmentFileName(segment.base, suffix)), {{CORE_TEXT("core", "Remove the file")}},
                 {{CORE_TEXT("core", "No batches remain in segment %1.")}, {arg::offset(segment.base.value)}});
         }
     }
@@ -351,8 +353,8 @@ private:
         const Text what{{CORE_TEXT("core", "Write the log without the corrupt data")}};
         Text why{{CORE_TEXT("core", "Valid batches before and after the corrupt data keep their offsets.")}};
         if (anyBackwards_) {
-            why = sentence(
-                CORE_TEXT("core", "The first batch with each offset is kept, and those that repeat it are left out."));
+            why = sentence(CORE_TEXT(
+                "core", "Where offsets are repeated, the first batch is kept and the later ones are left out."));
         }
         if (!madeFrom_.empty()) {
             why = madeFrom_.front();

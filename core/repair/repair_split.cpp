@@ -45,9 +45,11 @@ void refuseUnfitParts(const PartitionDir& partition, const Segment& segment, con
 {
     for (const LogPart& part : parts) {
         if (part.to - part.from > static_cast<std::uint64_t>(kLargestDistance)) {
-            refuse({{CORE_TEXT("core", "There is no batch to split the log at in the %2 after position %1.")},
-                    {arg::byte(static_cast<std::int64_t>(part.from)),
-                     arg::size(static_cast<std::int64_t>(part.to - part.from))}});
+            refuse(
+                {{CORE_TEXT("core",
+                            "The log cannot be split, because no suitable batch starts in the %2 after position %1.")},
+                 {arg::byte(static_cast<std::int64_t>(part.from)),
+                  arg::size(static_cast<std::int64_t>(part.to - part.from))}});
         }
         if (part.base != segment.base && segment.nextBase && part.base >= *segment.nextBase) {
             refuse({{CORE_TEXT("core",

@@ -14,8 +14,9 @@ namespace core {
 
 namespace {
 
-constexpr Sentence kByRecover{CORE_TEXT("core", "Kafka %1 runs log recovery on swapped-in segments. Run recover, which "
-                                                "does this along with the other startup steps.")};
+constexpr Sentence kByRecover{
+    CORE_TEXT("core", "Kafka %1 runs log recovery on swapped-in segments. Use the recover command, which performs log "
+                      "recovery along with the other startup steps.")};
 
 bool isOfSwap(const StartAction& action)
 {

@@ -54,7 +54,8 @@ const Text& ofTruncation()
 
 void dropLaterSegments(RepairWork& work, const PartitionDir& partition, Offset to)
 {
-    const Text why{{CORE_TEXT("core", "It only contains data at or after offset %1.")}, {arg::offset(to.value)}};
+    const Text why{{CORE_TEXT("core", "The segment contains only data at or after offset %1.")},
+                   {arg::offset(to.value)}};
     for (const Segment& segment : partition.segments) {
         if (segment.base <= to) {
             continue;
@@ -84,7 +85,7 @@ void cutTxnIndex(RepairWork& work, Offset segment, Offset to)
     }
     work.resize(
         path, kept * kTxnEntryBytes, {{CORE_TEXT("core", "Truncate the transaction index")}},
-        {{CORE_TEXT("core", "Entries from offset %1 on belong to transactions that end in the truncated range.")},
+        {{CORE_TEXT("core", "Entries at or after offset %1 belong to transactions that end in the truncated range.")},
          {arg::offset(to.value)}});
 }
 
@@ -141,7 +142,7 @@ Offset cutTail(RepairWork& work, const Segment& at, std::uint64_t pos)
     const bool zeros = zeroRunAround(work.open(work.in(at.log.name)), pos, pos, size, work.run()).to == size;
     work.resize(work.in(at.log.name), pos,
                 {{CORE_TEXT("core", "Truncate the log to %1")}, {arg::size(static_cast<std::int64_t>(pos))}},
-                {{CORE_TEXT("core", "No batch can be read from position %1 on.")},
+                {{CORE_TEXT("core", "No batch can be read at or after position %1.")},
                  {arg::byte(static_cast<std::int64_t>(pos))}});
     const FileContent log = work.open(work.in(at.log.name));
     Offset end = at.base;
@@ -185,10 +186,10 @@ void truncateStep(RepairWork& work, Offset to)
         bytes += later.base > to ? later.log.size : 0;
     }
     dropLaterSegments(work, partition, to);
-    Text why{{CORE_TEXT("core", "All records from offset %1 on are removed.")}, {arg::offset(to.value)}};
+    Text why{{CORE_TEXT("core", "All records at or after offset %1 are removed.")}, {arg::offset(to.value)}};
     if (cut.end < to && cut.pos < segment.log.size) {
-        why = {{CORE_TEXT("core", "All records from offset %1 on are removed, including the whole batch that contains "
-                                  "it, so the log end offset becomes %2.")},
+        why = {{CORE_TEXT("core", "All records at or after offset %1 are removed, along with the whole batch that "
+                                  "contains this offset. The log end offset becomes %2.")},
                {arg::offset(to.value), arg::offset(cut.end.value)}};
     }
     work.resize(work.in(segment.log.name), cut.pos,

@@ -166,7 +166,8 @@ void RepairWork::addReason(const std::string& path, const Text& more)
 {
     const auto first = std::ranges::find(outcome_.notes, path, &RepairNote::path);
     if (first != outcome_.notes.end()) {
-        first->why = sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first->why), arg::text(more)});
+        first->why =
+            first->why.empty() ? more : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(first->why), arg::text(more)});
     }
 }
 

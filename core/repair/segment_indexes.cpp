@@ -32,10 +32,11 @@ constexpr Sentence kOverflow{
     CORE_TEXT("core", "The batch at position %1 has an offset outside the range of this segment.")};
 constexpr Sentence kBackwards{
     CORE_TEXT("core", "Offsets go backwards at position %1, which an index cannot represent.")};
-constexpr Sentence kFull{
-    CORE_TEXT("core", "At position %1 the index is full: segment.index.bytes is %2, too small for this log.")};
-constexpr Sentence kSurplus{CORE_TEXT("core", "Its size is not a multiple of %1 bytes.")};
-constexpr Sentence kZeroTail{CORE_TEXT_N("core", "It ends with %n empty entries."), "It ends with %n empty entry."};
+constexpr Sentence kFull{CORE_TEXT(
+    "core", "The index fills up at position %1: segment.index.bytes is %2, which is too small for this log.")};
+constexpr Sentence kSurplus{CORE_TEXT("core", "The file size is not a multiple of %1 bytes.")};
+constexpr Sentence kZeroTail{CORE_TEXT_N("core", "The file ends with %n empty entries."),
+                             "The file ends with %n empty entry."};
 constexpr Sentence kOtherEntries{CORE_TEXT("core", "The existing file has different entries.")};
 
 /// Whether zeros alone stand from `pos` to the end of a log, which may be 2 GiB of them.

@@ -4,13 +4,14 @@
 // A candidate counts only if it joins the local entries to one history. The one that begins earliest wins, and the
 // search ends when that reaches the log start offset.
 //
-// dropUploadedStep(), at the end, is the other repair that relies on uploads. It removes damaged local segments whose
-// records tiered storage has.
+// The functions from dropUploadedStep() on serve the other repairs that rely on uploads. Those remove damaged local
+// batches whose records tiered storage has.
 
 #include "core/repair/tiered_epochs.h"
 
 #include <algorithm>
 
+#include "core/health/replicas/replica_phrases.h"
 #include "core/health/replicas/replica_survey.h"
 #include "core/insight/remote_uploads.h"
 
@@ -160,6 +161,20 @@ EpochEntries earliestCandidate(const RepairWork& work, const PartitionDir& parti
     return best;
 }
 
+[[noreturn]] void refuseUnprovenUploads(Offset last)
+{
+    refuse(sentence(CORE_TEXT("core", "The files do not show that the broker can read the offsets up to %1 from "
+                                      "tiered storage."),
+                    {arg::offset(last.value)}));
+}
+
+Text whyLocalLogBeginsAt(Offset localStart)
+{
+    return sentence(CORE_TEXT("core", "The offsets below %1 are in tiered storage. The broker reads from tiered "
+                                      "storage only for offsets before its first local segment."),
+                    {arg::offset(localStart.value)});
+}
+
 } // namespace
 
 std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const PartitionDir& partition,
@@ -189,8 +204,8 @@ std::vector<EpochEntry> withTieredEpochs(const RepairWork& work, const Partition
         return local;
     }
     refuse(sentence(CORE_TEXT("core", "Offsets %1 to %2 of %3 are in tiered storage, and no file here has their leader "
-                                      "epochs. Without those, the broker deletes the remote segments. Add a log dir "
-                                      "that has another replica or __remote_log_metadata to the paths."),
+                                      "epochs. Without the epochs, the broker deletes the remote segments. Also pass a "
+                                      "log directory that contains another replica or __remote_log_metadata."),
                     {arg::offset(candidates.logStart().value), arg::offset(partition.segments.front().base.value - 1),
                      arg::path(partition.dir)}));
 }
@@ -203,19 +218,42 @@ void dropUploadedStep(RepairWork& work, Offset last)
 
     // The active segment must stay. Whole segments are removed, so the uploads must reach the first one that is kept.
     if (firstKept == partition.segments.end() || firstKept->base > replaceableBelow(partition, uploads, work.run())) {
-        refuse(sentence(CORE_TEXT("core", "The files do not show that the broker can read the offsets up to %1 from "
-                                          "tiered storage."),
-                        {arg::offset(last.value)}));
+        refuseUnprovenUploads(last);
     }
 
-    const Text why = sentence(CORE_TEXT("core", "Tiered storage has the offsets below %1, and the broker reads from "
-                                                "there only below its first local segment."),
-                              {arg::offset(firstKept->base.value)});
+    const Text why = whyLocalLogBeginsAt(firstKept->base);
     for (const NamedFile& file : partition.files) {
         if (file.name.base && *file.name.base < firstKept->base && file.name.state == FileState::Live) {
             work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Move it into the backup")), why);
         }
     }
+}
+
+void relyOnTieredStorageStep(RepairWork& work, Offset localStart)
+{
+    RemoteUploads uploads(allLogDirsOf(work));
+    if (tieredEndOf(work.partition(), uploads, work.run()) < localStart) {
+        refuseUnprovenUploads(localStart + -1);
+    }
+    work.omit(/*segment=*/{}, /*file=*/{},
+              sentence(CORE_TEXT("core", "%1 %2"),
+                       {arg::text(whyLocalLogBeginsAt(localStart)), arg::text(remoteSegmentsWereNotRead())}));
+}
+
+Text remoteSegmentsWereNotRead()
+{
+    return sentence(CORE_TEXT(
+        "core", "Seglens has not read the remote segments, and the repair cannot be undone once the broker has written "
+                "to the partition. Keep a copy of the partition until a consumer has read these offsets."));
+}
+
+Text whyTieredOffsetsStay(const std::string& dir, const OffsetSet& offsets)
+{
+    return sentence(
+        CORE_TEXT("core",
+                  "Tiered storage has %2 of %1, so the repair does not accept their loss. The files provided are not "
+                  "enough for a repair. Pass another replica or the downloaded remote segment with --replica."),
+        {arg::path(dir), arg::text(offsetsPhrase(offsets))});
 }
 
 } // namespace core

@@ -3,9 +3,12 @@
 //     logs of the sources start.
 //   - Otherwise it wants its holes, and then the offsets after its end.
 //   - If it has diverged and can be elected, it wants the history from there on in the place of its own records. If it
-//     cannot be elected, it will truncate and fetch by itself, so only its holes count.
+//     cannot be elected, it will truncate and fetch by itself, so only its holes count. The exception is a log that
+//     was compacted past the divergence: fetching cannot make that whole, so it wants the history too.
+//   - If its segments overlap and another replica is whole, a restore takes that one's log. So only its holes
+//     after the overlap count, where that log may have ended.
 // A wanted range is covered from left to right, each time by the source whose intact batches reach furthest. What no
-// source has is lost, unless an account explains it.
+// source has is lost, unless an account explains it or tiered storage has it.
 //
 // `comparison_.end` is how far any replica has the history intact. A replica's `start` is where its log should begin.
 // If it has lost its first segments, `start` lies below its first batch, and a hole begins there.
@@ -19,6 +22,7 @@
 #include <algorithm>
 
 #include "core/replicas/epoch_history.h"
+#include "core/replicas/tiered_start.h"
 
 namespace core {
 
@@ -69,7 +73,9 @@ public:
         const Offset newStart = partition_.copiesMayBePartial ? lowestStart : gaplessStartOfSources();
         const bool endsBeforeSources = !partition_.copiesMayBePartial && target_.end < newStart;
         needs_.outdated = endsBeforeSources && !startsEmpty && !needs_.divergedAt;
+        needs_.wasCompactedPastDivergence = wasCompactedPastDivergence();
         needs_.mustReplaceDivergedEnd = mustReplaceDivergedEnd();
+        tieredEnd_ = tieredEndFor(partition_, comparison_, targetIndex_);
 
         if (startsEmpty || needs_.outdated) {
             // An absent replica's `formerEnd` is its high watermark checkpoint. If that says 950 and the sources end at
@@ -81,6 +87,14 @@ public:
             // In the third example, nobody can supply 0 to 499. They may as well have been deleted by retention, so
             // they are not wanted, and not called lost.
             addLost(fill({std::max(newStart, lowestStart), end}, reference_), kNoBytes);
+            return;
+        }
+
+        needs_.mustReplaceOverlappingLog = mustReplaceOverlappingLog();
+        if (needs_.mustReplaceOverlappingLog) {
+            fillHoles(lowestStart);
+            // Whatever bytes follow the target's last intact batch go with the rest of its log.
+            addLost(fill({target_.end, comparison_.end}, reference_), kNoBytes);
             return;
         }
 
@@ -137,6 +151,43 @@ private:
         return start;
     }
 
+    /// Whether one source alone can take the place of the target's log up to `end`.
+    bool hasWholeSourceUpTo(Offset end) const
+    {
+        for (std::size_t i = 0; i < replicas_.size(); ++i) {
+            const ReplicaState& source = replicas_[i];
+            const bool isWhole = hasWholeLog(source) && !source.overlap && !source.holdsKeysOthersDeleted();
+            // A copy from --replica that starts later may be only the last few segments.
+            const bool startsInTime = !partition_.copiesMayBePartial || source.start <= target_.start;
+            const bool sharesHistory = isSource(i) && !comparison_.needs[i].divergedAt;
+            if (sharesHistory && isWhole && startsInTime && source.end >= end) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Say that key K has a value at offset 10, and another at 350, after the divergence at 300. Once the cleaner has
+    /// passed 350, the value at 10 is gone. The truncation to 300 then leaves no record of K, while the leader has one.
+    bool wasCompactedPastDivergence() const
+    {
+        if (!needs_.divergedAt || *needs_.divergedAt <= target_.start) { // nothing stays that could lack a key
+            return false;
+        }
+        // The cleaner stops at the high watermark. A cleaner point above it is only the end of a segment whose first
+        // batches were already compacted when the replica fetched them.
+        const Offset cleanedTo = std::min(target_.facts.ownCleanerPoint, target_.highWatermark.value_or(target_.end));
+        return *needs_.divergedAt < cleanedTo;
+    }
+
+    /// On a running broker, an overlap may only be a segment swap of the cleaner that was seen halfway. A replica that
+    /// has also diverged is left to the rules for that.
+    bool mustReplaceOverlappingLog() const
+    {
+        return target_.overlap && !target_.running && !target_.isCopy() && !needs_.divergedAt &&
+               hasWholeSourceUpTo(target_.overlap->offsets.to);
+    }
+
     /// A diverged replica that is elected makes the others truncate. If that would cost committed records, a restore
     /// replaces its end first. `electable` is empty where the ISR is unknown, and the end is then only replaced if the
     /// user has asked for it. The files of a running broker are never replaced.
@@ -145,6 +196,10 @@ private:
         if (!needs_.divergedAt || target_.running) {
             return false;
         }
+        if (needs_.wasCompactedPastDivergence && !target_.isCopy() && hasWholeSourceUpTo(comparison_.end)) {
+            return true; // whether it can be elected or not, it would rejoin the ISR without some keys
+        }
+
         // With --replica, replica 0 is the one to be repaired and the others are its copies. --accept-loss then sets
         // `followsCopies`.
         const bool isReplicaUnderRepair = targetIndex_ == 0;
@@ -161,6 +216,12 @@ private:
     {
         for (const SurveyedHole& hole : target_.holes) {
             OffsetSpan wanted = hole.offsets;
+            if (needs_.mustReplaceOverlappingLog) { // the whole source is only known to reach the end of the overlap
+                if (wanted.to <= target_.overlap->offsets.to) {
+                    continue;
+                }
+                wanted.from = std::max(wanted.from, target_.overlap->offsets.to);
+            }
             if (needs_.mustReplaceDivergedEnd) { // all from the divergence on is replaced anyway
                 if (wanted.from >= *needs_.divergedAt) {
                     break;
@@ -202,10 +263,11 @@ private:
         // The user may have named only some segments as copies. What those lack is no gap in the partition, unless the
         // user has said that there are no other copies (`noOtherCopies`). So the fills stop at the first gap, and only
         // what the target itself once had counts as lost.
-        if (partition_.copiesMayBePartial && !partition_.noOtherCopies && !lost.empty()) {
-            const Offset gap = lost.front().from;
+        const OffsetSet gaps = OffsetSet(lost).from(tieredEnd_);
+        if (partition_.copiesMayBePartial && !partition_.noOtherCopies && !gaps.empty()) {
+            const Offset gap = gaps.first();
             std::erase_if(needs_.fills, [gap](const ReplicaFill& each) { return each.offsets.from > gap; });
-            lost.clear();
+            lost = OffsetSet(lost).below(gap).spans();
             if (gap < target_.formerEnd) {
                 lost.push_back({gap, target_.formerEnd});
             }
@@ -298,7 +360,8 @@ private:
     /// Notes offsets that no source has. `bytes` stand in their place on the target.
     void addLost(const std::vector<OffsetSpan>& lost, const BytesInHole& bytes)
     {
-        if (bytes.hasMisplacedBatches && !lost.empty()) { // they may be the only copy of these records
+        const bool mayBeOnlyCopy = !lost.empty() && lost.back().to > tieredEnd_;
+        if (bytes.hasMisplacedBatches && mayBeOnlyCopy) {
             needs_.restoreWouldDropBatches = true;
         }
 
@@ -308,7 +371,10 @@ private:
         // up the same offsets.
         const bool isPlainGap = bytes.size == 0;
         const OffsetSet unexplained = OffsetSet(lost) - (isPlainGap ? explainedOnAny_ : explainedOnTarget_);
-        needs_.lost.insert(needs_.lost.end(), unexplained.spans().begin(), unexplained.spans().end());
+        const OffsetSet tiered = unexplained.below(tieredEnd_);
+        const OffsetSet nowhere = unexplained - tiered;
+        needs_.tiered.insert(needs_.tiered.end(), tiered.spans().begin(), tiered.spans().end());
+        needs_.lost.insert(needs_.lost.end(), nowhere.spans().begin(), nowhere.spans().end());
     }
 
     const PartitionReplicas& partition_;
@@ -320,6 +386,7 @@ private:
     ReplicaNeeds& needs_;
     const OffsetSet& explainedOnAny_;
     OffsetSet explainedOnTarget_;
+    Offset tieredEnd_ = {}; // tiered storage has the offsets below it
 };
 
 } // namespace
@@ -337,6 +404,7 @@ void findFills(const PartitionReplicas& partition, ReplicaComparison& comparison
         // Without the metadata, either topic ID may be the current one, so neither log may replace the other.
         if (!comparison.needs[i].otherTopic || partition.knowsTopicId()) {
             FillFinder(partition, comparison, i, explainedOnAny).run();
+            comparison.needs[i].newLocalStart = localStartAfterTiered(partition, comparison, i);
         }
     }
 }

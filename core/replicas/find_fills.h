@@ -5,8 +5,7 @@
 
 namespace core {
 
-/// Sets `fills`, `lost`, `outdated`, `mustReplaceDivergedEnd` and `restoreWouldDropBatches` in the needs of each
-/// replica. All else in `comparison` must be set already.
+/// Sets `outdated` and all later members in the needs of each replica. All else in `comparison` must be set already.
 void findFills(const PartitionReplicas& partition, ReplicaComparison& comparison);
 
 } // namespace core

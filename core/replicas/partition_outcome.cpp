@@ -28,7 +28,10 @@ Offset truncationIfElected(const ReplicaState& replica, const ReplicaNeeds& need
     // known to be electable and would cost committed records, which is when `mustReplaceDivergedEnd` is set. For any
     // other diverged replica no cut is predicted, not even that of log recovery. This is a known limit.
     if (needs.divergedAt) {
-        return needs.mustReplaceDivergedEnd ? std::min(endAfterRecovery, *needs.divergedAt) : kNoTruncation;
+        // A log that was compacted past the divergence is replaced even if nothing shows that it can be elected.
+        const bool mayBeOnlyFollower = needs.wasCompactedPastDivergence && !needs.electable.value_or(false);
+        const bool cutsOthers = needs.mustReplaceDivergedEnd && !mayBeOnlyFollower;
+        return cutsOthers ? std::min(endAfterRecovery, *needs.divergedAt) : kNoTruncation;
     }
     return endAfterRecovery;
 }

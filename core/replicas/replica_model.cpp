@@ -1,3 +1,10 @@
+// HistoryFinder does steps 1 to 3 of the header, and findFills() step 4. The functions after compareReplicas() answer
+// questions about the result. The last one, needsRestoring(), decides which replicas a repair rewrites.
+//
+// A restore copies batches from other replicas into a damaged one, and a fill is one range that it copies. A hole is a
+// place in a log without intact batches. Foreign batches are valid ones of another log, which a disk wrote to the wrong
+// place. firstEpochConflict() gives the first offset for which two replicas name different leader epochs.
+
 #include "core/replicas/replica_model.h"
 
 #include <algorithm>
@@ -97,6 +104,8 @@ private:
     const ReplicaState& lastLeader() const
     {
         const ReplicaState& newest = newestReplica();
+        // isElectable() has no answer if the ISR or the node ID is unknown. The newest replica then counts as the
+        // leader.
         if (isElectable(partition_, newest).value_or(true)) {
             return newest;
         }
@@ -140,6 +149,7 @@ private:
             return;
         }
 
+        // Logs without a common offset cannot contradict each other, so they count as comparable.
         const bool overlaps = std::max(replica.start, reference.start) < std::min(replica.end, reference.end);
         needs.comparable =
             index == result_.reference || !overlaps || lastComparableOffset(replica, reference).has_value();
@@ -218,35 +228,6 @@ Offset PartitionReplicas::cleanedBelowOnAny() const
     return furthest;
 }
 
-void confirmBeginnings(std::vector<ReplicaState>& replicas)
-{
-    for (ReplicaState& replica : replicas) {
-        if (!replica.possibleEarlierStart) {
-            continue;
-        }
-
-        Offset missingFrom = replica.start;
-        for (const ReplicaState& other : replicas) {
-            // A log that ends before this one starts is an old one, and does not show what retention has done since.
-            // The replica itself may pass this test, but its own start cannot lower `missingFrom`.
-            const bool canConfirm =
-                other.keepsItsStart && other.topicId == replica.topicId && other.end >= replica.start;
-            if (canConfirm) {
-                // Only offsets that both logs should have count as missing. Say DeleteRecords has removed everything
-                // below 50. The other replica can still have 0.log, but its first leader epoch now begins at 50, so
-                // this replica misses nothing below 50.
-                const Offset undeleted = other.epochs.empty() ? other.start : other.epochs.front().startOffset;
-                missingFrom = std::min(missingFrom, std::max({*replica.possibleEarlierStart, other.start, undeleted}));
-            }
-        }
-
-        if (missingFrom < replica.start) {
-            replica.holes.insert(replica.holes.begin(), {.offsets = {missingFrom, replica.start}});
-            replica.start = missingFrom;
-        }
-    }
-}
-
 ReplicaComparison compareReplicas(const PartitionReplicas& partition)
 {
     ReplicaComparison comparison = HistoryFinder(partition).run();
@@ -310,7 +291,12 @@ bool needsRestoring(const PartitionReplicas& partition, const ReplicaComparison&
 
     // Deleted keys and holes stay however long the broker runs, so a running replica can need a restore too. The
     // planner then refuses to change its files until the broker is stopped.
-    if (state.holdsKeysOthersDeleted() || needs.mustReplaceDivergedEnd) {
+    if (state.holdsKeysOthersDeleted() || needs.mustReplaceDivergedEnd || needs.mustReplaceOverlappingLog) {
+        return true;
+    }
+    // Tiered storage makes up for damage only once the local log begins after it.
+    const bool isTieredDamage = !needs.tiered.empty() && (state.lostItsEnd() || needs.tiered.front().from < state.end);
+    if (isTieredDamage && !needs.outdated) {
         return true;
     }
     if (needs.fills.empty()) {

@@ -11,6 +11,7 @@
 
 #include "core/format/text_files.h"
 #include "core/offsets/replica_facts.h"
+#include "core/offsets/retention_facts.h"
 #include "core/payload/cluster_state.h"
 
 namespace core {
@@ -45,6 +46,35 @@ struct ExtraKeys {
     bool provenDeleted = false;
 };
 
+/// Segments of one replica that cover the same offsets. A second copy over an older one leaves them, if it deletes
+/// nothing: the cleaner has meanwhile merged several segments into one, and the old ones stay beside it.
+struct SegmentOverlap {
+    OffsetSpan offsets = {};                // from the first to the last offset that two segments cover
+    Offset firstSegment = {};               // the first one that reaches into a later one
+    std::vector<Offset> laterSegments = {}; // those that begin within an earlier one, in order
+};
+
+/// Unexpired records before a replica's first segment, which another replica still has (early_deletion.h).
+struct EarlyDeletion {
+    enum class Cause : std::uint8_t {
+        // The records are missing:
+        FilesRemoved, // Kafka would have trimmed the leader epochs
+        WrongClock,   // they had expired only by this broker's clock
+        NeverExpires, // the topic is only compacted
+        NotDue,       // a replica that stayed in sync still serves them
+        AdoptedStart, // the log start offset came from a replica that lacks them for one of these reasons
+        // They may have been deleted by right:
+        UnlessOnPurpose, // only a replica that was out of sync has them
+        UnknownSettings
+    };
+    Cause cause = Cause::NotDue;
+    OffsetSpan offsets = {};
+    std::size_t holder = 0;       // the index of a replica that has them
+    std::int64_t clockLeadMs = 0; // for WrongClock
+
+    bool isProven() const { return cause != Cause::UnlessOnPurpose && cause != Cause::UnknownSettings; }
+};
+
 /// One replica, as much as a comparison needs of it.
 struct ReplicaState {
     /// The `logDir` of a copy from --replica. It gives batches, but no broker starts on it.
@@ -75,10 +105,12 @@ struct ReplicaState {
     bool indexAhead = false; // its last index points beyond `end`: a hint of a lost end, or of a truncation
     std::optional<Offset> recoveryCut = {}; // where log recovery will truncate it before its end
     std::optional<ExtraKeys> extraKeys = {};
+    std::optional<SegmentOverlap> overlap = {}; // only a survey looks for it
     /// An offset below `start` at which the log may have begun, if its own files cannot tell whether the first segments
     /// were lost or deleted by retention. Set for a running replica, and for one without leader epochs.
     std::optional<Offset> possibleEarlierStart = {};
-    bool keepsItsStart = false; // retention would not remove its first records
+    std::optional<RetentionFacts> retention = {};    // a survey gets them only if the replicas start differently
+    std::optional<EarlyDeletion> earlyDeletion = {}; // if it is proven, its offsets are the first hole
 
     bool isCopy() const { return logDir == kCopy; }
     bool hasCrashed() const { return !running && !cleanShutdown; }
@@ -147,16 +179,26 @@ struct ReplicaNeeds {
     std::optional<bool> electable = {};    // nothing: the ISR is unknown
     /// The replica ends before the other logs start. As a follower it discards its whole log and fetches anew.
     bool outdated = false;
-    /// The replica has diverged below the committed offset and can be elected, which would cost the others committed
-    /// records. A restore therefore replaces its end with theirs.
+    /// The replica has diverged, and that cannot be left to Kafka. Either it can be elected, which would cost the
+    /// others committed records, or it `wasCompactedPastDivergence`. A restore therefore replaces its end with theirs.
     bool mustReplaceDivergedEnd = false;
+    /// The replica's cleaner has removed older values because of records that the replica truncates as a follower.
+    /// Their keys are then missing for good, so a restore must not keep the part before the divergence either.
+    bool wasCompactedPastDivergence = false;
+    /// The replica's segments overlap, and another replica is whole. A restore replaces the log with a copy of that.
+    bool mustReplaceOverlappingLog = false;
     /// The replica has batches with a valid CRC and a wrong header, which may be the only copy of their records. A
     /// restore would drop them, so it is not restored. Its headers must be repaired first.
     bool restoreWouldDropBatches = false;
     std::vector<ReplicaFill> fills = {}; // in order
     std::vector<OffsetSpan> lost = {};   // no replica has these intact
 
-    bool lacksAny() const { return !fills.empty() || !lost.empty(); }
+    /// No replica has these intact either, but tiered storage has them, so they are not in `lost` (tiered_start.h).
+    std::vector<OffsetSpan> tiered = {};
+    /// Where the local log must begin for the broker to serve `tiered`. Nothing if it cannot begin anywhere.
+    std::optional<Offset> newLocalStart = {};
+
+    bool lacksAny() const { return !fills.empty() || !lost.empty() || !tiered.empty(); }
 };
 
 struct ReplicaComparison {
@@ -165,10 +207,6 @@ struct ReplicaComparison {
     Offset committed = {};                // the highest checkpointed high watermark; `end` if the reference has none
     std::vector<ReplicaNeeds> needs = {}; // by replica; empty if all are absent
 };
-
-/// Decides for each replica with a `possibleEarlierStart` whether it has lost its first segments. It has if another
-/// replica still has those records, and retention would not remove them there. The offsets then become a hole.
-void confirmBeginnings(std::vector<ReplicaState>& replicas);
 
 ReplicaComparison compareReplicas(const PartitionReplicas& partition);
 

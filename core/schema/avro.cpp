@@ -1,5 +1,11 @@
 // Avro's schemas and its binary encoding. Apache's C and C++ libraries report no positions, and allocate what a length
 // in the data asks for.
+//
+// The file has three parts:
+//   - AvroReader walks a graph of AvroTypes along the bytes of one value, and writes JSON. It runs for every record.
+//   - AvroFingerprint hashes that graph.
+//   - AvroSchema builds the graph from the JSON of the schema. Names are resolved last, because a type can refer to
+//     itself or to a type in a later source.
 
 #include <algorithm>
 #include <bit>
@@ -15,37 +21,61 @@ namespace core {
 
 namespace {
 
+/// The names that a schema has for the kinds from Null to Map, in the order of AvroKind.
 constexpr auto kAvroKinds = std::to_array<const char*>({"null", "boolean", "int", "long", "float", "double", "bytes",
                                                         "string", "record", "enum", "fixed", "array", "map"});
 enum class AvroKind : std::uint8_t {
+    // The primitive types.
     Null,
     Boolean,
     Int,
     Long,
     Float,
     Double,
-    Binary,
+    Binary, // "bytes"
     String,
-    Fields,
+    // The complex types.
+    Fields, // "record"
     Enum,
     Fixed,
     Array,
     Map,
     Union,
-    Named
+    Named // a reference to a record, an enum or a fixed by its name
 };
-constexpr std::size_t kLongestAvroName = 1024;
 
+constexpr std::size_t kLongestAvroName = 1024;
+constexpr std::size_t kMostBytesOfAvroInt = 5;
+constexpr std::size_t kMostBytesOfAvroLong = 10;
+
+bool isPrimitive(AvroKind kind)
+{
+    return kind <= AvroKind::String;
+}
+
+/// A logical type, which gives a meaning to a number or to bytes.
 struct AvroLogical {
     enum Kind : std::uint8_t { Date, Time, Instant, Local, Decimal, BigDecimal, Uuid, Duration };
     const char* name;
     Kind kind;
-    int digits = 0;
+    int digits = 0; // decimal places of a second
 
     bool annotates(AvroKind type) const
     {
-        return kind <= Local ? type == AvroKind::Int || type == AvroKind::Long
-                             : type == AvroKind::Fixed || (type == AvroKind::Binary && kind <= BigDecimal);
+        switch (kind) {
+        case Date:
+        case Time:
+        case Instant:
+        case Local:
+            return type == AvroKind::Int || type == AvroKind::Long;
+        case Decimal:
+        case BigDecimal:
+            return type == AvroKind::Fixed || type == AvroKind::Binary;
+        case Uuid:
+        case Duration:
+            break;
+        }
+        return type == AvroKind::Fixed;
     }
 };
 
@@ -80,17 +110,19 @@ struct AvroType {
     };
     AvroKind kind = AvroKind::Null;
     const AvroLogical* logical = nullptr;
-    std::int32_t scale = 0;
-    std::size_t size = 0;
+    std::int32_t scale = 0;       // of a decimal
+    std::size_t size = 0;         // in bytes, of a boolean, a float, a double or a fixed
     std::vector<Part> parts = {}; // fields, symbols, branches, the item type, or what a name refers to
     std::string name = {};
-    std::size_t source = 0;
-    bool namesBranch = false; // a union with several named types
+    std::size_t source = 0;   // the index of the SchemaSource that it stands in
+    bool namesBranch = false; // a union with several named types, so the JSON must say which one a record is
 
     const AvroType& resolved() const { return kind == AvroKind::Named && !parts.empty() ? *parts[0].type : *this; }
     bool hasName() const { return !name.empty(); }
 };
 
+/// A function that returns false has told the writer why. Whoever opens a value in the writer calls a read function,
+/// which closes it.
 class AvroReader {
 public:
     AvroReader(ValueWriter& writer, Bytes bytes, std::size_t pos)
@@ -102,9 +134,7 @@ public:
 
     bool readAll(const AvroType& type, const Reading& reading)
     {
-        if (!writer_.open(pos_) || !(reading.objects.value_or(1) != 1 ? readObjects(type, *reading.objects)
-                                     : reading.bareBytes              ? readFixed(type, left())
-                                                                      : read(type, true))) {
+        if (!writer_.open(pos_) || !readRoot(type, reading)) {
             return false;
         }
         if (left() > 0) {
@@ -122,7 +152,17 @@ private:
         return bytes_.subspan(pos_ - length, length);
     }
 
-    bool readLong(std::int64_t& value, std::size_t longest = 10)
+    bool readRoot(const AvroType& type, const Reading& reading)
+    {
+        // `objects` is set for a container file. One with a single object is shown as that object, and not as an array.
+        if (reading.objects.value_or(1) != 1) {
+            return readObjects(type, *reading.objects);
+        }
+        return reading.bareBytes ? readFixed(type, left()) : read(type, /*root=*/true);
+    }
+
+    /// A zigzag varint of at most `longest` bytes.
+    bool readLong(std::int64_t& value, std::size_t longest = kMostBytesOfAvroLong)
     {
         std::uint64_t raw = 0;
         const std::size_t most = std::min(longest, left());
@@ -145,15 +185,16 @@ private:
         if (!readLong(value)) {
             return false;
         }
-        length = static_cast<std::size_t>(value);
+        length = static_cast<std::size_t>(value); // a negative one becomes too long
         return length <= left() || writer_.tooLong(start, value, left());
     }
 
+    /// The symbol of an enum or the branch of a union, by its index. Null after a fault.
     const AvroType::Part* readChoice(const AvroType& type)
     {
         const std::size_t start = pos_;
         std::int64_t index = 0;
-        if (!readLong(index, 5)) {
+        if (!readLong(index, kMostBytesOfAvroInt)) {
             return nullptr;
         }
         if (static_cast<std::size_t>(index) < type.parts.size()) {
@@ -173,6 +214,7 @@ private:
         return true;
     }
 
+    /// The objects of a container file, as an array.
     bool readObjects(const AvroType& type, std::uint64_t count)
     {
         writer_.put('[');
@@ -217,6 +259,8 @@ private:
         case AvroKind::Named:
             return type.parts.empty() ? writer_.undefinedType(pos_, type.name) : read(*type.parts[0].type);
         }
+
+        // An enum and a union both begin with an index.
         const AvroType::Part* const choice = readChoice(type);
         if (choice == nullptr) {
             return false;
@@ -225,11 +269,13 @@ private:
             writer_.put(choice->json);
             return close(type);
         }
+
         const AvroType& branch = choice->type->resolved();
         if (root) {
             writer_.traits().branch = branch.name;
         }
-        return type.namesBranch && branch.kind == AvroKind::Fields ? readFields(branch, true) : read(branch);
+        const bool withTypeName = type.namesBranch && branch.kind == AvroKind::Fields;
+        return withTypeName ? readFields(branch, /*withTypeName=*/true) : read(branch);
     }
 
     bool readString(const AvroType& type)
@@ -247,7 +293,7 @@ private:
     bool readInteger(const AvroType& type)
     {
         std::int64_t value = 0;
-        if (!readLong(value, type.kind == AvroKind::Int ? 5 : 10)) {
+        if (!readLong(value, type.kind == AvroKind::Int ? kMostBytesOfAvroInt : kMostBytesOfAvroLong)) {
             return false;
         }
         if (type.logical == nullptr || !writeTime(*type.logical, value)) {
@@ -266,6 +312,7 @@ private:
                    : writeDateTime(writer_, 0, value, logical.digits, logical.kind == AvroLogical::Instant);
     }
 
+    /// A value of a known length. The caller has checked that so many bytes are left.
     bool readFixed(const AvroType& type, std::size_t length)
     {
         const Bytes bytes = take(length);
@@ -293,16 +340,18 @@ private:
             return type.logical->kind == AvroLogical::Uuid ? writeUuid(writer_, bytes)
                                                            : writeAvroDuration(writer_, bytes);
         }
+
+        // A big-decimal has its scale in the data, after the length and the bytes of the unscaled number.
         ByteCursor cursor(bytes);
         const std::optional<Bytes> unscaled = cursor.read(static_cast<std::size_t>(cursor.readVarint().value_or(-1)));
         const std::optional<std::int32_t> scale = cursor.readVarint();
         return unscaled && scale && writeDecimal(writer_, *unscaled, *scale);
     }
 
-    bool readFields(const AvroType& type, bool named = false)
+    bool readFields(const AvroType& type, bool withTypeName = false)
     {
         writer_.put('{');
-        if (named) { // no field of Avro can have this name
+        if (withTypeName) { // no field of Avro can have this name
             if (!writer_.open(pos_, R"("@type":)")) {
                 return false;
             }
@@ -318,10 +367,11 @@ private:
         return close(type);
     }
 
+    /// An array or a map is a series of blocks, each a count and so many items. The count 0 ends it.
     bool readBlocks(const AvroType& type)
     {
-        const bool named = type.kind == AvroKind::Map;
-        writer_.put(named ? '{' : '[');
+        const bool isMap = type.kind == AvroKind::Map;
+        writer_.put(isMap ? '{' : '[');
         while (true) {
             std::int64_t count = 0;
             std::int64_t blockBytes = 0; // follow a negative count, for readers that skip the block
@@ -329,14 +379,16 @@ private:
                 return false;
             }
             if (count == 0) {
-                writer_.put(named ? '}' : ']');
+                writer_.put(isMap ? '}' : ']');
                 return close(type);
             }
+
+            // A negative count stands for its absolute value, so both kinds run towards 0.
             for (; count != 0; count += count < 0 ? 1 : -1) {
                 const std::size_t start = pos_;
                 std::size_t length = 0;
                 const bool opened =
-                    named ? readLength(length) && writer_.openNamed(start, textOf(take(length))) : writer_.open(start);
+                    isMap ? readLength(length) && writer_.openNamed(start, textOf(take(length))) : writer_.open(start);
                 if (!opened || !read(*type.parts[0].type)) {
                     return false;
                 }
@@ -376,16 +428,22 @@ private:
         if (type.kind == AvroKind::Named || depth > kDeepestValue) {
             return false;
         }
-        const std::string_view kind =
-            type.kind == AvroKind::Union ? "" : kAvroKinds[static_cast<std::size_t>(type.kind)];
-        if (type.kind <= AvroKind::String || (type.hasName() && !defined_.insert(&type).second)) {
-            add({"\"", type.hasName() ? std::string_view(type.name) : kind, "\""});
-            return true;
-        }
         if (type.kind == AvroKind::Union) {
             return addParts(type, depth);
         }
-        add({"{", type.hasName() ? R"("name":")" : "", type.name, type.hasName() ? "\"," : "", R"("type":")", kind});
+
+        // The canonical form spells a named type out once, and has only its name from then on.
+        const std::string_view kind = kAvroKinds[static_cast<std::size_t>(type.kind)];
+        if (isPrimitive(type.kind) || (type.hasName() && !defined_.insert(&type).second)) {
+            add({"\"", type.hasName() ? std::string_view(type.name) : kind, "\""});
+            return true;
+        }
+
+        add({"{"});
+        if (type.hasName()) {
+            add({R"("name":")", type.name, "\","});
+        }
+        add({R"("type":")", kind});
         bool whole = true;
         if (type.kind == AvroKind::Fixed) {
             add({R"(","size":)", std::to_string(type.size)});
@@ -400,18 +458,28 @@ private:
         return whole;
     }
 
+    /// The fields of a record, the symbols of an enum or the branches of a union, as a JSON array.
     bool addParts(const AvroType& type, int depth)
     {
-        const bool fields = type.kind == AvroKind::Fields;
+        const bool areFields = type.kind == AvroKind::Fields;
         add({"["});
         for (const AvroType::Part& part : type.parts) {
-            add({&part == type.parts.data() ? "" : ",", fields ? R"({"name":)" : "",
-                 std::string_view(part.json).substr(0, part.json.size() - (fields ? 1 : 0)),
-                 fields ? R"(,"type":)" : ""});
+            if (&part != type.parts.data()) {
+                add({","});
+            }
+            if (areFields) {
+                const std::string_view nameWithoutColon = std::string_view(part.json).substr(0, part.json.size() - 1);
+                add({R"({"name":)", nameWithoutColon, R"(,"type":)"});
+            } else {
+                add({part.json});
+            }
+
             if (part.type != nullptr && !add(*part.type, depth + 1)) {
                 return false;
             }
-            add({fields ? "}" : ""});
+            if (areFields) {
+                add({"}"});
+            }
         }
         add({"]"});
         return true;
@@ -437,8 +505,9 @@ public:
         if (types_.front().kind == AvroKind::Binary) {
             ByteCursor cursor(bytes.subspan(reading.pos));
             const auto length = static_cast<std::size_t>(cursor.readVarlong().value_or(-1));
-            reading.bareBytes = framing.kind == FramingKind::Confluent ||
-                                (framing.kind == FramingKind::None && reading.pos == 0 && length != cursor.left());
+            // Without a framing either form is possible. A first varint that equals the bytes left is a length.
+            const bool isUnframed = framing.kind == FramingKind::None && reading.pos == 0;
+            reading.bareBytes = framing.kind == FramingKind::Confluent || (isUnframed && length != cursor.left());
         }
         return true;
     }
@@ -461,6 +530,7 @@ public:
     }
 
 private:
+    /// Keeps the first error. `what` is the member of the schema's JSON that is wrong.
     void require(bool holds, std::string_view what)
     {
         if (!holds && !error_) {
@@ -478,44 +548,78 @@ private:
         return escapeName(space.empty() || name.find('.') != std::string::npos ? name : space + '.' + name);
     }
 
+    /// Adds the type that `json` describes, and all types inside it. `space` is the enclosing namespace.
     const AvroType* add(JsonValue json, const std::string& space)
     {
+        // {"type": {"type": ...}} and {"type": [...]} only wrap another type.
         while (json["type"] && !json["type"].isString()) {
             json = json["type"];
         }
         AvroType& type = types_.emplace_back();
         type.source = source_;
         if (json.isArray()) {
-            type.kind = AvroKind::Union;
-            for (const JsonValue branch : json.children()) {
-                type.parts.push_back({{}, add(branch, space)});
-                require(type.parts.back().type->kind != AvroKind::Union, "type");
-            }
-            type.namesBranch =
-                std::ranges::count_if(type.parts, [](const AvroType::Part& part) { return part.type->hasName(); }) > 1;
+            defineUnion(type, json, space);
             return &type;
         }
+
         const JsonValue word = json.isObject() ? json["type"] : json;
         require(word.isString(), "type");
+        // Avro's protocols declare an error like a record.
         const std::string name = word.text() == "error" && json.isObject() ? "record" : word.text();
-        type.kind = static_cast<AvroKind>(std::ranges::find(kAvroKinds, std::string_view(name)) - kAvroKinds.begin());
-        if (type.kind > (json.isObject() ? AvroKind::Map : AvroKind::String)) {
-            type.kind = AvroKind::Named;
+        type.kind = kindCalled(name, json.isObject());
+        switch (type.kind) {
+        case AvroKind::Named:
             type.name = fullName(name, space);
-        } else if (type.kind == AvroKind::Array || type.kind == AvroKind::Map) {
+            break;
+        case AvroKind::Array:
+        case AvroKind::Map: {
             const char* const member = type.kind == AvroKind::Array ? "items" : "values";
             require(static_cast<bool>(json[member]), member);
             type.parts.push_back({{}, add(json[member], space)});
-        } else if (type.kind >= AvroKind::Fields) {
-            define(type, json, json["namespace"].isString() ? json["namespace"].text() : space);
-        } else {
-            type.size = type.kind == AvroKind::Double ? 8 : type.kind == AvroKind::Float ? 4 : 1;
+            break;
+        }
+        case AvroKind::Fields:
+        case AvroKind::Enum:
+        case AvroKind::Fixed:
+            defineNamed(type, json, json["namespace"].isString() ? json["namespace"].text() : space);
+            break;
+        case AvroKind::Double:
+            type.size = sizeof(double);
+            break;
+        case AvroKind::Float:
+            type.size = sizeof(float);
+            break;
+        default:
+            type.size = 1; // of a boolean; the other primitive types have no fixed size
         }
         annotate(type, json);
         return &type;
     }
 
-    void define(AvroType& type, JsonValue json, const std::string& space)
+    /// Only an object can define a complex type. As a bare string, even "record" is the name of a user's type.
+    static AvroKind kindCalled(std::string_view name, bool isInObject)
+    {
+        const auto* const found = std::ranges::find(kAvroKinds, name);
+        if (found == kAvroKinds.end()) {
+            return AvroKind::Named;
+        }
+        const auto kind = static_cast<AvroKind>(found - kAvroKinds.begin());
+        return isInObject || isPrimitive(kind) ? kind : AvroKind::Named;
+    }
+
+    void defineUnion(AvroType& type, JsonValue json, const std::string& space)
+    {
+        type.kind = AvroKind::Union;
+        for (const JsonValue branch : json.children()) {
+            type.parts.push_back({{}, add(branch, space)});
+            require(type.parts.back().type->kind != AvroKind::Union, "type");
+        }
+        type.namesBranch =
+            std::ranges::count_if(type.parts, [](const AvroType::Part& part) { return part.type->hasName(); }) > 1;
+    }
+
+    /// A record, an enum or a fixed.
+    void defineNamed(AvroType& type, JsonValue json, const std::string& space)
     {
         type.name = fullName(json["name"].text(), space);
         named_.emplace(type.name, &type);
@@ -524,9 +628,10 @@ private:
             type.size = static_cast<std::size_t>(json["size"].integer().value_or(0));
             return;
         }
+
         const char* const member = type.kind == AvroKind::Enum ? "symbols" : "fields";
         const std::size_t dot = type.name.rfind('.');
-        const std::string own = type.name.substr(0, dot == std::string::npos ? 0 : dot);
+        const std::string ownSpace = type.name.substr(0, dot == std::string::npos ? 0 : dot);
         require(json[member].isArray(), member);
         for (const JsonValue part : json[member].children()) {
             if (type.kind == AvroKind::Enum) {
@@ -534,7 +639,7 @@ private:
                 type.parts.push_back({std::string(part.json()), nullptr});
             } else {
                 require(part["name"].isString(), "name");
-                type.parts.push_back({std::string(part["name"].json()) + ':', add(part["type"], own)});
+                type.parts.push_back({std::string(part["name"].json()) + ':', add(part["type"], ownSpace)});
             }
         }
     }
@@ -551,6 +656,7 @@ private:
         }
     }
 
+    /// Links a name to its definition. A missing one is no error until a value needs it.
     void resolve(AvroType& type)
     {
         if (type.kind != AvroKind::Named) {
@@ -562,6 +668,8 @@ private:
         }
         if (found != named_.end()) {
             type.parts.push_back({{}, found->second});
+            // Source 0 is the schema itself. A file that supplies types to it is the last choice as a schema of its own
+            // (schema_files.cpp).
             if (type.source == 0 && found->second->source != 0) {
                 usedSources.insert(found->second->source);
             }

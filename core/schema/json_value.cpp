@@ -1,3 +1,6 @@
+// The reader descends recursively and copies the JSON into a ValueWriter, without white space and with its strings
+// escaped anew. Numbers stay as they are written, so no digit is lost, and compareDecimals() works on that text.
+
 #include "core/schema/json_value.h"
 
 #include <algorithm>
@@ -6,17 +9,57 @@ namespace core {
 
 namespace {
 
+constexpr std::size_t kUnicodeEscapeLength = 6; // a backslash, a u and four hexadecimal digits
+
+/// The UTF-16 code unit of the Unicode escape with which `text` starts.
 std::optional<unsigned> codeUnitAt(std::string_view text)
 {
+    if (text.size() < kUnicodeEscapeLength || !text.starts_with("\\u")) {
+        return std::nullopt;
+    }
     unsigned code = 0;
-    const bool read = text.size() >= 6 && text.starts_with("\\u") &&
-                      std::from_chars(text.data() + 2, text.data() + 6, code, 16).ptr == text.data() + 6;
-    return read ? std::optional(code) : std::nullopt;
+    const char* const end = text.data() + kUnicodeEscapeLength;
+    return std::from_chars(text.data() + 2, end, code, 16).ptr == end ? std::optional(code) : std::nullopt;
 }
 
+bool isHighSurrogate(unsigned unit)
+{
+    return unit >= 0xd800 && unit <= 0xdbff;
+}
+
+bool isLowSurrogate(unsigned unit)
+{
+    return unit >= 0xdc00 && unit <= 0xdfff;
+}
+
+/// Takes the escape of `unit` off `text`, and that of the second half if they are a surrogate pair.
+unsigned takeCodePoint(std::string_view& text, unsigned unit)
+{
+    constexpr unsigned kReplacementCodePoint = 0xfffd;
+    text.remove_prefix(kUnicodeEscapeLength);
+    const unsigned next = codeUnitAt(text).value_or(0);
+    if (isHighSurrogate(unit) && isLowSurrogate(next)) {
+        text.remove_prefix(kUnicodeEscapeLength);
+        return 0x10000 + ((unit & 0x3ffU) << 10U) + (next & 0x3ffU);
+    }
+    return isHighSurrogate(unit) || isLowSurrogate(unit) ? kReplacementCodePoint : unit;
+}
+
+unsigned continuationBytesInUtf8(unsigned code)
+{
+    if (code < 0x80) {
+        return 0;
+    }
+    if (code < 0x800) {
+        return 1;
+    }
+    return code < 0x10000 ? 2 : 3;
+}
+
+/// As UTF-8: the lead byte has as many high bits set as the sequence has bytes, and each further byte has 6 bits.
 void appendCodePoint(std::string& out, unsigned code)
 {
-    const unsigned more = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    const unsigned more = continuationBytesInUtf8(code);
     out += static_cast<char>(more == 0 ? code : (0xff80U >> more) | code >> (6 * more));
     for (unsigned i = more; i > 0; --i) {
         out += static_cast<char>(0x80U | (code >> (6 * (i - 1)) & 0x3fU));
@@ -31,12 +74,7 @@ bool appendUnescaped(std::string& out, std::string_view text)
         out += text.substr(0, slash);
         text.remove_prefix(slash);
         if (const std::optional<unsigned> unit = codeUnitAt(text)) {
-            text.remove_prefix(6);
-            const unsigned low = codeUnitAt(text).value_or(0);
-            const bool pair = *unit >> 10U == 0x36 && low >> 10U == 0x37;
-            const unsigned alone = *unit >> 11U == 0x1b ? 0xfffd : *unit;
-            appendCodePoint(out, pair ? 0x10000 + ((*unit & 0x3ffU) << 10U) + (low & 0x3ffU) : alone);
-            text.remove_prefix(pair ? 6 : 0);
+            appendCodePoint(out, takeCodePoint(text, *unit));
         } else if (text.size() > 1 && kLetters.find(text[1]) != std::string_view::npos) {
             out += "\"\\/\b\f\n\r\t"[kLetters.find(text[1])];
             text.remove_prefix(2);
@@ -81,19 +119,29 @@ std::optional<NumberParts> takeNumber(std::string_view& text)
         return std::nullopt;
     }
     if (takeOneOf(text, "eE")) {
-        const bool down = text.starts_with('-');
+        const bool isNegative = text.starts_with('-');
         takeOneOf(text, "+-");
         const std::string_view digits = takeDigits(text);
         if (digits.empty()) {
             return std::nullopt;
         }
-        std::int32_t exponent = INT32_MAX;
+        std::int32_t exponent = INT32_MAX; // stays if the digits are out of range
         std::from_chars(digits.data(), digits.data() + digits.size(), exponent);
-        parts.exponent = down ? -exponent : exponent;
+        parts.exponent = isNegative ? -exponent : exponent;
     }
     return parts;
 }
 
+/// true, false or null, by the first letter of `text`.
+std::string_view expectedJsonLiteral(std::string_view text)
+{
+    if (text.starts_with('t')) {
+        return "true";
+    }
+    return text.starts_with('f') ? "false" : "null";
+}
+
+/// Each function also takes the space behind what it reads. If it fails, it has told the writer why.
 class JsonTextReader {
 public:
     JsonTextReader(ValueWriter& writer, std::string_view text, std::size_t pos, bool comments)
@@ -146,7 +194,7 @@ private:
         return true;
     }
 
-    /// Into content_.
+    /// Leaves the string in content_, without quotes and escapes.
     bool takeString()
     {
         if (!rest_.starts_with('"')) {
@@ -160,6 +208,7 @@ private:
             rest_.remove_prefix(std::min(end, rest_.size()));
             return fail();
         }
+
         content_.clear();
         if (!appendUnescaped(content_, rest_.substr(1, end - 1))) {
             return fail();
@@ -177,7 +226,8 @@ private:
         if (rest_.starts_with('"')) {
             return takeString() && (writer_.string(content_) || writer_.notUtf8(start));
         }
-        const std::string_view word = rest_.starts_with('t') ? "true" : rest_.starts_with('f') ? "false" : "null";
+
+        const std::string_view word = expectedJsonLiteral(rest_);
         if (rest_.starts_with(word)) {
             rest_.remove_prefix(word.size());
         } else if (!takeNumber(rest_)) {
@@ -189,15 +239,15 @@ private:
     }
 
     /// A child's bytes include its name and the comma behind it, so that punctuation needs no nodes.
-    bool readChildren(bool named)
+    bool readChildren(bool isObject)
     {
-        const char closing = named ? '}' : ']';
+        const char closing = isObject ? '}' : ']';
         writer_.put(rest_[0]);
         take(rest_[0]);
         for (bool more = !rest_.starts_with(closing); more;) {
             const std::size_t start = pos();
-            const bool opened = named ? takeString() && (take(':') || fail()) && writer_.openNamed(start, content_)
-                                      : writer_.open(start);
+            const bool opened = isObject ? takeString() && (take(':') || fail()) && writer_.openNamed(start, content_)
+                                         : writer_.open(start);
             if (!opened || !readValue()) {
                 return false;
             }
@@ -267,6 +317,7 @@ std::string JsonValue::text() const
 
 std::string_view JsonValue::name() const
 {
+    // A name stands in the JSON as "NAME": with three characters around it.
     return isMember() ? std::string_view(json_ + node().nameAt + 1, node().textAt - node().nameAt - 3)
                       : std::string_view();
 }
@@ -310,18 +361,20 @@ bool readJson(ValueWriter& writer, std::string_view text, std::size_t& pos, bool
 Result<JsonDocument> readJsonDocument(std::string_view text, std::size_t* pos)
 {
     JsonDocument document;
-    ValueWriter writer(document.json, true);
+    ValueWriter writer(document.json, /*withNodes=*/true);
     std::size_t at = pos == nullptr ? 0 : *pos;
-    if (!writer.begin(text.size()) || !readJson(writer, text, at, true) || (pos == nullptr && at < text.size())) {
+    const bool wasRead = writer.begin(text.size()) && readJson(writer, text, at, /*comments=*/true);
+    if (!wasRead || (pos == nullptr && at < text.size())) {
         const auto line = static_cast<std::int64_t>(std::ranges::count(text.substr(0, at), '\n') + 1);
         return writer.fault().state == Decoding::State::Unknown
                    ? makeError(Errc::Unsupported, kSchemaTooLargeText)
                    : makeError(Errc::Malformed, CORE_TEXT("core", "invalid JSON in line %1"), {arg::number(line)});
     }
+
     if (pos != nullptr) {
         *pos = at;
     }
-    writer.finish(true);
+    writer.finish(/*keep=*/true);
     document.nodes = writer.takeNodes();
     return document;
 }

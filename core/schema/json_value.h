@@ -5,7 +5,8 @@
 
 namespace core {
 
-/// A node of a ValueWriter. The default one stands for a member that is not there.
+/// A view of one node of a ValueWriter, and of its JSON. The default one stands for a member that is not there, so
+/// that lookups can be chained: stored["ruleSet"]["encodingRules"].
 class JsonValue {
 public:
     JsonValue() = default;
@@ -58,7 +59,8 @@ struct JsonDocument {
 /// With `pos`, further values may follow: it reads the one there and moves on.
 Result<JsonDocument> readJsonDocument(std::string_view text, std::size_t* pos = nullptr);
 
-/// Compares decimal numbers exactly, whatever their length. Nothing unless both are numbers.
+/// Compares decimal numbers exactly, whatever their length: negative if a < b, 0 if they are equal, and positive if
+/// a > b. Nothing unless both are numbers.
 std::optional<int> compareDecimals(std::string_view a, std::string_view b);
 
 } // namespace core

@@ -16,10 +16,19 @@ constexpr std::int32_t kMostWrittenZeros = 400;
 
 std::int64_t unitsOfSecond(int digits)
 {
-    return digits == 0 ? 1 : digits == 3 ? 1'000 : digits == 6 ? 1'000'000 : 1'000'000'000;
+    switch (digits) {
+    case 0:
+        return 1;
+    case 3:
+        return 1'000;
+    case 6:
+        return 1'000'000;
+    default:
+        return 1'000'000'000;
+    }
 }
 
-/// Leaves a remainder that is not negative.
+/// Divides and rounds down, also for times before 1970. `value` becomes the remainder, which is not negative.
 std::int64_t takeMultiples(std::int64_t& value, std::int64_t of)
 {
     const std::int64_t multiples = value / of - (value % of < 0 ? 1 : 0);
@@ -27,7 +36,7 @@ std::int64_t takeMultiples(std::int64_t& value, std::int64_t of)
     return multiples;
 }
 
-/// A short text on the stack.
+/// A date or a time as a JSON string. It is built on the stack, because every record can have several.
 class TimeText {
 public:
     TimeText& add(char c)
@@ -67,6 +76,7 @@ private:
     std::size_t size_ = 1;
 };
 
+/// The decimal digits of the absolute value of a big-endian number in two's complement.
 std::string magnitudeDigits(Bytes unscaled, bool negative)
 {
     if (unscaled.size() <= sizeof(std::uint64_t)) {
@@ -76,6 +86,8 @@ std::string magnitudeDigits(Bytes unscaled, bool negative)
         }
         return std::to_string(negative ? 0 - bits : bits);
     }
+
+    // Longer numbers are converted by long multiplication. A negative one is negated: inverted, and then 1 is added.
     std::string digits(1, 0); // their values, lowest first
     const auto multiplyAdd = [&digits](unsigned factor, unsigned carry) {
         for (std::size_t i = 0; i < digits.size() || carry > 0; ++i, carry /= 10) {
@@ -88,6 +100,7 @@ std::string magnitudeDigits(Bytes unscaled, bool negative)
         multiplyAdd(256, std::to_integer<unsigned>(negative ? ~byte : byte));
     }
     multiplyAdd(1, negative ? 1 : 0);
+
     std::ranges::reverse(digits);
     std::ranges::for_each(digits, [](char& digit) { digit = static_cast<char>(digit + '0'); });
     return digits;
@@ -104,6 +117,7 @@ bool writeDecimal(ValueWriter& writer, Bytes unscaled, std::int32_t scale)
     const std::string magnitude = magnitudeDigits(unscaled, negative);
     const std::string_view digits = magnitude;
     const auto places = static_cast<std::size_t>(scale);
+
     writer.put(negative ? std::string_view("\"-") : std::string_view("\""));
     if (scale == 0) {
         writer.put(digits);

@@ -1,4 +1,10 @@
 // Protobuf's wire format. libprotobuf's own reader reports no positions.
+//
+// On the wire, fields stand in any order and can repeat, while JSON has each name once. So a message takes two steps:
+//   1. scan() cuts its bytes into entries, each a tag with its content, and sorts them by field number.
+//   2. writeMessage() goes through the fields of the schema, and writes each from its entries. A nested message starts
+//      again at step 1. Entries that the schema does not declare come last.
+// A fault that the scan meets is reported after step 2, so that the fields before it can be shown.
 
 #include <algorithm>
 #include <bit>
@@ -12,31 +18,33 @@ namespace core {
 
 namespace {
 
-enum class Wire : std::uint8_t { Number, Eight, Sized, GroupStart, GroupEnd, Four };
+/// The wire types, with their numbers in the low three bits of a tag.
+enum class Wire : std::uint8_t { Varint, Fixed64, Sized, GroupStart, GroupEnd, Fixed32 };
 
 struct ProtoTypeInfo {
     const char* name;
     Wire wire;
 };
+/// In the order of ProtoType.
 constexpr auto kProtoTypes = std::to_array<ProtoTypeInfo>({
-    {"double", Wire::Eight},
-    {"float", Wire::Four},
-    {"int64", Wire::Number},
-    {"uint64", Wire::Number},
-    {"int32", Wire::Number},
-    {"fixed64", Wire::Eight},
-    {"fixed32", Wire::Four},
-    {"bool", Wire::Number},
+    {"double", Wire::Fixed64},
+    {"float", Wire::Fixed32},
+    {"int64", Wire::Varint},
+    {"uint64", Wire::Varint},
+    {"int32", Wire::Varint},
+    {"fixed64", Wire::Fixed64},
+    {"fixed32", Wire::Fixed32},
+    {"bool", Wire::Varint},
     {"string", Wire::Sized},
     {"group", Wire::GroupStart},
     {"message", Wire::Sized},
     {"bytes", Wire::Sized},
-    {"uint32", Wire::Number},
-    {"enum", Wire::Number},
-    {"sfixed32", Wire::Four},
-    {"sfixed64", Wire::Eight},
-    {"sint32", Wire::Number},
-    {"sint64", Wire::Number},
+    {"uint32", Wire::Varint},
+    {"enum", Wire::Varint},
+    {"sfixed32", Wire::Fixed32},
+    {"sfixed64", Wire::Fixed64},
+    {"sint32", Wire::Varint},
+    {"sint64", Wire::Varint},
 });
 
 const ProtoTypeInfo& infoOf(ProtoType type)
@@ -58,11 +66,11 @@ bool hasFields(const ProtoField& field)
 struct WireEntry {
     const ProtoField* field = nullptr; // null: the schema has none with this number and wire type
     std::uint32_t number = 0;
-    Wire wire = Wire::Number;
+    Wire wire = Wire::Varint;
     std::size_t tagPos = 0;
-    std::size_t pos = 0; // of the content
-    std::size_t end = 0;
-    std::size_t after = 0;  // differs from `end` for a group
+    std::size_t pos = 0;    // of the content
+    std::size_t end = 0;    // of the content
+    std::size_t after = 0;  // of the whole entry, which for a group includes its end tag
     std::uint64_t bits = 0; // of a number
 };
 using WireEntries = std::span<const WireEntry>;
@@ -82,7 +90,7 @@ std::string integerText(ProtoType type, std::uint64_t bits)
     case ProtoType::UInt32:
     case ProtoType::Fixed32:
         return std::to_string(low);
-    case ProtoType::SInt32:
+    case ProtoType::SInt32: // these two are in zigzag encoding
         return std::to_string(static_cast<std::int32_t>(low >> 1U ^ (0 - (low & 1U))));
     case ProtoType::SInt64:
         return std::to_string(static_cast<std::int64_t>(bits >> 1U ^ (0 - (bits & 1U))));
@@ -91,7 +99,7 @@ std::string integerText(ProtoType type, std::uint64_t bits)
     }
 }
 
-/// Of entries that are sorted by number, those of this field.
+/// The entries of this field. `entries` are sorted as scan() leaves them: the declared ones first, and then by number.
 WireEntries entriesOf(WireEntries entries, const ProtoField& field)
 {
     const auto place = [](const WireEntry& entry) { return std::pair(entry.field == nullptr, entry.number); };
@@ -103,6 +111,26 @@ WireEntry lastEntry(WireEntries entries, std::uint32_t number)
 {
     const WireEntries own = entriesOf(entries, {.number = number});
     return own.empty() ? WireEntry() : own.back();
+}
+
+/// The fraction of a second, with as few of 0, 3, 6 or 9 digits as hold it, as in Protobuf's JSON mapping.
+struct SecondFraction {
+    std::int64_t units = 0;
+    int digits = 0;
+};
+
+SecondFraction fractionOfNanos(std::int64_t nanos)
+{
+    if (nanos == 0) {
+        return {};
+    }
+    if (nanos % 1'000'000 == 0) {
+        return {.units = nanos / 1'000'000, .digits = 3};
+    }
+    if (nanos % 1'000 == 0) {
+        return {.units = nanos / 1'000, .digits = 6};
+    }
+    return {.units = nanos, .digits = 9};
 }
 
 class ProtoReader {
@@ -124,13 +152,12 @@ public:
     }
 
 private:
-    /// Fields can stand in any order, so a message is scanned before it is written. A fault of the scan is told after
-    /// the fields before it.
+    /// The entries of a message, up to the first fault.
     struct Scan {
-        enum Fault : std::uint8_t { None, Short, LongVarint, LongData, Tag, Limit };
+        enum Fault : std::uint8_t { None, EndsEarly, LongVarint, LongData, BadTag, Limit };
         std::vector<WireEntry> entries = {};
         Fault fault = None;
-        WireEntry failed = {};
+        WireEntry failed = {}; // for LongData, its `bits` are the stated length and its `end` the bytes that are left
     };
 
     Bytes contentOf(const WireEntry& entry) const { return bytes_.subspan(entry.pos, entry.end - entry.pos); }
@@ -139,7 +166,7 @@ private:
     {
         const auto read = detail::decodeGroups<std::uint64_t, 10>(bytes_.subspan(pos, end - pos));
         if (!read) {
-            return end - pos < 10 ? Scan::Short : Scan::LongVarint;
+            return end - pos < 10 ? Scan::EndsEarly : Scan::LongVarint;
         }
         pos += read->length;
         bits = read->value;
@@ -153,10 +180,11 @@ private:
         if (entry.wire == Wire::GroupStart) {
             return scanGroup(entry, end, depth);
         }
-        if (entry.wire == Wire::Eight || entry.wire == Wire::Four) {
-            pos += entry.wire == Wire::Eight ? 8 : 4;
+
+        if (entry.wire == Wire::Fixed64 || entry.wire == Wire::Fixed32) {
+            pos += entry.wire == Wire::Fixed64 ? 8 : 4;
             if (pos > end) {
-                return Scan::Short;
+                return Scan::EndsEarly;
             }
             entry.bits = littleEndian(bytes_.subspan(entry.pos, pos - entry.pos));
         } else if (entry.wire != Wire::GroupEnd) {
@@ -164,6 +192,8 @@ private:
                 return fault;
             }
         }
+
+        // The varint of a sized entry was its length.
         if (entry.wire == Wire::Sized) {
             if (entry.bits > end - pos) {
                 entry.end = end - pos;
@@ -176,6 +206,7 @@ private:
         return Scan::None;
     }
 
+    /// A group of proto2 has no length, so its end tag is found only by scanning all that is inside.
     Scan::Fault scanGroup(WireEntry& group, std::size_t end, int depth) const
     {
         WireEntry inner{.after = group.pos};
@@ -188,7 +219,7 @@ private:
         }
         group.end = inner.tagPos;
         group.after = inner.after;
-        return inner.number == group.number ? Scan::None : Scan::Tag;
+        return inner.number == group.number ? Scan::None : Scan::BadTag;
     }
 
     Scan::Fault scanEntry(WireEntry& entry, std::size_t end, int depth) const
@@ -200,10 +231,12 @@ private:
         }
         entry.wire = static_cast<Wire>(tag & 7U);
         entry.number = static_cast<std::uint32_t>(tag) >> 3U;
-        const bool valid = entry.number > 0 && entry.wire <= Wire::Four && (entry.wire != Wire::GroupEnd || depth > 0);
-        return valid ? scanContent(entry, end, depth) : Scan::Tag;
+        const bool valid =
+            entry.number > 0 && entry.wire <= Wire::Fixed32 && (entry.wire != Wire::GroupEnd || depth > 0);
+        return valid ? scanContent(entry, end, depth) : Scan::BadTag;
     }
 
+    /// Null if the message has no such number. Like libprotobuf, it also takes a wrong wire type for an unknown field.
     static const ProtoField* fieldOf(const ProtoMessage& message, const WireEntry& entry)
     {
         const auto field = std::ranges::lower_bound(message.fields, entry.number, {}, &ProtoField::number);
@@ -226,9 +259,14 @@ private:
                 scan.fault = ++scanned_ > kMostValueNodes ? Scan::Limit : scanEntry(entry, part.end, 0);
                 entry.field = fieldOf(message, entry);
                 pos = entry.after;
-                (scan.fault == Scan::None ? scan.entries.emplace_back() : scan.failed) = entry;
+                if (scan.fault == Scan::None) {
+                    scan.entries.push_back(entry);
+                } else {
+                    scan.failed = entry;
+                }
             }
         }
+
         dropReplacedChoices(scan.entries);
         std::ranges::sort(scan.entries, {}, [](const WireEntry& entry) {
             return std::tuple(entry.field == nullptr, entry.number, entry.tagPos);
@@ -236,7 +274,8 @@ private:
         return scan;
     }
 
-    /// Setting a member of a oneof clears the others.
+    /// Setting a member of a oneof clears the others. So from the end backwards, the entries of the last member stay
+    /// until another member is met. All earlier ones get the number 0, which no field has, and are removed.
     static void dropReplacedChoices(std::vector<WireEntry>& entries)
     {
         std::map<std::int32_t, const ProtoField*> chosen;
@@ -252,7 +291,8 @@ private:
         std::erase_if(entries, [](const WireEntry& entry) { return entry.number == 0; });
     }
 
-    bool tell(Scan::Fault fault, const WireEntry& entry)
+    /// True if there is none. The field is opened first, so that the fault has its name.
+    bool reportFault(Scan::Fault fault, const WireEntry& entry)
     {
         if (fault != Scan::None && entry.field != nullptr && !writer_.open(entry.tagPos, entry.field->name)) {
             return false;
@@ -260,13 +300,13 @@ private:
         switch (fault) {
         case Scan::None:
             return true;
-        case Scan::Short:
+        case Scan::EndsEarly:
             return writer_.endsEarly(entry.pos);
         case Scan::LongVarint:
             return writer_.badVarint(entry.pos);
         case Scan::LongData:
             return writer_.tooLong(entry.pos, static_cast<std::int64_t>(entry.bits), entry.end);
-        case Scan::Tag:
+        case Scan::BadTag:
             return writer_.mismatch(entry.tagPos, CORE_TEXT("core", "This is not a valid field tag."));
         case Scan::Limit:
             break;
@@ -285,11 +325,14 @@ private:
                 return true;
             }
         }
+
         writer_.put('{');
         for (const ProtoField& field : message.fields) {
+            // An absent field is shown with its default, unless Protobuf can tell that it was not set.
             const WireEntries own = entriesOf(found.entries, field);
             const bool hasDefault = field.repeated || (field.proto3 && !field.oneof && !hasFields(field));
             if (!own.empty() || hasDefault) {
+                // All entries of a message are merged, whereas of a scalar only the last one counts.
                 const bool merged = hasFields(field) && !own.empty();
                 const WireEntry last = own.empty() ? WireEntry() : own.back();
                 if (!writer_.open(merged ? own.front().tagPos : last.tagPos, field.name) || !writeField(field, own)) {
@@ -297,13 +340,15 @@ private:
                 }
                 writer_.close(last.after, field.repeated || own.empty() ? nullptr : infoOf(field.type).name);
             } else if (field.required && found.fault == Scan::None) {
+                const std::string bareName = field.name.substr(1, field.name.size() - 3); // without quotes and colon
                 return writer_.mismatch(parts.empty() ? 0 : parts.back().end, kRequiredFieldText,
-                                        {arg::words(field.name.substr(1, field.name.size() - 3))});
-            } else if (++scanned_ > kMostValueNodes) {
+                                        {arg::words(bareName)});
+            } else if (++scanned_ > kMostValueNodes) { // absent fields take time too
                 return writer_.overLimit(parts.empty() ? 0 : parts.front().pos);
             }
         }
-        if (!writeUnknownFields(found.entries) || !tell(found.fault, found.failed)) {
+
+        if (!writeUnknownFields(found.entries) || !reportFault(found.fault, found.failed)) {
             return false;
         }
         writer_.put('}');
@@ -322,36 +367,56 @@ private:
             const ProtoField& only = message.fields.front();
             return only.repeated || !hasFields(only) ? &only : nullptr;
         }
+
+        // google.protobuf.Value is a oneof, and stands for the member that is set.
         const ProtoField* const choice = entries.empty() ? nullptr : entries.front().field;
+        // As above, a member that wraps again must not recurse without a node. Struct and ListValue have one field.
         const bool flat = choice != nullptr && (choice->message == nullptr || choice->message->fields.size() == 1);
         return flat && choice->oneof ? choice : nullptr;
     }
 
+    /// Decimals, times and dates are written as one string. False for any other message, and for a value out of range.
+    /// The field numbers are those in kBuiltInProtos of protobuf_schema.cpp.
     bool writeWellKnown(std::string_view name, WireEntries entries)
     {
+        const auto int64Field = [entries](std::uint32_t number) {
+            return static_cast<std::int64_t>(lastEntry(entries, number).bits);
+        };
+        const auto int32Field = [entries](std::uint32_t number) {
+            return static_cast<std::int32_t>(lastEntry(entries, number).bits);
+        };
+
         if (name == "confluent.type.Decimal") {
-            return writeDecimal(writer_, contentOf(lastEntry(entries, 1)),
-                                static_cast<std::int32_t>(lastEntry(entries, 3).bits));
+            const Bytes unscaled = contentOf(lastEntry(entries, 1));
+            const std::int32_t scale = int32Field(3);
+            return writeDecimal(writer_, unscaled, scale);
         }
-        if (!name.starts_with("google.")) {
-            return false;
-        }
-        const auto first = static_cast<std::int64_t>(lastEntry(entries, 1).bits);
-        const std::int64_t second = static_cast<std::int32_t>(lastEntry(entries, 2).bits);
-        const int digits = second == 0 ? 0 : second % 1'000'000 == 0 ? 3 : second % 1'000 == 0 ? 6 : 9;
-        const std::int64_t units = second / (digits == 3 ? 1'000'000 : digits == 6 ? 1'000 : 1);
         if (name == "google.protobuf.Timestamp") {
-            return writeDateTime(writer_, first, units, digits, true);
+            const std::int64_t seconds = int64Field(1);
+            const SecondFraction fraction = fractionOfNanos(int32Field(2));
+            return writeDateTime(writer_, seconds, fraction.units, fraction.digits, /*utc=*/true);
         }
         if (name == "google.protobuf.Duration") {
-            const std::string fraction = digits == 0 ? "" : fmt::format(".{:0{}}", std::abs(units), digits);
-            writer_.put(fmt::format("\"{}{}{}s\"", first == 0 && units < 0 ? "-" : "", first, fraction));
-        } else if (name == "google.type.Date") {
-            writer_.put(fmt::format("\"{:04}-{:02}-{:02}\"", first, second, lastEntry(entries, 3).bits));
-        } else {
-            return false;
+            writeProtoDuration(int64Field(1), fractionOfNanos(int32Field(2)));
+            return true;
         }
-        return true;
+        if (name == "google.type.Date") {
+            const std::int64_t year = int64Field(1);
+            const std::int32_t month = int32Field(2);
+            const std::uint64_t day = lastEntry(entries, 3).bits;
+            writer_.put(fmt::format("\"{:04}-{:02}-{:02}\"", year, month, day));
+            return true;
+        }
+        return false;
+    }
+
+    /// "-0.250s". Below one second, only the fraction has the sign.
+    void writeProtoDuration(std::int64_t seconds, const SecondFraction& fraction)
+    {
+        const char* const sign = seconds == 0 && fraction.units < 0 ? "-" : "";
+        const std::string decimals =
+            fraction.digits == 0 ? "" : fmt::format(".{:0{}}", std::abs(fraction.units), fraction.digits);
+        writer_.put(fmt::format("\"{}{}{}s\"", sign, seconds, decimals));
     }
 
     bool writeField(const ProtoField& field, WireEntries entries)
@@ -359,18 +424,24 @@ private:
         if (!field.repeated) {
             return writeOne(field, entries);
         }
-        const bool map = field.message != nullptr && field.message->mapEntry && field.message->fields.size() == 2;
-        writer_.put(map ? '{' : '[');
+
+        const bool isMap = field.message != nullptr && field.message->mapEntry && field.message->fields.size() == 2;
+        writer_.put(isMap ? '{' : '[');
         for (const WireEntry& entry : entries) {
-            const bool packed = entry.wire == Wire::Sized && isNumeric(infoOf(field.type).wire);
-            if (!(map      ? writeMapEntry(*field.message, entry)
-                  : packed ? writePacked(field, entry)
-                           : writeElement(field, entry))) {
+            const bool written = isMap ? writeMapEntry(*field.message, entry) : writeElements(field, entry);
+            if (!written) {
                 return false;
             }
         }
-        writer_.put(map ? '}' : ']');
+        writer_.put(isMap ? '}' : ']');
         return true;
+    }
+
+    /// An entry of a repeated field is one element, or several numbers that are packed without tags.
+    bool writeElements(const ProtoField& field, const WireEntry& entry)
+    {
+        const bool packed = entry.wire == Wire::Sized && isNumeric(infoOf(field.type).wire);
+        return packed ? writePacked(field, entry) : writeElement(field, entry);
     }
 
     bool writeElement(const ProtoField& field, const WireEntry& entry)
@@ -386,7 +457,7 @@ private:
     {
         for (std::size_t pos = all.pos; pos < all.end;) {
             WireEntry entry{.wire = infoOf(field.type).wire, .tagPos = pos, .pos = pos};
-            if (!tell(scanContent(entry, all.end, 0), entry) || !writeElement(field, entry)) {
+            if (!reportFault(scanContent(entry, all.end, 0), entry) || !writeElement(field, entry)) {
                 return false;
             }
             pos = entry.after;
@@ -396,19 +467,22 @@ private:
 
     bool writeMapEntry(const ProtoMessage& pair, const WireEntry& entry)
     {
+        const ProtoField& keyField = pair.fields[0];
+        const ProtoField& valueField = pair.fields[1];
         const Scan found = scan(pair, {&entry, 1});
-        const ProtoType keyType = pair.fields[0].type;
-        const WireEntry key = lastEntry(found.entries, pair.fields[0].number);
-        const std::string name =
-            keyType == ProtoType::String ? std::string(textOf(contentOf(key))) : integerText(keyType, key.bits);
-        if (pair.fields[0].proto3 && !isUtf8(name)) {
+
+        const WireEntry key = lastEntry(found.entries, keyField.number);
+        const std::string name = keyField.type == ProtoType::String ? std::string(textOf(contentOf(key)))
+                                                                    : integerText(keyField.type, key.bits);
+        if (keyField.proto3 && !isUtf8(name)) {
             return writer_.notUtf8(key.pos);
         }
-        if (!tell(found.fault, found.failed) || !writer_.openNamed(entry.tagPos, name) ||
-            !writeOne(pair.fields[1], entriesOf(found.entries, pair.fields[1]))) {
+
+        if (!reportFault(found.fault, found.failed) || !writer_.openNamed(entry.tagPos, name) ||
+            !writeOne(valueField, entriesOf(found.entries, valueField))) {
             return false;
         }
-        writer_.close(entry.after, infoOf(pair.fields[1].type).name);
+        writer_.close(entry.after, infoOf(valueField.type).name);
         return true;
     }
 
@@ -420,7 +494,9 @@ private:
         if (field.message != nullptr) {
             return writeMessage(*field.message, entries);
         }
-        if (hasFields(field)) { // the wire type tells a message from an enum
+
+        // The definition of the type is missing. The wire type tells a message from an enum.
+        if (hasFields(field)) {
             writer_.tolerateUndefinedType(last.tagPos, field.typeName);
             if (entries.empty()) {
                 writer_.put("null");
@@ -428,7 +504,8 @@ private:
             }
             return writeOne({.type = isNumeric(last.wire) ? ProtoType::Int32 : ProtoType::Binary}, entries);
         }
-        if (field.type == ProtoType::String) {
+
+        if (field.type == ProtoType::String) { // only proto3 demands UTF-8
             return writer_.string(textOf(contentOf(last))) || !field.proto3 || writer_.notUtf8(last.pos);
         }
         if (field.type == ProtoType::Binary) {
@@ -439,7 +516,7 @@ private:
             writer_.real(std::bit_cast<float>(low));
         } else if (field.values != nullptr && field.values->contains(static_cast<std::int32_t>(low))) {
             writer_.put(field.values->at(static_cast<std::int32_t>(low)));
-        } else if (std::string_view(infoOf(field.type).name).ends_with("64")) {
+        } else if (std::string_view(infoOf(field.type).name).ends_with("64")) { // a string in the JSON mapping
             writer_.string(integerText(field.type, last.bits));
         } else {
             writer_.put(integerText(field.type, last.bits));
@@ -471,7 +548,7 @@ private:
 
     ValueWriter& writer_;
     Bytes bytes_;
-    std::size_t scanned_ = 0;
+    std::size_t scanned_ = 0; // entries and absent fields, which bounds the time for one value
 };
 
 } // namespace

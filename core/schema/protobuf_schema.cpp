@@ -1,5 +1,11 @@
 // Protobuf's schemas, parsed by libprotobuf. Its DescriptorPool is not used: it refuses a whole file for one missing
 // import, which usually defines only options.
+//
+// ProtobufSchema::compile() has these steps:
+//   1. Each source is parsed, and its messages and enums are added under their full names.
+//   2. The type names of the fields are resolved. A field whose type is missing stays, and is shown as it is stored.
+//   3. The main file is chosen, and in it the message for records that name none.
+// For each record, prepare() then finds the message that its framing names. protobuf_reader.cpp reads the bytes.
 
 #include <algorithm>
 #include <deque>
@@ -23,6 +29,8 @@ namespace pb = google::protobuf;
 
 constexpr int kDeepestProtoBlock = 32;
 constexpr std::size_t kLongestProtoName = 1024;
+/// The index of a message that stands for the main file, and has the file's outermost messages nested in it.
+constexpr std::size_t kProtoFileScope = 0;
 
 /// What Schema Registry lets a schema import without a reference.
 constexpr auto kBuiltInProtos = std::to_array<std::string_view>({
@@ -124,32 +132,49 @@ public:
     std::optional<Error> error;
 };
 
-Status parseProtoText(std::string text, pb::FileDescriptorProto& file)
+/// Checks the tokens first, because the parser recurses without a limit. Returns whether the text names its syntax.
+Result<bool> screenProtoTokens(const std::string& text)
 {
-    text.erase(0, text.starts_with("\xef\xbb\xbf") ? 3 : 0);
-    // The parser recurses without a limit, and logs a warning for a file that does not name its syntax.
+    FirstProtoError errors;
+    pb::io::ArrayInputStream input(text.data(), static_cast<int>(text.size()));
+    pb::io::Tokenizer tokens(&input, &errors);
+
     bool hasSyntax = false;
-    {
-        FirstProtoError errors;
-        pb::io::ArrayInputStream input(text.data(), static_cast<int>(text.size()));
-        pb::io::Tokenizer tokens(&input, &errors);
-        for (int depth = 0, count = 0; !errors.error && tokens.Next(); ++count) {
-            const std::string& token = tokens.current().text;
-            hasSyntax = hasSyntax || (count == 0 && (token == "syntax" || token == "edition"));
-            depth = std::max(0, depth + (token == "{" ? 1 : token == "}" ? -1 : 0));
-            if (depth > kDeepestProtoBlock) {
-                return makeError(Errc::Unsupported, kSchemaTooLargeText);
-            }
-            if (count == 0 && token == "edition") {
-                return makeError(Errc::Unsupported,
-                                 CORE_TEXT("core", "Protobuf editions are only read from descriptor sets"));
-            }
+    int depth = 0;
+    for (bool isFirst = true; !errors.error && tokens.Next(); isFirst = false) {
+        const std::string& token = tokens.current().text;
+        if (isFirst && token == "edition") {
+            return makeError(Errc::Unsupported,
+                             CORE_TEXT("core", "Protobuf editions are only read from descriptor sets"));
         }
-        if (errors.error) {
-            return *errors.error;
+        hasSyntax = hasSyntax || (isFirst && token == "syntax");
+
+        if (token == "{") {
+            ++depth;
+        } else if (token == "}" && depth > 0) {
+            --depth;
+        }
+        if (depth > kDeepestProtoBlock) {
+            return makeError(Errc::Unsupported, kSchemaTooLargeText);
         }
     }
-    text.insert(0, hasSyntax ? "" : "syntax = \"proto2\"; ");
+    if (errors.error) {
+        return *errors.error;
+    }
+    return hasSyntax;
+}
+
+Status parseProtoText(std::string text, pb::FileDescriptorProto& file)
+{
+    constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
+    text.erase(0, text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
+    const Result<bool> hasSyntax = screenProtoTokens(text);
+    if (!hasSyntax) {
+        return hasSyntax.error();
+    }
+    // The parser logs a warning for a file that does not name its syntax.
+    text.insert(0, hasSyntax.value() ? "" : "syntax = \"proto2\"; ");
+
     FirstProtoError errors;
     pb::io::ArrayInputStream input(text.data(), static_cast<int>(text.size()));
     pb::io::Tokenizer tokens(&input, &errors);
@@ -183,28 +208,26 @@ public:
     bool prepare(const Framing& framing, Bytes bytes, bool registered, Reading& reading) const override
     {
         ByteCursor cursor(bytes.subspan(reading.pos));
-        std::optional<std::size_t> message = 0;
+        std::optional<std::size_t> message = 0; // the usual one
         if (framing.kind == FramingKind::Glue) {
             const std::uint32_t index = readUnsigned(cursor);
             message = index < byName_.size() ? std::optional(byName_[index]) : std::nullopt;
         } else if (framing.kind == FramingKind::Apicurio && framing.inHeader) {
-            message = framing.message.empty() ? 0 : messageCalled(framing.message);
-            // Apicurio 3 writes the name in front of the payload too, and Apicurio 2 does not.
-            ByteCursor behind = cursor;
-            const std::string_view name = readApicurioName(behind);
-            if (const auto called = name.empty() ? std::nullopt : messageCalled(name);
-                called && (framing.message.empty() || called == message)) {
-                message = called;
-                cursor = behind;
-            }
+            message = readAfterApicurioHeader(framing.message, cursor);
         } else if (framing.kind == FramingKind::Confluent || framing.kind == FramingKind::Apicurio) {
+            // With an ID of 4 bytes, Apicurio's framing looks like Confluent's up to here.
             const std::string_view name = readApicurioName(cursor);
             message = name.empty() ? readIndexes(cursor, registered, reading.rival) : messageCalled(name);
         }
-        reading.message = named_ ? 0 : message.value_or(0);
-        reading.rival = named_ ? 0 : reading.rival;
-        reading.pos += message || named_ ? cursor.position() : 0;
-        return message || named_;
+
+        // The user's choice overrides the framing, which then only has to be skipped.
+        if (isNamedByUser_) {
+            message = 0;
+            reading.rival = 0;
+        }
+        reading.message = message.value_or(0);
+        reading.pos += message ? cursor.position() : 0;
+        return message.has_value();
     }
 
     Status compile(std::span<const SchemaSource> sources, std::string_view message)
@@ -234,7 +257,7 @@ private:
         std::size_t source = 0;
         std::size_t firstMessage = 0; // its messages of all levels are consecutive
         std::size_t endMessage = 0;
-        ProtoMessage top = {};
+        ProtoMessage scope = {};       // has its outermost messages nested in it
         std::string publicImport = {}; // if it has exactly one
         bool hidesMapEntries = false;  // it says map<K, V>
     };
@@ -248,7 +271,7 @@ private:
             }
             pb::FileDescriptorProto descriptors;
             pb::FileDescriptorProto::descriptor()->file()->CopyTo(&descriptors);
-            schema->addFile(descriptors, "", true);
+            schema->addFile(descriptors, "", /*binary=*/true);
             schema->resolveAll(*schema);
             return schema;
         }();
@@ -257,6 +280,7 @@ private:
 
     const ProtoMessage& messageOf(std::size_t message) const { return messages_[message == 0 ? usual_ : message]; }
 
+    /// A plain varint: this undoes the zigzag decoding of ByteCursor. An invalid one gives the largest number.
     static std::uint32_t readUnsigned(ByteCursor& cursor)
     {
         const std::int32_t value = cursor.readVarint().value_or(std::numeric_limits<std::int32_t>::min());
@@ -266,16 +290,32 @@ private:
     /// Apicurio puts a message with its length first, whose only field is the name. Empty if there is none.
     static std::string_view readApicurioName(ByteCursor& cursor)
     {
+        constexpr std::uint32_t kTagOfName = 0x0a; // field 1, with a length
         ByteCursor ahead = cursor;
         ByteCursor message(ahead.read(readUnsigned(ahead)).value_or(Bytes()));
         const Bytes name =
-            readUnsigned(message) == 0x0a ? message.read(readUnsigned(message)).value_or(Bytes()) : Bytes();
-        const auto isLetter = [](char c) { return c >= '.' && c <= 'z'; };
-        if (name.empty() || !message.atEnd() || !std::ranges::all_of(textOf(name), isLetter)) {
+            readUnsigned(message) == kTagOfName ? message.read(readUnsigned(message)).value_or(Bytes()) : Bytes();
+        // This range of ASCII has the dot, the digits, the letters and the underscore.
+        const auto mayBeInName = [](char c) { return c >= '.' && c <= 'z'; };
+        if (name.empty() || !message.atEnd() || !std::ranges::all_of(textOf(name), mayBeInName)) {
             return {};
         }
         cursor = ahead;
         return textOf(name);
+    }
+
+    /// Apicurio 3 writes the name of the message in front of the payload too, and Apicurio 2 only into the header.
+    std::optional<std::size_t> readAfterApicurioHeader(std::string_view nameInHeader, ByteCursor& cursor) const
+    {
+        const std::optional<std::size_t> ofHeader = nameInHeader.empty() ? 0 : messageCalled(nameInHeader);
+        ByteCursor behindName = cursor;
+        const std::string_view name = readApicurioName(behindName);
+        const std::optional<std::size_t> ofPayload = name.empty() ? std::nullopt : messageCalled(name);
+        if (ofPayload && (nameInHeader.empty() || ofPayload == ofHeader)) {
+            cursor = behindName;
+            return ofPayload;
+        }
+        return ofHeader;
     }
 
     /// By its full name, or else by the end of it. The outermost wins.
@@ -292,47 +332,65 @@ private:
         return found;
     }
 
-    /// Confluent's count and so many indexes, each of a message in the one before; the count 0 is short for the first
-    /// message. Serializers count the entry types of maps, unless they normalize the schema. The registry then has
-    /// the text without those types.
+    /// Confluent's framing has a count and so many indexes, each of a message that is nested in the one before. The
+    /// count 0 is short for the first message of the file.
+    ///
+    /// The indexes can mean two messages. Serializers count the entry types of maps, unless they normalize the schema,
+    /// and the registry then has the text without those types. Returns the likelier message; `rival` gets the other.
     std::optional<std::size_t> readIndexes(ByteCursor& cursor, bool registered, std::size_t& rival) const
     {
         const std::int32_t count = cursor.readVarint().value_or(-1);
         if (count < 0 || count > kDeepestProtoBlock) {
             return std::nullopt;
         }
-        std::optional<std::size_t> counted = 0;
-        std::optional<std::size_t> skipped = 0;
+
+        std::optional<std::size_t> likely = kProtoFileScope;
+        std::optional<std::size_t> other = kProtoFileScope;
         for (std::int32_t i = 0; i < count; ++i) {
             const auto index = static_cast<std::size_t>(cursor.readVarint().value_or(-1));
-            counted = counted ? nestedAt(*counted, index, true) : counted;
-            skipped = skipped ? nestedAt(*skipped, index, false) : skipped;
-        }
-        if (registered && hidesMapEntries_) {
-            std::swap(counted, skipped);
-        }
-        rival = counted && skipped != counted ? skipped.value_or(0) : 0;
-        return counted ? counted : skipped;
-    }
-
-    std::optional<std::size_t> nestedAt(std::size_t parent, std::size_t index, bool countsEntries) const
-    {
-        const std::vector<std::size_t>& nested = messages_[parent].nested;
-        std::size_t at = countsEntries || parent == 0 ? index : 0;
-        for (; !countsEntries && parent != 0 && at < nested.size(); ++at) {
-            if (!messages_[nested[at]].mapEntry && index-- == 0) {
-                break;
+            if (likely) {
+                likely = nestedAt(*likely, index, /*countsMapEntries=*/true);
+            }
+            if (other) {
+                other = nestedAt(*other, index, /*countsMapEntries=*/false);
             }
         }
-        return at < nested.size() && (parent == 0 || !messages_[nested[at]].mapEntry) ? std::optional(nested[at])
-                                                                                      : std::nullopt;
+
+        // `registered` means that the text is the registry's. If that says map<K, V>, the producer has normalized it.
+        if (registered && hidesMapEntries_) {
+            std::swap(likely, other);
+        }
+        rival = likely && other != likely ? other.value_or(0) : 0;
+        return likely ? likely : other;
     }
 
-    /// A file without messages stands for the one that it imports publicly.
+    /// The entry type of a map may take up an index, but it is never the message of a record.
+    std::optional<std::size_t> nestedAt(std::size_t parent, std::size_t index, bool countsMapEntries) const
+    {
+        const std::vector<std::size_t>& nested = messages_[parent].nested;
+        if (index >= nested.size()) {
+            return std::nullopt;
+        }
+        if (parent == kProtoFileScope) {
+            return nested[index];
+        }
+        if (countsMapEntries) {
+            return messages_[nested[index]].mapEntry ? std::nullopt : std::optional(nested[index]);
+        }
+
+        for (const std::size_t child : nested) {
+            if (!messages_[child].mapEntry && index-- == 0) {
+                return child;
+            }
+        }
+        return std::nullopt;
+    }
+
+    /// The main file is the first one. A file without messages stands for the one that it imports publicly.
     void chooseFile()
     {
         const File* file = files_.empty() ? nullptr : &files_.front();
-        for (int step = 0; step < kDeepestProtoBlock && file != nullptr && file->top.nested.empty(); ++step) {
+        for (int step = 0; step < kDeepestProtoBlock && file != nullptr && file->scope.nested.empty(); ++step) {
             const std::string wanted = '/' + file->publicImport;
             const auto next = std::ranges::find_if(files_, [&](const File& other) {
                 return &other != file && !other.name.empty() && wanted.ends_with('/' + other.name);
@@ -342,23 +400,25 @@ private:
         if (file == nullptr) {
             return;
         }
+
         if (file->source > 0) {
             usedSources.insert(file->source);
         }
-        messages_.front().nested = file->top.nested;
+        messages_.front().nested = file->scope.nested;
         hidesMapEntries_ = file->hidesMapEntries;
         byName_.resize(file->endMessage - file->firstMessage);
         std::iota(byName_.begin(), byName_.end(), file->firstMessage);
         std::ranges::sort(byName_, {}, [this](std::size_t i) { return std::string_view(messages_[i].name); });
     }
 
+    /// The usual message is the one called `name`, or without a name the first of the main file.
     Status chooseUsual(const std::string& name)
     {
-        named_ = !name.empty();
-        if (!named_ && !messages_.front().nested.empty()) {
+        isNamedByUser_ = !name.empty();
+        if (!isNamedByUser_ && !messages_.front().nested.empty()) {
             usual_ = messages_.front().nested.front();
         }
-        for (std::size_t i = 1; named_ && i < messages_.size(); ++i) {
+        for (std::size_t i = 1; isNamedByUser_ && i < messages_.size(); ++i) {
             if (messages_[i].name == name || (usual_ == 0 && messages_[i].name.ends_with('.' + name))) {
                 usual_ = i;
             }
@@ -366,12 +426,13 @@ private:
         if (usual_ != 0) {
             return Done{};
         }
-        if (!named_ && !files_.empty() && !files_.front().publicImport.empty()) {
+
+        if (!isNamedByUser_ && !files_.empty() && !files_.front().publicImport.empty()) {
             return makeError(Errc::Malformed, CORE_TEXT("core", "it only imports %1, which is missing or empty"),
                              {arg::path(files_.front().publicImport.substr(0, 200))});
         }
-        return named_ ? makeError(Errc::Malformed, CORE_TEXT("core", "it has no message %1"), {arg::path(name)})
-                      : makeError(Errc::Malformed, CORE_TEXT("core", "it defines no message"));
+        return isNamedByUser_ ? makeError(Errc::Malformed, CORE_TEXT("core", "it has no message %1"), {arg::path(name)})
+                              : makeError(Errc::Malformed, CORE_TEXT("core", "it defines no message"));
     }
 
     Status addSource(const SchemaSource& source)
@@ -384,11 +445,13 @@ private:
             }
             // protoc puts imports before the file that needs them.
             for (int i = set.file_size(); i-- > 0;) {
-                addFile(set.file(i), set.file(i).name(), true);
+                addFile(set.file(i), set.file(i).name(), /*binary=*/true);
             }
             return Done{};
         }
+
         pb::FileDescriptorProto file;
+        // Base64 has no braces, whereas a .proto file that defines a type does.
         const bool binary = text.find('{') == std::string_view::npos && parseBase64Descriptor(text, file);
         if (!binary) {
             file.Clear();
@@ -405,7 +468,7 @@ private:
         File file{std::string(name), source_, messages_.size()};
         proto3_ = from.syntax() == "proto3";
         hidesMapEntries_ = false;
-        addTypes(from.message_type(), from.enum_type(), escapeName(from.package()), file.top);
+        addTypes(from.message_type(), from.enum_type(), escapeName(from.package()), file.scope);
         file.endMessage = messages_.size();
         file.hidesMapEntries = !binary && hidesMapEntries_;
         if (from.public_dependency_size() == 1 && from.public_dependency(0) >= 0 &&
@@ -418,7 +481,10 @@ private:
     std::string fullName(const std::string& scope, const std::string& name)
     {
         tooLarge_ = tooLarge_ || scope.size() + name.size() > kLongestProtoName;
-        return tooLarge_ ? "" : scope + (scope.empty() ? "" : ".") + escapeName(name);
+        if (tooLarge_) {
+            return {};
+        }
+        return scope + (scope.empty() ? "" : ".") + escapeName(name);
     }
 
     void addTypes(const pb::RepeatedPtrField<pb::DescriptorProto>& messages,
@@ -430,13 +496,16 @@ private:
             ProtoEnum& values = enums_.emplace_back();
             for (const pb::EnumValueDescriptorProto& value : one.value()) {
                 std::string json = ValueWriter::memberName(value.name());
-                json.pop_back();
+                json.pop_back(); // the colon
                 values.emplace(value.number(), name == "google.protobuf.NullValue" ? "null" : json);
             }
             defined_.emplace(name, Definition{nullptr, &values, source_});
         }
+
         for (const pb::DescriptorProto& one : messages) {
-            hidesMapEntries_ = hidesMapEntries_ || one.options().map_entry(); // if spelled out, it is uninterpreted
+            // The parser sets map_entry on the type that it makes for a map<K, V>. If the text spells such a type out,
+            // the option is among the uninterpreted ones.
+            hidesMapEntries_ = hidesMapEntries_ || one.options().map_entry();
             parent.nested.push_back(messages_.size());
             ProtoMessage& message = messages_.emplace_back();
             message.name = fullName(scope, one.name());
@@ -452,6 +521,7 @@ private:
         }
     }
 
+    /// The parser cannot tell whether a type name is a message or an enum. It counts as a message until resolve().
     void addFields(ProtoMessage& message, const pb::DescriptorProto& from) const
     {
         std::map<int, const pb::FieldDescriptorProto*> byNumber;
@@ -486,7 +556,25 @@ private:
         return found == defined_.end() ? nullptr : &found->second;
     }
 
-    /// From the innermost scope outwards.
+    /// Searches from `scope` outwards, and in each scope this schema before `others`. Null if the type is missing.
+    const Definition* lookUpType(const std::string& typeName, std::string scope, const ProtobufSchema& others) const
+    {
+        while (true) {
+            const std::string name = scope.empty() ? typeName : std::string(scope).append(".").append(typeName);
+            if (const Definition* const own = definitionOf(name)) {
+                return own;
+            }
+            if (const Definition* const foreign = others.definitionOf(name)) {
+                return foreign;
+            }
+            if (scope.empty()) {
+                return nullptr;
+            }
+            scope.resize(scope.find('.') == std::string::npos ? 0 : scope.rfind('.'));
+        }
+    }
+
+    /// Links a field of `message` to the definition of its type.
     void resolve(ProtoField& field, const std::string& message, const ProtobufSchema& others)
     {
         if (field.type != ProtoType::Message && field.type != ProtoType::Group && field.type != ProtoType::Enum) {
@@ -494,20 +582,11 @@ private:
         }
         const bool absolute = field.typeName.starts_with('.');
         field.typeName.erase(0, absolute ? 1 : 0);
-        std::string scope = absolute ? "" : message;
-        const Definition* found = nullptr;
-        while (true) {
-            const std::string name = scope + (scope.empty() ? "" : ".") + field.typeName;
-            found = definitionOf(name);
-            found = found != nullptr ? found : others.definitionOf(name);
-            if (found != nullptr) {
-                break;
-            }
-            if (scope.empty()) {
-                return;
-            }
-            scope.resize(scope.find('.') == std::string::npos ? 0 : scope.rfind('.'));
+        const Definition* const found = lookUpType(field.typeName, absolute ? "" : message, others);
+        if (found == nullptr) {
+            return;
         }
+
         const Definition& definition = *found;
         if (definition.values != nullptr) {
             field.type = ProtoType::Enum;
@@ -520,14 +599,14 @@ private:
         }
     }
 
-    std::deque<ProtoMessage> messages_{1}; // the first stands for the file
+    std::deque<ProtoMessage> messages_{1}; // the first is kProtoFileScope
     std::deque<ProtoEnum> enums_;
     std::map<std::string, Definition> defined_;
     std::vector<File> files_;
     std::vector<std::size_t> byName_; // the messages of the file, in the order by which Glue numbers them
-    std::size_t usual_ = 0;
-    bool hidesMapEntries_ = false;
-    bool named_ = false;
+    std::size_t usual_ = 0;           // the message of records that name none
+    bool hidesMapEntries_ = false;    // of the file that is being added, and in the end of the main file
+    bool isNamedByUser_ = false;
     bool tooLarge_ = false;
     // Of the file that is being added.
     std::size_t source_ = 0;

@@ -39,7 +39,7 @@ struct ProtoField {
     bool repeated = false;
     bool required = false;
     bool proto3 = false;
-    std::optional<std::int32_t> oneof = {};
+    std::optional<std::int32_t> oneof = {}; // the index of its oneof in the message
     std::string typeName = {};
     const ProtoMessage* message = nullptr; // both are null if the definition is missing
     const ProtoEnum* values = nullptr;
@@ -47,9 +47,9 @@ struct ProtoField {
 
 struct ProtoMessage {
     std::string name = {};
-    std::vector<ProtoField> fields = {}; // by number
-    bool mapEntry = false;
-    std::vector<std::size_t> nested = {}; // with the entry types of maps
+    std::vector<ProtoField> fields = {};  // by number
+    bool mapEntry = false;                // the pair of key and value that the compiler makes for a map<K, V>
+    std::vector<std::size_t> nested = {}; // the indexes of the messages declared in it, with the entry types of maps
 };
 
 /// In Protobuf's JSON mapping, with the field names of the schema and the defaults of absent fields.

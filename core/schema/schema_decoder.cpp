@@ -1,4 +1,10 @@
-// Finds the schema of a key or value by its framing, and words the result.
+// Finds the schema of a key or value by its framing, and words the result. decode() takes the first of these:
+//   1. the schema that an Avro container file brings along;
+//   2. the schema that the framing names, from the user's files or else from the _schemas topic;
+//   3. the schema that the user gave for all keys or all values;
+//   4. none. If the framing names a schema, the result says that it is missing.
+// Bytes can look like a framing by chance, and an ID can be that of another registry. So PayloadReader may read a
+// payload in several ways, and a result that may come from the wrong schema gets a sentence of doubt.
 
 #include "core/schema/schema_decoder.h"
 
@@ -16,13 +22,14 @@ using DecodingState = Decoding::State;
 
 constexpr std::size_t kLongestShownPath = 300;
 
+/// The ID, or else the GUID.
 TextArg schemaNameOf(const Framing& framing)
 {
     if (framing.id) {
         return arg::number(*framing.id);
     }
     std::string text;
-    ValueWriter writer(text, false);
+    ValueWriter writer(text, /*withNodes=*/false);
     writeUuid(writer, framing.key);
     return arg::name(std::string(writer.json().substr(1, writer.json().size() - 2)));
 }
@@ -33,13 +40,15 @@ std::string pathOfFault(const ValueWriter& writer)
     std::string path;
     const std::size_t target = writer.fault().node;
     for (JsonValue at(writer.json(), writer.nodes()); at && at.index() < target && path.size() < kLongestShownPath;) {
+        // Nodes come before their descendants, so the target is in the last child that does not come after it.
         const std::vector<JsonValue> children = at.children();
         const auto child = std::ranges::upper_bound(children, target, {}, &JsonValue::index) - 1;
         at = *child;
         if (!at.isMember()) {
             path.append("[").append(std::to_string(child - children.begin())).append("]");
         } else {
-            path.append(path.empty() ? "" : ".").append(at.name().size() < kLongestShownPath ? at.name() : "…");
+            const std::string_view name = at.name().size() < kLongestShownPath ? at.name() : "…";
+            path.append(path.empty() ? "" : ".").append(name);
         }
     }
     return path;
@@ -67,6 +76,20 @@ void addDoubt(Decoding& result, Text doubt)
     result.why = result.why.empty() ? std::move(doubt) : sentence("%1 %2", {arg::text(doubt), arg::text(result.why)});
 }
 
+/// `otherTopic` is empty unless the schema is registered for other topics only.
+void addDoubtAboutId(Decoding& result, const Framing& framing, std::string_view otherTopic, bool isAmbiguous)
+{
+    if (!otherTopic.empty()) {
+        addDoubt(result, sentence(CORE_TEXT("core", "Schema %1 belongs to another topic, %2, and may be the "
+                                                    "wrong one."),
+                                  {schemaNameOf(framing), arg::path(std::string(otherTopic.substr(0, 250)))}));
+    } else if (isAmbiguous) {
+        addDoubt(result, sentence(CORE_TEXT("core", "Several schemas have the ID %1. The latest was used, and "
+                                                    "may be the wrong one."),
+                                  {schemaNameOf(framing)}));
+    }
+}
+
 const ValueSchema& anyJson()
 {
     static const CompiledSchema kSchema = compileJsonSchema({});
@@ -86,7 +109,7 @@ public:
     Decoding readBare(const ValueSchema& schema)
     {
         Reading reading;
-        schema.prepare({}, payload_, false, reading);
+        schema.prepare({}, payload_, /*registered=*/false, reading);
         return read(schema, payload_, reading);
     }
 
@@ -96,6 +119,8 @@ public:
             return readUnpacked(schema, unpack(framing_));
         }
         Decoding result = readBehind(framing_.json ? anyJson() : schema, payload_, framing_.length, registered);
+
+        // A mismatch with another schema than the writer's says nothing about the data.
         const std::optional<std::uint64_t> own = schema.fingerprint();
         if (framing_.kind == FramingKind::SingleObject && own && *own != littleEndian(framing_.key)) {
             result.state = result.state == DecodingState::Mismatch ? DecodingState::Unknown : result.state;
@@ -125,11 +150,16 @@ public:
     Decoding readByGiven(const ValueSchema& schema)
     {
         if (framing_.inHeader) {
-            return readFramed(schema, false);
+            return readFramed(schema, /*registered=*/false);
         }
+
+        // The more likely way is tried first.
+        // Apicurio's long ID is always `unlikely`, because its zeros read as an invalid ID of Confluent's.
         const bool mayBeFramed = framing_.kind != FramingKind::None;
         const bool bareFirst = !mayBeFramed || (framing_.unlikely && framing_.kind != FramingKind::Apicurio);
-        const auto attempt = [&](bool bare) { return bare ? readBare(schema) : readFramed(schema, false); };
+        const auto attempt = [&](bool bare) {
+            return bare ? readBare(schema) : readFramed(schema, /*registered=*/false);
+        };
         Decoding first = attempt(bareFirst);
         if (fits(first)) {
             return first;
@@ -139,14 +169,19 @@ public:
                 return second;
             }
         }
+
         if (const std::size_t pos = bareFirst ? startBehindUnknownFraming(schema, first) : 0) {
-            return {.state = DecodingState::Unknown,
-                    .format = schema.format(),
-                    .why =
-                        sentence(CORE_TEXT("core", "The data fits the schema only from position %1. The bytes "
-                                                   "before it are corrupt, or a framing that Seglens does not know."),
-                                 {arg::byte(static_cast<std::int64_t>(pos))})};
+            return {
+                .state = DecodingState::Unknown,
+                .format = schema.format(),
+                .why = sentence(
+                    CORE_TEXT("core",
+                              "The data matches the schema only if it is read starting at position %1. The preceding "
+                              "bytes are corrupt or use a framing format that Seglens does not recognise."),
+                    {arg::byte(static_cast<std::int64_t>(pos))})};
         }
+
+        // Nothing fits. The first attempt is repeated, because the writer holds a later one.
         return attempt(bareFirst);
     }
 
@@ -154,8 +189,8 @@ public:
     {
         Decoding result{.state = DecodingState::Unknown, .schemaId = framing_.id, .framing = framing_.kind};
         if (framing_.kind != FramingKind::Confluent) {
-            result.why = sentence(CORE_TEXT("core", "This is in the format %1, whose schemas are not stored in Kafka's "
-                                                    "_schemas topic. Add the schema file."),
+            result.why = sentence(CORE_TEXT("core", "This data is in the %1 format, whose schemas are not stored in "
+                                                    "Kafka's _schemas topic. Add the schema file."),
                                   {arg::name(std::string(framingName(framing_.kind)))});
         } else if (!framing_.namesSchema()) {
             result.why = sentence(CORE_TEXT("core", "The schema ID header is invalid."));
@@ -166,9 +201,11 @@ public:
                                                                   "a schema file."),
                                   {schemaNameOf(framing_)});
         }
+
+        // JSON can be shown without its schema.
         const Bytes rest = payload_.subspan(framing_.inHeader ? 0 : framing_.length);
         if ((framing_.packed || formatOfValue(rest) == ValueFormat::Json) &&
-            readFramed(anyJson(), false).state == DecodingState::Decoded) {
+            readFramed(anyJson(), /*registered=*/false).state == DecodingState::Decoded) {
             result.state = DecodingState::Tolerated;
             result.format = SchemaFormat::Json;
             result.unpacked = framing_.packed;
@@ -180,21 +217,27 @@ private:
     /// Nothing in the data contradicts the schema.
     static bool fits(const Decoding& result) { return result.hasValue() && !result.position; }
 
+    /// One attempt. `hasMessage` is false if the framing names a Protobuf message that the schema lacks.
     Decoding read(const ValueSchema& schema, Bytes bytes, const Reading& reading, bool hasMessage = true)
     {
         const auto readAll = [&] {
             if (writer_.begin(bytes.size()) && hasMessage) {
                 schema.read(writer_, bytes, reading);
             } else if (!hasMessage) {
-                writer_.mismatch(reading.pos, CORE_TEXT("core", "The message index names no message of the schema."));
+                writer_.mismatch(
+                    reading.pos,
+                    CORE_TEXT("core", "The message index does not refer to any message type in the schema."));
             }
         };
         readAll();
+
         const std::string_view branch = writer_.traits().branch;
-        Decoding result{
-            writer_.fault().state, schema.format(), {}, branch.empty() ? schema.typeName(reading.message) : branch};
+        Decoding result{.state = writer_.fault().state,
+                        .format = schema.format(),
+                        .typeName = branch.empty() ? schema.typeName(reading.message) : branch};
         if (result.state != DecodingState::Decoded) {
-            // The nodes name the field. A very large value could reach their limit, and lose its JSON.
+            // Only the nodes tell in which field the fault is, so the value is read again with them. A very large value
+            // is not: it could reach their limit, and lose its JSON.
             if (!writer_.keepsNodes() && !writer_.fault().ofSchema && writer_.json().size() < kMostValueNodes / 4) {
                 writer_.keepNodes();
                 readAll();
@@ -205,6 +248,7 @@ private:
         return result;
     }
 
+    /// Reads what follows the schema's name, which ends at `pos`.
     Decoding readBehind(const ValueSchema& schema, Bytes bytes, std::size_t pos, bool registered,
                         std::optional<std::uint64_t> objects = {})
     {
@@ -213,6 +257,7 @@ private:
         const bool allInHeader = framing_.inHeader && framing_.kind != FramingKind::Apicurio;
         const bool hasMessage = schema.prepare(framing_, allInHeader ? framing_.bytes : bytes, registered, reading);
         reading.pos = allInHeader ? 0 : reading.pos;
+        // `rival` is a second Protobuf message that the same indexes can mean, or 0.
         Decoding result = reading.rival == 0 ? read(schema, bytes, reading, hasMessage)
                                              : readEither(schema, bytes, reading, registered);
         result.schemaId = framing_.id;
@@ -220,13 +265,14 @@ private:
         return result;
     }
 
-    /// The data decides between two messages if it can. Otherwise a registry's text does.
+    /// For Protobuf indexes that can mean two messages. If only one of them fits the data, it is taken. Otherwise the
+    /// more likely one is, with a doubt unless the registry's text has settled how the indexes count.
     Decoding readEither(const ValueSchema& schema, Bytes bytes, const Reading& reading, bool registered)
     {
         const auto fitsExactly = [this](const Decoding& result) {
             return fits(result) && !writer_.traits().undeclaredFields;
         };
-        const Reading other{reading.pos, reading.rival};
+        const Reading other{.pos = reading.pos, .message = reading.rival};
         const bool otherFits = fitsExactly(read(schema, bytes, other));
         Decoding result = read(schema, bytes, reading);
         const bool ownFits = fitsExactly(result);
@@ -234,10 +280,12 @@ private:
             return read(schema, bytes, other);
         }
         if (!registered && otherFits == ownFits && result.hasValue()) {
-            addDoubt(result, sentence(CORE_TEXT("core", "This is %1, or %2 if the producer normalizes its schemas. Add "
-                                                        "the _schemas partition, or name the message after the file."),
-                                      {arg::name(std::string(result.typeName)),
-                                       arg::name(std::string(schema.typeName(reading.rival)))}));
+            addDoubt(
+                result,
+                sentence(
+                    CORE_TEXT("core", "The message type is %1, or %2 if the producer normalizes its schemas. Add the "
+                                      "_schemas partition, or specify the message type after the schema file name."),
+                    {arg::name(std::string(result.typeName)), arg::name(std::string(schema.typeName(reading.rival)))}));
         }
         return result;
     }
@@ -245,14 +293,14 @@ private:
     Decoding readUnpacked(const ValueSchema& schema, const Unpacked& content)
     {
         Decoding result = content.why.empty()
-                              ? readBehind(schema, content.bytes, 0, false, content.objects)
+                              ? readBehind(schema, content.bytes, 0, /*registered=*/false, content.objects)
                               : Decoding{.state = content.state, .why = content.why, .framing = framing_.kind};
         result.unpacked = true;
         return result;
     }
 
-    /// 0 if there is none. In Protobuf the rest fits from the start of any field, so only a first byte that is no tag
-    /// counts there.
+    /// The first position from which the payload fits the schema, or 0. In Protobuf the rest fits from the start of any
+    /// field, so except in Avro it searches only if the bare payload fails at its very first byte.
     std::size_t startBehindUnknownFraming(const ValueSchema& schema, const Decoding& bare)
     {
         constexpr std::size_t kLongestFraming = 40;
@@ -262,9 +310,10 @@ private:
             (schema.format() != SchemaFormat::Avro && bare.position != 0)) {
             return 0;
         }
+
         for (std::size_t pos = 1; pos <= kLongestFraming && pos + kShortestRest <= payload_.size(); ++pos) {
             writer_.begin(payload_.size());
-            schema.read(writer_, payload_, {pos});
+            schema.read(writer_, payload_, {.pos = pos});
             if (writer_.fault().state == DecodingState::Unknown) {
                 break;
             }
@@ -280,6 +329,7 @@ private:
     const Framing& framing_;
 };
 
+/// A child that the next step names uses that step up. Any other element of an array is searched with the same path.
 bool anyFieldBelow(JsonValue value, std::span<const std::string> path, const FieldVisitor& accepts)
 {
     if (path.empty() && accepts(value.text())) {
@@ -310,7 +360,15 @@ bool anyFieldAtAnyDepth(const ValueWriter& writer, std::span<const std::string> 
 
 std::string_view schemaFormatName(SchemaFormat format)
 {
-    return format == SchemaFormat::Avro ? "Avro" : format == SchemaFormat::Protobuf ? "Protobuf" : "JSON Schema";
+    switch (format) {
+    case SchemaFormat::Avro:
+        return "Avro";
+    case SchemaFormat::Protobuf:
+        return "Protobuf";
+    case SchemaFormat::Json:
+        break;
+    }
+    return "JSON Schema";
 }
 
 SchemaDecoder::SchemaDecoder(std::shared_ptr<const SchemaSet> schemas, std::string topic, std::stop_token stop)
@@ -331,6 +389,8 @@ Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, Record
     if (framing.kind == FramingKind::Container) {
         return reader.readContainer(*schemas_);
     }
+
+    // The user's files come first. The _schemas topic has only the schemas that Confluent's framing names.
     const SchemaFiles& given = schemas_->given();
     const SchemaIndex* stored = nullptr;
     FoundSchema found = given.index.find(framing, topic_, part);
@@ -342,34 +402,31 @@ Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, Record
         }
         found = stored->find(framing, topic_, part);
     }
-    // A Long starts like a framing.
+
+    // A small number from LongSerializer begins with a zero byte, as a framing does.
     const bool mayBeLong = !framing.inHeader && payload->size() == sizeof(std::int64_t);
     const ValueSchema* const fallback = given.byPart[static_cast<std::size_t>(part)].get();
     if (found.entry != nullptr && found.entry->schema()) {
         const ValueSchema& schema = *found.entry->schema().value();
-        const bool registered = !found.entry->text.empty();
+        const bool registered = !found.entry->text.empty(); // the entry for --schema ID=FILE has no text
         Decoding result = reader.readFramed(schema, registered);
+
         // Another registry gives the same ID to another schema. A GUID depends on the schema alone.
-        const std::string_view other =
+        const std::string_view otherTopic =
             stored != nullptr && framing.id ? found.entry->otherTopic(topic_, result.typeName) : "";
-        if (fallback != nullptr && (found.ambiguous || !other.empty())) {
+        // The registry's schema is in doubt, so the user's schema wins if it fits without any fault.
+        if (fallback != nullptr && (found.ambiguous || !otherTopic.empty())) {
             if (Decoding own = reader.readByGiven(*fallback); own.state == DecodingState::Decoded) {
                 return own;
             }
-            result = reader.readFramed(schema, registered);
+            result = reader.readFramed(schema, registered); // for the writer, which holds the last attempt
         }
         result.schemaId = found.entry->id;
         result.registered = !found.ambiguous;
+
+        // Eight bytes that don't fit a schema of some other subject are taken for a number after all.
         if (result.state == DecodingState::Decoded || !mayBeLong || found.entry->belongsTo(topic_, part)) {
-            if (!other.empty()) {
-                addDoubt(result, sentence(CORE_TEXT("core", "Schema %1 belongs to another topic, %2, and may be the "
-                                                            "wrong one."),
-                                          {schemaNameOf(framing), arg::path(std::string(other.substr(0, 250)))}));
-            } else if (found.ambiguous) {
-                addDoubt(result, sentence(CORE_TEXT("core", "Several schemas have the ID %1. The latest was used, and "
-                                                            "may be the wrong one."),
-                                          {schemaNameOf(framing)}));
-            }
+            addDoubtAboutId(result, framing, otherTopic, found.ambiguous);
             return result;
         }
     } else if (found.entry != nullptr && fallback == nullptr) {
@@ -379,18 +436,22 @@ Decoding SchemaDecoder::decode(ValueWriter& writer, const Record& record, Record
                 .why = sentence(CORE_TEXT("core", "Schema %1 is not usable: %2."),
                                 {schemaNameOf(framing), arg::error(found.entry->schema().error())})};
     }
+
     if (fallback != nullptr) {
         return reader.readByGiven(*fallback);
     }
+
+    // No schema is known, and the bytes may only look like a framing. They count as plain, not as lacking a schema.
     if (mayBeLong || framing.unlikely) {
         return {};
     }
-    return reader.readWithoutSchema(!given.index.empty() || (stored != nullptr && !stored->empty()));
+    const bool hasRegistry = !given.index.empty() || (stored != nullptr && !stored->empty());
+    return reader.readWithoutSchema(hasRegistry);
 }
 
 Decoding SchemaDecoder::appendJson(std::string& out, const Record& record, RecordPart part) const
 {
-    ValueWriter writer(out, false);
+    ValueWriter writer(out, /*withNodes=*/false);
     Decoding result = decode(writer, record, part);
     writer.finish(result.hasValue());
     return result;
@@ -400,7 +461,7 @@ bool SchemaDecoder::anyField(const Record& record, RecordPart part, std::span<co
                              const FieldVisitor& accepts, PathStart start) const
 {
     std::string json;
-    ValueWriter writer(json, true);
+    ValueWriter writer(json, /*withNodes=*/true);
     Decoding result = decode(writer, record, part);
     const Bytes payload = (part == RecordPart::Key ? record.key : record.value).value_or(Bytes());
     if (!result.hasValue() && formatOfValue(payload) == ValueFormat::Json) {

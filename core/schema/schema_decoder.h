@@ -19,6 +19,7 @@ namespace core {
 class SchemaSet;
 class SchemaFiles;
 class ValueWriter;
+struct ValueTree;
 
 enum class RecordPart : std::uint8_t { Key, Value };
 enum class SchemaFormat : std::uint8_t { Avro, Protobuf, Json };
@@ -71,6 +72,9 @@ public:
     /// Gives every key and value of the records in `tree` its fields as children, and a note that names the schema or
     /// says what is wrong. `bytes` is what the positions of the tree count in: the file, or the decompressed stream.
     void addFields(Field& tree, Bytes bytes) const;
+
+    /// The fields of the key or value for people to browse. Plain JSON needs no schema.
+    ValueTree treeOf(const Record& record, RecordPart part) const;
 
     /// Whether `accepts` holds for a field at `path`. A step is a name or an index; arrays on the way stand for each of
     /// their elements. Plain JSON needs no schema.

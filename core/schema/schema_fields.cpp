@@ -1,4 +1,8 @@
-// Decoded keys and values in the field tree.
+// Decoded keys and values in the field tree. That tree covers every byte of a file exactly once and in order, whereas
+// the nodes of a ValueWriter follow the JSON. So the nodes are sorted by position, those without bytes of their own
+// are replaced by their children, and what lies between them becomes a field "encoding".
+//
+// A budget of fields bounds the tree. Once it is used up, the remaining bytes are shown as unparsed.
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -35,9 +39,9 @@ constexpr DecodedSpecs decodedSpecs(FieldKind kind)
             {"encoding", FieldType::Raw, kAfterPrevious, kind, "",
              CORE_TEXT("core", "Tags, lengths, counts or brackets around the fields."), "schemas 3"}};
 }
-constexpr std::array kDecodedSpecs = {decodedSpecs(FieldKind::Key), decodedSpecs(FieldKind::Value)};
+constexpr std::array kDecodedSpecs = {decodedSpecs(FieldKind::Key), decodedSpecs(FieldKind::Value)}; // by RecordPart
 
-/// Not in the middle of a character.
+/// Cuts `text` after at most `most` bytes, but not in the middle of a character.
 std::string shortenedUtf8(std::string_view text, std::size_t most)
 {
     if (text.size() <= most) {
@@ -51,7 +55,7 @@ std::string shortenedUtf8(std::string_view text, std::size_t most)
 
 class DecodedTree {
 public:
-    /// `payload` stands at `pos`.
+    /// `pos` is the position of `payload` in the tree. The positions of nodes count from there.
     DecodedTree(const DecodedSpecs& specs, Bytes payload, std::uint64_t pos, std::size_t budget)
         : specs_(specs)
         , payload_(payload)
@@ -67,16 +71,19 @@ public:
         const bool failed = !decoding.hasValue();
         const std::size_t start = root ? root.node().pos : decoding.position.value_or(0);
         const std::size_t end = failed ? decoding.position.value_or(0) : root.node().end;
+
         FieldBuilder builder(payload_, pos_);
         addBytes(builder, specs_.framing, start);
         if (builder.pos() > pos_ && decoding.schemaId) {
             builder.last().value = std::int64_t{*decoding.schemaId};
         }
+
         if (root.children().empty() && !failed) {
             builder.add(fieldOf({root, specs_.scalar.name}));
         } else if (root) {
             addChildren(builder, root, end);
         }
+
         const bool mismatch = decoding.state == Decoding::State::Mismatch;
         builder.rest(mismatch ? kDamagedSpec : kUnparsedSpec, decoding.why);
         return builder.take();
@@ -88,6 +95,7 @@ private:
         std::string label;
     };
 
+    /// Adds one field for the bytes from the builder's position up to `end`, if there are any.
     void addBytes(FieldBuilder& builder, const FieldSpec& spec, std::size_t end) const
     {
         if (pos_ + end > builder.pos() && builder.blob(spec, pos_ + end - builder.pos())) {
@@ -102,8 +110,9 @@ private:
         for (std::size_t i = 0; i < children.size() && budget_ > 0; ++i) {
             const JsonValue child = children[i];
             const std::string name = shortenedUtf8(child.name(), kLongestLabel);
-            const std::string label = child.isMember() ? fmt::format("{}{}{}", prefix, prefix.empty() ? "" : ".", name)
-                                                       : fmt::format("{}[{}]", prefix, i);
+            const char* const dot = prefix.empty() ? "" : ".";
+            const std::string label =
+                child.isMember() ? fmt::format("{}{}{}", prefix, dot, name) : fmt::format("{}[{}]", prefix, i);
             if (child.node().type == nullptr) {
                 collect(child, shortenedUtf8(label, kLongestLabel), into);
             } else {
@@ -119,6 +128,8 @@ private:
         collect(parent, {}, children);
         std::ranges::sort(children, {},
                           [](const Labelled& child) { return std::pair(child.value.node().pos, child.value.index()); });
+
+        // Once the budget is used up, the gaps can hold fields that were left out, and not only their encoding.
         const FieldSpec& between = budget_ == 0 ? kUnparsedSpec : specs_.encoding;
         for (const Labelled& child : children) {
             // A Protobuf message that is stored in several parts can enclose its neighbours.
@@ -139,7 +150,9 @@ private:
         if (*node.type != '\0') {
             field.note = sentence("%1", {arg::name(node.type)});
         }
-        if (node.next == child.value.index() + 1) {
+
+        const bool isLeaf = node.next == child.value.index() + 1;
+        if (isLeaf) {
             field.value = shortenedUtf8(child.value.json(), kMostValueBytes);
             return field;
         }
@@ -211,6 +224,8 @@ void SchemaDecoder::addFieldsBelow(Field& tree, Bytes bytes, std::size_t& budget
         }
         return;
     }
+
+    // The headers are needed too, because they can name the schema.
     Record record{.key = bytesOfChild(key, bytes), .value = bytesOfChild(value, bytes)};
     if (Field* const headers = childOf(tree.children, specOf(kRecord, "headers"))) {
         for (Field& header : headers->children) {
@@ -218,6 +233,7 @@ void SchemaDecoder::addFieldsBelow(Field& tree, Bytes bytes, std::size_t& budget
                                       bytesOfChild(payloadChild(header, "headerValue"), bytes)});
         }
     }
+
     if (key != nullptr) {
         addFieldsOfPart(*key, record, RecordPart::Key, budget);
     }
@@ -229,12 +245,14 @@ void SchemaDecoder::addFieldsBelow(Field& tree, Bytes bytes, std::size_t& budget
 void SchemaDecoder::addFieldsOfPart(Field& field, const Record& record, RecordPart part, std::size_t& budget) const
 {
     std::string json;
-    ValueWriter writer(json, true);
+    ValueWriter writer(json, /*withNodes=*/true);
     const Decoding decoding = decode(writer, record, part);
     if (decoding.state == Decoding::State::Plain) {
         return;
     }
     field.note = decoding.why.empty() ? decodedCaption(decoding) : decoding.why;
+
+    // After a fault with a position, the fields before it are shown.
     if (!decoding.unpacked && (decoding.hasValue() || decoding.position)) {
         const std::size_t share = std::min(budget, kMostFieldsOfPart);
         DecodedTree tree(kDecodedSpecs[static_cast<std::size_t>(part)],

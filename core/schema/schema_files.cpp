@@ -1,4 +1,8 @@
 // The files of --schema. Their content decides what they are.
+//   1. add() reads each file. The entries of a registry's export go straight into the index, by their IDs. Any other
+//      schema is kept as a "loose" one.
+//   2. finish() adds the files that .proto files import, and compiles each loose schema with all others of its format.
+//   3. Each loose schema is assigned to its target: all keys, all values, or one schema ID.
 
 #include <algorithm>
 #include <re2/re2.h>
@@ -21,7 +25,7 @@ struct LooseSchema {
     std::string text = {};
 };
 
-/// A file of that very name wins over the prefix and the suffix.
+/// Takes [key=|value=|ID=]FILE[#MESSAGE] apart, unless a file has the whole argument as its name.
 LooseSchema splitSchemaArgument(const std::string& argument)
 {
     static const RE2 kParts(R"((?s)(?:(key|value|\d{1,9})=)?(.*?)(?:#([\w.]+))?)", RE2::Latin1);
@@ -34,13 +38,15 @@ LooseSchema splitSchemaArgument(const std::string& argument)
     return loose;
 }
 
+/// Tells a JSON Schema from an Avro schema, where every object has a "type" and none has the type "object".
 bool isJsonSchemaDocument(JsonValue root)
 {
     return root["$schema"] || root["properties"].isObject() || root["type"].json() == "\"object\"" ||
            (root.isObject() && !root["type"]) || (root["type"].json() == "\"array\"" && root["items"]["properties"]);
 }
 
-/// Without what `curl -i` or a chat puts around it. Line numbers stay.
+/// The text without what `curl -i` or a chat puts around a schema. That is overwritten with blanks, so that errors have
+/// the line numbers of the file.
 std::string unwrappedSchemaText(std::string_view text)
 {
     static const RE2 kHttpHead(R"((HTTP/[\d.]+ \d{3}[^"\n]*\n(?:[\w-]+:[^\n]*\n)*\r?\n))", RE2::Latin1);
@@ -51,9 +57,11 @@ std::string unwrappedSchemaText(std::string_view text)
             plain.begin() + (from - text.data()), plain.begin() + (to - text.data()), [](char c) { return c != '\n'; },
             ' ');
     };
+
+    // If there are Markdown code blocks, only their content stays. Shell blocks hold commands, not the schema.
     re2::StringPiece rest(text.data(), text.size());
     re2::StringPiece language;
-    const char* kept = text.data(); // up to here
+    const char* kept = text.data(); // the end of the last block that stays
     for (re2::StringPiece code; RE2::FindAndConsume(&rest, kFenced, &language, &code);) {
         if (kept == text.data() && std::string_view(kept, code.data()).find("/*") != std::string_view::npos) {
             return plain; // an example in a comment
@@ -63,10 +71,14 @@ std::string unwrappedSchemaText(std::string_view text)
             kept = code.data() + code.size();
         }
     }
-    blank(kept == text.data() ? text.data() + text.size() : kept, text.data() + text.size());
+    if (kept != text.data()) {
+        blank(kept, text.data() + text.size());
+    }
+
+    // A file of several HTTP responses has a status line and headers before each.
     rest = {text.data(), text.size()};
-    const bool answer = plain.compare(std::min(plain.find_first_not_of(" \t\r\n"), plain.size()), 5, "HTTP/") == 0;
-    for (re2::StringPiece head; answer && RE2::FindAndConsume(&rest, kHttpHead, &head);) {
+    const bool isHttp = plain.compare(std::min(plain.find_first_not_of(" \t\r\n"), plain.size()), 5, "HTTP/") == 0;
+    for (re2::StringPiece head; isHttp && RE2::FindAndConsume(&rest, kHttpHead, &head);) {
         blank(head.data(), head.data() + head.size());
     }
     return plain;
@@ -80,6 +92,8 @@ public:
         if (!file) {
             return file.error();
         }
+
+        // The last alternative is a file descriptor in base64. JSON that begins with a slash begins with a comment.
         static const RE2 kProto(R"(\b(syntax|edition)\s*=|\b(message|enum)\s+\w+\s*\{|^[\w+/=\s]+$)", RE2::Latin1);
         const std::string_view saved = textOf(file.value().bytes());
         const bool binary = isDescriptorSet(saved);
@@ -91,6 +105,7 @@ public:
         if (!binary && !json && !loose.path.ends_with(".proto") && !RE2::PartialMatch(loose.text, kProto)) {
             return unusable(loose, makeError(Errc::Malformed, CORE_TEXT("core", "it is neither JSON nor Protobuf")));
         }
+
         if (binary || !json) {
             loose.format = SchemaFormat::Protobuf;
             loose_.push_back(std::move(loose));
@@ -106,12 +121,14 @@ public:
         for (std::size_t i = 0; i < loose_.size(); ++i) {
             addImports(i);
         }
+
         std::vector<CompiledSchema> schemas;
         schemas.reserve(given);
         std::set<std::size_t> used;
         for (std::size_t i = 0; i < given; ++i) {
             schemas.push_back(compile(i, used));
         }
+
         // A file that only supplies types to another one is the last choice, and may have nothing but enums.
         for (const bool supplies : {false, true}) {
             for (std::size_t i = 0; i < given; ++i) {
@@ -144,8 +161,10 @@ private:
             }
             const JsonValue root = document.value().root();
             exported = addEntries(root, loose) || exported;
-            if (!exported && first && pos == loose.text.size()) {
-                if (root.isObject() && root["error_code"]) {
+
+            const bool isOnlyValue = first && pos == loose.text.size();
+            if (!exported && isOnlyValue) {
+                if (root.isObject() && root["error_code"]) { // the registry's answer to a request that failed
                     break;
                 }
                 loose_.push_back(loose);
@@ -156,9 +175,10 @@ private:
         return exported ? Status(Done{}) : makeError(Errc::Malformed, CORE_TEXT("core", "it holds no schema"));
     }
 
+    /// Adds the registry entries at any depth of `json`. False if it has none.
     bool addEntries(JsonValue json, const LooseSchema& file)
     {
-        if (json["type"] || json["$schema"]) {
+        if (json["type"] || json["$schema"]) { // a schema itself
             return false;
         }
         if (!json["schema"].isString()) {
@@ -206,21 +226,21 @@ private:
         }
     }
 
-    /// With all other files of its format, which it marks in `used` if it needs them.
+    /// Compiles one loose schema with all others of its format, and adds those that it needs to `used`.
     CompiledSchema compile(std::size_t index, std::set<std::size_t>& used) const
     {
         const LooseSchema& loose = loose_[index];
-        std::vector<std::size_t> order{index};
+        std::vector<std::size_t> looseOfSource{index};
         std::vector<SchemaSource> sources{{loose.name, loose.text}};
         for (std::size_t i = 0; i < loose_.size(); ++i) {
             if (i != index && loose_[i].format == loose.format) {
-                order.push_back(i);
+                looseOfSource.push_back(i);
                 sources.push_back({loose_[i].name, loose_[i].text});
             }
         }
         CompiledSchema schema = compileSchema(loose.format, sources, loose.message);
         for (const std::size_t source : schema ? schema.value()->usedSources : std::set<std::size_t>()) {
-            used.insert(order[source]);
+            used.insert(looseOfSource[source]);
         }
         return schema;
     }
@@ -229,7 +249,11 @@ private:
     {
         if (target != "key" && target != "value") {
             files_->index.add(std::stoi(target), schema);
-        } else if (auto& slot = files_->byPart[target == "key" ? 0 : 1]; slot == nullptr) {
+            return;
+        }
+        const RecordPart part = target == "key" ? RecordPart::Key : RecordPart::Value;
+        std::shared_ptr<const ValueSchema>& slot = files_->byPart[static_cast<std::size_t>(part)];
+        if (slot == nullptr) { // the first file for a part wins
             slot = schema;
         }
     }

@@ -1,3 +1,9 @@
+// SchemaIndex lists each schema of a registry in three ways: by ID and by GUID, as records name it, and by subject and
+// version, as other schemas refer to it. Neither IDs nor versions are unique over the life of a registry, so an ID has
+// a list of entries, and a reference remembers what its version was at the time.
+//
+// SchemaSet reads the registry's topic once, on the thread that first needs it. Other threads wait for that one.
+
 #include "core/schema/schema_set.h"
 
 #include <algorithm>
@@ -13,14 +19,24 @@ constexpr std::size_t kMostCompiledBytes = std::size_t{128} << 20;
 constexpr std::size_t kMostSchemasOfId = 64;
 constexpr std::size_t kMostStoredSchemas = 1'000'000;
 
-/// The context and the rest. A context is ":.NAME:" at the start; the default one becomes empty.
-std::pair<std::string, std::string> splitSubject(const std::string& subject, const std::string& unqualified = {})
+struct QualifiedSubject {
+    std::string context; // ":.NAME:"; empty for the default one
+    std::string name;
+};
+
+/// A subject that does not begin with a context is in `enclosingContext`.
+QualifiedSubject splitSubject(const std::string& subject, const std::string& enclosingContext = {})
 {
-    const std::size_t length = subject.starts_with(":.") ? subject.find(':', 2) + 1 : 0;
-    return {length == 0 ? unqualified : length == 3 ? "" : subject.substr(0, length), subject.substr(length)};
+    const std::size_t lastColon = subject.starts_with(":.") ? subject.find(':', 2) : std::string::npos;
+    if (lastColon == std::string::npos) {
+        return {.context = enclosingContext, .name = subject};
+    }
+    const std::string context = subject.substr(0, lastColon + 1);
+    return {.context = context == ":.:" ? "" : context, .name = subject.substr(context.size())};
 }
 
-/// The GUID that Confluent's registry derives from a schema with its references, metadata and rules.
+/// The GUID that Confluent's registry derives from a schema: the MD5 of its text, references, metadata and rules. The
+/// order and the marker bytes must be exactly the registry's.
 class DerivedGuid {
 public:
     std::string of(const SchemaEntry& entry, JsonValue stored)
@@ -34,6 +50,7 @@ public:
             add(reference.subject);
             add(textOf(version));
         }
+
         if (const JsonValue metadata = stored["metadata"]; metadata.isObject()) {
             add("\x01");
             addMembers(metadata, {"tags", "properties", "sensitive"});
@@ -47,6 +64,7 @@ public:
                 }
             }
         }
+
         std::string guid(MD5_DIGEST_SIZE, '\0');
 #if NETTLE_VERSION_MAJOR >= 4
         md5_digest(&context_, reinterpret_cast<std::uint8_t*>(guid.data()));
@@ -69,16 +87,23 @@ private:
         }
     }
 
-    /// The registry keeps maps and sets sorted.
+    /// All names and strings in `value`, one after another. The registry keeps maps and sets sorted.
     static std::string flattened(JsonValue value)
     {
         std::vector<std::pair<std::string, std::string>> parts;
         for (const JsonValue child : value.children()) {
+            // Parsing the name as a string removes its escapes.
             const Result<JsonDocument> name = readJsonDocument('"' + std::string(child.name()) + '"');
             parts.emplace_back(name ? name.value().root().text() : "", flattened(child));
         }
         std::ranges::sort(parts);
-        std::string text = value.isString() ? value.text() : value.json() == "true" ? "\x01" : "";
+
+        std::string text;
+        if (value.isString()) {
+            text = value.text();
+        } else if (value.json() == "true") {
+            text = "\x01";
+        }
         for (const auto& [name, content] : parts) {
             text.append(name).append(content);
         }
@@ -100,6 +125,7 @@ std::string bytesOfBase64(const std::string& text)
 }
 
 /// Whether `later` only repeats `known`. It does not if it was registered again after what it refers to has changed.
+/// The record of a deletion is no new registration, so its targets are not compared. Nor are unknown ones.
 bool repeatsEntry(const SchemaEntry& known, const SchemaEntry& later)
 {
     const auto same = [&later](const SchemaEntry::Reference& a, const SchemaEntry::Reference& b) {
@@ -122,12 +148,40 @@ std::string guidBytes(std::string text)
     return bytes;
 }
 
+/// The 16 bytes by which a header names this schema.
+std::string guidOfEntry(const SchemaEntry& entry, JsonValue stored)
+{
+    if (stored["guid"].isString()) {
+        return guidBytes(stored["guid"].text());
+    }
+    if (stored["md5"].isString()) {
+        return bytesOfBase64(stored["md5"].text());
+    }
+    return DerivedGuid().of(entry, stored);
+}
+
+/// An estimate of the memory that the compiled regular expressions of a JSON Schema take.
+std::size_t bytesOfPatterns(std::span<const SchemaSource> sources)
+{
+    constexpr std::size_t kBytesPerPattern = 64 << 10;
+    std::size_t bytes = 0;
+    for (const SchemaSource& source : sources) {
+        for (std::size_t at = 0; (at = source.text.find("\"pattern\"", at + 1)) != std::string_view::npos;) {
+            bytes += kBytesPerPattern;
+        }
+    }
+    return bytes;
+}
+
 } // namespace
 
 SchemaFormat formatOfEntry(JsonValue stored)
 {
     const std::string type = stored["schemaType"].text();
-    return type == "PROTOBUF" ? SchemaFormat::Protobuf : type == "JSON" ? SchemaFormat::Json : SchemaFormat::Avro;
+    if (type == "PROTOBUF") {
+        return SchemaFormat::Protobuf;
+    }
+    return type == "JSON" ? SchemaFormat::Json : SchemaFormat::Avro;
 }
 
 CompiledSchema compileSchema(SchemaFormat format, std::span<const SchemaSource> sources, std::string_view message)
@@ -155,6 +209,7 @@ Error errorOfSource(std::span<const SchemaSource> sources, std::size_t source, c
 const CompiledSchema& SchemaEntry::schema() const
 {
     std::call_once(once, [this] {
+        // The entry for --schema ID=FILE comes compiled, and has no index.
         if (!compiled) {
             compiled = index->compile(*this);
         }
@@ -175,6 +230,8 @@ std::string_view SchemaEntry::otherTopic(std::string_view topic, std::string_vie
             return {};
         }
     }
+
+    // A subject names a topic as TOPIC-key, TOPIC-value or TOPIC-TYPE. Any other subject can serve every topic.
     std::string_view other;
     for (const std::string_view subject : subjects) {
         const std::size_t dash = subject.rfind('-');
@@ -184,7 +241,7 @@ std::string_view SchemaEntry::otherTopic(std::string_view topic, std::string_vie
         }
         other = other.empty() ? subject.substr(0, dash) : other;
     }
-    return topic.empty() ? topic : other;
+    return topic.empty() ? std::string_view() : other; // an unknown topic may be that one
 }
 
 bool SchemaIndex::add(const Record& record)
@@ -204,45 +261,63 @@ void SchemaIndex::add(JsonValue stored)
     if (!stored["schema"].isString() || entries_.size() >= kMostStoredSchemas || storedBytes_ > kMostCompiledBytes) {
         return;
     }
-    const auto [context, subject] = splitSubject(stored["subject"].text());
+
+    const QualifiedSubject subject = splitSubject(stored["subject"].text());
     SchemaEntry* entry = &entries_.emplace_back();
     entry->id = stored["id"].integer();
     entry->format = formatOfEntry(stored);
     entry->text = stored["schema"].text();
-    entry->context = context;
+    entry->context = subject.context;
     entry->deleted = stored["deleted"].json() == "true";
     entry->encrypted = !stored["ruleSet"]["encodingRules"].children().empty();
     entry->index = this;
-    for (const JsonValue reference : stored["references"].children()) {
-        if (reference["subject"].isString() && entry->references.size() <= kMostSchemaSources) {
-            entry->references.push_back(
-                {reference["name"].text(), reference["subject"].text(), reference["version"].integer().value_or(-1)});
-            const Version* const version = versionOf(*entry, entry->references.back());
-            entry->references.back().target = version != nullptr ? version->current : nullptr;
-        }
-    }
-    storedBytes_ += entry->references.size() * sizeof(SchemaEntry::Reference);
+    addReferences(*entry, stored);
     if (entry->id) {
-        std::vector<SchemaEntry*>& same = byId_[*entry->id];
-        const auto known =
-            std::ranges::find_if(same, [entry](const SchemaEntry* other) { return repeatsEntry(*other, *entry); });
-        if (known != same.end()) {
-            entry = *known;
-            entries_.pop_back();
-        } else if (same.size() < kMostSchemasOfId) {
-            same.push_back(entry);
+        entry = indexLastEntryById();
+    }
+
+    entry->subjects.insert(subject.name);
+    const std::int32_t version = stored["version"].integer().value_or(0);
+    std::map<std::int32_t, Version>& versions = bySubject_[subject.context + subject.name];
+    versions.emplace(version, Version{.first = entry, .current = entry});
+    versions.at(version).current = entry;
+
+    std::vector<SchemaEntry*>& sameGuid = byGuid_[guidOfEntry(*entry, stored)];
+    if (sameGuid.size() < kMostSchemasOfId && std::ranges::count(sameGuid, entry) == 0) {
+        sameGuid.push_back(entry);
+    }
+}
+
+void SchemaIndex::addReferences(SchemaEntry& entry, JsonValue stored)
+{
+    for (const JsonValue reference : stored["references"].children()) {
+        if (reference["subject"].isString() && entry.references.size() <= kMostSchemaSources) {
+            entry.references.push_back({.name = reference["name"].text(),
+                                        .subject = reference["subject"].text(),
+                                        .version = reference["version"].integer().value_or(-1)});
+            const Version* const version = versionOf(entry, entry.references.back());
+            entry.references.back().target = version != nullptr ? version->current : nullptr;
         }
     }
-    entry->subjects.insert(subject);
-    const std::int32_t version = stored["version"].integer().value_or(0);
-    bySubject_[context + subject].emplace(version, Version{entry, entry}).first->second.current = entry;
-    const std::string guid = stored["guid"].isString()  ? guidBytes(stored["guid"].text())
-                             : stored["md5"].isString() ? bytesOfBase64(stored["md5"].text())
-                                                        : DerivedGuid().of(*entry, stored);
-    if (std::vector<SchemaEntry*>& same = byGuid_[guid];
-        same.size() < kMostSchemasOfId && std::ranges::count(same, entry) == 0) {
-        same.push_back(entry);
+    storedBytes_ += entry.references.size() * sizeof(SchemaEntry::Reference);
+}
+
+/// The registry writes a schema again for each subject that it gets, and when it is deleted. If the last entry is such
+/// a repetition, it is removed and the known one is returned.
+SchemaEntry* SchemaIndex::indexLastEntryById()
+{
+    SchemaEntry* const entry = &entries_.back();
+    std::vector<SchemaEntry*>& sameId = byId_[*entry->id];
+    const auto known =
+        std::ranges::find_if(sameId, [entry](const SchemaEntry* other) { return repeatsEntry(*other, *entry); });
+    if (known != sameId.end()) {
+        entries_.pop_back();
+        return *known;
     }
+    if (sameId.size() < kMostSchemasOfId) {
+        sameId.push_back(entry);
+    }
+    return entry;
 }
 
 void SchemaIndex::add(std::int32_t id, CompiledSchema schema)
@@ -264,15 +339,18 @@ FoundSchema SchemaIndex::find(const Framing& framing, const std::string& topic, 
     if (same.empty()) {
         return {};
     }
-    // Each context counts its IDs from 1, and so does a registry that has lost its topic.
+
+    // Each context counts its IDs from 1, and so does a registry that has lost its topic. A schema of this topic wins,
+    // then one of the default context, and then the latest. The choice is ambiguous if only the last rule made it.
     FoundSchema best{same.front()};
     const auto rank = [&](const SchemaEntry* entry) {
         return std::pair(entry->belongsTo(topic, part), entry->context.empty());
     };
     for (const SchemaEntry* const other : same.subspan(1)) {
         if (rank(other) >= rank(best.entry)) {
+            // Equal texts can still differ in what their references lead to.
             const bool differs = best.ambiguous || other->text != best.entry->text || !other->references.empty();
-            best = {other, rank(other) == rank(best.entry) && differs};
+            best = {.entry = other, .ambiguous = rank(other) == rank(best.entry) && differs};
         }
     }
     return best;
@@ -281,13 +359,13 @@ FoundSchema SchemaIndex::find(const Framing& framing, const std::string& topic, 
 const SchemaIndex::Version* SchemaIndex::versionOf(const SchemaEntry& from,
                                                    const SchemaEntry::Reference& reference) const
 {
-    const auto [context, subject] = splitSubject(reference.subject, from.context);
-    const auto versions = bySubject_.find(context + subject);
+    const QualifiedSubject subject = splitSubject(reference.subject, from.context);
+    const auto versions = bySubject_.find(subject.context + subject.name);
     if (versions == bySubject_.end()) {
         return nullptr;
     }
-    const auto found =
-        reference.version < 0 ? std::prev(versions->second.end()) : versions->second.find(reference.version);
+    const bool meansLatest = reference.version < 0;
+    const auto found = meansLatest ? std::prev(versions->second.end()) : versions->second.find(reference.version);
     return found == versions->second.end() ? nullptr : &found->second;
 }
 
@@ -308,6 +386,8 @@ CompiledSchema SchemaIndex::compile(const SchemaEntry& entry) const
     if (entry.encrypted) {
         return makeError(Errc::Unsupported, CORE_TEXT("core", "its rules encrypt or encode the whole payload"));
     }
+
+    // The sources are the schema and all that it refers to, directly or not.
     std::vector<const SchemaEntry*> needed{&entry};
     std::vector<SchemaSource> sources{{"", entry.text}};
     std::set<const SchemaEntry*> seen{&entry};
@@ -324,11 +404,10 @@ CompiledSchema SchemaIndex::compile(const SchemaEntry& entry) const
             }
         }
     }
-    constexpr std::size_t kBytesPerPattern = 64 << 10; // of a compiled regular expression
-    for (const SchemaSource& source : entry.format == SchemaFormat::Json ? sources : std::vector<SchemaSource>()) {
-        for (std::size_t at = 0; (at = source.text.find("\"pattern\"", at + 1)) != std::string_view::npos;) {
-            compiledBytes_ += kBytesPerPattern;
-        }
+
+    // Compiled schemas are never freed, so all of them share one limit.
+    if (entry.format == SchemaFormat::Json) {
+        compiledBytes_ += bytesOfPatterns(sources);
     }
     if ((compiledBytes_ += std::min(bytes, kMostSchemaBytes)) > kMostCompiledBytes || bytes > kMostSchemaBytes) {
         return makeError(Errc::Unsupported, kSchemaTooLargeText);
@@ -347,13 +426,16 @@ const SchemaIndex* SchemaSet::stored(const std::stop_token& stop) const
     if (isStored_) {
         return stored_.get();
     }
+
+    // If another thread is loading, this one waits. It takes over if that thread is cancelled.
     std::unique_lock lock(mutex_);
     if (!loaded_.wait(lock, stop, [this] { return !loading_; }) || isStored_) {
         return stored_.get();
     }
     loading_ = true;
     lock.unlock();
-    // Also after an exception, or the others would wait for ever.
+
+    // The guard wakes the waiting threads even after an exception.
     const auto release = [&lock](const SchemaSet* set) {
         if (!lock) {
             lock.lock();
@@ -362,6 +444,7 @@ const SchemaIndex* SchemaSet::stored(const std::stop_token& stop) const
         set->loaded_.notify_all();
     };
     const std::unique_ptr<const SchemaSet, decltype(release)> guard(this, release);
+
     auto index = std::make_unique<SchemaIndex>();
     if (load_) {
         load_(*index, stop);

@@ -37,7 +37,7 @@ struct SchemaEntry {
     mutable std::optional<CompiledSchema> compiled;
 
     const CompiledSchema& schema() const;
-    /// By the default naming strategy of subjects.
+    /// Whether it has the subject TOPIC-key or TOPIC-value, as the default naming strategy gives it.
     bool belongsTo(const std::string& topic, RecordPart part) const;
     /// A topic that it is registered for, if all its subjects name other topics than this one.
     std::string_view otherTopic(std::string_view topic, std::string_view typeName) const;
@@ -69,6 +69,8 @@ private:
         const SchemaEntry* current;
     };
 
+    void addReferences(SchemaEntry& entry, JsonValue stored);
+    SchemaEntry* indexLastEntryById();
     const Version* versionOf(const SchemaEntry& from, const SchemaEntry::Reference& reference) const;
     const SchemaEntry* targetOf(const SchemaEntry& from, const SchemaEntry::Reference& reference) const;
     CompiledSchema compile(const SchemaEntry& entry) const;
@@ -77,7 +79,7 @@ private:
     std::unordered_map<std::int32_t, std::vector<SchemaEntry*>> byId_;
     std::map<std::string, std::vector<SchemaEntry*>, std::less<>> byGuid_;
     std::map<std::string, std::map<std::int32_t, Version>> bySubject_;
-    std::size_t storedBytes_ = 0; // beyond the text that was read
+    std::size_t storedBytes_ = 0; // of the references, which take more memory than their text
     mutable std::atomic<std::size_t> compiledBytes_ = 0;
 };
 
@@ -85,7 +87,7 @@ private:
 class SchemaFiles {
 public:
     SchemaIndex index;
-    std::array<std::shared_ptr<const ValueSchema>, 2> byPart; // for records that name no known schema
+    std::array<std::shared_ptr<const ValueSchema>, 2> byPart; // by RecordPart, for records that name no known schema
 };
 
 class SchemaSet {

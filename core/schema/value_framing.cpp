@@ -1,3 +1,6 @@
+// A framing is in the headers of a record, or it is a prefix of the payload: magic bytes and then the name of the
+// schema. Two framings also pack the payload. Glue may compress it, and an Avro container file holds it in blocks.
+
 #include "core/schema/value_framing.h"
 
 #include <algorithm>
@@ -14,22 +17,23 @@ namespace {
 struct FramingPrefix {
     FramingKind kind;
     std::string_view magic;
-    std::size_t nameBytes;
-    bool isId = false;
+    std::size_t nameBytes; // after the magic
+    bool isId = false;     // otherwise the name is a GUID or a fingerprint
     bool packed = false;
 };
 
 /// The first that fits counts. Apicurio's ID has 8 bytes, and begins like the ID 0, which no registry gives out.
 constexpr auto kFramingPrefixes = std::to_array<FramingPrefix>({
-    {FramingKind::Apicurio, {"\0\0\0\0\0", 5}, 4, true},
-    {FramingKind::Confluent, {"\0", 1}, 4, true},
-    {FramingKind::Confluent, "\x01", 16},
-    {FramingKind::Glue, {"\x03\0", 2}, 16},
-    {FramingKind::Glue, "\x03\x05", 16, false, true},
-    {FramingKind::SingleObject, "\xc3\x01", 8},
-    {FramingKind::Container, "Obj\x01", 0, false, true},
+    {.kind = FramingKind::Apicurio, .magic = {"\0\0\0\0\0", 5}, .nameBytes = 4, .isId = true},
+    {.kind = FramingKind::Confluent, .magic = {"\0", 1}, .nameBytes = 4, .isId = true},
+    {.kind = FramingKind::Confluent, .magic = "\x01", .nameBytes = 16},
+    {.kind = FramingKind::Glue, .magic = {"\x03\0", 2}, .nameBytes = 16},
+    {.kind = FramingKind::Glue, .magic = "\x03\x05", .nameBytes = 16, .packed = true},
+    {.kind = FramingKind::SingleObject, .magic = "\xc3\x01", .nameBytes = 8},
+    {.kind = FramingKind::Container, .magic = "Obj\x01", .nameBytes = 0, .packed = true},
 });
 
+/// By the first byte of a payload.
 constexpr auto kStartsFraming = [] {
     std::array<bool, 256> starts = {};
     for (const FramingPrefix& prefix : kFramingPrefixes) {
@@ -38,6 +42,7 @@ constexpr auto kStartsFraming = [] {
     return starts;
 }();
 
+/// `bytes` is the payload, or with `inHeader` the value of Confluent's header, which has the same form.
 Framing prefixFraming(Bytes bytes, bool inHeader)
 {
     Framing framing{
@@ -58,9 +63,12 @@ Framing prefixFraming(Bytes bytes, bool inHeader)
         }
         break;
     }
-    if (framing.kind == FramingKind::Glue) { // its UUIDs are random ones, of version 4
+
+    // Glue's UUIDs are random ones, of version 4. Without a header, other bytes need a plausible ID or a long magic.
+    const bool hasLongMagic = framing.kind == FramingKind::SingleObject || framing.kind == FramingKind::Container;
+    if (framing.kind == FramingKind::Glue) {
         framing.unlikely = (framing.key[6] >> 4) != std::byte{4} || (framing.key[8] >> 6) != std::byte{2};
-    } else if (!inHeader && framing.kind <= FramingKind::Apicurio) {
+    } else if (!inHeader && !hasLongMagic) {
         framing.unlikely = schemaIdOf(bytes) == 0;
     }
     return framing;
@@ -75,6 +83,7 @@ Decompressed::State inflateValue(Bytes input, int windowBits, std::vector<std::b
     }
     stream.next_in = const_cast<Bytef*>(reinterpret_cast<const Bytef*>(input.data()));
     stream.avail_in = static_cast<uInt>(input.size());
+
     int code = Z_OK;
     while (code == Z_OK && out.size() <= kMostDecodedBytes) {
         const std::size_t room = std::clamp<std::size_t>(stream.total_out, 1024, 1 << 20);
@@ -85,11 +94,15 @@ Decompressed::State inflateValue(Bytes input, int windowBits, std::vector<std::b
         out.resize(out.size() - stream.avail_out);
     }
     inflateEnd(&stream);
-    return code == Z_STREAM_END ? Decompressed::State::Whole
-           : code == Z_OK       ? Decompressed::State::OverLimit
-                                : Decompressed::State::Damaged;
+
+    if (code == Z_STREAM_END) {
+        return Decompressed::State::Whole;
+    }
+    return code == Z_OK ? Decompressed::State::OverLimit : Decompressed::State::Damaged;
 }
 
+/// After its magic, an Avro container file has a map of metadata and a sync marker. Blocks follow, each with a count of
+/// objects, a length, the data, and the marker again.
 class ContainerReader {
 public:
     ContainerReader(Bytes bytes, Unpacked& into)
@@ -103,6 +116,7 @@ public:
         constexpr std::size_t kSyncBytes = 16;
         const std::optional<Bytes> sync = readMetadata() ? cursor_.read(kSyncBytes) : std::nullopt;
         Decompressed::State state = sync ? Decompressed::State::Whole : Decompressed::State::Damaged;
+
         std::uint64_t objects = 0;
         while (state == Decompressed::State::Whole && !cursor_.atEnd()) {
             const std::int64_t count = cursor_.readVarlong().value_or(-1);
@@ -110,6 +124,8 @@ public:
             if (count < 0 || !block || textOf(cursor_.read(kSyncBytes).value_or(Bytes())) != textOf(*sync)) {
                 return Decompressed::State::Damaged;
             }
+
+            // The count comes from the data, and must not overflow the sum.
             objects += std::min<std::uint64_t>(static_cast<std::uint64_t>(count), std::uint64_t{1} << 32);
             state = addBlock(*block);
         }
@@ -125,6 +141,7 @@ private:
         return cursor_.read(static_cast<std::size_t>(cursor_.readVarlong().value_or(-1)));
     }
 
+    /// The map has Avro's blocks of entries, up to a count of 0. After a negative count comes the size of the block.
     bool readMetadata()
     {
         std::optional<std::int64_t> count;
@@ -151,13 +168,16 @@ private:
         if (codec_ == "deflate") {
             return inflateValue(block, -MAX_WBITS, into_.bytes);
         }
+
+        // Avro puts a checksum after snappy's data. The codecs are called as for a batch of the current format.
+        constexpr std::int8_t kBatchMagic = 2;
         std::vector<std::byte> plain;
         Decompressed::State state = Decompressed::State::Whole;
         if (codec_ == "snappy" || codec_ == "zstandard") {
             const bool snappy = codec_ == "snappy";
             block = block.first(block.size() - std::min(block.size(), snappy ? kSnappyChecksumBytes : 0));
             const std::size_t limit = kMostDecodedBytes - into_.bytes.size();
-            state = decompress(snappy ? CodecId::Snappy : CodecId::Zstd, 2, block, limit, plain).state;
+            state = decompress(snappy ? CodecId::Snappy : CodecId::Zstd, kBatchMagic, block, limit, plain).state;
             block = plain;
         } else if (codec_ != "null") {
             return Decompressed::State::UnknownCodec;
@@ -175,9 +195,20 @@ private:
 
 std::string_view framingName(FramingKind kind)
 {
-    constexpr auto kNames =
-        std::to_array<std::string_view>({"", "", "Apicurio", "AWS Glue", "Avro single object", "Avro container file"});
-    return kNames[static_cast<std::size_t>(kind)];
+    switch (kind) {
+    case FramingKind::Apicurio:
+        return "Apicurio";
+    case FramingKind::Glue:
+        return "AWS Glue";
+    case FramingKind::SingleObject:
+        return "Avro single object";
+    case FramingKind::Container:
+        return "Avro container file";
+    case FramingKind::None:
+    case FramingKind::Confluent:
+        break;
+    }
+    return "";
 }
 
 Framing framingOf(const Record& record, RecordPart part, Bytes payload)
@@ -186,6 +217,8 @@ Framing framingOf(const Record& record, RecordPart part, Bytes payload)
     const std::string_view ofApicurio = key ? "apicurio.key." : "apicurio.value.";
     std::optional<Bytes> ofConfluent;
     Framing apicurio{.kind = FramingKind::Apicurio};
+
+    // Confluent has one header with the whole framing. Apicurio has a header for each of its parts.
     for (const RecordHeader& header : record.headers) {
         const std::string_view name = textOf(header.key);
         const Bytes value = header.value.value_or(Bytes());
@@ -198,11 +231,12 @@ Framing framingOf(const Record& record, RecordPart part, Bytes payload)
             const bool isId = what == "globalId" || what == "contentId";
             apicurio.inHeader = apicurio.inHeader || isId || what == "artifactId" || what == "contentHash";
             apicurio.json = apicurio.json || (what == "encoding" && textOf(value) == "JSON");
-            if (isId && value.size() == 8 && loadBe<std::int32_t>(value.data()) == 0) {
+            if (isId && value.size() == 8 && loadBe<std::int32_t>(value.data()) == 0) { // a long that fits an int
                 apicurio.id = loadBe<std::int32_t>(&value[4]);
             }
         }
     }
+
     if (!ofConfluent && apicurio.inHeader) {
         return apicurio;
     }
@@ -224,9 +258,11 @@ Unpacked unpack(const Framing& framing)
     const Bytes rest = framing.bytes.subspan(framing.length);
     const bool glue = framing.kind == FramingKind::Glue;
     ContainerReader container(rest, result);
-    const Decompressed::State state = rest.size() > kMostDecodedBytes ? Decompressed::State::OverLimit
-                                      : glue                          ? inflateValue(rest, MAX_WBITS, result.bytes)
-                                                                      : container.readAll();
+    Decompressed::State state = Decompressed::State::OverLimit;
+    if (rest.size() <= kMostDecodedBytes) {
+        state = glue ? inflateValue(rest, MAX_WBITS, result.bytes) : container.readAll();
+    }
+
     if (state == Decompressed::State::Damaged) {
         result.state = Decoding::State::Mismatch;
         result.why = sentence(glue ? CORE_TEXT("core", "The zlib data after the AWS Glue header is corrupt.")

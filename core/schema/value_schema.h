@@ -1,5 +1,5 @@
 #pragma once
-// A schema of any format, ready to read values.
+// A schema of any format, ready to read values. avro.cpp, protobuf_schema.cpp and json_schema.cpp implement it.
 
 #include <set>
 

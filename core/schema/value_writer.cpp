@@ -11,7 +11,8 @@ namespace core {
 
 namespace {
 
-/// A null takes no bytes in Avro, so ten bytes can ask for billions of them.
+/// The JSON of a value is limited to a fixed allowance plus so much for each of its bytes. A null takes no bytes in
+/// Avro, so ten bytes can ask for billions of them.
 constexpr std::size_t kJsonBytesForAny = std::size_t{1} << 20;
 constexpr std::size_t kJsonBytesPerByte = 256;
 
@@ -23,6 +24,8 @@ bool needsNoEscape(char c)
 /// The length of the start of `text` that JSON takes as it is.
 std::size_t unescapedLength(std::string_view text)
 {
+    // Eight bytes are tested at once. The terms of `special` set the top bit of a byte that is, in this order, not
+    // ASCII, DEL, a control character, a quote or a backslash.
     constexpr std::uint64_t kOnes = 0x0101010101010101;
     const auto plainAt = [&text](std::size_t at) {
         std::uint64_t word = 0;
@@ -31,10 +34,12 @@ std::size_t unescapedLength(std::string_view text)
                                       ((word ^ (kOnes * '\\')) - kOnes);
         return (special & (kOnes * 0x80)) == 0;
     };
+
     std::size_t length = 0;
     while (length + 8 <= text.size() && plainAt(length)) {
         length += 8;
     }
+    // The last few bytes are tested in a word that overlaps the one before.
     if (length > 0 && length + 8 > text.size() && plainAt(text.size() - 8)) {
         return text.size();
     }
@@ -44,7 +49,8 @@ std::size_t unescapedLength(std::string_view text)
     return length;
 }
 
-/// The test of its first byte spares most scripts the call.
+/// Whether a character beyond ASCII controls a terminal or the direction of text. All of these begin with one of three
+/// bytes, so the letters of most languages need no call of escapeName().
 bool actsOnTerminals(std::string_view character)
 {
     return std::string_view("\xc2\xd8\xe2").find(character[0]) != std::string_view::npos &&
@@ -57,6 +63,9 @@ std::string escapeOfCharacter(std::string_view character)
     if (const std::size_t known = kShort.find(character[0]); known != std::string_view::npos) {
         return {'\\', "\"\\nrt"[known]};
     }
+
+    // The character has at most three bytes of UTF-8, so one escape is enough.
+    // The mask 0x1f suits a first byte of either length, 110xxxxx or 1110xxxx.
     unsigned code = static_cast<std::uint8_t>(character[0]) & (character.size() == 1 ? 0x7fU : 0x1fU);
     for (const char c : character.substr(1)) {
         code = code << 6U | (static_cast<std::uint8_t>(c) & 0x3fU);
@@ -80,6 +89,8 @@ bool ValueWriter::begin(std::size_t bytes)
     if (bytes > kMostDecodedBytes) {
         return overLimit(0);
     }
+
+    // A guess at the size of the JSON, so that a small value needs no further growth.
     room(std::min<std::size_t>(4 * bytes, 4096) + 64);
     return true;
 }
@@ -103,10 +114,10 @@ bool ValueWriter::openNamed(std::size_t pos, std::string_view name)
 std::string ValueWriter::memberName(std::string_view name)
 {
     std::string text;
-    ValueWriter writer(text, false);
+    ValueWriter writer(text, /*withNodes=*/false);
     writer.string(name);
     writer.put(':');
-    writer.finish(true);
+    writer.finish(/*keep=*/true);
     return text;
 }
 
@@ -134,15 +145,21 @@ void ValueWriter::closeNode(std::size_t end, const char* type)
 
 void ValueWriter::real(float value)
 {
-    std::isfinite(value) ? number(value) : real(static_cast<double>(value));
+    if (std::isfinite(value)) {
+        number(value);
+    } else {
+        real(static_cast<double>(value));
+    }
 }
 
 void ValueWriter::real(double value)
 {
     if (std::isfinite(value)) {
         number(value);
+    } else if (std::isnan(value)) { // JSON has no number for this or for infinity
+        put("\"NaN\"");
     } else {
-        put(std::isnan(value) ? "\"NaN\"" : value > 0 ? "\"Infinity\"" : "\"-Infinity\"");
+        put(value > 0 ? "\"Infinity\"" : "\"-Infinity\"");
     }
 }
 
@@ -157,6 +174,7 @@ bool ValueWriter::string(std::string_view text)
         if (text.empty()) {
             break;
         }
+
         const std::string_view character = text.substr(0, utf8SequenceLength(text));
         if (character.empty()) {
             valid = false;
@@ -186,6 +204,7 @@ void ValueWriter::base64(Bytes bytes)
 bool ValueWriter::stop(Decoding::State state, std::size_t pos, Text what)
 {
     fault_ = {state, std::move(what), pos, open_.empty() ? 0 : open_.back()};
+    // The open nodes are never closed, but the way to the fault must still lead through them.
     for (const std::uint32_t index : open_) {
         nodes_[index].next = static_cast<std::uint32_t>(nodes_.size());
     }
@@ -209,7 +228,7 @@ bool ValueWriter::endsEarly(std::size_t pos)
 
 bool ValueWriter::tooLong(std::size_t pos, std::int64_t length, std::size_t left)
 {
-    return mismatch(pos, CORE_TEXT("core", "The length is %1, with %2 left."),
+    return mismatch(pos, CORE_TEXT("core", "The length is %1, but the remaining data is only %2."),
                     {arg::number(length), arg::fileSize(left)});
 }
 

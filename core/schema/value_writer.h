@@ -41,6 +41,8 @@ struct ValueTraits {
     bool undeclaredFields = false;
 };
 
+/// A reader calls open() for each value, writes its JSON with put(), string() and the like, and calls close(). The
+/// writer adds the commas, enforces the limits, and keeps the fault if there is one.
 class ValueWriter {
 public:
     /// Appends to `out`, which has spare bytes at its end until finish().
@@ -74,6 +76,7 @@ public:
     }
     /// The same with a name from the data.
     bool openNamed(std::size_t pos, std::string_view name);
+    /// Ends the value that was opened last, at `end` of the bytes. `type` is that of its ValueNode.
     void close(std::size_t end, const char* type)
     {
         --depth_;
@@ -81,6 +84,7 @@ public:
             closeNode(end, type);
         }
     }
+    /// The name as JSON, with its quotes and the colon.
     static std::string memberName(std::string_view name);
 
     void put(char c)
@@ -106,7 +110,8 @@ public:
     bool string(std::string_view text);
     void base64(Bytes bytes);
 
-    /// These return false, for the reader to pass up. `what` is a whole sentence.
+    /// These note a fault that ends the reading, and return false for the reader to pass up. `what` is a whole
+    /// sentence. giveUp(), undefinedType() and overLimit() don't blame the data, so their state is Unknown.
     bool mismatch(std::size_t pos, const char* what, TextArgs args = {});
     bool giveUp(std::size_t pos, const char* what, TextArgs args = {});
     bool endsEarly(std::size_t pos);
@@ -117,7 +122,7 @@ public:
     bool overLimit(std::size_t pos);
     /// The reader goes on, and shows the bytes of the field.
     void tolerateUndefinedType(std::size_t pos, const std::string& name);
-    /// Only the first counts. Without `node` it is the open one.
+    /// Notes a fault after which the reader goes on. Only the first counts. Without `node`, it is in the open value.
     void tolerate(std::size_t pos, Text what, std::optional<std::size_t> node = {});
 
 private:
@@ -128,7 +133,8 @@ private:
         }
         return at_ + size_;
     }
-    /// Most pieces are so short that a call of memcpy would cost more than the copying.
+    /// Most pieces are so short that a call of memcpy would cost more than the copying. Two copies of a fixed size,
+    /// which may overlap, cover them.
     static void copy(char* to, std::string_view text)
     {
         const std::size_t size = text.size();
@@ -167,19 +173,20 @@ private:
     std::string& out_;
     std::size_t start_;
     bool withNodes_;
-    char* at_ = nullptr;
-    std::size_t size_ = 0;
+    char* at_ = nullptr;   // the start of the JSON in out_
+    std::size_t size_ = 0; // of the JSON
     std::size_t capacity_ = 0;
-    std::size_t limit_ = 0;
+    std::size_t limit_ = 0; // for size_
     int depth_ = 0;
     std::vector<ValueNode> nodes_;
-    std::vector<std::uint32_t> open_;
+    std::vector<std::uint32_t> open_; // the nodes that are not closed yet, the innermost last
     ValueFault fault_;
     ValueTraits traits_;
 };
 
 inline constexpr const char* kNotUtf8Text = CORE_TEXT("core", "The string is not valid UTF-8.");
-inline constexpr const char* kBytesLeftText = CORE_TEXT("core", "The last field ends here, with %1 left.");
+inline constexpr const char* kBytesLeftText =
+    CORE_TEXT("core", "The last field ends here, followed by %1 of extra data.");
 inline constexpr const char* kRequiredFieldText = CORE_TEXT("core", "The required field %1 is missing.");
 inline constexpr const char* kValueTooLargeText = CORE_TEXT("core", "The data is too large or nested too deeply.");
 inline constexpr const char* kSchemaTooLargeText = CORE_TEXT("core", "it is too large or nested too deeply");

@@ -21,7 +21,7 @@ class Pseudonyms {
 public:
     static constexpr std::size_t kMaxNumbered = 1'000'000;
 
-    /// To bound memory, further keys get a hash under a random secret that is never stored.
+    /// To bound memory, keys beyond `maxNumbered` get a hash under a random secret that is never stored.
     explicit Pseudonyms(std::size_t maxNumbered = kMaxNumbered);
 
     /// `out` has the size of `original`. False if the pseudonym is a hash so short that another key may share it.
@@ -31,7 +31,7 @@ private:
     std::size_t maxNumbered_;
     std::array<std::uint64_t, 2> secret_ = {};
     std::unordered_map<std::uint64_t, std::uint32_t> numbers_; // by hash
-    std::map<std::size_t, std::uint32_t> nextByLength_;
+    std::map<std::size_t, std::uint32_t> nextByLength_;        // each length of key has its own serial numbers
 };
 
 } // namespace core

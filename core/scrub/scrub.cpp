@@ -1,3 +1,12 @@
+// Makes the scrubbed copy of a tree of files:
+//
+// 1. List the directories and files that belong to the input (TreeScrub::collect).
+// 2. Write each file through the scrubber of its format (scrub_parts.h). In each directory the logs come first, because
+//    they show which numbers are credible in the other files.
+// 3. Check the original and the copy, and record which findings differ.
+//
+// After any failure, what was written is removed.
+
 #include "core/scrub/scrub.h"
 
 #include <algorithm>
@@ -68,6 +77,7 @@ public:
     /// Removes only what run() may have created.
     void discard() const
     {
+        // Backwards, so that a directory is emptied before its parent is removed.
         for (auto each = dirs_.rbegin(); each != dirs_.rend(); ++each) {
             for (const NamedFile& file : each->second.files) {
                 sys::unlink(fs::path(output_) / each->first / file.entry.name);
@@ -79,11 +89,16 @@ public:
     }
 
 private:
+    /// Whether an entry of `dir` is part of the input. A partition comes with the top-level files of its log dir.
     bool isSelected(const std::string& dir, const DirEntry& entry) const
     {
+        // The input has several log dirs, and only some partitions of this one were asked for.
         if (member_.partial && dir.empty()) {
             return std::ranges::count(member_.partitions, entry.name) > 0 || isRootFile(parseFileName(entry.name).kind);
         }
+
+        // A log dir is taken whole. For a partition or a file, the walk starts at the log dir too, and has to enter the
+        // partition directory.
         const std::string path = joinPath(dir, entry.name);
         if (input_.what == Opened::What::LogDir || path == input_.partitionDir) {
             return true;
@@ -91,9 +106,11 @@ private:
         if (input_.what == Opened::What::File) {
             return path == joinPath(input_.partitionDir, input_.file);
         }
+        // The input is one partition.
         return dir == input_.partitionDir || isRootFile(parseFileName(entry.name).kind);
     }
 
+    /// Adds a directory and those below it to dirs_.
     void collect(SourceDir source, int depth)
     {
         const Result<std::vector<DirEntry>> entries = source.directory->list(source.dir);
@@ -102,12 +119,18 @@ private:
             state_.lose(ScrubLoss::Unreadable);
             return;
         }
+
         const std::optional<PartitionDirName> name = parsePartitionDirName(source.dir);
         if (name) {
+            // scrubSideFile() keeps these names even in a corrupt checkpoint file.
             state_.topicNames.insert(name->topic);
         }
-        if (depth == 0 || (depth <= kMaxNesting && (name || evidenceOf(entries.value()).segmentFiles ||
-                                                    isLogDirContainer(*source.directory, source.dir)))) {
+
+        // A directory that is not Kafka's is copied by name only.
+        const auto holdsKafkaData = [&] {
+            return name || evidenceOf(entries.value()).segmentFiles || isLogDirContainer(*source.directory, source.dir);
+        };
+        if (depth == 0 || (depth <= kMaxNesting && holdsKafkaData())) {
             for (const DirEntry& entry : entries.value()) {
                 if (isSelected(source.dir, entry)) {
                     add(source, entry, depth);
@@ -116,7 +139,9 @@ private:
         } else {
             state_.lose(ScrubLoss::ForeignFiles);
         }
-        // The logs set the bounds for the other files.
+
+        // The logs are copied first, because their valid batches set state_.bounds: the numbers that are credible in
+        // the other files.
         std::stable_partition(source.files.begin(), source.files.end(), holdsBatches);
         dirs_.insert_or_assign(source.target, source);
     }
@@ -137,13 +162,18 @@ private:
         if (const std::string dir = joinPath(output_, source.target); !sys::makeDirectories(dir)) {
             return ioError("create", dir, errno);
         }
+        // The mark keeps scrubbed records from being taken for real ones, as when `place` is given this copy.
         setMark(joinPath(output_, source.target), kScrubbedMark, "1");
+
         const std::optional<PartitionDirName> name = parsePartitionDirName(source.dir);
+        const std::string topic = name ? name->topic : "";
         state_.bounds = {};
         for (const NamedFile& file : source.files) {
             state_.file = joinPath(source.target, file.entry.name);
-            state_.topic = file.name.kind == FileKind::KraftSnapshot ? InternalTopic::ClusterMetadata
-                                                                     : internalTopicOf(name ? name->topic : "");
+            state_.topic =
+                file.name.kind == FileKind::KraftSnapshot ? InternalTopic::ClusterMetadata : internalTopicOf(topic);
+
+            // A file that is not Kafka's becomes an empty file of the same name.
             const bool foreign = file.name.kind == FileKind::Foreign;
             state_.lose(ScrubLoss::ForeignFiles, foreign ? 1 : 0);
             const Result<FileContent> content =
@@ -157,7 +187,8 @@ private:
         return Done{};
     }
 
-    /// The copy of one partition does not name the broker's other topics.
+    /// Removes the other partitions from a checkpoint file, so that the copy of one partition does not name the
+    /// broker's other topics. A corrupt checkpoint is left to the scrubber.
     FileContent withoutOtherPartitions(const NamedFile& file, const FileContent& content) const
     {
         if (input_.what != Opened::What::PartitionDir || !isRootFile(file.name.kind)) {
@@ -168,6 +199,7 @@ private:
         const std::size_t others = std::erase_if(checkpoint.entries, [&](const PartitionOffset& entry) {
             return !name || entry.topic != name->topic || entry.partition != name->partition;
         });
+        // A root file of another kind, such as meta.properties, does not parse as a checkpoint and is left as well.
         return checkpoint.fault || others == 0 ? content
                                                : FileContent::ofMemory(writeOffsetCheckpoint(checkpoint.entries));
     }
@@ -185,6 +217,7 @@ private:
         if (Status written = out.finish(); !written) {
             return written;
         }
+
         ++state_.result.files;
         context_.report(state_.result.bytes, totalBytes_);
         return context_.stopRequested() ? Error{Errc::Cancelled, "cancelled"} : setModified(path, file.entry.mtimeMs);
@@ -194,7 +227,8 @@ private:
     {
         const bool written = out.append(bytes);
         state_.result.bytes += bytes.size();
-        if (state_.result.bytes % (1 << 20) < bytes.size()) {
+        const bool hasPassedMebibyte = state_.result.bytes % (1 << 20) < bytes.size();
+        if (hasPassedMebibyte) {
             context_.report(state_.result.bytes, totalBytes_);
         }
         return written && !context_.stopRequested();
@@ -208,14 +242,14 @@ private:
         }
         attributes.value().mtimeSeconds = ms / 1000;
         attributes.value().mtimeNanoseconds = std::max<std::int64_t>(ms % 1000, 0) * 1'000'000;
-        return applyAttributes(path, attributes.value(), true);
+        return applyAttributes(path, attributes.value(), /*keepTime=*/true);
     }
 
     const Opened& input_;
     std::string output_;
     const RunContext& context_;
-    LogDirSet::Member member_; // the one being collected
-    std::map<std::string, SourceDir> dirs_;
+    LogDirSet::Member member_;              // the one being collected
+    std::map<std::string, SourceDir> dirs_; // by target, so a directory precedes those in it
     std::uint64_t totalBytes_ = 0;
     ScrubState state_;
 };
@@ -228,6 +262,7 @@ FindingKeys findingsOf(const std::shared_ptr<const Directory>& directory, const 
 {
     Case subject = caseOf(directory, {}, context);
     if (scope.what != Opened::What::LogDir) {
+        // The list has the one partition directory, or none if the input is a file in the root of the log dir.
         subject = subject.narrowedTo(std::vector(scope.partitionDir.empty() ? 0U : 1U, scope.partitionDir));
     }
     FindingKeys keys;
@@ -240,6 +275,7 @@ FindingKeys findingsOf(const std::shared_ptr<const Directory>& directory, const 
     return keys;
 }
 
+/// Checks the original and the copy, and adds to the result how their findings compare.
 Result<ScrubResult> withFindings(Result<ScrubResult> result, const Opened& input, const std::string& output,
                                  const RunContext& context)
 {
@@ -247,6 +283,7 @@ Result<ScrubResult> withFindings(Result<ScrubResult> result, const Opened& input
     if (!copy) {
         return copy.error();
     }
+
     const FindingKeys before = findingsOf(input.directory, input, context);
     FindingKeys after = findingsOf(copy.value().directory, input, context);
     for (const auto& [severity, id, file] : before) {
@@ -254,11 +291,11 @@ Result<ScrubResult> withFindings(Result<ScrubResult> result, const Opened& input
             after.erase(same);
             ++result.value().sameFindings;
         } else {
-            result.value().changedFindings.push_back({id, severity, file, false});
+            result.value().changedFindings.push_back({.id = id, .severity = severity, .file = file, .inCopy = false});
         }
     }
     for (const auto& [severity, id, file] : after) {
-        result.value().changedFindings.push_back({id, severity, file, true});
+        result.value().changedFindings.push_back({.id = id, .severity = severity, .file = file, .inCopy = true});
     }
     return context.stopRequested() ? Error{Errc::Cancelled, "cancelled"} : result;
 }
@@ -267,9 +304,12 @@ Status mayWriteTo(const Opened& input, const std::string& output)
 {
     for (const LogDirSet::Member& member : logDirsIn(input.directory)) {
         const std::optional<std::string> root = member.directory->diskPath();
-        // Nothing can be inside of an archive, for which /dev/null stands.
-        const std::string source =
-            root ? joinPath(*root, member.directory->hasRootFiles() ? "" : input.partitionDir) : "/dev/null";
+        // The output must not lie inside the source. That cannot happen with an archive, for which /dev/null stands.
+        std::string source = "/dev/null";
+        if (root) {
+            // Without root files, `root` is merely the folder around a lone partition, and the copy may go there.
+            source = joinPath(*root, member.directory->hasRootFiles() ? "" : input.partitionDir);
+        }
         if (Status may = mayCopyTree(source, output); !may) {
             return may;
         }
@@ -299,9 +339,13 @@ Result<ScrubResult> scrub(const Opened& input, const std::string& output, const 
     if (!created && errno != EEXIST) {
         return ioError("create", output, errno);
     }
+
+    // The error for a lack of memory is made beforehand, while there is memory for it.
     TreeScrub tree(input, target, context);
     Result<ScrubResult> result = ioError("write", output, ENOMEM);
     try {
+        // An unreadable page of a file reads as zeros, which the copy would show as corruption. So a read error on disk
+        // fails the scrub. A damaged archive counts as a read failure too, but is scrubbed as far as it was unpacked.
         const ReadFailures failures;
         result = withFindings(tree.run(), input, target, context);
         if (input.archive == nullptr) {
@@ -312,6 +356,7 @@ Result<ScrubResult> scrub(const Opened& input, const std::string& output, const 
     } catch (const std::bad_alloc&) {
         // The incomplete copy is removed below.
     }
+
     if (!result) {
         tree.discard();
         if (created) {

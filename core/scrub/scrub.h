@@ -12,6 +12,7 @@
 
 namespace core {
 
+/// What the copy could not preserve. scrub_text.cpp has a sentence for each, in this order.
 enum class ScrubLoss : std::uint8_t {
     CorruptBytes,
     ValueSizes,

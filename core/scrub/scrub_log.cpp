@@ -1,4 +1,12 @@
-// Every batch and every corrupt region keeps its position and size, so the indexes stay as right or wrong as they were.
+// Scrubs a .log file or a KRaft snapshot. Every batch and every corrupt region keeps its position and size, so the
+// indexes stay as right or wrong as they were. The walk of the log yields three cases:
+//
+// - An intact batch keeps its header and the framing of its records, and gets a new checksum (scrubBatch). Compressed
+//   records are decompressed, scrubbed, and compressed to exactly their former size.
+// - A corrupt batch whose checksum proves the original is restored, scrubbed, and damaged again (scrubRestorable).
+// - Any other corrupt region becomes filler, except for its zeros and the credible numbers of a batch header at its
+//   start (scrubCorruptHeader).
+
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -36,7 +44,10 @@ std::int8_t magicOf(Bytes entry)
 
 std::size_t headerSize(std::int8_t magic)
 {
-    return magic >= 2 ? kMinBatchBytesV2 : magic == 0 ? at(kMessageV0, "keyLength") : at(kMessageV1, "keyLength");
+    if (magic >= 2) {
+        return kMinBatchBytesV2;
+    }
+    return magic == 0 ? at(kMessageV0, "keyLength") : at(kMessageV1, "keyLength");
 }
 
 bool hasValidCrc(Bytes entry)
@@ -45,13 +56,16 @@ bool hasValidCrc(Bytes entry)
            computeBatchCrc(entry, magicOf(entry)) == loadBe<std::uint32_t>(&entry[crcAt(magicOf(entry))]);
 }
 
-/// The original checksum would confirm a guess of the content.
+/// Stores a right or a wrong checksum of the entry. The original one is never kept, because it would confirm a guess
+/// of the content.
 void replaceCrc(MutableBytes entry, bool valid)
 {
     const std::uint32_t crc = computeBatchCrc(entry, magicOf(entry));
     storeBe(&entry[crcAt(magicOf(entry))], valid ? crc : ~crc);
 }
 
+/// Sets attribute bits that Kafka ignores, by which Seglens refuses the batch as a source of real records. They are the
+/// upper four bits in a legacy message, and the upper byte in format v2.
 void markAsScrubbed(MutableBytes entry, const BatchHeader& batch)
 {
     if (batch.isLegacy()) {
@@ -62,11 +76,13 @@ void markAsScrubbed(MutableBytes entry, const BatchHeader& batch)
     }
 }
 
-/// Keeps the finding for a record that breaks a deserializer.
+/// Makes the filler look like the format of the value: a Schema Registry header, or an empty JSON object. That keeps
+/// the finding for a record that breaks a deserializer.
 void imitateFormat(Bytes value, MutableBytes out)
 {
     const ValueFormat format = formatOfValue(value);
     if (format == ValueFormat::Registry) {
+        // The magic byte 0, and the schema ID 1 in place of the real one.
         out[0] = std::byte{0};
         storeBe<std::int32_t>(&out[1], 1);
     } else if (format == ValueFormat::Json) {
@@ -81,14 +97,19 @@ void scrubRecord(const Rewrite& rewrite, const BatchHeader& batch, const Record&
     const Bytes whole = rewrite.from.subspan(record.pos, record.length);
     const Bytes key = record.key.value_or(Bytes());
     const Bytes value = record.value.value_or(Bytes());
-    // A legacy message can have slack after its value.
-    rewrite.keep(batch.isLegacy() ? whole.first(headerSize(magicOf(whole)) + 8 + key.size() + value.size()) : whole);
+
+    // Copy the record for its framing, then blank its content. A legacy message can have slack after its value, which
+    // is not copied.
+    constexpr std::size_t kLengthFields = 8; // of the key and the value
+    rewrite.keep(batch.isLegacy() ? whole.first(headerSize(magicOf(whole)) + kLengthFields + key.size() + value.size())
+                                  : whole);
     rewrite.blank(key);
     rewrite.blank(value);
     for (const RecordHeader& header : record.headers) {
         rewrite.blank(header.key);
         rewrite.blank(header.value.value_or(Bytes()));
     }
+
     if (batch.isControl()) {
         scrubControlRecord(rewrite, record);
     } else if (rewrite.state.topic) {
@@ -97,16 +118,20 @@ void scrubRecord(const Rewrite& rewrite, const BatchHeader& batch, const Record&
         rewrite.pseudonym(key);
         imitateFormat(value, rewrite.target(value));
     }
+
+    // In the legacy formats, each message has a checksum of its own.
     if (batch.isLegacy()) {
         replaceCrc(rewrite.target(whole), hasValidCrc(whole));
     }
     ++rewrite.state.result.records;
 }
 
+/// Whatever follows the last record that can be parsed stays filler.
 void scrubRecords(const Rewrite& rewrite, const BatchHeader& batch)
 {
     RecordReader reader(rewrite.from, batch);
     std::uint64_t end = 0;
+    // A Record lists at most kMaxHeadersKept headers. scrubRecord() would copy any further ones without blanking them.
     for (const Record* record = reader.next(); record != nullptr && record->headersCount <= kMaxHeadersKept;
          record = reader.next()) {
         scrubRecord(rewrite, batch, *record);
@@ -115,6 +140,8 @@ void scrubRecords(const Rewrite& rewrite, const BatchHeader& batch)
     rewrite.state.lose(ScrubLoss::CorruptBytes, rewrite.from.size() - end);
 }
 
+/// Appends the record with an empty value and without headers. A null key or value stays null, so a tombstone remains
+/// one. `whole` is the encoded record.
 void appendShortened(std::vector<std::byte>& out, Bytes whole, const BatchHeader& batch, const Record& record,
                      bool keepKey)
 {
@@ -130,6 +157,7 @@ void appendShortened(std::vector<std::byte>& out, Bytes whole, const BatchHeader
         cursor.readVarint();
     }
     std::vector<std::byte> body(whole.data() + start, whole.data() + cursor.position());
+
     const auto appendLength = [&](std::int32_t length) {
         if (batch.isLegacy()) {
             body.resize(body.size() + sizeof length);
@@ -142,9 +170,10 @@ void appendShortened(std::vector<std::byte>& out, Bytes whole, const BatchHeader
     appendLength(record.key ? static_cast<std::int32_t>(key.size()) : -1);
     body.insert(body.end(), key.begin(), key.end());
     appendLength(record.value ? 0 : -1);
+
     if (batch.isLegacy()) {
         storeBe(&body[kSizeAt], static_cast<std::int32_t>(body.size() - kLogOverhead));
-        replaceCrc(body, true);
+        replaceCrc(body, /*valid=*/true);
     } else {
         appendLength(0); // headers
         appendVarint(out, static_cast<std::int32_t>(body.size()));
@@ -152,7 +181,8 @@ void appendShortened(std::vector<std::byte>& out, Bytes whole, const BatchHeader
     out.insert(out.end(), body.begin(), body.end());
 }
 
-/// Scrubbed records can compress worse than the original ones. Then values and headers are emptied, and last the keys.
+/// Compresses the scrubbed records to exactly `size` bytes. They can compress worse than the original ones. Then values
+/// and headers are emptied, and last the keys.
 std::optional<std::vector<std::byte>> fitRecords(Bytes scrubbed, const BatchHeader& batch, std::size_t size,
                                                  ScrubState& state)
 {
@@ -179,6 +209,7 @@ void scrubCompressed(const Rewrite& entry, const BatchHeader& batch, Bytes paylo
         entry.keep(entry.from.subspan(headerSize(batch.magic), 4));
         entry.keep({payload.data() - 4, 4});
     }
+
     std::vector<std::byte> plain;
     if (decompress(batch.codec(), batch.magic, payload, kMaxScrubbedBatch, plain).state == Decompressed::State::Whole) {
         std::vector<std::byte> scrubbed(plain.size(), kFiller);
@@ -198,11 +229,14 @@ std::optional<std::vector<std::byte>> scrubRestorable(Bytes entry, ScrubState& s
     if (entry.size() < kLogOverhead + std::size_t{kMinSizeField} || entry.size() > kMaxScrubbedBatch) {
         return std::nullopt;
     }
+
+    // Try the corrections in turn until the checksum fits: the size, then also the magic, then a bit instead of that.
     const std::optional<BatchHeader> header = wholeEntryAt(entry, 0);
     const bool framed = header && header->size == entry.size();
     std::vector<std::byte> restored(entry.begin(), entry.end());
     storeBe(&restored[kSizeAt], static_cast<std::int32_t>(entry.size() - kLogOverhead));
     if (!hasValidCrc(restored)) {
+        // The checksum of format v2 does not cover the magic, so findBitFlip() cannot find a fault there.
         restored[kMagicAt] = std::byte{2};
     }
     if (!hasValidCrc(restored) && framed) {
@@ -214,6 +248,8 @@ std::optional<std::vector<std::byte>> scrubRestorable(Bytes entry, ScrubState& s
     if (!hasValidCrc(restored)) {
         return std::nullopt;
     }
+
+    // Flip the same bits in the scrubbed batch. No checksum covers the offset and the size, so they must be credible.
     std::vector<std::byte> out = scrubBatch(restored, state);
     for (std::size_t i = 0; i < out.size(); ++i) {
         out[i] ^= restored[i] ^ entry[i];
@@ -232,21 +268,24 @@ std::vector<std::byte> scrubCorruptHeader(Bytes region, const NumberBounds& boun
     const auto copy = [&](std::size_t pos, const std::vector<BoundedNumber>& numbers) {
         return copyBounded(Bytes(from).subspan(pos), MutableBytes(out).subspan(pos), numbers);
     };
+
+    // The rest is taken for a header only if the base offset and the magic are credible.
     const std::int8_t magic = magicOf(from);
     copy(kSizeAt, {{4, bounds.position}});
     if (copy(0, {{8, bounds.offset}}) && magic >= 0 && magic <= 2) {
         out[kMagicAt] = from[kMagicAt];
         if (magic == 2) {
-            copy(kLogOverhead, {{4}});
-            copy(kAttributesAt, {{2},
-                                 {4},
-                                 {8, bounds.timestamp},
-                                 {8, bounds.timestamp},
-                                 {8, bounds.producerId},
-                                 {2},
-                                 {4, bounds.sequence},
-                                 {4}});
+            copy(kLogOverhead, {{4}});                   // partitionLeaderEpoch
+            copy(kAttributesAt, {{2},                    // attributes
+                                 {4},                    // lastOffsetDelta
+                                 {8, bounds.timestamp},  // baseTimestamp
+                                 {8, bounds.timestamp},  // maxTimestamp
+                                 {8, bounds.producerId}, // producerId
+                                 {2},                    // producerEpoch
+                                 {4, bounds.sequence},   // baseSequence
+                                 {4}});                  // the number of records
         } else {
+            // The attributes of a legacy message use only four bits.
             out[kMagicAt + 1] = from[kMagicAt + 1] & std::byte{0x0f};
         }
         if (magic == 1) {
@@ -257,6 +296,7 @@ std::vector<std::byte> scrubCorruptHeader(Bytes region, const NumberBounds& boun
     return out;
 }
 
+/// Writes what the walk of one log finds to the sink, in the order of the file. Each function returns false to stop.
 struct LogScrub {
     const FileContent& log;
     Offset base;
@@ -270,6 +310,8 @@ struct LogScrub {
         if (const auto restored = range.zeroBytes < range.bytes ? scrubRestorable(bytes, state) : std::nullopt) {
             return sink(*restored);
         }
+
+        // The region is written as: a header, filler, its run of zeros, and filler again.
         state.lose(ScrubLoss::CorruptBytes, range.bytes - range.zeroBytes);
         const std::uint64_t zeros = range.zeroBytes > 0 ? range.zeroFrom : range.end();
         const std::vector<std::byte> header = scrubCorruptHeader(bytes.first(zeros - from), state.bounds);
@@ -288,19 +330,9 @@ struct LogScrub {
         return sink(Bytes(kZeros).first(count));
     }
 
-    bool batch(const WalkedBatch& walked) const
+    /// The numbers of an intact batch are credible elsewhere too. Its offset counts only if it fits into the segment.
+    void widenBounds(const BatchHeader& header) const
     {
-        const BatchHeader& header = walked.header;
-        // A running broker can truncate and rewrite the mapped file between the walk and now.
-        const Bytes mapped =
-            log.bytes(static_cast<std::uint64_t>(header.pos.value), header.size <= kMaxScrubbedBatch ? header.size : 0);
-        const std::vector<std::byte> entry(mapped.begin(), mapped.end());
-        if (!hasValidCrc(entry)) {
-            DamagedRange range;
-            range.from = header.pos;
-            range.bytes = header.size;
-            return region(range);
-        }
         NumberBounds& bounds = state.bounds;
         if (const std::int64_t relative = header.lastOffset - base;
             relative >= 0 && relative <= std::numeric_limits<std::uint32_t>::max()) {
@@ -310,14 +342,36 @@ struct LogScrub {
         bounds.timestamp = std::max(bounds.timestamp, header.maxTimestamp.value);
         bounds.producerId = std::max(bounds.producerId, header.producerId);
         bounds.sequence = std::max<std::int64_t>(bounds.sequence, header.baseSequence);
+    }
+
+    bool batch(const WalkedBatch& walked) const
+    {
+        const BatchHeader& header = walked.header;
+        // A running broker can truncate and rewrite the mapped file between the walk and now, so the batch is copied
+        // and verified again. One above kMaxScrubbedBatch is not read, fails that test, and becomes filler.
+        const Bytes mapped =
+            log.bytes(static_cast<std::uint64_t>(header.pos.value), header.size <= kMaxScrubbedBatch ? header.size : 0);
+        const std::vector<std::byte> entry(mapped.begin(), mapped.end());
+        if (!hasValidCrc(entry)) {
+            DamagedRange range;
+            range.from = header.pos;
+            range.bytes = header.size;
+            return region(range);
+        }
+
+        widenBounds(header);
         std::vector<std::byte> out = scrubBatch(entry, state);
-        // No checksum covers the offset. More than a few wrong bits in its high half are foreign data.
+
+        // No checksum covers the base offset. Its upper 32 bits are normally those of the segment's. A few different
+        // bits are corruption that the copy should show, but more than four may be record data from a misdirected
+        // write.
         if (__builtin_popcountll(static_cast<std::uint64_t>(header.baseOffset.value ^ base.value) >> 32) > 4) {
-            copyBounded(entry, out, {{8, bounds.offset}});
+            copyBounded(entry, out, {{8, state.bounds.offset}});
         }
         return sink(out);
     }
 
+    /// A block lists its batches and its corrupt regions apart, so they are merged by position.
     bool block(const WalkBlock& found) const
     {
         auto damage = found.damage.begin();
@@ -350,7 +404,7 @@ std::vector<std::byte> scrubBatch(Bytes entry, ScrubState& state)
         scrubCompressed(rewrite, batch, payload);
     }
     markAsScrubbed(out, batch);
-    replaceCrc(out, true);
+    replaceCrc(out, /*valid=*/true);
     ++state.result.batches;
     return out;
 }
@@ -381,8 +435,8 @@ Status scrubLog(const FileContent& log, Offset base, ScrubState& state, const Ru
     state.bounds.position = std::max(state.bounds.position, static_cast<std::int64_t>(log.size()));
     state.bounds.offset = std::max(state.bounds.offset, base.value);
     const LogScrub scrub{log, base, state, sink};
-    const Result<WalkSummary> walked =
-        walkLog(log, {}, {context.stop, {}, 1}, [&](const WalkBlock& block) { return scrub.block(block); });
+    const Result<WalkSummary> walked = walkLog(log, {}, {.stop = context.stop, .threads = 1},
+                                               [&](const WalkBlock& block) { return scrub.block(block); });
     return walked ? Status(Done{}) : walked.error();
 }
 

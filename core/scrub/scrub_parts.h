@@ -30,6 +30,8 @@ struct NumberBounds {
     std::int64_t timestamp = std::int64_t{1} << 42; // the year 2109
 };
 
+/// A big-endian number in a file, and the largest value that is credible for it. copyBounded() adds a tolerance, so a
+/// field that only holds small numbers needs no `largest`.
 struct BoundedNumber {
     std::size_t bytes = 0; // 2, 4 or 8
     std::int64_t largest = 0;
@@ -41,11 +43,12 @@ bool copyBounded(Bytes from, MutableBytes to, const std::vector<BoundedNumber>& 
 struct ScrubState {
     Pseudonyms pseudonyms{Pseudonyms::kMaxNumbered};
     ScrubResult result = {};
-    std::string file = {}; // the current one, relative to the copy
-    std::optional<InternalTopic> topic = {};
+    std::string file = {};                   // the current one, relative to the copy
+    std::optional<InternalTopic> topic = {}; // of the current file; nothing for a user's topic
     NumberBounds bounds = {};
     std::set<std::string, std::less<>> topicNames = {};
 
+    /// Records that something of the current file is not preserved. A count of 0 records nothing.
     void lose(ScrubLoss kind, std::uint64_t count = 1);
 };
 
@@ -80,11 +83,11 @@ std::vector<std::byte> scrubBatch(Bytes entry, ScrubState& state);
 /// Receives the copy of a file in order. False: stop.
 using ScrubSink = std::function<bool(Bytes)>;
 
-/// Filler, except for whole sectors of zeros.
+/// Writes filler in place of these bytes of the file. Whole sectors of zeros stay zeros.
 bool writeFiller(const FileContent& file, std::uint64_t from, std::uint64_t to, const ScrubSink& sink);
 Status scrubLog(const FileContent& log, Offset base, ScrubState& state, const RunContext& context,
                 const ScrubSink& sink);
-/// Any file of Kafka's that holds no batches.
+/// Scrubs any file of Kafka's that holds no batches.
 void scrubSideFile(const FileContent& file, FileKind kind, ScrubState& state, const ScrubSink& sink);
 
 } // namespace core

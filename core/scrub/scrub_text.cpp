@@ -20,9 +20,12 @@ struct LossWords {
 constexpr auto kLossWords = std::to_array<LossWords>({
     {"corrupt-bytes", CORE_TEXT("core", "Corrupt or unrecognised bytes replaced with filler: %1 (first in %2).")},
     {"value-sizes",
-     CORE_TEXT("core", "Compressed batches whose values and headers were emptied to fit: %1 (first in %2).")},
+     CORE_TEXT("core",
+               "Compressed batches whose values and headers were emptied to keep the batch size: %1 (first in %2).")},
     {"keys",
-     CORE_TEXT("core", "Compressed batches whose keys, values and headers were emptied to fit: %1 (first in %2).")},
+     CORE_TEXT(
+         "core",
+         "Compressed batches whose keys, values and headers were emptied to keep the batch size: %1 (first in %2).")},
     {"records", CORE_TEXT("core", "Compressed batches of which only the header is preserved: %1 (first in %2).")},
     {"key-collisions", CORE_TEXT("core", "Short keys that may share a pseudonym with another key: %1 (first in %2).")},
     {"internal-records",

@@ -18,18 +18,21 @@ std::vector<BatchPart> recordParts(const RecordStream& stream, std::uint64_t fro
     if (to <= start || from >= end) {
         return parts;
     }
+
+    // Begin with the record that contains `from`. If none does, the last one shows where the undecodable rest begins.
     const std::uint64_t last = std::max<std::uint64_t>(stream.records(), 1) - 1;
+    const std::uint64_t first = stream.recordAt(from - std::min(from, start)).value_or(last);
     std::uint64_t reached = start;
-    stream.forEach(
-        stream.recordAt(from - std::min(from, start)).value_or(last), [&](std::uint64_t, const Record& record) {
-            reached = start + record.pos + record.length;
-            if (reached > from) {
-                const std::string_view key = textOf(record.key.value_or(Bytes()));
-                parts.push_back({Kind::Record, start + record.pos, record.length, record.offset, header.count,
-                                 std::string(key.substr(0, header.isControl() ? 0 : kKeyStartBytes))});
-            }
-            return reached < to && parts.size() <= most;
-        });
+    stream.forEach(first, [&](std::uint64_t, const Record& record) {
+        reached = start + record.pos + record.length;
+        if (reached > from) {
+            const std::string_view key = textOf(record.key.value_or(Bytes()));
+            parts.push_back({Kind::Record, start + record.pos, record.length, record.offset, header.count,
+                             std::string(key.substr(0, header.isControl() ? 0 : kKeyStartBytes))});
+        }
+        return reached < to && parts.size() <= most;
+    });
+
     if (parts.size() > most) {
         return {{Kind::Records, start, end - start, header.baseOffset, header.count}};
     }
@@ -47,6 +50,7 @@ std::vector<BatchPart> storedParts(const FileContent& log, const BatchHeader& he
     const bool compressed = header.codec() != CodecId::None;
     const std::uint64_t body =
         header.end() - std::min<std::uint64_t>(header.size, payloadOf(log.bytes(), header).size());
+
     std::vector<BatchPart> parts;
     if (compressed) {
         parts.push_back({Kind::Compressed, body, header.end() - body, header.baseOffset, header.count});
@@ -56,6 +60,7 @@ std::vector<BatchPart> storedParts(const FileContent& log, const BatchHeader& he
     parts.insert(parts.begin(), {Kind::Header, pos, body - pos, header.baseOffset, header.count});
     std::erase_if(parts,
                   [&](const BatchPart& part) { return part.length == 0 || part.end() <= from || part.pos >= to; });
+
     const bool crcValid = checkedBatchRow(log.bytes(), header).crcValid;
     for (BatchPart& part : parts) {
         part.crcValid = crcValid;

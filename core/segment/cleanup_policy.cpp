@@ -1,3 +1,9 @@
+// The policy comes from the first of these that applies:
+//   1. A cleanup.policy that was set for the topic itself.
+//   2. The policy with which Kafka creates an internal topic.
+//   3. The broker's default, unless it says "delete" and there are signs of compaction.
+//   4. Those signs: a cleaner checkpoint, or a topic name that a known application creates compacted.
+
 #include "core/segment/cleanup_policy.h"
 
 #include <algorithm>
@@ -11,6 +17,7 @@ namespace core {
 namespace {
 
 /// A value given under the broker's name is also stored under the topic's name, but is only a default.
+/// SettingSource is ordered by rank: above BrokerFile are the cluster metadata and what the user gave.
 bool isSetForTopic(const Settings& settings, const std::string& name)
 {
     const std::string brokerName = "log." + name;
@@ -27,9 +34,11 @@ bool hasCleanerCheckpoint(const PartitionDir& partition, const std::string& topi
             std::ranges::count(partition.root->cleanerPoints.entries, topic, &PartitionOffset::topic) > 0);
 }
 
-/// Only ZooKeeper hides a topic's own settings. A log that has lost its start shows that they are not the owner's.
+/// The settings with which a known application creates a topic of this name. They are only assumed if the real ones
+/// are out of sight, in ZooKeeper. A log that no longer starts at offset 0 shows that the topic has other settings.
 OwnerNeeds assumedNeeds(const PartitionDir& partition, const std::string& topic, const Settings& settings)
 {
+    // Only KRaft writes node.id. `settings.topics` has the topics for which the user gave the output of --describe.
     const bool kraft =
         partition.root != nullptr && partition.root->meta && partition.root->meta->find("node.id") != nullptr;
     const bool described = settings.topics && settings.topics->contains(topic);
@@ -52,6 +61,7 @@ CleanupPolicy cleanupPolicyOf(const PartitionDir& partition, const Settings& set
     const OwnerNeeds needs = internal ? OwnerNeeds::None : assumedNeeds(partition, topic, settings);
     const bool ownerCompacts = needs == OwnerNeeds::CompactOnly || needs == OwnerNeeds::Compact;
     const bool compacted = ownerCompacts || hasCleanerCheckpoint(partition, topic);
+
     // A cleaner checkpoint shows that the topic overrides a default of "delete" in server.properties.
     const bool overridden = settings.sourceOf("cleanup.policy") == SettingSource::BrokerFile && compacted &&
                             !configuresCompaction(settings);
@@ -68,8 +78,11 @@ CleanupPolicy cleanupPolicyOf(const PartitionDir& partition, const Settings& set
         policy.compacts = internal ? createdCompacted : compacted;
         policy.deletes = !policy.compacts;
     }
+
+    // `cleanerPoint` is this partition's entry in cleaner-offset-checkpoint.
     policy.everCompacted = policy.compacts || createdCompacted || partition.cleanerPoint.has_value();
 
+    // Some topics are created with unlimited retention, which overrides the broker's default too.
     const bool createdUnlimited = topic == kRemoteLogMetadataTopic || needs == OwnerNeeds::KeepForever ||
                                   needs == OwnerNeeds::KeepCommands ||
                                   (topic == kShareStateTopic && rulesOf(settings.release).shareStateKeptForever);

@@ -1,4 +1,9 @@
-// Settings as people type them, and as Kafka's configuration files and tools write them.
+// Settings as people type them, and as Kafka's configuration files and tools write them. A file is read line by line,
+// and may mix three forms:
+//   - NAME=VALUE, as in server.properties
+//   - the output of kafka-topics.sh --describe: "Topic: orders ... Configs: a=1,b=2"
+//   - the output of kafka-configs.sh --describe: "Dynamic configs for topic orders are:", followed by the settings
+// A line that names a topic makes the settings after it that topic's own. The others apply to all topics.
 
 #include <algorithm>
 
@@ -15,12 +20,15 @@ namespace core {
 
 namespace {
 
+/// Removes the brackets around a list, as in "[compact,delete]", and makes a typed number plain.
 std::string plainSettingValue(std::string_view value)
 {
     value = trimTyped(value);
     if (value.starts_with('[') && value.ends_with(']')) {
         value = trimTyped(value.substr(1, value.size() - 2));
     }
+
+    // plainDecimal() would take the dot of "1.000" for a thousands separator.
     const bool ratio = std::ranges::count(value, '.') == 1;
     return ratio ? std::string(value) : plainDecimal(value);
 }
@@ -30,11 +38,15 @@ std::string narrowConfigText(std::string_view content)
 {
     const bool bigEndian = content.starts_with("\xfe\xff");
     if (!bigEndian && !content.starts_with("\xff\xfe")) {
-        return std::string(content.substr(content.starts_with("\xef\xbb\xbf") ? 3 : 0));
+        constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";
+        return std::string(content.substr(content.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0));
     }
+
     std::string text;
     for (std::size_t i = 2; i + 1 < content.size(); i += 2) {
-        text += content[bigEndian ? i : i + 1] == '\0' ? content[bigEndian ? i + 1 : i] : '?';
+        const char highByte = content[bigEndian ? i : i + 1];
+        const char lowByte = content[bigEndian ? i + 1 : i];
+        text += highByte == '\0' ? lowByte : '?';
     }
     return text;
 }
@@ -45,7 +57,7 @@ std::optional<std::string_view> textAfter(std::string_view line, std::string_vie
     return at == std::string_view::npos ? std::nullopt : std::optional(trimTyped(line.substr(at + marker.size())));
 }
 
-/// A topic and a broker have it under the same name. The broker's is only a default.
+/// Whether topics and brokers have this setting under the same name. The broker's value is only a default.
 bool isAlsoOfBroker(std::string_view name)
 {
     return name == "unclean.leader.election.enable" || name == "min.insync.replicas" ||
@@ -77,7 +89,7 @@ public:
     /// Fails with the first invalid line, but takes the valid ones all the same: evidence is used as far as it goes.
     Result<std::size_t> read(std::string_view text)
     {
-        std::optional<Error> first;
+        std::optional<Error> firstError;
         ofBroker_ = isServerProperties(text);
         LineReader lines(text);
         while (const std::optional<TextLine> line = lines.next()) {
@@ -85,18 +97,21 @@ public:
             if (whole.starts_with('#') || whole.starts_with('!')) {
                 continue;
             }
+            // In a properties file, a backslash at the end continues the line.
             while (whole.ends_with('\\') && !whole.ends_with("\\\\")) {
                 whole.pop_back();
                 whole += trimTyped(lines.next().value_or(TextLine{}).text);
             }
+
             readLine(whole);
-            if (error_ && !first) {
-                first = makeError(Errc::Malformed, CORE_TEXT("core", "line %1: %2"),
-                                  {arg::count(static_cast<std::int64_t>(line->number)), arg::error(*error_)});
+            if (error_ && !firstError) {
+                firstError = makeError(Errc::Malformed, CORE_TEXT("core", "line %1: %2"),
+                                       {arg::count(static_cast<std::int64_t>(line->number)), arg::error(*error_)});
             }
         }
+
         settings_.topics = std::make_shared<const TopicSettings>(std::move(topics_));
-        return first ? Result<std::size_t>(*first) : used_;
+        return firstError ? Result<std::size_t>(*firstError) : used_;
     }
 
 private:
@@ -110,6 +125,7 @@ private:
             ofBroker_ = textAfter(line, " for broker").has_value();
             readList(textAfter(line, " are ").value_or(""));
         } else {
+            // kafka-configs.sh prints "NAME=VALUE sensitive=false synonyms={...}".
             readProperty(line.substr(0, line.find(" sensitive=")));
         }
     }
@@ -135,23 +151,28 @@ private:
     {
         const MetaProperties parsed = readMetaProperties(bytesOf(line));
         for (const auto& [name, value] : parsed.properties) {
+            // Kafka prints "null" for a setting that has no value.
             if (isSettingName(name) && trimTyped(value) != "null") {
                 use(name, plainSettingValue(value));
             }
         }
     }
 
+    /// A value for all topics goes into settings_, and one of a single topic into topics_. Neither replaces what was
+    /// known before this file from a source that ranks as high.
     void use(const std::string& name, const std::string& value)
     {
         Settings scratch; // validates a value that does not apply to all topics
+        // A broker's setting is only a default, so it ranks below the cluster metadata. A topic's ranks above it.
         const bool isDefault = isBrokerSettingName(name) || (ofBroker_ && topic_.empty() && isAlsoOfBroker(name));
         const SettingSource source = isDefault ? SettingSource::BrokerFile : SettingSource::Given;
-        const bool applies = topic_.empty() && before_.sourceOf(name) < source;
-        const bool described =
+        const bool appliesToAll = topic_.empty() && before_.sourceOf(name) < source;
+        const bool wasDescribed =
             before_.topics && before_.topics->contains(topic_) && before_.topics->at(topic_).contains(name);
-        if (const Status set = setSetting(applies ? settings_ : scratch, name, value, source); !set) {
+
+        if (const Status set = setSetting(appliesToAll ? settings_ : scratch, name, value, source); !set) {
             error_ = set.error();
-        } else if (!topic_.empty() && !described) {
+        } else if (!topic_.empty() && !wasDescribed) {
             topics_[topic_][name] = canonicalSetting(name, value);
         }
         ++used_;

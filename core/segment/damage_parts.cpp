@@ -77,8 +77,8 @@ Text zeroWords(std::uint64_t from, std::uint64_t bytes)
 {
     const auto count = static_cast<std::int64_t>(bytes);
     if (from % kPage == 0 && bytes % kPage == 0) {
-        return {{CORE_TEXT_N("core", "%n bytes of zeros, whole pages of %1"),
-                 CORE_TEXT("core", "%n byte of zeros, whole pages of %1")},
+        return {{CORE_TEXT_N("core", "%n bytes of zeros in whole pages of %1"),
+                 CORE_TEXT("core", "%n byte of zeros in whole pages of %1")},
                 {arg::size(static_cast<std::int64_t>(kPage))},
                 count};
     }

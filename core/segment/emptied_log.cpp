@@ -1,3 +1,10 @@
+// Tells lost records from gaps that are normal, by what the index files still remember. Each function first looks for
+// index entries beyond what the .log file has. It then rules out the harmless causes: compaction, a deletion, or an
+// interrupted swap, in which the log cleaner replaces segments by way of .swap files.
+//
+// A segment's `nextBase` is the base offset of the following one, and the active segment has none. `partition.root` is
+// what the files at the top of the log dir say, and `cleanerPoint` is the entry in cleaner-offset-checkpoint.
+
 #include "core/segment/emptied_log.h"
 
 #include <algorithm>
@@ -16,23 +23,28 @@ bool awaitsSwap(const PartitionDir& partition, Offset base)
     });
 }
 
-/// The time index of a closed segment ends with its newest record.
-bool endsWithin(const PartitionDir& partition, const DirEntry& timeIndex, Offset base, Offset from, Offset to)
+/// Whether the last entry of a time index lies in [from, to), and not below the log start offset. In a closed segment,
+/// that entry names the newest record.
+bool timeIndexEndsWithin(const PartitionDir& partition, const DirEntry& timeIndex, Offset base, Offset from, Offset to)
 {
     const Result<FileContent> file = openFile(partition, timeIndex.name);
     const TimeIndexView index = file ? TimeIndexView(file.value(), base) : TimeIndexView();
     const std::size_t entries = index.entries();
+    // For an empty or unreadable index, `to` makes the result false.
     const Offset newest = entries > 0 ? index.at(entries - 1).offset : to;
     return newest >= std::max(from, partition.logStartCheckpoint.value_or(from)) && newest < to;
 }
 
-/// An index from before compaction would not: its last entry inside the log is right, and others follow.
+/// Whether the offset index is that of a longer version of this .log file: its last entry inside the file is right, and
+/// further entries point beyond the end. An index that remains from before compaction would not fit like that.
 bool indexFitsWhatIsLeft(const PartitionDir& partition, const Segment& segment)
 {
+    // If either file cannot be opened, the index view is empty, and `log` is never read.
     const Result<FileContent> file = segment.index ? openFile(partition, segment.index->name) : Error{};
     const Result<FileContent> log = file ? openFile(partition, segment.log.name) : Error{};
     const OffsetIndexView index = log ? OffsetIndexView(file.value(), segment.base) : OffsetIndexView();
     const std::size_t entries = index.entries();
+
     std::size_t inside = entries;
     while (inside > 0 && static_cast<std::uint64_t>(index.at(inside - 1).position) >= log.value().size()) {
         --inside;
@@ -40,6 +52,7 @@ bool indexFitsWhatIsLeft(const PartitionDir& partition, const Segment& segment)
     if (inside == 0 || inside == entries) {
         return false;
     }
+
     const std::optional<BatchHeader> batch =
         wholeEntryAt(log.value().bytes(), static_cast<std::uint64_t>(index.at(inside - 1).position));
     return batch && batch->lastOffset == index.at(inside - 1).offset;
@@ -49,19 +62,29 @@ bool indexFitsWhatIsLeft(const PartitionDir& partition, const Segment& segment)
 
 bool isEmptied(const PartitionDir& partition, const Segment& segment)
 {
+    // An active segment is empty after a roll, and one wholly below the log start offset has nothing left to lose.
     if (segment.log.size > 0 || segment.isActive() || segment.nextBase <= partition.logStartCheckpoint) {
         return false;
     }
+    // A glance counts the entries of the three indexes, without reading through the log.
     const SegmentGlance glance = glanceSegment(partition, segment);
     return glance.offsetEntries + glance.timeEntries + glance.txnEntries > 0 && !awaitsSwap(partition, segment.base);
 }
 
 bool isCutOff(const PartitionDir& partition, const Segment& segment, Offset end)
 {
+    // The log cleaner has worked only below its checkpoint. Without the root files (`known`), that offset is unknown.
     const bool uncleaned = partition.root->known && partition.cleanerPoint.value_or(Offset{}) <= segment.base;
-    return segment.nextBase && segment.timeIndex && partition.root->lock != LockState::Held &&
-           endsWithin(partition, *segment.timeIndex, segment.base, end, *segment.nextBase) &&
-           (uncleaned || indexFitsWhatIsLeft(partition, segment)) && !awaitsSwap(partition, segment.base);
+    const bool brokerIsRunning = partition.root->lock == LockState::Held;
+    if (!segment.nextBase || !segment.timeIndex || brokerIsRunning) {
+        return false;
+    }
+    if (!timeIndexEndsWithin(partition, *segment.timeIndex, segment.base, end, *segment.nextBase)) {
+        return false;
+    }
+
+    // Where the log cleaner may have been, the time index could be a stale one, so the offset index must agree.
+    return (uncleaned || indexFitsWhatIsLeft(partition, segment)) && !awaitsSwap(partition, segment.base);
 }
 
 const NamedFile* indexOfLostSegment(const PartitionDir& partition, Offset from, Offset to)
@@ -70,11 +93,18 @@ const NamedFile* indexOfLostSegment(const PartitionDir& partition, Offset from, 
         const auto isItsLog = [&file](const NamedFile& other) {
             return other.name.kind == FileKind::Log && other.name.base == file.name.base;
         };
-        return file.name.kind == FileKind::TimeIndex && file.name.state == FileState::Live && file.name.base >= from &&
-               file.name.base < to && partition.segment(*file.name.base) == nullptr &&
-               std::ranges::none_of(partition.files, isItsLog) &&
-               endsWithin(partition, file.entry, *file.name.base, from, to) && !awaitsSwap(partition, *file.name.base);
+        const bool isTimeIndexInRange = file.name.kind == FileKind::TimeIndex && file.name.state == FileState::Live &&
+                                        file.name.base >= from && file.name.base < to;
+        if (!isTimeIndexInRange) {
+            return false;
+        }
+        // A .log file with a suffix such as .deleted counts too.
+        const bool logIsGone =
+            partition.segment(*file.name.base) == nullptr && std::ranges::none_of(partition.files, isItsLog);
+        return logIsGone && timeIndexEndsWithin(partition, file.entry, *file.name.base, from, to) &&
+               !awaitsSwap(partition, *file.name.base);
     };
+
     // The files are sorted by name, and so by base offset.
     const auto fileAt = [&partition](Offset base) {
         return std::ranges::lower_bound(partition.files, segmentFileName(std::max(base, Offset{}), ""), {},
@@ -82,6 +112,7 @@ const NamedFile* indexOfLostSegment(const PartitionDir& partition, Offset from, 
     };
     const auto end = fileAt(std::max(from, to));
     const auto found = std::find_if(fileAt(from), end, isOfLostSegment);
+    // A running broker holds the lock, and may be deleting the files of that segment right now.
     return found == end || partition.root->lock == LockState::Held ? nullptr : &*found;
 }
 

@@ -332,16 +332,16 @@ const Segment* Lookup::chooseByTime()
         step.segment = chosen->base;
         step.file = chosen->log.name;
         step.taken = passed;
-        const Sentence byIndex{CORE_TEXT_N("core", "Segment %1 is the first that reaches %3: its largest timestamp is "
-                                                   "%2. The broker skips %n earlier segments."),
-                               "Segment %1 is the first that reaches %3: its largest timestamp is %2. The broker skips "
+        const Sentence byIndex{CORE_TEXT_N("core", "Segment %1 is the first whose largest timestamp (%2) is %3 or "
+                                                   "later. The broker skips %n earlier segments."),
+                               "Segment %1 is the first whose largest timestamp (%2) is %3 or later. The broker skips "
                                "%n earlier segment."};
         const Sentence byFileTime{
             CORE_TEXT_N("core",
-                        "Segment %1 is the first that reaches %3. Its time index has no timestamp, so the broker uses "
-                        "the modification time of its .log file, %2. It skips %n earlier segments."),
-            "Segment %1 is the first that reaches %3. Its time index has no timestamp, so the broker uses the "
-            "modification time of its .log file, %2. It skips %n earlier segment."};
+                        "Segment %1 is the first with a timestamp of %3 or later. Its time index has no timestamp, so "
+                        "the modification time of its .log file (%2) is used. The broker skips %n earlier segments."),
+            "Segment %1 is the first with a timestamp of %3 or later. Its time index has no timestamp, so the "
+            "modification time of its .log file (%2) is used. The broker skips %n earlier segment."};
         step.text = {largest.isFileTime ? byFileTime : byIndex,
                      {arg::offset(chosen->base.value), arg::time(largest.timestamp), arg::time(target)},
                      static_cast<std::int64_t>(passed)};
@@ -410,15 +410,15 @@ Result<LookupResult> Lookup::timestamp()
 Text truthText(const LookupResult& result, bool outOfRange)
 {
     if (!result.truth) {
-        return text(CORE_TEXT("core", "The log has no such record, so an index gives the broker a wrong result."));
+        return text(
+            CORE_TEXT("core", "The log has no such record, so the broker's result comes from an incorrect index."));
     }
     const char* sentence = CORE_TEXT(
         "core",
         "Offset %1 is in the batch at position %2 of segment %3, beyond the point where the broker fails.");
     if (result.indexWrong) {
-        sentence = CORE_TEXT(
-            "core",
-            "An index misleads the broker. The right answer is offset %1, in the batch at position %2 of segment %3.");
+        sentence = CORE_TEXT("core", "An index gives the broker a wrong result. The correct result is offset %1, in "
+                                     "the batch at position %2 of segment %3.");
     } else if (outOfRange) {
         sentence = CORE_TEXT("core", "The files still contain offset %1, in the batch at position %2 of segment %3.");
     }

@@ -1,7 +1,17 @@
+// During the walk, the finder only notes where the corrupt bytes are. The runs of valid batches between them are called
+// islands. At the end of a segment, three proofs are tried in turn for each island:
+//   1. proveByOriginal(): the same bytes are in another segment or partition of this log dir. A batch there with the
+//      same offset, size and CRC is called a twin. Honest copies have twins too, so most of the code rules those out.
+//   2. proveByLeap(): in the active segment, the offsets leap beyond the log end offset that the other files name.
+//   3. lowerOffsetsFollow(): the last island ends the segment exactly, and this one has offsets too high to precede it.
+//
+// A repair that accepts the loss removes misdirected batches, so an island counts as the log's own whenever in doubt.
+
 #include "core/segment/misdirected.h"
 
 #include <algorithm>
 #include <bit>
+#include <cstring>
 #include <utility>
 
 #include "core/base/byte_cursor.h"
@@ -13,12 +23,16 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kPageBytes = 4096;
+// The next four bound the search on a badly damaged disk (limits.md).
 constexpr std::uint64_t kMostIslandBytes = std::uint64_t{64} << 10;
 constexpr std::size_t kMostCorruptSpans = 64; // of a segment
 constexpr int kMostIslands = 8;               // of a partition
 constexpr std::size_t kMostCandidates = 64;
+// mayHaveOriginal() reads a .log file up to this size as a whole. A larger one is left to its index.
+constexpr std::uint64_t kLargestSearchedLog = std::uint64_t{128} << 10;
+constexpr std::size_t kComparedBytes = 32; // of a batch; they include its CRC
 
-/// To its end, or further than an island reaches.
+/// Whether the log is intact from `pos` to its end, or at least further than an island can reach.
 bool isIntactFrom(const FileContent& log, std::uint64_t pos)
 {
     const std::uint64_t end = std::min<std::uint64_t>(log.size(), pos + kMostIslandBytes);
@@ -50,7 +64,48 @@ std::optional<RecordPlace> twinOf(const BatchHeader& batch, const PartitionDir& 
     return place && place->batch.crc == batch.crc && place->batch.size == batch.size ? place : std::nullopt;
 }
 
-/// A log that lacks the offset, after retention for example, does not differ.
+/// Returns the name of the .log file in `dir` that would hold the offset.
+std::optional<std::string> logNamedFor(Offset offset, const Directory& logDir, const std::string& dir)
+{
+    const Result<std::vector<DirEntry>> entries = logDir.names(dir);
+    if (!entries) {
+        return std::nullopt;
+    }
+    const std::string highest = segmentFileName(offset, ".log"); // the names have 20 digits, so they sort as offsets do
+    const auto found = std::find_if(entries.value().rbegin(), entries.value().rend(), [&](const DirEntry& entry) {
+        return entry.name.size() == highest.size() && entry.name.ends_with(".log") && entry.name <= highest;
+    });
+    return found != entries.value().rend() ? std::optional(found->name) : std::nullopt;
+}
+
+/// Rules out most partitions without opening them. This is asked of dozens for each corrupt segment, and would
+/// otherwise take most of the time of a check after a disk has damaged many small ones.
+bool mayHaveOriginal(const Directory& logDir, const std::string& dir, const Segment& segment, const BatchHeader& first,
+                     Bytes firstBytes)
+{
+    const std::optional<std::string> name = logNamedFor(first.lastOffset, logDir, dir);
+    const Result<std::optional<DirEntry>> log = name ? logDir.find(joinPath(dir, *name)) : Error{};
+    if (!log || !log.value()) {
+        return false;
+    }
+
+    const std::uint64_t size = log.value()->size;
+    const bool isCopyOfSegment = *name == segment.log.name && size == segment.log.size;
+    if (isCopyOfSegment) {
+        return false;
+    }
+    if (size > kLargestSearchedLog) {
+        return true; // its index finds the batch sooner
+    }
+    const Result<FileContent> content = logDir.readPart(joinPath(dir, *name), 0, size);
+    if (!content || content.value().size() == 0) {
+        return false; // an empty file has a null pointer, which memmem() must not get
+    }
+    return ::memmem(content.value().bytes().data(), content.value().size(), firstBytes.data(),
+                    std::min(firstBytes.size(), kComparedBytes)) != nullptr;
+}
+
+/// Whether `other` has a different batch at this offset. A log that lacks it, after retention for example, does not.
 bool differsAt(const BatchHeader& batch, const PartitionDir& other, const RunContext& context)
 {
     const std::optional<BatchHeader> theirs = batchHolding(batch.lastOffset, other, context);
@@ -92,7 +147,36 @@ bool areDifferentTopics(const PartitionDir& a, const PartitionDir& b)
            a.metadata->topicId != b.metadata->topicId;
 }
 
-/// A single wrong bit is a damaged header. An old message that is compressed has its last offset in that field.
+/// The position in `log` up to which the batches from `first` on are byte for byte those of `original` from
+/// `originalPos` on. It is at most `limit`.
+std::uint64_t endOfSameBatches(const FileContent& log, const BatchHeader& first, std::uint64_t limit,
+                               const FileContent& original, std::uint64_t originalPos)
+{
+    auto end = static_cast<std::uint64_t>(first.pos.value);
+    std::optional<BatchHeader> batch = first;
+    while (batch && batch->end() <= limit && originalPos + batch->size <= original.size() &&
+           std::ranges::equal(log.bytes(end, batch->size), original.bytes(originalPos, batch->size))) {
+        originalPos += batch->size;
+        end = batch->end();
+        batch = validBatchAt(log.bytes(), end);
+    }
+    return end;
+}
+
+/// Whether the base offset of the corrupt batch that follows shows that one bit of the base offset of `batch` is wrong.
+bool nextHeaderShowsFlippedBase(const FileContent& log, const BatchHeader& batch)
+{
+    if (log.size() - batch.end() < sizeof(std::int64_t)) {
+        return false;
+    }
+    const auto nextBase = loadBe<std::uint64_t>(log.bytes(batch.end(), sizeof(std::int64_t)).data());
+    const auto base = static_cast<std::uint64_t>(batch.baseOffset.value);
+    const std::uint64_t count = static_cast<std::uint64_t>(batch.lastOffset.value) - base + 1;
+    return std::has_single_bit((nextBase - count) ^ base);
+}
+
+/// Whether the batch begins above the expected offset. A difference of a single bit does not count, since that is a
+/// damaged header. Nor does a legacy message, which has its last offset in that field if it is compressed.
 bool leapsFrom(Offset expected, const BatchHeader& batch)
 {
     return batch.baseOffset > expected && !batch.isLegacy() &&
@@ -108,31 +192,38 @@ MisdirectedFinder::MisdirectedFinder(const PartitionDir& partition, Offset known
 {
 }
 
+void MisdirectedFinder::noteCorrupt(std::uint64_t from, std::uint64_t to)
+{
+    if (corrupt_.size() < kMostCorruptSpans) {
+        corrupt_.push_back({from, to});
+    }
+}
+
 void MisdirectedFinder::take(const WalkedBatch& batch)
 {
     const BatchHeader& header = batch.header;
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
     if (!batch.crcValid()) {
-        if (corrupt_.size() < kMostCorruptSpans) {
-            corrupt_.emplace_back(pos, header.end());
-        }
+        noteCorrupt(pos, header.end());
         return;
     }
+
+    // A leap is only used for the active segment, which is the last one.
     const Offset expected = pos == 0 ? partition_.segments.back().base : expected_;
+    // After corrupt bytes a gap in the offsets is normal, so a leap counts only directly behind a valid batch.
     if (header.baseOffset < knownEnd_) {
         leap_.reset();
     } else if (!leap_ && pos == validEnd_ && leapsFrom(expected, header)) {
         leap_ = pos;
     }
+
     validEnd_ = header.end();
     expected_ = header.nextOffset();
 }
 
 void MisdirectedFinder::take(const DamagedRange& range)
 {
-    if (corrupt_.size() < kMostCorruptSpans) {
-        corrupt_.emplace_back(range.from.value, range.end());
-    }
+    noteCorrupt(static_cast<std::uint64_t>(range.from.value), range.end());
 }
 
 void MisdirectedFinder::take(const WalkBlock& block)
@@ -141,14 +232,16 @@ void MisdirectedFinder::take(const WalkBlock& block)
     std::ranges::for_each(block.damage, [this](const DamagedRange& range) { take(range); });
 }
 
-/// The partition itself, then the others of its topic, which are the likeliest to have similar offsets. A checkpoint
-/// names them without the directories that are being moved or deleted, which are honest copies.
+/// The directories in which to look for an original: the partition itself, then the others of its topic, which are the
+/// likeliest to have similar offsets, then the rest. The names come from the checkpoint files, because those leave out
+/// the directories that are being moved or deleted, which are honest copies.
 std::vector<std::string> MisdirectedFinder::candidates() const
 {
     std::vector<std::string> dirs{partition_.dir};
     if (!partition_.root->known || !partition_.name || partition_.name->state != PartitionDirState::Live) {
         return dirs;
     }
+
     for (const bool sameTopic : {true, false}) {
         for (const OffsetCheckpoint* const checkpoint :
              {&partition_.root->highWatermarks, &partition_.root->recoveryPoints}) {
@@ -164,13 +257,15 @@ std::vector<std::string> MisdirectedFinder::candidates() const
             }
         }
     }
+
+    // The metadata log can be on the same disk, but no checkpoint file lists it.
     dirs.emplace_back(kClusterMetadataDir);
     return dirs;
 }
 
-/// Nothing if it can't have the original of `first`.
+/// Opens the partition in `dir`, unless a cheap test shows that it can't have the original of `first`.
 std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir, const Segment& segment,
-                                                         const BatchHeader& first) const
+                                                         const BatchHeader& first, Bytes firstBytes) const
 {
     // After a crash, many short segments have a torn end. If such a one begins with a foreign batch that fits its
     // name, the original begins a file of the same name, so there is no need to list a directory.
@@ -181,7 +276,10 @@ std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir,
         if (!theirs || theirs->crc != first.crc || log.value().size() == segment.log.size) {
             return std::nullopt;
         }
+    } else if (dir != partition_.dir && !mayHaveOriginal(*partition_.directory, dir, segment, first, firstBytes)) {
+        return std::nullopt;
     }
+
     Result<PartitionDir> source =
         dir == partition_.dir ? partition_ : glancePartition(partition_.directory, dir, partition_.root);
     if (!source) {
@@ -191,16 +289,18 @@ std::optional<PartitionDir> MisdirectedFinder::sourceFor(const std::string& dir,
     return std::move(source).value();
 }
 
-/// `own` is a batch of the segment from outside the island.
-std::optional<MisdirectedBatches> MisdirectedFinder::judge(const Segment& segment, const FileContent& log, Span island,
-                                                           const std::optional<BatchHeader>& own)
+/// `own` is a batch of the segment from outside the island. It shows whether the other log is a copy as a whole.
+std::optional<MisdirectedBatches> MisdirectedFinder::proveByOriginal(const Segment& segment, const FileContent& log,
+                                                                     Span island, const std::optional<BatchHeader>& own)
 {
-    const std::optional<BatchHeader> first = validBatchAt(log.bytes(), island.first);
-    if (!first || island.second - island.first > kMostIslandBytes || judged_++ >= kMostIslands) {
+    const std::optional<BatchHeader> first = validBatchAt(log.bytes(), island.from);
+    if (!first || island.size() > kMostIslandBytes || searchedIslands_++ >= kMostIslands) {
         return std::nullopt;
     }
+
     for (const std::string& dir : candidates()) {
-        const std::optional<PartitionDir> candidate = sourceFor(dir, segment, *first);
+        const std::optional<PartitionDir> candidate =
+            sourceFor(dir, segment, *first, log.bytes(island.from, first->size));
         if (!candidate) {
             continue;
         }
@@ -209,94 +309,103 @@ std::optional<MisdirectedBatches> MisdirectedFinder::judge(const Segment& segmen
         const std::optional<RecordPlace> twin = twinOf(*first, other, context_);
         const Segment* const source = twin ? other.segment(twin->segment) : nullptr;
         const Result<FileContent> original = source != nullptr ? openFile(other, source->log.name) : Error{};
-        if (!original || (source->base == segment.base && (sameLog || source->log.size == segment.log.size))) {
+        if (!original) {
             continue;
         }
+        const bool isThisSegmentOrItsCopy =
+            source->base == segment.base && (sameLog || source->log.size == segment.log.size);
+        if (isThisSegmentOrItsCopy) {
+            continue;
+        }
+
         // Somebody may have copied the partition under another name, or a producer wrote the same to both.
         const auto hasTwin = [&](const std::optional<BatchHeader>& ours) {
             return ours && twinOf(*ours, other, context_);
         };
+        // Without a batch of our own to compare, only different topic IDs rule out a copy.
         const bool isCopy = own ? hasTwin(own) : !areDifferentTopics(partition_, other);
-        const bool beginsSegment = island.first == 0 && first->baseOffset == segment.base;
+        const bool beginsSegment = island.from == 0 && first->baseOffset == segment.base;
         if (!sameLog && (isCopy || (beginsSegment && hasTwin(batchBeside(partition_, segment))))) {
             continue;
         }
 
         // A twin alone proves nothing against batches that fit their place. Only a single page stays suspect, because
         // the partitions of a topic have similar offsets, and then the time index can clear it.
-        const bool endsSegment = island.second == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
+        const bool endsSegment = endsSegmentExactly(segment, log, island);
         const bool standsLikeTwin = source->base == segment.base && twin->batch.pos == first->pos;
         const bool fitsItsPlace = beginsSegment || endsSegment || standsLikeTwin;
         if (!sameLog && fitsItsPlace && !(own && differsAt(*own, other, context_))) {
-            const bool exceedsPage = island.second - island.first > kPageBytes;
+            const bool exceedsPage = island.size() > kPageBytes;
             if (exceedsPage || timeIndexDescribes(partition_, segment, other, context_)) {
                 continue;
             }
         }
 
-        MisdirectedBatches found{island.first, island.first, joinPath(other.dir, source->log.name)};
-        auto at = static_cast<std::uint64_t>(twin->batch.pos.value);
-        for (std::optional<BatchHeader> batch = first;
-             batch && batch->end() <= island.second && at + batch->size <= original.value().size() &&
-             std::ranges::equal(log.bytes(found.end, batch->size), original.value().bytes(at, batch->size));
-             batch = validBatchAt(log.bytes(), found.end)) {
-            at += batch->size;
-            found.end = batch->end();
-        }
-        // If corrupt bytes follow there too, either side may be the copy.
-        if (found.end == island.second && isIntactFrom(original.value(), at)) {
-            return found;
+        // The whole island must be there. If corrupt bytes follow the original too, either side may be the copy.
+        const auto twinPos = static_cast<std::uint64_t>(twin->batch.pos.value);
+        const bool isWholeCopy = endOfSameBatches(log, *first, island.to, original.value(), twinPos) == island.to;
+        if (isWholeCopy && isIntactFrom(original.value(), twinPos + island.size())) {
+            return MisdirectedBatches{
+                .pos = island.from, .end = island.to, .original = joinPath(other.dir, source->log.name)};
         }
     }
     return std::nullopt;
 }
 
-/// A page that begins with a batch leaves no corrupt bytes between the log's own batches and the foreign ones.
-std::optional<MisdirectedBatches> MisdirectedFinder::judgeLeap(const Segment& segment, const FileContent& log,
-                                                               Span island, std::uint64_t leap)
+/// A page that begins with a batch leaves no corrupt bytes between the log's own batches and the foreign ones. Then
+/// only the part of the island from the position `leap` on is foreign.
+std::optional<MisdirectedBatches> MisdirectedFinder::proveByLeap(const Segment& segment, const FileContent& log,
+                                                                 Span island, std::uint64_t leap)
 {
-    if (island.second == log.size() || island.second - leap > kMostIslandBytes) {
+    if (island.to == log.size() || island.to - leap > kMostIslandBytes) {
         return std::nullopt;
     }
-    if (leap > island.first) {
-        if (auto found = judge(segment, log, {leap, island.second}, validBatchAt(log.bytes(), island.first))) {
+    if (leap > island.from) {
+        if (auto found = proveByOriginal(segment, log, {leap, island.to}, validBatchAt(log.bytes(), island.from))) {
             return found;
         }
     }
+
+    // Without an original, the known end counts only if a clean shutdown has recorded it.
     const bool closed = partition_.root->cleanMarker && partition_.recoveryPoint;
-    return closed
-               ? std::optional(MisdirectedBatches{leap, island.second, {}, MisdirectedBatches::Proof::BeyondClosedLog})
-               : std::nullopt;
+    if (!closed) {
+        return std::nullopt;
+    }
+    return MisdirectedBatches{.pos = leap, .end = island.to, .proof = MisdirectedBatches::Proof::BeyondClosedLog};
 }
 
-/// The last island leads exactly to where the segment must end, and this one reaches too high to stand before it.
-bool MisdirectedFinder::displacesEnd(const Segment& segment, const FileContent& log, Span island, Span last) const
+/// Whether the island reaches the end of the file, with the offset at which the segment must end.
+bool MisdirectedFinder::endsSegmentExactly(const Segment& segment, const FileContent& log, Span island) const
 {
-    const bool anchored = last.second == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
-    if (!anchored || island == last || island.second - island.first > kMostIslandBytes) {
+    return island.to == log.size() && expected_ == segment.nextBase.value_or(knownEnd_);
+}
+
+/// Whether the `last` island leads exactly to where the segment must end, and `island` has offsets that are too high to
+/// stand before it.
+bool MisdirectedFinder::lowerOffsetsFollow(const Segment& segment, const FileContent& log, Span island, Span last) const
+{
+    if (!endsSegmentExactly(segment, log, last) || island == last || island.size() > kMostIslandBytes) {
         return false;
     }
-    const std::optional<BatchHeader> following = validBatchAt(log.bytes(), last.first);
-    std::optional<BatchHeader> batch = validBatchAt(log.bytes(), island.first);
+    const std::optional<BatchHeader> following = validBatchAt(log.bytes(), last.from);
+    std::optional<BatchHeader> batch = validBatchAt(log.bytes(), island.from);
     if (!following || !batch) {
         return false;
     }
-    // Otherwise a damaged header can explain it, here or there.
+
+    // The CRC does not cover the base offset. A damaged one, in either island, would explain the order too.
     const std::optional<BatchHeader> second = validBatchAt(log.bytes(), following->end());
-    const bool goesOn = !second || second->baseOffset == following->nextOffset();
-    if (!goesOn || (island.first == 0 && !leapsFrom(segment.base, *batch))) {
+    const bool lastIslandIsContiguous = !second || second->baseOffset == following->nextOffset();
+    if (!lastIslandIsContiguous || (island.from == 0 && !leapsFrom(segment.base, *batch))) {
         return false;
     }
-    if (batch->end() == island.second && log.size() - island.second >= sizeof(std::int64_t)) {
-        // The corrupt batch behind a single one may still show that one bit of its base offset has flipped.
-        const auto next = loadBe<std::uint64_t>(log.bytes(island.second, sizeof(std::int64_t)).data());
-        const auto base = static_cast<std::uint64_t>(batch->baseOffset.value);
-        const std::uint64_t count = static_cast<std::uint64_t>(batch->lastOffset.value) - base + 1;
-        if (std::has_single_bit((next - count) ^ base)) {
-            return false;
-        }
+    const bool isSingleBatch = batch->end() == island.to;
+    if (isSingleBatch && nextHeaderShowsFlippedBase(log, *batch)) {
+        return false;
     }
-    while (batch && batch->end() < island.second) {
+
+    // Go to the last batch of the island, which has its highest offset.
+    while (batch && batch->end() < island.to) {
         const std::optional<BatchHeader> next = validBatchAt(log.bytes(), batch->end());
         if (next && batch->lastOffset < following->baseOffset && next->baseOffset != batch->nextOffset()) {
             return false; // the foreign batches may begin only here
@@ -306,40 +415,55 @@ bool MisdirectedFinder::displacesEnd(const Segment& segment, const FileContent& 
     return batch && batch->lastOffset >= following->baseOffset;
 }
 
+std::vector<MisdirectedFinder::Span> MisdirectedFinder::islandsBetween(std::vector<Span> corrupt,
+                                                                       std::uint64_t logBytes)
+{
+    std::ranges::sort(corrupt, {}, [](const Span& span) { return std::pair(span.from, span.to); });
+    corrupt.push_back({logBytes, logBytes}); // ends the last island
+
+    std::vector<Span> islands;
+    std::uint64_t from = 0;
+    for (const Span& next : corrupt) {
+        if (next.from > from) {
+            islands.push_back({from, next.from});
+        }
+        from = next.to;
+    }
+    return islands;
+}
+
 std::vector<MisdirectedBatches> MisdirectedFinder::endSegment(const Segment& segment)
 {
     std::vector<Span> corrupt = std::exchange(corrupt_, {});
     const std::uint64_t leap = segment.isActive() ? leap_.value_or(UINT64_MAX) : UINT64_MAX;
     leap_.reset();
     validEnd_ = 0;
+
+    // While a broker holds the lock, what looks corrupt in the active segment may be a write in progress.
     const bool growing = segment.isActive() && partition_.root->lock == LockState::Held;
-    const Result<FileContent> log = corrupt.empty() || growing || partition_.dir == kClusterMetadataDir
-                                        ? Error{}
-                                        : openFile(partition_, segment.log.name);
+    if (corrupt.empty() || growing || partition_.dir == kClusterMetadataDir) {
+        return {};
+    }
+    const Result<FileContent> log = openFile(partition_, segment.log.name);
     if (!log) {
         return {};
     }
-    std::ranges::sort(corrupt);
-    corrupt.emplace_back(log.value().size(), 0);
-    std::vector<Span> islands;
-    std::uint64_t from = 0;
-    for (const Span& next : corrupt) {
-        if (next.first > from) {
-            islands.emplace_back(from, next.first);
-        }
-        from = next.second;
-    }
+
+    const std::vector<Span> islands = islandsBetween(std::move(corrupt), log.value().size());
     std::vector<MisdirectedBatches> all;
     for (const Span& island : islands) {
-        const Span& another = &island == islands.data() ? islands.back() : islands.front();
-        std::optional<MisdirectedBatches> found =
-            judge(segment, log.value(), island,
-                  &another == &island ? std::nullopt : validBatchAt(log.value().bytes(), another.first));
-        if (!found && island.first <= leap && leap < island.second) {
-            found = judgeLeap(segment, log.value(), island, leap);
+        // The first batch of another island stands for the segment's own.
+        const Span& another = &island == &islands.front() ? islands.back() : islands.front();
+        const std::optional<BatchHeader> own =
+            islands.size() > 1 ? validBatchAt(log.value().bytes(), another.from) : std::nullopt;
+
+        std::optional<MisdirectedBatches> found = proveByOriginal(segment, log.value(), island, own);
+        if (!found && island.from <= leap && leap < island.to) {
+            found = proveByLeap(segment, log.value(), island, leap);
         }
-        if (!found && displacesEnd(segment, log.value(), island, islands.back())) {
-            found = MisdirectedBatches{island.first, island.second, {}, MisdirectedBatches::Proof::LowerOffsetsFollow};
+        if (!found && lowerOffsetsFollow(segment, log.value(), island, islands.back())) {
+            found = MisdirectedBatches{
+                .pos = island.from, .end = island.to, .proof = MisdirectedBatches::Proof::LowerOffsetsFollow};
         }
         if (found) {
             all.push_back(std::move(*found));

@@ -8,7 +8,11 @@
 namespace core {
 
 struct MisdirectedBatches {
-    enum class Proof : std::uint8_t { Original, BeyondClosedLog, LowerOffsetsFollow };
+    enum class Proof : std::uint8_t {
+        Original,          // the same bytes were found where they belong
+        BeyondClosedLog,   // their offsets lie beyond the log end offset of a clean shutdown
+        LowerOffsetsFollow // the segment's last batches have lower offsets, and end where the segment must end
+    };
 
     std::uint64_t pos = 0;
     std::uint64_t end = 0;
@@ -16,7 +20,7 @@ struct MisdirectedBatches {
     Proof proof = Proof::Original;
 };
 
-/// Follows the walk of one partition.
+/// Follows the walk of one partition: pass it all that the walk finds in a segment, then call endSegment().
 class MisdirectedFinder {
 public:
     /// `knownEnd` is the highest log end offset that the partition's other files name.
@@ -29,25 +33,36 @@ public:
     std::vector<MisdirectedBatches> endSegment(const Segment& segment);
 
 private:
-    using Span = std::pair<std::uint64_t, std::uint64_t>; // from and to
+    /// Positions in a .log file.
+    struct Span {
+        std::uint64_t from = 0;
+        std::uint64_t to = 0; // exclusive
 
+        std::uint64_t size() const { return to - from; }
+        friend bool operator==(const Span&, const Span&) = default;
+    };
+
+    static std::vector<Span> islandsBetween(std::vector<Span> corrupt, std::uint64_t logBytes);
+    void noteCorrupt(std::uint64_t from, std::uint64_t to);
     std::vector<std::string> candidates() const;
-    std::optional<PartitionDir> sourceFor(const std::string& dir, const Segment& segment,
-                                          const BatchHeader& first) const;
-    std::optional<MisdirectedBatches> judge(const Segment& segment, const FileContent& log, Span island,
-                                            const std::optional<BatchHeader>& own);
-    std::optional<MisdirectedBatches> judgeLeap(const Segment& segment, const FileContent& log, Span island,
-                                                std::uint64_t leap);
-    bool displacesEnd(const Segment& segment, const FileContent& log, Span island, Span last) const;
+    std::optional<PartitionDir> sourceFor(const std::string& dir, const Segment& segment, const BatchHeader& first,
+                                          Bytes firstBytes) const;
+    std::optional<MisdirectedBatches> proveByOriginal(const Segment& segment, const FileContent& log, Span island,
+                                                      const std::optional<BatchHeader>& own);
+    std::optional<MisdirectedBatches> proveByLeap(const Segment& segment, const FileContent& log, Span island,
+                                                  std::uint64_t leap);
+    bool endsSegmentExactly(const Segment& segment, const FileContent& log, Span island) const;
+    bool lowerOffsetsFollow(const Segment& segment, const FileContent& log, Span island, Span last) const;
 
     const PartitionDir& partition_;
     Offset knownEnd_;
     RunContext context_;
     std::vector<Span> corrupt_;
-    std::uint64_t validEnd_ = 0;        // the position after the last valid batch
-    Offset expected_;                   // and the offset
-    std::optional<std::uint64_t> leap_; // of the batch that skips `knownEnd_`, if none after it is below that
-    int judged_ = 0;
+    std::uint64_t validEnd_ = 0; // the position after the last valid batch
+    Offset expected_;            // the offset after that batch
+    /// The position of the batch whose offsets leap to `knownEnd_` or beyond, if no later batch is below that offset.
+    std::optional<std::uint64_t> leap_;
+    int searchedIslands_ = 0;
 };
 
 } // namespace core

@@ -1,9 +1,17 @@
+// findKafkaData() goes through a tree breadth first, and judges each directory by its files, not by its name:
+//   - One with segment files is a partition, and its parent is a log dir.
+//   - One with only root files (meta.properties, checkpoints) may be an empty disk or a saved copy of those files.
+//   - One with numbered files that Kafka would not write may be another program's.
+// The last two are decided after the search, when it is known what else the tree has.
+
 #include "core/segment/nested_data.h"
 
 #include <algorithm>
 
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
 #include "core/format/file_name.h"
+#include "core/io/path.h"
 
 namespace core {
 
@@ -11,9 +19,10 @@ namespace {
 
 constexpr std::size_t kMaxSearchedDirs = 2000;    // links are followed, and may form cycles
 constexpr std::size_t kMaxUnrelatedDirs = 50'000; // enough for the file systems of a few containers
-constexpr std::size_t kMostClosedDirs = 20;       // that are named
+constexpr std::size_t kMostReportedDirs = 20;     // directories that are reported as not searched
 
-/// Returns whether the directory has root files. Many programs have a .lock, so that alone does not count.
+/// Notes in `found` if the files are of a foreign layout, and returns whether the directory has root files.
+/// Many programs have a .lock, so that alone does not count.
 bool inspectFiles(const std::string& dir, const std::vector<DirEntry>& entries, FoundData& found)
 {
     bool rootFiles = false;
@@ -31,31 +40,83 @@ bool inspectFiles(const std::string& dir, const std::vector<DirEntry>& entries, 
     return rootFiles;
 }
 
-/// Root files without partitions are an empty disk if they are as deep as another log dir. Elsewhere they are a saved
-/// copy, or remain from a broker that was once started on the mount point.
-void addEmptyLogDirs(const std::vector<std::string>& roots, FoundData& found)
+/// Makes "kafka-1" and "kafka-3" alike.
+std::string withoutDigits(std::string path)
 {
+    std::erase_if(path, [](char c) { return c >= '0' && c <= '9'; });
+    return path;
+}
+
+/// A directory with root files and no partitions.
+struct BareRoot {
+    std::string dir;
+    bool isNewlyFormatted = false;
+};
+
+/// kafka-storage.sh format writes meta.properties and bootstrap.checkpoint. The offset checkpoints come with a start.
+bool isNewlyFormatted(const std::vector<DirEntry>& entries)
+{
+    const auto has = [&entries](const char* name) { return std::ranges::count(entries, name, &DirEntry::name) > 0; };
+    return has(kMetaPropertiesFile) && has(kBootstrapFile) && !has(kRecoveryPointFile);
+}
+
+/// Whether a root lies where another disk of a broker would, although it is not as deep as `logDir`: one of the two is
+/// a mount point, and the other a folder on one, as with d1 and d2/kafka-logs.
+bool liesLikeAnotherDisk(const std::string& root, const std::string& logDir)
+{
+    return withoutDigits(parentPath(root)) == withoutDigits(logDir) ||
+           withoutDigits(root) == withoutDigits(parentPath(logDir)) || lastName(root) == "kafka-logs";
+}
+
+/// Root files without partitions are an empty disk if they are as deep as another log dir, lie like another disk, or
+/// were just formatted. Elsewhere they are a saved copy. Above a log dir, they remain from a broker that was once
+/// started on the mount point.
+void addEmptyLogDirs(const std::vector<BareRoot>& roots, FoundData& found)
+{
+    // The top ("") lies one level above its children, whose paths have no slash either.
     const auto depthOf = [](const std::string& dir) { return dir.empty() ? -1 : std::ranges::count(dir, '/'); };
     std::set<std::ptrdiff_t> depths;
+    std::vector<std::string> usedLogDirs;
     for (const auto& [dir, rootFiles] : found.logDirs) {
         if (rootFiles) {
             depths.insert(depthOf(dir));
+            usedLogDirs.push_back(dir);
         }
     }
-    for (const std::string& root : roots) {
-        if (found.partitions.empty() || depths.contains(depthOf(root)) || (depths.empty() && root.empty())) {
-            found.logDirs[root] = true;
+
+    const auto isEmptyDisk = [&usedLogDirs](const BareRoot& root) {
+        const auto isNested = [&root](const std::string& logDir) {
+            return root.dir.empty() || logDir.empty() || logDir.starts_with(root.dir + '/') ||
+                   root.dir.starts_with(logDir + '/');
+        };
+        const auto liesAlike = [&root](const std::string& logDir) { return liesLikeAnotherDisk(root.dir, logDir); };
+        return std::ranges::none_of(usedLogDirs, isNested) &&
+               (root.isNewlyFormatted || std::ranges::any_of(usedLogDirs, liesAlike));
+    };
+
+    for (const BareRoot& root : roots) {
+        const bool isAsDeepAsLogDir = depths.contains(depthOf(root.dir));
+        const bool isTopAndOnlyRoot = depths.empty() && root.dir.empty();
+        if (found.partitions.empty() || isAsDeepAsLogDir || isTopAndOnlyRoot || isEmptyDisk(root)) {
+            found.logDirs[root.dir] = true;
         }
     }
+}
+
+/// Other programs number their files too, as RocksDB does with 000003.log. Kafka writes 20 digits.
+bool mayBeOfAnotherProgram(const std::string& dir, const std::vector<DirEntry>& entries)
+{
+    constexpr std::size_t kOffsetDigits = 20;
+    const auto isNamedByKafka = [](const DirEntry& entry) {
+        return entry.name.find_first_not_of("0123456789") == kOffsetDigits;
+    };
+    return !parsePartitionDirName(lastName(dir)) && !evidenceOf(entries).partitionFiles &&
+           std::ranges::none_of(entries, isNamedByKafka);
 }
 
 /// "kafka-3" beside "kafka-1" and "kafka-2" may point to a volume that is not mounted.
 void addDanglingLogDirs(const std::vector<std::string>& links, FoundData& found)
 {
-    const auto withoutDigits = [](std::string path) {
-        std::erase_if(path, [](char c) { return c >= '0' && c <= '9'; });
-        return path;
-    };
     std::set<std::string> patterns;
     for (const auto& [dir, rootFiles] : found.logDirs) {
         for (std::string above = dir; rootFiles && !above.empty();
@@ -63,8 +124,9 @@ void addDanglingLogDirs(const std::vector<std::string>& links, FoundData& found)
             patterns.insert(withoutDigits(above));
         }
     }
+
     for (const std::string& link : links) {
-        if (patterns.contains(withoutDigits(link)) && found.unsearched.size() < kMostClosedDirs) {
+        if (patterns.contains(withoutDigits(link)) && found.unsearched.size() < kMostReportedDirs) {
             found.unsearched.push_back(
                 makeError(Errc::Io, CORE_TEXT("core", "%1 is a link whose target is missing"), {arg::path(link)}));
         }
@@ -82,39 +144,50 @@ FoundData findKafkaData(const ListOnce& list, const RunContext& context)
 {
     struct Pending {
         std::string dir;
-        std::size_t parent = 0;
+        std::size_t parent = 0; // in `queue`
         bool rootFiles = false;
     };
     FoundData found;
-    std::vector<std::string> roots;
+    std::vector<BareRoot> roots;
+    std::map<std::string, std::string> doubtful; // what may be a partition or another program's, with its parent
     std::vector<std::string> links;
-    std::vector<Pending> queue(1);
+
+    std::vector<Pending> queue(1); // the top, which is its own parent
     for (std::size_t i = 0; i < queue.size() && !context.stopRequested(); ++i) {
+        // Partitions don't count towards the limit, so a large broker is searched to its end.
         if (i - found.partitions.size() > kMaxUnrelatedDirs) {
             found.unsearched.push_back(
                 makeError(Errc::Unsupported, CORE_TEXT("core", "too many subdirectories to search")));
             break;
         }
+
         const std::string dir = queue[i].dir;
         const Pending parent = queue[queue[i].parent];
         const Result<std::vector<DirEntry>> entries = list(dir);
         if (!entries) {
             // The check of a log dir reports its own unreadable partitions.
-            if (!parent.rootFiles && found.unsearched.size() < kMostClosedDirs) {
+            if (!parent.rootFiles && found.unsearched.size() < kMostReportedDirs) {
                 found.unsearched.push_back(entries.error());
             }
             continue;
         }
+
         const DirEvidence evidence = evidenceOf(entries.value());
         queue[i].rootFiles = evidence.rootFiles;
-        if (isPartitionEvidence(evidence)) {
+        const bool isTop = i == 0;
+        // The top was chosen by the user, and a parent with root files is a log dir. Only elsewhere is there doubt.
+        if (isPartitionEvidence(evidence) && !isTop && !parent.rootFiles &&
+            mayBeOfAnotherProgram(dir, entries.value())) {
+            doubtful[dir] = parent.dir;
+        } else if (isPartitionEvidence(evidence)) {
             found.partitions.insert(dir);
-            if (i > 0) {
+            if (!isTop) {
                 found.logDirs[parent.dir] = parent.rootFiles;
             }
         } else if (inspectFiles(dir, entries.value(), found)) {
-            roots.push_back(dir);
+            roots.push_back({dir, isNewlyFormatted(entries.value())});
         }
+
         for (const DirEntry& entry : entries.value()) {
             if (entry.kind == EntryKind::Directory && !isSystemDir(entry.name)) {
                 queue.push_back({joinPath(dir, entry.name), i});
@@ -122,6 +195,14 @@ FoundData findKafkaData(const ListOnce& list, const RunContext& context)
                        links.size() < kMaxSearchedDirs) {
                 links.push_back(joinPath(dir, entry.name));
             }
+        }
+    }
+
+    // If the tree has nothing else of Kafka's, the user can only have meant the doubtful directories.
+    if (found.partitions.empty() && roots.empty()) {
+        for (const auto& [dir, parent] : doubtful) {
+            found.partitions.insert(dir);
+            found.logDirs[parent] = false;
         }
     }
     addEmptyLogDirs(roots, found);
@@ -140,13 +221,16 @@ Result<std::optional<std::string>> findNestedLogDir(const Directory& directory, 
             incomplete = entries.error();
             continue;
         }
+
         const DirEvidence evidence = evidenceOf(entries.value());
-        if (evidence.rootFiles && !evidence.segmentFiles && !evidence.partitionFiles) {
+        const bool looksLikePartition = evidence.segmentFiles || evidence.partitionFiles;
+        if (evidence.rootFiles && !looksLikePartition) {
             return std::optional(path);
         }
-        if (i > 0 && (evidence.segmentFiles || evidence.partitionFiles)) {
+        if (i > 0 && looksLikePartition) { // its parent is the log dir
             return std::optional(path.substr(0, path.rfind('/')));
         }
+
         for (const DirEntry& entry : entries.value()) {
             if (entry.kind != EntryKind::Directory) {
                 continue;
@@ -158,6 +242,7 @@ Result<std::optional<std::string>> findNestedLogDir(const Directory& directory, 
             queue.push_back(joinPath(path, entry.name));
         }
     }
+
     if (incomplete) {
         return *incomplete;
     }
@@ -171,6 +256,7 @@ bool isLogDirContainer(const Directory& directory, const std::string& dir)
         return false;
     }
     const DirEvidence own = evidenceOf(entries.value());
+    // The directory is a partition itself.
     if (!own.rootFiles && (own.segmentFiles || own.partitionFiles)) {
         return false;
     }

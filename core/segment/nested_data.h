@@ -19,10 +19,13 @@ struct FoundData {
     std::vector<Error> unsearched; // why there may be more
 };
 
-/// Must list a directory that links lead to only once, and as empty otherwise.
+/// Lists a directory. If links lead to the same directory again, it must return no entries, so that cycles end.
 using ListOnce = std::function<Result<std::vector<DirEntry>>(const std::string& dir)>;
+
+/// Searches a whole tree, beginning with list("").
 FoundData findKafkaData(const ListOnce& list, const RunContext& context);
 
+/// Whether a directory with these files is a partition directory, whatever its name.
 bool isPartitionEvidence(const DirEvidence& evidence);
 
 /// The first directory at or below `dir` that has a log dir's root files or contains a partition. An error means

@@ -168,10 +168,7 @@ std::optional<Error> asSplitPart(const std::string& path)
     if (!isNameOfSplitPart(name) && !(zip && isPartOfSplitZip(zip.value().bytes()))) {
         return std::nullopt;
     }
-    return makeError(Errc::Unsupported,
-                     CORE_TEXT("core", "%1 is one part of a split archive. Join the parts first: .z01 with zip -s 0 "
-                                       "NAME.zip --out WHOLE.zip, .001 or .aa with cat; extract a rar with unrar"),
-                     {arg::path(path)});
+    return splitPartError(path);
 }
 
 /// Why a file that is named like an archive is none.
@@ -204,7 +201,8 @@ Result<Opened> openArchive(const FileContent& file, const std::string& path, con
     }
     if (banner > 0) {
         archive->notes.push_back(sentence(
-            CORE_TEXT("core", "Skipped %1 of text in front of the archive %2, such as a message of kubectl or ssh."),
+            CORE_TEXT("core",
+                      "Skipped %1 of text (such as a message from kubectl or ssh) at the start of the archive %2."),
             {arg::fileSize(banner), arg::path(archive->name)}));
     }
     opened.value().archive = std::move(archive);

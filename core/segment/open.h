@@ -10,6 +10,7 @@
 #include "core/base/result.h"
 #include "core/base/run_context.h"
 #include "core/base/text.h"
+#include "core/input/foreign_layout.h"
 #include "core/io/directory.h"
 
 namespace core {
@@ -37,6 +38,7 @@ struct Opened {
     Text takenAs = {};                             // one line for the user; empty if the path speaks for itself
     std::shared_ptr<const LogDirSet> logDirs = {}; // of an input with several; `directory` is this or a member
     std::shared_ptr<const Directory> surroundings = {}; // the folder or archive in which the data was searched
+    ForeignLayout layout = ForeignLayout::None;         // with Match::Nothing: what is there instead
 };
 
 /// Opens a log dir, a partition dir or one file of it, on disk or in an archive (open_archive.h). A directory that

@@ -93,9 +93,11 @@ std::vector<Error> openArchivesBesideData(ArchiveTree& tree, FoundData& found, c
             const Result<FileContent> content =
                 level < tree.limits().depth && tried.size() <= kMostArchives
                     ? tree.open(path)
-                    : makeError(Errc::Unsupported,
-                                CORE_TEXT("core", "%1 was not unpacked: extract it, and add it to the paths"),
-                                {arg::path(name)});
+                    : makeError(
+                          Errc::Unsupported,
+                          CORE_TEXT("core",
+                                    "%1 was not unpacked: extract it and pass the extracted files as another path"),
+                          {arg::path(name)});
             Result<ArchiveTree> inner =
                 content ? readArchive(content.value(), name, context, tree.limitsLeft()) : content.error();
             if (const Status grafted = inner ? tree.graft(path, std::move(inner).value()) : inner.error(); !grafted) {
@@ -143,17 +145,12 @@ public:
         facts->name = lastPart(tree_->name());
         facts->damage = tree_->damage();
         if (tree_->leftOut() > 0) {
-            facts->notes.push_back(
-                {Sentence{CORE_TEXT_N("core", "Skipped %n entries of %1 whose paths are invalid or point outside the "
-                                              "archive. The first is %2."),
-                          "Skipped %n entry of %1 whose path is invalid or points outside the archive: %2."},
-                 {arg::name(escapeName(facts->name)), arg::name(escapeName(tree_->firstLeftOut()))},
-                 static_cast<std::int64_t>(tree_->leftOut())});
+            facts->notes.push_back(noteOfSkippedEntries());
         }
         if (tree_->appleDoubles() > 0) {
             facts->notes.push_back(
-                sentence(CORE_TEXT("core", "Skipped the files called ._NAME that macOS has added to %1 (%2). Don't "
-                                           "extract them into a log dir: they prevent the broker from starting."),
+                sentence(CORE_TEXT("core", "Skipped the ._NAME files that macOS added to %1 (%2). Do not extract them "
+                                           "into a log directory: they prevent the broker from starting."),
                          {arg::path(facts->name), arg::count(static_cast<std::int64_t>(tree_->appleDoubles()))}));
         }
         return facts;
@@ -161,6 +158,16 @@ public:
 
 private:
     bool isRoot(const std::string& dir) const { return found_.logDirs.contains(dir) && found_.logDirs.at(dir); }
+
+    Text noteOfSkippedEntries() const
+    {
+        return {Sentence{CORE_TEXT_N("core", "Skipped %n entries of %1, because their paths are too long, are more "
+                                             "than 64 levels deep, or point outside the archive. The first is %2."),
+                         "Skipped %n entry of %1, because its path is too long, is more than 64 levels deep, or points "
+                         "outside the archive: %2."},
+                {arg::path(lastPart(tree_->name())), arg::path(tree_->firstLeftOut())},
+                static_cast<std::int64_t>(tree_->leftOut())};
+    }
 
     Result<Opened> otherContent(const std::vector<std::string>& files) const
     {
@@ -177,11 +184,16 @@ private:
             return path.find("log") != std::string::npos || path.ends_with(".properties") || path.ends_with(".out");
         });
         if (!mayBeBundle && (found_.layout == ForeignLayout::None || found_.layout == ForeignLayout::Archive)) {
+            if (tree_->leftOut() > 0) { // the data may be among those
+                return makeError(Errc::Unsupported, CORE_TEXT("core", "%1. %2"),
+                                 {arg::error(noKafkaFilesIn(tree_->name())), arg::text(noteOfSkippedEntries())});
+            }
             return noKafkaFilesIn(tree_->name());
         }
         return Opened{.directory = archiveDirectory(tree_, "", false, Names()),
                       .match = Opened::Match::Nothing,
-                      .takenAs = describeForeignLayout(found_.layout, tree_->name(), found_.layoutExample)};
+                      .takenAs = describeForeignLayout(found_.layout, tree_->name(), found_.layoutExample),
+                      .layout = found_.layout};
     }
 
     Opened logDir(const std::string& dir, bool hasRootFiles) const
@@ -267,6 +279,15 @@ Result<Opened> openTree(ArchiveTree tree, const RunContext& context)
         opened.value().surroundings = archiveDirectory(shared, "", false);
     }
     return opened;
+}
+
+Error splitPartError(const std::string& path)
+{
+    return makeError(
+        Errc::Unsupported,
+        CORE_TEXT("core", "%1 is one part of a split archive. Join the parts first: use zip -s 0 NAME.zip --out "
+                          "WHOLE.zip for .z01, or cat for .001 and .aa. Extract a rar archive with unrar"),
+        {arg::path(path)});
 }
 
 Error noKafkaFilesIn(const std::string& archive)

@@ -24,5 +24,7 @@ namespace core {
 Result<Opened> openTree(ArchiveTree tree, const RunContext& context);
 /// That error. A limit is Unsupported too.
 Error noKafkaFilesIn(const std::string& archive);
+/// Says how to join the parts of a split archive, of which `path` is one.
+Error splitPartError(const std::string& path);
 
 } // namespace core

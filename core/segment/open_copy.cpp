@@ -1,3 +1,11 @@
+// Runs after a path has been opened, and finds what the transfer did to the files. CopyInspection examines one
+// partition directory, addTransitDamage() those of a log dir, and withFailures() registers what they find with
+// ReadFailures, the process-wide record of what could not be read.
+//
+// Opened is the result of opening a path: a log dir, with `partitionDir` and `file` set if the user named only that
+// part. A conversion is a .log file that was treated as text or encoded as text. A placeholder is the small file that
+// Git LFS or git-annex leaves in place of the real one. The root files are those at the top of a log dir.
+
 #include "core/segment/open_copy.h"
 
 #include <algorithm>
@@ -7,6 +15,7 @@
 #include "core/format/file_name.h"
 #include "core/format/index.h"
 #include "core/input/log_dir_set.h"
+#include "core/input/placeholders.h"
 #include "core/input/text_conversion.h"
 
 namespace core {
@@ -17,6 +26,14 @@ constexpr std::size_t kSampledPartitions = 8;
 constexpr std::size_t kSampledSegments = 3;
 constexpr std::size_t kComparedSegments = 200;
 
+std::optional<TextConversion> conversionOfFile(const Directory& logDir, const std::string& path)
+{
+    const Result<FileContent> head = logDir.readPart(path, 0, kConversionHeadBytes);
+    const Result<FileContent> log = head && mayBeConverted(head.value().bytes()) ? logDir.open(path) : Error{};
+    return log ? conversionOfLog(log.value().bytes()) : std::nullopt;
+}
+
+/// Examines one partition directory for signs that it was altered when it was copied.
 class CopyInspection {
 public:
     CopyInspection(const Directory& logDir, std::string dir)
@@ -41,20 +58,23 @@ public:
     {
         for (const Offset base : std::span(bases_).first(std::min(bases_.size(), kSampledSegments))) {
             const std::string path = pathOf(base, ".log");
-            const Result<FileContent> head = logDir_.readPart(path, 0, kConversionHeadBytes);
-            const Result<FileContent> log = head && mayBeConverted(head.value().bytes()) ? logDir_.open(path) : Error{};
-            if (const auto conversion = log ? conversionOfLog(log.value().bytes()) : std::nullopt) {
-                return conversionError(*conversion, copy);
+            if (const std::optional<TextConversion> conversion = conversionOfFile(logDir_, path)) {
+                // A transfer converts all files alike, whereas people encode them one by one.
+                const bool isEncoded = conversion == TextConversion::Base64 || conversion == TextConversion::HexDump;
+                const bool isOnlyFile = bases_.size() == 1 && logDir_.displayPath(dir_) == copy;
+                return conversionError(*conversion, isEncoded || isOnlyFile ? logDir_.displayPath(path) : copy);
             }
         }
         if (hasAppleDouble()) {
             return makeError(
                 Errc::Io,
                 CORE_TEXT("core",
-                          "macOS has added files called ._NAME to %1 when it was copied. Kafka did not write them, and "
-                          "does not start with them. Remove them (find %2 -name '._*' -delete), and check again"),
+                          "macOS added ._NAME files when %1 was copied. They are not Kafka's files, and they prevent "
+                          "the broker from starting. Remove them (find %2 -name '._*' -delete), and check again"),
                 {arg::path(copy), arg::name(shellWord(copy))});
         }
+
+        // Mixed logs are only looked for in partitions that came without their log dir.
         return logDir_.hasRootFiles() ? std::nullopt : mixedLogs();
     }
 
@@ -63,12 +83,15 @@ private:
 
     bool hasAppleDouble() const
     {
+        // The magic number of the AppleDouble format, in which macOS writes the ._NAME files.
         constexpr std::string_view kMagic("\0\x05\x16\x07", 4);
         const Result<FileContent> head =
             appleDouble_.empty() ? Error{} : logDir_.readPart(joinPath(dir_, appleDouble_), 0, kMagic.size());
         return head && textOf(head.value().bytes()) == kMagic;
     }
 
+    /// Finds two partitions that were copied into one folder, where their segments overlap. The offset index is asked
+    /// first, because it is cheap to read.
     std::optional<Error> mixedLogs() const
     {
         for (std::size_t i = 0; i + 1 < std::min(bases_.size(), kComparedSegments); ++i) {
@@ -92,7 +115,9 @@ private:
         return index.entries() > 0 && index.at(index.entries() - 1).offset >= next;
     }
 
-    /// An interrupted compaction overlaps with records of the same time, and wrong offsets lead to no other segment.
+    /// Whether the segment `base` has a batch of another time at offset `next`, and runs without a gap to the start of
+    /// some other segment. An interrupted compaction leaves overlapping segments too, but with records of the same
+    /// time. Corrupt offsets would not lead to another segment.
     bool areOfTwoLogs(Offset base, Offset next) const
     {
         const Result<FileContent> outer = logDir_.open(pathOf(base, ".log"));
@@ -101,6 +126,7 @@ private:
         if (!other || other->baseOffset != next) {
             return false;
         }
+
         const Bytes log = outer.value().bytes();
         bool differs = false;
         Offset end = base;
@@ -132,6 +158,8 @@ void addTransitDamage(std::vector<ReadFailure>& failures, const Directory& logDi
             dirs.push_back(entry.name);
         }
     }
+
+    // Try a sample first, and examine all partitions only if the sample has damage.
     bool found = false;
     for (std::size_t i = 0; i < dirs.size() && !found; i += 1 + dirs.size() / kSampledPartitions) {
         found = CopyInspection(logDir, dirs[i]).damage(copy).has_value();
@@ -147,6 +175,7 @@ void addTransitDamage(std::vector<ReadFailure>& failures, const Directory& logDi
 
 Opened withTransitDamage(Opened opened)
 {
+    // Without data, or for a single root file such as meta.properties, there is no partition to examine.
     if (opened.match == Opened::Match::Nothing || (opened.what == Opened::What::File && opened.partitionDir.empty())) {
         return opened;
     }
@@ -155,8 +184,23 @@ Opened withTransitDamage(Opened opened)
     for (const LogDirSet::Member& member : logDirsIn(opened.directory)) {
         addTransitDamage(failures, *member.directory, opened.partitionDir,
                          member.directory->displayPath(opened.partitionDir));
+        std::ranges::move(placeholdersIn(*member.directory, opened.partitionDir), std::back_inserter(failures));
     }
+    // The path only serves as the key under which the failures are registered.
     return withFailures(std::move(opened), "copy:" + path, std::move(failures));
+}
+
+void recordIfAlteredInTransit(const Directory& logDir, const std::string& segmentPath)
+{
+    const std::optional<TextConversion> conversion = conversionOfFile(logDir, segmentPath);
+    const std::string path = logDir.displayPath(segmentPath);
+    const std::optional<Error> error =
+        conversion ? conversionError(*conversion, path) : placeholderErrorOf(logDir, segmentPath);
+
+    // A new ReadFailures has only those of the open copies and archives, and so what withTransitDamage() has found.
+    if (error && ReadFailures().affecting(path).empty()) {
+        ReadFailures::record(path, *error);
+    }
 }
 
 Opened withFailures(Opened opened, const std::string& path, std::vector<ReadFailure> failures)
@@ -165,10 +209,13 @@ Opened withFailures(Opened opened, const std::string& path, std::vector<ReadFail
         std::shared_ptr<const Directory> directory;
         std::vector<ReadFailure> failures;
     };
+    // recordArchive() serves any input that stays open. Null drops the failures of an earlier opening of this path.
     if (failures.empty()) {
         ReadFailures::recordArchive(path, nullptr);
         return opened;
     }
+
+    // The pointers below share the ownership of the holder, so the failures live exactly as long as the directory.
     const auto holder = std::make_shared<const Holder>(Holder{opened.directory, std::move(failures)});
     ReadFailures::recordArchive(path, {holder, &holder->failures});
     opened.directory = {holder, holder->directory.get()};

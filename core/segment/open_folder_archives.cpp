@@ -1,11 +1,21 @@
+// Lets the user pass a folder of archives, such as one for each broker. openFolderArchives() keeps one part of each
+// split archive, skips the backups inside Kafka's directories, and opens the rest within a limit of number and size. It
+// then drops those that were extracted already or that a later archive of the same broker replaces.
+//
+// FoundData is the Kafka data that lies unpacked in the folder. Its `logDirs` maps each log dir to whether it has root
+// files, such as meta.properties. Opened is the result of opening one archive: `directory` is the Kafka data in it,
+// `surroundings` is its whole content, and Match::Nothing means that it has no Kafka data.
+
 #include "core/segment/open_folder_archives.h"
 
 #include <algorithm>
-#include <array>
+#include <set>
 
 #include "core/base/kafka_names.h"
 #include "core/input/log_dir_set.h"
+#include "core/io/archive_signature.h"
 #include "core/segment/open_archive.h"
+#include "core/segment/repeated_archives.h"
 
 namespace core {
 
@@ -15,6 +25,7 @@ constexpr std::size_t kMostFolderArchives = 100;
 /// Data on disk may be a broker's, whose host has no room to unpack the backups beside it.
 constexpr std::uint64_t kMostBytesBesideData = std::uint64_t{256} << 20;
 
+/// A folder in which the opened archives appear as directories.
 class FolderWithArchives : public Directory {
 public:
     FolderWithArchives(std::shared_ptr<const Directory> folder, const FolderArchives& archives)
@@ -69,44 +80,150 @@ private:
     std::map<std::string, std::shared_ptr<const Directory>> archives_;
 };
 
+/// Whether the directory `dir` of the folder is a log dir of an archive, given that log dir's meta.properties. Without
+/// that file, it is enough that `dir` has Kafka data.
+bool isSameLogDir(const Result<FileContent>& metaInArchive, const Directory& folder, const std::string& dir,
+                  const FoundData& found)
+{
+    const Result<FileContent> metaInFolder = folder.open(joinPath(dir, kMetaPropertiesFile));
+    if (metaInArchive) {
+        return metaInFolder && haveSameBytes(metaInArchive.value(), metaInFolder.value());
+    }
+    return found.partitions.contains(dir) || found.logDirs.contains(dir);
+}
+
 /// Whether each log dir of the archive lies where tar or an unzip program puts it: beside the archive, or in a folder
 /// of its name. Only those files are repaired, so the archive would keep showing what was wrong.
 bool isExtracted(const Directory& folder, const std::string& path, const Opened& archive, const FoundData& found)
 {
+    // For "a/data.tar.gz", these are "a/" and "a/data/".
     const std::string parent = path.substr(0, path.rfind('/') + 1);
     const std::string stem = path.substr(0, path.find('.', parent.size())) + '/';
     const std::string top = folder.displayPath(path) + '/';
-    return archive.match != Opened::Match::Nothing &&
-           std::ranges::all_of(logDirsIn(archive.directory), [&](const LogDirSet::Member& member) {
-               const std::string inner = member.directory->displayPath(archive.partitionDir) + '/';
-               const Result<FileContent> identity = member.directory->open(kMetaPropertiesFile);
-               return inner.starts_with(top) && std::ranges::any_of(std::array{parent, stem}, [&](std::string dir) {
-                          dir += inner.substr(top.size());
-                          dir.resize(dir.empty() ? 0 : dir.size() - 1);
-                          const Result<FileContent> own = folder.open(joinPath(dir, kMetaPropertiesFile));
-                          return identity && own
-                                     ? haveSameBytes(identity.value(), own.value())
-                                     : !identity && (found.partitions.contains(dir) || found.logDirs.contains(dir));
-                      });
-           });
+
+    const auto isOnDiskToo = [&](const LogDirSet::Member& member) {
+        // Display paths lead through the archive, so `inner` without `top` is the path inside it.
+        const std::string inner = member.directory->displayPath(archive.partitionDir) + '/';
+        const Result<FileContent> meta = member.directory->open(kMetaPropertiesFile);
+        const auto wasExtractedInto = [&](std::string dir) {
+            dir += inner.substr(top.size());
+            dir.resize(dir.empty() ? 0 : dir.size() - 1); // without the last slash
+            return isSameLogDir(meta, folder, dir, found);
+        };
+        return inner.starts_with(top) && (wasExtractedInto(parent) || wasExtractedInto(stem));
+    };
+    return archive.match != Opened::Match::Nothing && std::ranges::all_of(logDirsIn(archive.directory), isOnDiskToo);
 }
 
-} // namespace
-
-bool isArchiveBesideData(const std::string& path, const FoundData& found)
+/// A name with ".log." is that of a rotated server log, and one that begins with "._" is metadata of macOS.
+bool isSplitPart(const std::string& path)
 {
-    if (!isNamedLikeArchive(path)) {
-        return false;
+    const std::string name = path.substr(path.rfind('/') + 1);
+    return isNameOfSplitPart(name) && name.find(".log.") == std::string::npos && !name.starts_with("._");
+}
+
+/// What all parts of one archive have in common: data.tgz for data.tgz.01 and data.tgz.part-ab.
+std::string wholeOfPart(const std::string& path)
+{
+    const std::size_t name = path.rfind('/') + 1;
+    const std::size_t part = path.rfind("part");
+    const bool endsInPart = part != std::string::npos && part > path.find('.', name);
+    return path.substr(0, endsInPart ? part - 1 : path.rfind('.'));
+}
+
+/// The first part of a split archive stands for all. None is needed if they have been joined in the same folder.
+/// Beside Kafka data, a single file such as dump.tgz.bk is taken to be only named like a part.
+std::set<std::string> withOnePartOfEach(const std::vector<std::string>& paths, bool hasData)
+{
+    std::set<std::string> kept;
+    std::map<std::string, std::set<std::string>> partsByWhole;
+    for (const std::string& path : paths) {
+        if (isSplitPart(path)) {
+            partsByWhole[wholeOfPart(path)].insert(path);
+        } else {
+            kept.insert(path);
+        }
     }
+
+    for (const auto& [whole, parts] : partsByWhole) {
+        const bool isJoined = kept.contains(whole);
+        if (!isJoined && (parts.size() > 1 || !hasData)) {
+            kept.insert(*parts.begin());
+        }
+    }
+    return kept;
+}
+
+/// Of several archives of one broker, the latest stays and gets what only the others have (repeated_archives.h).
+void leaveOutEarlierArchives(std::map<std::string, Opened>& byPath)
+{
+    std::vector<std::string> paths;
+    std::vector<Opened*> all;
+    for (auto& [path, opened] : byPath) {
+        paths.push_back(path);
+        all.push_back(&opened);
+    }
+    for (const std::size_t earlier : joinRepeatedArchives(all)) {
+        byPath.erase(paths[earlier]);
+    }
+}
+
+/// Whether no directory above `path` is a partition or a log dir with root files. The latter does not count in a folder
+/// that has no partitions at all.
+bool liesOutsideData(const std::string& path, const FoundData& found)
+{
     for (std::string dir = path; !dir.empty();) {
         dir.resize(dir.find('/') == std::string::npos ? 0 : dir.rfind('/'));
         const auto logDir = found.logDirs.find(dir);
-        if (found.partitions.contains(dir) ||
-            (logDir != found.logDirs.end() && logDir->second && !found.partitions.empty())) {
+        const bool hasRootFiles = logDir != found.logDirs.end() && logDir->second;
+        if (found.partitions.contains(dir) || (hasRootFiles && !found.partitions.empty())) {
             return false;
         }
     }
     return true;
+}
+
+/// Opens one archive, and lists it in `archives` as opened, extracted or unread.
+void addFolderArchive(FolderArchives& archives, const Directory& folder, const std::string& path,
+                      const FoundData& found, const RunContext& context)
+{
+    const std::string shownPath = folder.displayPath(path);
+    Result<Opened> opened = openPath(shownPath, context);
+    if (!opened) {
+        // The error code cannot tell this, because an archive that exceeds a limit is Unsupported too.
+        const bool isUnrelated = opened.error().message() == noKafkaFilesIn(shownPath).message();
+        if (!isUnrelated) {
+            archives.unread.push_back(opened.error());
+        }
+        return;
+    }
+
+    // openPath() goes by content, and opens what is no archive as a plain file. A part of a split archive ends too
+    // early, so for one of those the user is told about the parts and not about corruption.
+    const OpenedArchive* const archive = opened.value().archive.get();
+    if (archive == nullptr) {
+        archives.unread.push_back(makeError(
+            Errc::Io, CORE_TEXT("core", "%1 has an archive extension but is not an archive, or its header is corrupt"),
+            {arg::path(shownPath)}));
+    } else if (isExtracted(folder, path, opened.value(), found)) {
+        archives.extracted.push_back(path);
+    } else if (archive->damage && isSplitPart(path)) {
+        archives.unread.push_back(splitPartError(shownPath));
+    } else {
+        archives.opened[path] = std::move(opened).value();
+    }
+}
+
+} // namespace
+
+bool isNamedLikeArchiveOrPart(const std::string& name)
+{
+    return isNamedLikeArchive(name) || isSplitPart(name);
+}
+
+bool isArchiveBesideData(const std::string& path, const FoundData& found)
+{
+    return isNamedLikeArchive(path) && liesOutsideData(path, found);
 }
 
 FolderArchives openFolderArchives(const Directory& folder, const std::vector<std::string>& paths,
@@ -115,8 +232,8 @@ FolderArchives openFolderArchives(const Directory& folder, const std::vector<std
     FolderArchives archives;
     std::uint64_t bytesLeft = found.partitions.empty() ? UINT64_MAX : kMostBytesBesideData;
     std::size_t tried = 0;
-    for (const std::string& path : paths) {
-        if (!isArchiveBesideData(path, found) || context.stopRequested()) {
+    for (const std::string& path : withOnePartOfEach(paths, /*hasData=*/!found.partitions.empty())) {
+        if (!liesOutsideData(path, found) || context.stopRequested()) {
             continue;
         }
         if (++tried > kMostFolderArchives) {
@@ -125,29 +242,20 @@ FolderArchives openFolderArchives(const Directory& folder, const std::vector<std
                 {arg::path(folder.displayPath("")), arg::path(path)}));
             break;
         }
+
         const Result<std::optional<DirEntry>> entry = folder.find(path);
         const std::uint64_t size = entry && entry.value() ? entry.value()->size : 0;
         if (size > bytesLeft) {
             archives.unread.push_back(makeError(Errc::Unsupported,
-                                                CORE_TEXT("core", "%1 was not unpacked: add it to the paths"),
+                                                CORE_TEXT("core", "%1 was not unpacked: pass it as a separate path"),
                                                 {arg::path(folder.displayPath(path))}));
             continue;
         }
         bytesLeft -= size;
-        Result<Opened> opened = openPath(folder.displayPath(path), context);
-        if (opened && opened.value().archive != nullptr && isExtracted(folder, path, opened.value(), found)) {
-            archives.extracted.push_back(path);
-        } else if (opened && opened.value().archive != nullptr) {
-            archives.opened[path] = std::move(opened).value();
-        } else if (opened) {
-            archives.unread.push_back(makeError(
-                Errc::Io,
-                CORE_TEXT("core", "%1 has an archive extension but is not an archive, or its header is corrupt"),
-                {arg::path(folder.displayPath(path))}));
-        } else if (opened.error().message() != noKafkaFilesIn(folder.displayPath(path)).message()) {
-            archives.unread.push_back(opened.error());
-        }
+        addFolderArchive(archives, folder, path, found, context);
     }
+
+    leaveOutEarlierArchives(archives.opened);
     return archives;
 }
 

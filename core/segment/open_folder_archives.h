@@ -11,6 +11,9 @@ struct FolderArchives {
     std::vector<std::string> extracted = {}; // left out, because their data is in the folder too
 };
 
+/// Parts of a split archive count too. A rotated log such as server.log.gz.10 is none.
+bool isNamedLikeArchiveOrPart(const std::string& name);
+
 /// Whether a file is named like an archive and lies outside the partitions and log dirs. Those inside are backups.
 bool isArchiveBesideData(const std::string& path, const FoundData& found);
 

@@ -1,3 +1,10 @@
+// openPath() first takes the path literally, and its result is called `literal` here. findInput() goes on from there:
+//   - An archive has been searched already.
+//   - A file may be part of a partition, a saved or renamed segment file, or a paste (recogniseFile).
+//   - A log dir or a partition is taken as it is, unless it only holds the saved files of one segment.
+//   - Any other folder is searched for log dirs and archives (searchFolder).
+// Last, the result is examined for damage that was done when it was copied (open_copy.h).
+
 #include "core/segment/open_input.h"
 
 #include <algorithm>
@@ -30,8 +37,8 @@ Opened openLoneFile(const std::shared_ptr<const Directory>& folder, const std::s
     const auto view = std::make_shared<const LoneFile>(folder, name, kafkaName);
     const bool renamed = name != kafkaName;
     const char* const note =
-        renamed ? CORE_TEXT("core", "Reading %1 as %2, on its own. Checks that need absent files are skipped.")
-                : CORE_TEXT("core", "Reading %1 on its own. Checks that need absent files are skipped.");
+        renamed ? CORE_TEXT("core", "Reading %1 as %2, on its own. Checks that need other files are skipped.")
+                : CORE_TEXT("core", "Reading %1 on its own. Checks that need other files are skipped.");
     return {.what = Opened::What::File,
             .directory = view,
             .partitionDir = view->partitionDir(),
@@ -53,6 +60,7 @@ bool isInPartition(const Opened& file)
     };
     const bool named = parsePartitionDirName(file.partitionDir).has_value(); // so is "ticket-4711"
     const bool severalSegments = count(FileKind::Log) > 1;
+    // Unrelated files suggest a download folder, so then it takes both signs.
     return count(FileKind::Foreign) == 0 ? named || severalSegments : named && severalSegments;
 }
 
@@ -62,8 +70,8 @@ std::optional<Error> whyUnusable(const Directory& folder, const std::string& nam
     const Result<FileContent> content = folder.open(name);
     if (content && content.value().size() == 0) {
         return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "%1 is empty. If it should be a broker's log, ask for it again: it may have "
-                                           "been rotated, or the broker may log to standard output"),
+                         CORE_TEXT("core", "%1 is empty. If it is supposed to be a server log, ask for it again. It "
+                                           "may have been rotated, or the broker may log to standard output"),
                          {arg::path(path)});
     }
     const bool suspect = content && mayBeConverted(content.value().bytes(0, kConversionHeadBytes));
@@ -71,23 +79,32 @@ std::optional<Error> whyUnusable(const Directory& folder, const std::string& nam
     return conversion ? std::optional(conversionError(*conversion, path)) : std::nullopt;
 }
 
+/// Decides how to read a single file that the user gave.
 Result<Opened> recogniseFile(const Opened& literal, const std::string& path)
 {
     const auto folder = diskDirectory(literal.directory->displayPath(literal.partitionDir), false);
     const FileName name = parseFileName(literal.file);
     const bool isForeign = name.kind == FileKind::Foreign;
-    if (!isForeign && (!name.base || name.epoch || name.state != FileState::Live || isInPartition(literal))) {
+    const bool isNamedLikeSegmentFile = name.base && !name.epoch && name.state == FileState::Live;
+    if (!isForeign && (!isNamedLikeSegmentFile || isInPartition(literal))) {
         return literal;
     }
-    if (auto pasted = isForeign || name.kind == FileKind::Log ? openPastedFile(*folder, literal.file) : std::nullopt) {
-        return std::move(*pasted);
+
+    if (isForeign || name.kind == FileKind::Log) {
+        if (auto pasted = openPastedFile(*folder, literal.file)) {
+            return std::move(*pasted);
+        }
     }
     if (!isForeign) {
         return openLoneFile(folder, literal.file, segmentFileName(*name.base, kindName(name.kind)));
     }
+
+    // The name is not Kafka's, so the content decides.
     if (std::optional<Opened> renamed = openRenamedFile(folder, literal.file)) {
         return *renamed;
     }
+
+    // From TieredStorage on, ForeignLayout has the segments that are not a broker's: remote objects and Redpanda's.
     if (const ForeignLayout layout = foreignLayoutOf(literal.file); layout >= ForeignLayout::TieredStorage) {
         return withoutData(path, describeForeignLayout(layout, path, {}));
     }
@@ -105,6 +122,7 @@ std::optional<Result<Opened>> openSavedSegment(Opened literal, const std::string
             literal.file = entry.name;
         }
     }
+
     const auto isOfOtherSegment = [base = parseFileName(literal.file).base](const DirEntry& entry) {
         const FileName name = parseFileName(entry.name);
         return entry.kind != EntryKind::File || (name.base && (name.base != base || name.state != FileState::Live));
@@ -112,6 +130,7 @@ std::optional<Result<Opened>> openSavedSegment(Opened literal, const std::string
     if (literal.file.empty() || isInPartition(literal) || std::ranges::any_of(entries.value(), isOfOtherSegment)) {
         return std::nullopt;
     }
+
     Result<Opened> opened = recogniseFile(literal, path);
     if (opened) {
         opened.value().what = Opened::What::PartitionDir;
@@ -127,7 +146,7 @@ bool hasPartitionData(const Directory& directory, const std::string& dir)
     return entries && isPartitionEvidence(evidenceOf(entries.value()));
 }
 
-/// The common cases, which need no search.
+/// Whether the path is a partition, or a log dir with partitions. These are the common cases, and need no search.
 bool isDataItself(const Opened& literal)
 {
     const Directory& directory = *literal.directory;
@@ -145,8 +164,10 @@ std::vector<LogDirSet::Member> membersOf(const FolderArchives& archives)
 {
     std::vector<LogDirSet::Member> members;
     for (const auto& [path, opened] : archives.opened) {
-        for (LogDirSet::Member member :
-             opened.match == Opened::Match::Nothing ? std::vector<LogDirSet::Member>() : logDirsIn(opened.directory)) {
+        if (opened.match == Opened::Match::Nothing) {
+            continue;
+        }
+        for (LogDirSet::Member member : logDirsIn(opened.directory)) {
             member.path = member.path.empty() ? path : joinPath(path, member.path);
             members.push_back(std::move(member));
         }
@@ -168,6 +189,7 @@ std::vector<Error> unreadOf(const FolderArchives& archives)
     return unread;
 }
 
+/// Opens the log dirs that a search has found on disk, together with `members`, which are those in archives.
 Opened openFound(const Opened& literal, const FoundData& found, std::vector<LogDirSet::Member> members)
 {
     const std::string top = literal.directory->displayPath(literal.partitionDir);
@@ -175,42 +197,51 @@ Opened openFound(const Opened& literal, const FoundData& found, std::vector<LogD
     for (const auto& [dir, rootFiles] : found.logDirs) {
         members.push_back({dir, diskDirectory(joinPath(top, dir), rootFiles)});
     }
+
     Opened opened;
+    // A single log dir on disk is opened directly. Only a LogDirSet can also carry what was not searched.
     if (members.size() > 1 || packed || !found.unsearched.empty()) {
         opened = openLogDirs(diskDirectory(top, false), members, found.unsearched);
     } else {
         opened.directory = members.front().directory;
     }
+
     opened.match = Opened::Match::Below;
     if (members.size() == 1) {
-        opened.takenAs =
-            sentence(literal.directory->hasRootFiles()
-                         ? CORE_TEXT("core", "Reading the log dir %1. The outer directory has log dir files too, "
-                                             "but no partitions: log.dirs must point to the inner one.")
-                         : CORE_TEXT("core", "Reading the log dir %1."),
-                     {arg::path(members.front().path)});
+        opened.takenAs = sentence(
+            literal.directory->hasRootFiles()
+                ? CORE_TEXT("core", "Reading the log directory %1. The outer directory also has the files of a log "
+                                    "directory, but no partitions. log.dirs must point to the inner directory.")
+                : CORE_TEXT("core", "Reading the log directory %1."),
+            {arg::path(members.front().path)});
     }
     return opened;
 }
 
+/// Turns the result of a search into the folder itself, the log dirs below it, or a statement that it has no data.
+/// `packed` are the log dirs in its archives.
 Opened chooseInFolder(const Opened& literal, const std::string& path, const FoundData& found,
                       std::vector<LogDirSet::Member> packed)
 {
+    // The key "" is the folder itself. If that is the log dir, the literal reading was right after all.
     const bool onlyTop = found.logDirs.size() == 1 && found.logDirs.contains("");
-    if (packed.empty() &&
-        ((onlyTop && found.unsearched.empty()) ||
-         (literal.directory->hasRootFiles() && (found.logDirs.empty() || found.logDirs.contains(""))))) {
+    const bool topIsLogDir = literal.directory->hasRootFiles() && (found.logDirs.empty() || found.logDirs.contains(""));
+    if (packed.empty() && ((onlyTop && found.unsearched.empty()) || topIsLogDir)) {
         return literal;
     }
     if (!found.logDirs.empty() || !packed.empty()) {
         return openFound(literal, found, std::move(packed));
     }
+
+    // Remote objects or Redpanda's files say what the folder is, even if a part of it could not be searched.
     if (!found.unsearched.empty() && found.layout < ForeignLayout::TieredStorage) {
         return withoutData(path,
                            sentence(CORE_TEXT("core", "No Kafka data found in %1, but the search is incomplete: %2."),
                                     {arg::path(path), arg::error(found.unsearched.front())}));
     }
-    return withoutData(path, describeForeignLayout(found.layout, path, found.layoutExample));
+    Opened nothing = withoutData(path, describeForeignLayout(found.layout, path, found.layoutExample));
+    nothing.layout = found.layout;
+    return nothing;
 }
 
 /// The directories that a search has entered, by where their links lead.
@@ -221,17 +252,22 @@ public:
     {
     }
 
-    /// False if it is known. Resolving a path takes a system call for each of its parts, so siblings share that.
+    /// Returns false if the directory was entered before, by any path.
     bool insert(const std::string& dir)
     {
         const std::string path = top_.displayPath(dir);
         const std::size_t name = dir.rfind('/') + 1;
-        if (std::exchange(parent_, dir.substr(0, name)) != dir.substr(0, name) || !realParent_) {
+
+        // Resolving a path takes a system call for each of its parts, so siblings share that of their parent.
+        const std::string parent = dir.substr(0, name);
+        if (parent != parent_ || !realParent_) {
+            parent_ = parent;
             realParent_ = realPath(top_.displayPath(parent_));
         }
+
         const std::optional<PathStatus> own = linkStatusOf(path);
-        const bool plain = !dir.empty() && realParent_ && own && own->kind == PathKind::Directory;
-        return known_.insert(plain ? joinPath(*realParent_, dir.substr(name)) : realPath(path).value_or(dir)).second;
+        const bool isNoLink = !dir.empty() && realParent_ && own && own->kind == PathKind::Directory;
+        return known_.insert(isNoLink ? joinPath(*realParent_, dir.substr(name)) : realPath(path).value_or(dir)).second;
     }
 
 private:
@@ -241,45 +277,57 @@ private:
     std::set<std::string> known_;
 };
 
-Result<Opened> searchFolder(const Opened& literal, const std::string& path, const RunContext& context)
+/// Searches the directories below `top`, and collects the paths of the archives that it passes.
+FoundData findDataAndArchives(const Directory& top, std::vector<std::string>& archivePaths, const RunContext& context)
 {
-    const auto top = diskDirectory(literal.directory->displayPath(literal.partitionDir), false);
-    RealDirs visited(*top);
-    std::vector<std::string> archivePaths;
-    FoundData found = findKafkaData(
-        [&](const std::string& dir) {
-            const bool isNew = visited.insert(dir);
-            Result<std::vector<DirEntry>> entries = isNew ? top->names(dir) : std::vector<DirEntry>();
-            for (std::size_t i = 0; entries && i < entries.value().size(); ++i) {
-                if (const DirEntry& entry = entries.value()[i];
-                    entry.kind == EntryKind::File && isNamedLikeArchive(entry.name)) {
+    RealDirs visited(top);
+    const auto listOnce = [&](const std::string& dir) {
+        const bool isNew = visited.insert(dir);
+        Result<std::vector<DirEntry>> entries = isNew ? top.names(dir) : std::vector<DirEntry>();
+        if (entries) {
+            for (const DirEntry& entry : entries.value()) {
+                if (entry.kind == EntryKind::File && isNamedLikeArchiveOrPart(entry.name)) {
                     archivePaths.push_back(joinPath(dir, entry.name));
                 }
             }
-            return entries;
-        },
-        context);
+        }
+        return entries;
+    };
+    return findKafkaData(listOnce, context);
+}
+
+Result<Opened> searchFolder(const Opened& literal, const std::string& path, const RunContext& context)
+{
+    const auto top = diskDirectory(literal.directory->displayPath(literal.partitionDir), false);
+    std::vector<std::string> archivePaths;
+    FoundData found = findDataAndArchives(*top, archivePaths, context);
     const FolderArchives archives = openFolderArchives(*top, archivePaths, found, context);
     if (context.stopRequested()) {
         return makeError(Errc::Cancelled, CORE_TEXT("core", "cancelled while opening"));
     }
+
     const std::vector<Error> unread = unreadOf(archives);
     if (found.logDirs.size() == 1 && found.logDirs.contains("")) {
         found.unsearched.clear(); // the check of a log dir tells what it cannot read there
     }
     found.unsearched.insert(found.unsearched.end(), unread.begin(), unread.end());
+
     std::vector<LogDirSet::Member> packed = membersOf(archives);
     if (packed.empty() && found.logDirs.empty() && !unread.empty()) {
         return unread.front(); // or else the logs beside it would be checked as if nothing else had been sent
     }
     Opened opened = chooseInFolder(literal, path, found, std::move(packed));
     opened.surroundings = withArchivesOpened(top, archives);
+
     if (!archives.extracted.empty()) {
-        const Text note = sentence(CORE_TEXT("core", "%1 is left out, because it has been extracted beside it."),
+        const Text note = sentence(CORE_TEXT("core", "Skipped %1, because its extracted files are next to it."),
                                    {arg::path(archives.extracted.front())});
-        opened.takenAs = opened.takenAs.empty()
-                             ? note
-                             : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(opened.takenAs), arg::text(note)});
+        opened.takenAs = followedBy(opened.takenAs, note);
+    }
+    for (const auto& [archivePath, inner] : archives.opened) {
+        for (const Text& note : inner.archive->notes) {
+            opened.takenAs = followedBy(opened.takenAs, note);
+        }
     }
     return opened;
 }
@@ -292,10 +340,12 @@ void addInputMembers(std::vector<LogDirSet::Member>& members, const Opened& inpu
         const std::string root =
             lone != nullptr ? lone->identity() : next.directory->diskPath().value_or(joinPath(path, next.path));
         next.path = realPath(root).value_or(root);
+        // A partial member shows only the partitions that the user named, and not all of its log dir.
         next.partial = input.what != Opened::What::LogDir;
         if (!input.partitionDir.empty()) {
             next.partitions = {input.partitionDir};
         }
+
         const auto known = std::ranges::find_if(members, [&](const LogDirSet::Member& member) {
             return member.path == next.path && (next.directory->hasRootFiles() || member.partitions == next.partitions);
         });
@@ -339,10 +389,11 @@ Result<Opened> findInput(const std::string& path, const RunContext& context)
     if (!isDataItself(literal)) {
         return searchFolder(literal, path, context);
     }
+
     // Some installations write server.log into the log dir.
     const bool inLogDir = literal.directory->hasRootFiles();
     literal.surroundings = diskDirectory(literal.directory->displayPath(inLogDir ? "" : literal.partitionDir), false);
-    if (!literal.directory->hasRootFiles() && !parsePartitionDirName(literal.partitionDir)) {
+    if (!inLogDir && !parsePartitionDirName(literal.partitionDir)) {
         if (std::optional<Result<Opened>> saved = openSavedSegment(literal, path)) {
             return std::move(*saved);
         }
@@ -363,6 +414,8 @@ Opened joinInputs(const std::vector<std::pair<std::string, Opened>>& inputs)
 {
     std::vector<LogDirSet::Member> members;
     std::vector<Error> unread;
+    // Log dirs that the user listed one by one are more readily taken for the disks of one broker (brokers.h). That no
+    // longer holds if a search of one input has found several.
     LogDirOrigin origin = LogDirOrigin::Listed;
     for (const auto& [path, opened] : inputs) {
         addInputMembers(members, opened, path.starts_with('/') ? path : joinPath(workingDir().value_or("."), path));
@@ -374,6 +427,7 @@ Opened joinInputs(const std::vector<std::pair<std::string, Opened>>& inputs)
             unread.push_back(*opened.archive->damage);
         }
     }
+
     const auto top = diskDirectory(stripCommonAncestor(members), false);
     Opened all = openLogDirs(top, members, unread, origin);
     if (members.size() == 1) {
@@ -406,6 +460,11 @@ std::optional<Opened> openRenamedFile(const std::shared_ptr<const Directory>& fo
     }
     const std::string kafkaName = kafkaNameOf(name, content.value().bytes());
     return kafkaName.empty() ? std::nullopt : std::optional(openLoneFile(folder, name, kafkaName));
+}
+
+Text followedBy(const Text& takenAs, const Text& note)
+{
+    return takenAs.empty() ? note : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(takenAs), arg::text(note)});
 }
 
 std::string selectedPartition(const Opened& opened)

@@ -1,3 +1,11 @@
+// Lets the user open a batch that someone has pasted into a ticket or a chat. The text is recognised by its first
+// lines, decoded to bytes, and presented as the only segment of a partition directory that exists in memory (LoneFile).
+// The rest of the program then reads it like any other segment.
+//
+// Opened is the result of opening a path, and its `takenAs` tells the user how the input was understood. A Frame is
+// what the size field at a position says: a whole batch, the exact end of the data, a cut, or an impossible size. A
+// ReadFailure marks data as not checked, rather than as corrupt.
+
 #include "core/segment/open_paste.h"
 
 #include <algorithm>
@@ -13,19 +21,11 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kPasteHeadBytes = 1'024;
-
-bool beginsLikePaste(std::string_view head)
-{
-    // Without its last line, which may end anywhere.
-    return beginsLikeBatch(pastedBytes(head)) || beginsLikeBatch(pastedBytes(head.substr(0, head.rfind('\n'))));
-}
-
 Error dumpInsteadOfFile(const std::string& path)
 {
     return makeError(Errc::Unsupported,
-                     CORE_TEXT("core", "%1 is the output of kafka-dump-log, which does not contain the bytes. Ask for "
-                                       "the file itself; see seglens explain getting-the-files"),
+                     CORE_TEXT("core", "%1 is the output of kafka-dump-log, which does not contain the raw bytes. Ask "
+                                       "for the file itself; see seglens explain getting-the-files"),
                      {arg::path(path)});
 }
 
@@ -33,17 +33,22 @@ Result<Opened> openPaste(std::string_view text, const std::string& folderPath, c
 {
     const std::string path = joinPath(folderPath, file.name);
     std::vector<std::byte> bytes = pastedBytes(text);
+    // The caller has recognised the first lines, but pastedBytes() returns nothing if it cannot decode the whole text.
     if (!beginsLikeBatch(bytes)) {
-        return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "%1 begins like a batch in hex or base64, but has other text too or is "
-                                           "larger than 16 MiB. Keep only the bytes, or ask for the file itself"),
-                         {arg::path(path)});
+        return makeError(
+            Errc::Unsupported,
+            CORE_TEXT("core", "%1 starts like a batch in hex or base64, but it also contains other text or is larger "
+                              "than 16 MiB. Keep only the encoded bytes, or ask for the file itself"),
+            {arg::path(path)});
     }
+
+    // A paste often ends inside a batch. That is a failure to read it, and no corruption of the broker's file.
     std::uint64_t end = 0;
     for (Frame frame = frameAt(bytes, 0); frame.state == Frame::State::Whole; frame = frameAt(bytes, end)) {
         end += frame.size;
     }
     std::vector<ReadFailure> failures;
+    // An impossible size is not the result of a cut, so it is left to the checks.
     if (const Frame::State last = frameAt(bytes, end).state;
         last != Frame::State::End && last != Frame::State::BadSize) {
         failures.push_back({path, makeError(Errc::Io,
@@ -51,11 +56,15 @@ Result<Opened> openPaste(std::string_view text, const std::string& folderPath, c
                                                               "checksum cannot be verified. Ask for the file itself"),
                                             {arg::path(path), arg::byte(static_cast<std::int64_t>(end))})});
     }
+
+    // The segment is named as in the file's name, or else after its first eight bytes, which are a base offset.
     const std::string embedded = embeddedKafkaName(file.name);
     const std::string name =
         embedded.ends_with(".log") ? embedded : segmentFileName(Offset{loadBe<std::int64_t>(bytes.data())}, ".log");
     const Text takenAs = sentence(
-        CORE_TEXT("core", "Reading %1 as %2 of a log, pasted as text. Checks that need absent files are skipped."),
+        CORE_TEXT(
+            "core",
+            "Reading %1 as %2 of segment data that was pasted as text. Checks that need other files are skipped."),
         {arg::path(file.name), arg::fileSize(bytes.size())});
     const auto view =
         std::make_shared<const LoneFile>(pastedFolder(folderPath, file, std::move(bytes)), file.name, name);
@@ -77,11 +86,12 @@ std::optional<Result<Opened>> openPastedFile(const Directory& folder, const std:
     if (isDumpText(text)) {
         return dumpInsteadOfFile(folder.displayPath(name));
     }
-    if (!beginsLikePaste(text.substr(0, kPasteHeadBytes))) {
+    if (!beginsLikePaste(text)) {
         return std::nullopt;
     }
     const Result<std::optional<DirEntry>> entry = folder.find(name);
-    return openPaste(text, folder.displayPath(""), entry ? entry.value().value_or(DirEntry{name}) : DirEntry{name});
+    const bool isListed = entry && entry.value();
+    return openPaste(text, folder.displayPath(""), isListed ? *entry.value() : DirEntry{name});
 }
 
 std::optional<Result<Opened>> openPastedStream(int fd, const std::string& name, const RunContext& context)
@@ -94,6 +104,7 @@ std::optional<Result<Opened>> openPastedStream(int fd, const std::string& name, 
         return std::nullopt;
     }
     std::string text;
+    // Reading stops once the text exceeds the limit, and openPaste() then refuses it.
     const Result<FileContent> read = readPipedText(
         fd, name, context, [&text](std::string_view block) { return text.append(block).size() <= kMaxPastedBytes; });
     return read ? openPaste(text, "stdin", DirEntry{"paste"}) : read.error();

@@ -11,7 +11,7 @@ std::optional<Result<Opened>> openPastedFile(const Directory& folder, const std:
 /// The same for a pipe or file, which is only read if the result is not empty.
 std::optional<Result<Opened>> openPastedStream(int fd, const std::string& name, const RunContext& context);
 
-/// Reads nothing.
+/// Whether the next bytes of a pipe or file begin like a paste. They are left to be read.
 bool continuesWithPaste(int fd, const RunContext& context);
 
 } // namespace core

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/kafka_names.h"
+#include "core/base/parallel.h"
 #include "core/format/last_indexed.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
@@ -15,6 +16,8 @@
 namespace core {
 
 namespace {
+
+constexpr std::size_t kDirsInChunk = 512; // that one thread looks into at a time
 
 constexpr std::uint64_t kMostHopBytes = std::uint64_t{64} << 20;
 constexpr const char* kIndexCacheDir = "remote-log-index-cache"; // tiered storage; the broker skips it
@@ -419,30 +422,49 @@ std::optional<Offset> glanceSegmentEnd(const PartitionDir& partition, const Segm
 
 Result<LogDirListing> listLogDir(const Directory& directory)
 {
-    const Result<std::vector<DirEntry>> entries = directory.names("");
+    return listLogDir(directory, {.threads = 1});
+}
+
+Result<LogDirListing> listLogDir(const Directory& directory, const RunContext& context)
+{
+    Result<std::vector<DirEntry>> entries = directory.names("");
     if (!entries) {
         return entries.error();
     }
+    std::vector<DirEntry>& dirs = entries.value();
+    std::erase_if(
+        dirs, [](const DirEntry& entry) { return entry.kind != EntryKind::Directory || entry.name == kIndexCacheDir; });
+
     // A set lists what this function has found in its members, unless the user named single directories.
     const auto* const set = dynamic_cast<const LogDirSet*>(&directory);
     const bool known = set != nullptr && std::ranges::none_of(set->members(), &LogDirSet::Member::partial);
+    const auto listChunk = [&](std::size_t chunk) {
+        LogDirListing part;
+        for (std::size_t i = chunk * kDirsInChunk; i < std::min(dirs.size(), (chunk + 1) * kDirsInChunk); ++i) {
+            const std::string& name = dirs[i].name;
+            const bool parses = parsePartitionDirName(name).has_value();
+            const bool isPartition =
+                known || ((parses || holdsSegments(directory, name)) &&
+                          (isOrdinaryPartition(directory, name) || !isLogDirContainer(directory, name)));
+            if (isPartition) {
+                part.partitionDirs.push_back(name);
+            }
+            if (!isPartition || (!parses && directory.hasRootFiles())) {
+                part.foreignDirs.push_back(name);
+            }
+        }
+        return part;
+    };
+
     LogDirListing listing;
-    for (const DirEntry& entry : entries.value()) {
-        if (entry.kind != EntryKind::Directory || entry.name == kIndexCacheDir) {
-            continue;
-        }
-        const bool parses = parsePartitionDirName(entry.name).has_value();
-        const bool isPartition =
-            known || ((parses || holdsSegments(directory, entry.name)) &&
-                      (isOrdinaryPartition(directory, entry.name) || !isLogDirContainer(directory, entry.name)));
-        if (isPartition) {
-            listing.partitionDirs.push_back(entry.name);
-        }
-        if (!isPartition || (!parses && directory.hasRootFiles())) {
-            listing.foreignDirs.push_back(entry.name);
-        }
-    }
-    return listing;
+    const auto append = [&listing](std::size_t, LogDirListing part) {
+        std::ranges::move(part.partitionDirs, std::back_inserter(listing.partitionDirs));
+        std::ranges::move(part.foreignDirs, std::back_inserter(listing.foreignDirs));
+        return true;
+    };
+    const std::size_t chunks = (dirs.size() + kDirsInChunk - 1) / kDirsInChunk;
+    const Status listed = parallelOrdered<LogDirListing>(chunks, context.withoutProgress(), listChunk, append);
+    return listed ? Result<LogDirListing>(std::move(listing)) : listed.error();
 }
 
 Result<FileContent> openFile(const PartitionDir& partition, const std::string& file)

@@ -111,6 +111,8 @@ struct LogDirListing {
     std::vector<std::string> foreignDirs;
 };
 Result<LogDirListing> listLogDir(const Directory& directory);
+/// The same on the threads of `context`, for a caller that waits for thousands of partitions.
+Result<LogDirListing> listLogDir(const Directory& directory, const RunContext& context);
 
 /// Opens a file of the partition dir.
 Result<FileContent> openFile(const PartitionDir& partition, const std::string& file);

@@ -1,3 +1,7 @@
+// A scrubbed copy is recognised by a mark: on its directory, in its meta.properties or in its batches. Seglens 0.2.0
+// did not mark batches, so without a mark the first records are compared with what scrubbing writes. A load test can
+// produce such records too, which is why RecordOrigin has degrees of certainty.
+
 #include "core/segment/scrubbed.h"
 
 #include <algorithm>
@@ -26,43 +30,56 @@ public:
     {
         const std::string_view key = textOf(record.key.value_or(Bytes()));
         const std::string_view value = textOf(record.value.value_or(Bytes()));
-        const bool json = value.size() >= 2 && value.front() == '{' && value.back() == '}' &&
-                          consistsOf(value.substr(1, value.size() - 2), " ");
-        const bool registry = value.starts_with(std::string_view("\0\0\0\0\1", 5)) && consistsOf(value.substr(5), "x");
-        const bool headers = std::ranges::all_of(record.headers, [](const RecordHeader& header) {
+
+        // Filler keeps the form of a value: "{   }" for JSON, the header of Schema Registry with x's, or only x's.
+        const bool isJsonFiller = value.size() >= 2 && value.front() == '{' && value.back() == '}' &&
+                                  consistsOf(value.substr(1, value.size() - 2), " ");
+        // The header is a zero byte and the schema ID, which scrubbing sets to 1.
+        const bool isRegistryFiller =
+            value.starts_with(std::string_view("\0\0\0\0\1", 5)) && consistsOf(value.substr(5), "x");
+        const bool valueIsFiller = isJsonFiller || isRegistryFiller || consistsOf(value, "x");
+        const bool headersAreFiller = std::ranges::all_of(record.headers, [](const RecordHeader& header) {
             return consistsOf(textOf(header.key), "x") && consistsOf(textOf(header.value.value_or(Bytes())), "x");
         });
-        // A pseudonym is a number with leading zeros, and decimal from 6 bytes on.
-        const bool pseudonym = key.size() >= 6 ? consistsOf(key, "0123456789") : key.size() < 4 || key.front() == '0';
-        real_ = !(json || registry || consistsOf(value, "x")) || !headers || !pseudonym;
+        // A key is replaced by a pseudonym, which is a number with leading zeros, and decimal from 6 bytes on.
+        const bool keyIsPseudonym =
+            key.size() >= 6 ? consistsOf(key, "0123456789") : key.size() < 4 || key.front() == '0';
+        real_ = !valueIsFiller || !headersAreFiller || !keyIsPseudonym;
+
         if (!value.empty()) {
-            odd_ = odd_ || (valueBytes_ != 0 && valueBytes_ != value.size()) || (key.size() > 1 && key.front() == '0');
+            unlikeLoadTest_ = unlikeLoadTest_ || (valueBytes_ != 0 && valueBytes_ != value.size()) ||
+                              (key.size() > 1 && key.front() == '0');
             valueBytes_ = value.size();
-            telling_ = telling_ || (json && value.size() > 3) || (registry && value.size() > 6) ||
-                       !record.headers.empty() || key.starts_with("000");
+            // The sizes demand at least two bytes of filler, so "{}" and "{ }" prove nothing.
+            hasScrubbedForm_ = hasScrubbedForm_ || (isJsonFiller && value.size() > 3) ||
+                               (isRegistryFiller && value.size() > 6) || !record.headers.empty() ||
+                               key.starts_with("000");
         }
         return !real_;
     }
 
     bool isReal() const { return real_; }
 
-    /// `alone`: no meta.properties shows that the log dir is not scrubbed.
-    RecordOrigin origin(bool alone) const
+    /// `lacksMeta`: no meta.properties shows that the log dir is not scrubbed.
+    RecordOrigin origin(bool lacksMeta) const
     {
-        if (real_ || valueBytes_ == 0) {
-            return real_ ? RecordOrigin::Real : RecordOrigin::None;
+        if (real_) {
+            return RecordOrigin::Real;
         }
-        if (telling_ || (odd_ && alone)) {
+        if (valueBytes_ == 0) {
+            return RecordOrigin::None;
+        }
+        if (hasScrubbedForm_ || (unlikeLoadTest_ && lacksMeta)) {
             return RecordOrigin::LikeScrubbed;
         }
-        return alone ? RecordOrigin::Ambiguous : RecordOrigin::Uniform;
+        return lacksMeta ? RecordOrigin::Ambiguous : RecordOrigin::Uniform;
     }
 
 private:
     bool real_ = false;
-    bool telling_ = false;
-    bool odd_ = false;           // for a load test: values of several sizes, or keys with leading zeros
-    std::size_t valueBytes_ = 0; // of the last value
+    bool hasScrubbedForm_ = false; // filler of a form that only scrubbing writes
+    bool unlikeLoadTest_ = false;  // values of several sizes, or keys with leading zeros
+    std::size_t valueBytes_ = 0;   // of the last value
 };
 
 std::optional<BatchHeader> intactBatchAt(const FileContent& log, std::uint64_t pos)
@@ -86,6 +103,7 @@ bool isScrubbedLogDir(const Directory& logDir)
     constexpr std::uint64_t kHeadBytes = 256;
     const Result<FileContent> meta = logDir.open(kMetaPropertiesFile);
     // Java writes the date there: "#Sun Dec 27 08:56:34 UTC 2026".
+    // Scrubbing turns its letters and digits into x's.
     return meta && textOf(meta.value().bytes(0, kHeadBytes)).find("#xxx xxx xx xxxxxxxx ") != std::string_view::npos;
 }
 
@@ -96,6 +114,8 @@ RecordOrigin recordOriginOf(const PartitionDir& partition)
     if ((path && markOf(joinPath(*path, partition.dir), kScrubbedMark)) || isScrubbedLogDir(logDir)) {
         return RecordOrigin::Scrubbed;
     }
+
+    // The first batch of every segment is asked for its mark, but only the first few batches are decoded.
     FillerSample sample;
     BatchDecoder decoder;
     int sampled = 0;
@@ -113,9 +133,10 @@ RecordOrigin recordOriginOf(const PartitionDir& partition)
             batch = intactBatchAt(log.value(), batch->end());
         }
     }
-    return sample.origin(!partition.root->meta);
+    return sample.origin(/*lacksMeta=*/!partition.root->meta);
 }
 
+/// The less certain it is that the source is filler, the more certain it must be that the target is not.
 bool bringsFiller(RecordOrigin source, RecordOrigin target)
 {
     switch (source) {
@@ -150,7 +171,8 @@ std::vector<bool> fillerAmong(const std::vector<const PartitionDir*>& copies)
 
 Error scrubbedSource(const std::string& path)
 {
-    return makeError(Errc::Refused, CORE_TEXT("core", "%1 was scrubbed, so its records are filler"), {arg::path(path)});
+    return makeError(Errc::Refused, CORE_TEXT("core", "%1 was scrubbed, so its records contain only filler data"),
+                     {arg::path(path)});
 }
 
 } // namespace core

@@ -5,6 +5,7 @@
 
 namespace core {
 
+/// From the least to the most surely scrubbed. bringsFiller() relies on this order.
 enum class RecordOrigin : std::uint8_t {
     None, // there is no record to tell by
     Real,

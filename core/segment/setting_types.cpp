@@ -1,4 +1,6 @@
 // The types that KafkaConfig and LogConfig of Kafka 3.9 and 4.4 declare. Of the lists, only those that Seglens reads.
+// The names of one type form one string, separated by spaces. To add a setting, put its name into that string.
+// setting_value.cpp parses and validates a value by this type. A name that is not listed counts as a String.
 
 #include "core/base/pieces.h"
 #include "core/segment/setting_value.h"

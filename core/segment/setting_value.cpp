@@ -41,14 +41,32 @@ std::string_view choicesOf(std::string_view name)
     return found == std::end(kChoices) ? std::string_view() : found->second;
 }
 
+/// `choices` is separated by commas. Each item of a list must be among them.
 bool isAmongChoices(std::string_view value, SettingType type, std::string_view choices)
 {
-    return std::ranges::all_of(type == SettingType::List ? piecesOf(value, ",") : std::vector{value},
-                               [choices](std::string_view word) {
-                                   return std::ranges::any_of(piecesOf(choices, ","), [word](std::string_view choice) {
-                                       return equalsInAnyCase(word, withoutBlanks(choice));
-                                   });
-                               });
+    const auto isChoice = [choices](std::string_view word) {
+        return std::ranges::any_of(piecesOf(choices, ","), [word](std::string_view choice) {
+            return equalsInAnyCase(word, withoutBlanks(choice));
+        });
+    };
+    return type == SettingType::List ? std::ranges::all_of(piecesOf(value, ","), isChoice) : isChoice(value);
+}
+
+bool isIntegerSetting(SettingType type)
+{
+    return type == SettingType::Short || type == SettingType::Int || type == SettingType::Long;
+}
+
+std::int64_t largestValueOf(SettingType integerType)
+{
+    switch (integerType) {
+    case SettingType::Short:
+        return INT16_MAX;
+    case SettingType::Int:
+        return INT32_MAX;
+    default:
+        return INT64_MAX;
+    }
 }
 
 template <class T>
@@ -81,8 +99,11 @@ std::optional<std::int64_t> settingNumber(std::string_view text)
 std::optional<double> settingRatio(std::string_view text)
 {
     text = trimmedAsJava(text);
+
+    // Java accepts a plus sign and a type suffix, as in "+0.5d". std::from_chars does not.
     text.remove_prefix(text.starts_with('+') ? 1 : 0);
     text.remove_suffix(!text.empty() && text.find_last_of("dDfF") == text.size() - 1 ? 1 : 0);
+
     double value = 0;
     const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
     return fault == std::errc{} && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
@@ -95,13 +116,13 @@ std::string canonicalSetting(std::string_view name, std::string_view text)
     if (const std::optional<bool> flag = type == SettingType::Boolean ? settingFlag(text) : std::nullopt) {
         return *flag ? "true" : "false";
     }
-    if (const auto number =
-            type >= SettingType::Short && type <= SettingType::Long ? settingNumber(text) : std::nullopt) {
+    if (const auto number = isIntegerSetting(type) ? settingNumber(text) : std::nullopt) {
         return std::to_string(*number);
     }
     if (type != SettingType::List) {
         return std::string(text);
     }
+
     std::string list;
     for (const std::string_view item : piecesOf(text, ",")) {
         list.append(list.empty() ? "" : ",").append(trimmedAsJava(item));
@@ -133,14 +154,17 @@ Text expectedInsteadOf(const std::string& name, std::string_view text)
                    ? Text()
                    : sentence(CORE_TEXT("core", "one of %1"), {arg::name(std::string(choices))});
     }
+
     const std::optional<std::int64_t> number = settingNumber(value);
     if (!number) {
         return sentence(CORE_TEXT("core", "an integer"));
     }
-    const std::int64_t most = type == SettingType::Short ? INT16_MAX : type == SettingType::Int ? INT32_MAX : INT64_MAX;
+    const std::int64_t most = largestValueOf(type);
     if (*number > most || *number < -most - 1) {
         return sentence(CORE_TEXT("core", "a number up to %1"), {arg::number(most)});
     }
+
+    // setSetting() knows the lower limits of the settings that Seglens uses.
     Settings scratch;
     return setSetting(scratch, name, value, SettingSource::BrokerFile) ? Text()
                                                                        : sentence(CORE_TEXT("core", "a larger number"));

@@ -24,19 +24,22 @@ std::optional<TxnMarker> readTxnMarker(BatchDecoder& decoder, Bytes log, const B
     decoder.decode(log, header, [&](const Record& record) {
         const std::optional<std::int16_t> type = record.key ? controlType(*record.key) : std::nullopt;
         const bool abort = type == static_cast<std::int16_t>(ControlType::Abort);
-        if ((abort || type == static_cast<std::int16_t>(ControlType::Commit)) && record.value &&
-            record.value->size() >= kMarkerValueBytes) {
-            const bool appended = header.timestampType() == TimestampType::LogAppendTime;
-            marker = TxnMarker{header.baseOffset,
-                               header.partitionLeaderEpoch,
-                               header.producerId,
-                               header.producerEpoch,
-                               loadBe<std::int32_t>(record.value->data() + kMarkerVersionBytes),
-                               abort,
-                               appended ? header.baseTimestamp : header.maxTimestamp,
-                               appended ? std::optional(header.maxTimestamp) : std::nullopt};
+        const bool commit = type == static_cast<std::int16_t>(ControlType::Commit);
+        if ((abort || commit) && record.value && record.value->size() >= kMarkerValueBytes) {
+            marker = TxnMarker{.offset = header.baseOffset,
+                               .leaderEpoch = header.partitionLeaderEpoch,
+                               .producerId = header.producerId,
+                               .producerEpoch = header.producerEpoch,
+                               .coordinatorEpoch = loadBe<std::int32_t>(record.value->data() + kMarkerVersionBytes),
+                               .abort = abort,
+                               .timestamp = header.maxTimestamp};
+            // LogAppendTime overwrites the max timestamp, but the base timestamp is still the marker's own.
+            if (header.timestampType() == TimestampType::LogAppendTime) {
+                marker->timestamp = header.baseTimestamp;
+                marker->appendTime = header.maxTimestamp;
+            }
         }
-        return false;
+        return false; // only the first record counts
     });
     return marker;
 }
@@ -48,6 +51,7 @@ std::vector<std::byte> writeTxnMarker(const TxnMarker& marker)
     storeBe(&key[kMarkerVersionBytes],
             static_cast<std::int16_t>(marker.abort ? ControlType::Abort : ControlType::Commit));
     storeBe(&value[kMarkerVersionBytes], marker.coordinatorEpoch);
+
     BatchWriter writer({.baseOffset = marker.offset,
                         .lastOffset = marker.offset,
                         .maxTimestamp = marker.appendTime.value_or(marker.timestamp),

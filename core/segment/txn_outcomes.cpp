@@ -1,3 +1,12 @@
+// The scan has a cursor, at_, that moves forward through the log in steps of 256 KiB, and two tables:
+//   - open_:  the transactions whose batches the cursor has passed, but not yet their marker
+//   - ended_: the transactions whose end it has passed, each with its range in the log and its outcome
+// A question is answered from ended_ if possible. Otherwise the cursor moves on until the producer's transaction ends,
+// after jumping to the batch if it has not been following that transaction.
+//
+// Corrupt or missing data may have held a marker, and then the producer's next marker belongs to a later transaction.
+// So such data ends every transaction that it may concern as Unknown, rather than let an aborted one show as committed.
+
 #include "core/segment/txn_outcomes.h"
 
 #include <algorithm>
@@ -46,6 +55,7 @@ bool isMarkerOf(std::int64_t producerId, Bytes marker, std::uint32_t crc)
     return computeBatchCrc(Bytes(copy).first(marker.size()), 2) == crc;
 }
 
+/// Whether the first batches of a segment show the work of the log cleaner: gaps, removed records or a delete horizon.
 bool startsCompacted(const PartitionDir& partition, const Segment& segment)
 {
     const Result<FileContent> log = openFile(partition, segment.log.name);
@@ -88,6 +98,8 @@ public:
         if (!batch.isControl()) {
             return resolve(batch.producerId, place, context);
         }
+
+        // A marker has its own outcome.
         const bool readable = load(place.segment) && batch.end() <= log_.size() &&
                               computeBatchCrc(log_.bytes(place.pos, batch.size), batch.magic) == batch.crc;
         return readable ? markerOutcome(log_.bytes(), batch) : TxnOutcome::Unknown;
@@ -100,17 +112,26 @@ public:
     }
 
 private:
-    /// The outcome of all batches of a producer from `from` up to the place in its key.
+    /// The outcome of all batches of a producer from `from` up to the end that its EndKey names.
     struct Ended {
         LogPlace from;
         TxnOutcome outcome = TxnOutcome::Unknown;
     };
-    using EndKey = std::pair<std::int64_t, LogPlace>;
+    struct EndKey {
+        std::int64_t producerId = 0;
+        LogPlace end;
+        friend bool operator<(const EndKey& a, const EndKey& b)
+        {
+            return a.producerId != b.producerId ? a.producerId < b.producerId : a.end < b.end;
+        }
+    };
 
+    /// The ended transaction to which the producer's batch at `place` belongs; null if none is remembered.
     Ended* endedAt(std::int64_t producerId, LogPlace place)
     {
         const auto found = ended_.lower_bound({producerId, place});
-        const bool covers = found != ended_.end() && found->first.first == producerId && !(place < found->second.from);
+        const bool covers =
+            found != ended_.end() && found->first.producerId == producerId && !(place < found->second.from);
         return covers ? &found->second : nullptr;
     }
 
@@ -120,31 +141,41 @@ private:
         if (ended != nullptr) {
             return ended->outcome;
         }
+
+        // The cursor can go on from where it is only if it has passed this batch while following its transaction.
         const auto followed = open_.find(producerId);
-        if (followed == open_.end() || place < followed->second || !(place < at_)) {
+        const bool isFollowed = followed != open_.end() && !(place < followed->second) && place < at_;
+        if (!isFollowed) {
             restart(place);
             open_.emplace(producerId, place);
         }
+
+        // A step can end this transaction and begin the producer's next one, so open_ alone does not tell when to stop.
         while (open_.contains(producerId) && (ended = endedAt(producerId, place)) == nullptr) {
             if (!step(context)) {
                 open_.clear();
                 return TxnOutcome::Unknown;
             }
         }
-        ended = ended != nullptr ? ended : endedAt(producerId, place);
+        if (ended == nullptr) {
+            ended = endedAt(producerId, place);
+        }
         return ended != nullptr ? ended->outcome : TxnOutcome::Unknown;
     }
 
+    /// Moves the cursor to `place`, and makes room in ended_.
     void restart(LogPlace place)
     {
         open_.clear();
         at_ = place;
         keptFrom_ = place.pos;
-        next_.reset();
-        if (ended_.size() >= most_ / 2) { // long transactions are the costly ones to find again
+        nextOffset_.reset();
+
+        // Forget the short transactions first, because the long ones are costly to find again.
+        if (ended_.size() >= most_ / 2) {
             std::erase_if(ended_, [](const auto& entry) {
                 const LogPlace from = entry.second.from;
-                return entry.first.second < LogPlace{from.segment, from.pos + kTxnStepBytes};
+                return entry.first.end < LogPlace{from.segment, from.pos + kTxnStepBytes};
             });
             if (ended_.size() >= most_ / 4) {
                 ended_.clear();
@@ -162,15 +193,17 @@ private:
         return loaded_.has_value();
     }
 
-    /// False if stopped.
+    /// Moves the cursor on by one step, or to the next segment. False if stopped.
     bool step(const RunContext& context)
     {
         if (at_.segment >= partition_.segments.size()) {
+            // A transaction without a marker is only known to be open if the files reach the real end of the log.
             const bool partial = dynamic_cast<const LoneFile*>(partition_.directory.get()) != nullptr ||
                                  partition_.segments.empty() || !partition_.segments.back().isActive();
             endAll(at_, partial ? TxnOutcome::Unknown : TxnOutcome::Open);
             return true;
         }
+
         const bool readable = load(at_.segment);
         if (!readable || at_.pos >= log_.size()) {
             at_ = {at_.segment + 1, 0};
@@ -178,9 +211,10 @@ private:
             if (!readable || lacksSegmentBefore(at_.segment)) {
                 endAll({at_.segment - 1, UINT64_MAX}, TxnOutcome::Unknown);
             }
-            next_.reset();
+            nextOffset_.reset();
             return true;
         }
+
         const Result<WalkSummary> walked =
             walkLog(log_, {.from = at_.pos, .to = at_.pos + kTxnStepBytes}, {.stop = context.stop, .threads = 1},
                     [this](const WalkBlock& block) {
@@ -194,21 +228,26 @@ private:
             return false;
         }
         at_.pos += std::max<std::uint64_t>(walked.value().bytes, 1);
-        if (at_.pos >= keptFrom_ + kTxnKeptBytes) { // with an overlap, since a fault also maps earlier pages
+
+        // Release the pages behind the cursor. The ranges overlap, since a page fault also maps earlier pages.
+        if (at_.pos >= keptFrom_ + kTxnKeptBytes) {
             log_.giveBack(keptFrom_ - std::min(keptFrom_, kTxnKeptBytes), at_.pos);
             keptFrom_ = at_.pos;
         }
         return true;
     }
 
-    /// Compaction leaves gaps too, but never removes a marker before the batches of its transaction.
+    /// Whether a segment, and possibly a marker with it, was lost before this one. Gaps that compaction left do not
+    /// count, because it never removes a marker before the batches of its transaction.
     bool lacksSegmentBefore(std::size_t index) const
     {
         const std::vector<Segment>& segments = partition_.segments;
         if (index == segments.size() || open_.empty()) {
             return false;
         }
-        const Offset end = next_.value_or(segments[index - 1].base);
+
+        // Gaps below the cleaner checkpoint are from compaction. Without a checkpoint, the two segments must show it.
+        const Offset end = nextOffset_.value_or(segments[index - 1].base);
         if (partition_.cleanerPoint) {
             return std::max(end, *partition_.cleanerPoint) < segments[index].base;
         }
@@ -220,7 +259,8 @@ private:
     {
         const BatchHeader& header = batch.header;
         const LogPlace place{at_.segment, static_cast<std::uint64_t>(header.pos.value)};
-        next_ = header.nextOffset();
+        nextOffset_ = header.nextOffset();
+        // A corrupt batch that is small enough may be a marker, even if its control bit is not set.
         if (!batch.crcValid() && header.size <= kLargestMarker && !isSurelyData(header)) {
             takeCorruptMarker(header, place);
         } else if (header.isTransactional() && !header.isControl()) {
@@ -233,24 +273,29 @@ private:
     void take(const DamagedRange& range)
     {
         const LogPlace place{at_.segment, static_cast<std::uint64_t>(range.from.value)};
+        // Bytes in whose place no offset is missing, such as preallocated zeros, cannot have held a marker.
         const std::optional<Offset> after = range.atEnd ? partition_.segments[at_.segment].nextBase : range.nextGood;
-        if (after ? after == next_ : range.kind == DamageKind::ZeroTail && range.zeroFrom <= place.pos) {
-            return; // no offset is missing
+        const bool isOnlyZeros = range.kind == DamageKind::ZeroTail && range.zeroFrom <= place.pos;
+        const bool noOffsetIsMissing = after ? after == nextOffset_ : isOnlyZeros;
+        if (noOffsetIsMissing) {
+            return;
         }
+
+        // If the corrupt bytes are a single batch with a readable header, they concern at most one transaction.
         const std::optional<BatchHeader> first = readTornHeader(log_.bytes(place.pos, range.bytes));
         const bool oneBatch =
             first && first->magic == 2 && (after ? after == first->nextOffset() : range.kind == DamageKind::TornTail);
         if (oneBatch && isSurelyData(*first)) {
-            next_ = first->nextOffset();
+            nextOffset_ = first->nextOffset();
         } else if (oneBatch && looksLikeMarker(*first)) {
-            next_ = first->nextOffset();
+            nextOffset_ = first->nextOffset();
             end(first->producerId, place, TxnOutcome::Unknown);
         } else {
             endAll(place, TxnOutcome::Unknown);
         }
     }
 
-    // Each rests on several fields, because the header may be what is corrupt.
+    // Both tests rest on several fields, because the header may be what is corrupt.
     static bool isSurelyData(const BatchHeader& header)
     {
         return !header.isControl() && (header.isTransactional() ? header.baseSequence >= 0 : header.producerId == -1);
@@ -267,6 +312,8 @@ private:
             endAll(place, TxnOutcome::Unknown);
             return;
         }
+
+        // The producer ID may be what is corrupt. The CRC then shows which open transaction the marker belongs to.
         const auto owner = std::ranges::find_if(open_, [&](const auto& entry) {
             return isMarkerOf(entry.first, log_.bytes(place.pos, header.size), header.crc);
         });
@@ -279,6 +326,7 @@ private:
     void takeData(std::int64_t producerId, LogPlace place)
     {
         const auto followed = open_.find(producerId);
+        // If the cursor has run into a transaction whose end is known, extend that back to where it began to follow.
         if (Ended* const known = endedAt(producerId, place)) {
             if (followed != open_.end()) {
                 known->from = std::min(known->from, followed->second);
@@ -310,23 +358,44 @@ private:
     std::map<EndKey, Ended> ended_;
     std::unordered_map<std::int64_t, LogPlace> open_; // by producer: the first batch seen; no marker up to at_
     LogPlace at_;
-    std::uint64_t keptFrom_ = 0;
-    std::optional<Offset> next_; // after the last batch seen in this segment
-    std::optional<std::size_t> loaded_;
+    std::uint64_t keptFrom_ = 0;        // the pages before this position have been released
+    std::optional<Offset> nextOffset_;  // after the last batch seen in this segment
+    std::optional<std::size_t> loaded_; // the segment in log_
     FileContent log_;
 };
 
 std::string_view outcomeName(TxnOutcome outcome)
 {
-    static constexpr std::array<std::string_view, 5> kNames = {"", "committed", "aborted", "open", "unknown"};
-    return kNames.at(static_cast<std::size_t>(outcome));
+    switch (outcome) {
+    case TxnOutcome::Committed:
+        return "committed";
+    case TxnOutcome::Aborted:
+        return "aborted";
+    case TxnOutcome::Open:
+        return "open";
+    case TxnOutcome::Unknown:
+        return "unknown";
+    case TxnOutcome::None:
+        break;
+    }
+    return "";
 }
 
 Text outcomeText(TxnOutcome outcome)
 {
-    static constexpr std::array kWords = {CORE_TEXT("core", "committed"), CORE_TEXT("core", "aborted"),
-                                          CORE_TEXT("core", "open"), CORE_TEXT("core", "unknown")};
-    return outcome == TxnOutcome::None ? Text{} : sentence(kWords.at(static_cast<std::size_t>(outcome) - 1));
+    switch (outcome) {
+    case TxnOutcome::Committed:
+        return sentence(CORE_TEXT("core", "committed"));
+    case TxnOutcome::Aborted:
+        return sentence(CORE_TEXT("core", "aborted"));
+    case TxnOutcome::Open:
+        return sentence(CORE_TEXT("core", "open"));
+    case TxnOutcome::Unknown:
+        return sentence(CORE_TEXT("core", "unknown"));
+    case TxnOutcome::None:
+        break;
+    }
+    return {};
 }
 
 TxnOutcomes::TxnOutcomes(PartitionDir partition, std::size_t mostRemembered)

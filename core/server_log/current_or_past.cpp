@@ -45,7 +45,7 @@ constexpr std::int64_t kLastHourMs = 3'600'000;
 
 constexpr auto kSignsOfFailover =
     std::to_array<std::string_view>({"leader-changed", "session-lost", "follower-left-isr", "broker-unreachable",
-                                     "quorum-without-leader", "controller-slow"});
+                                     "quorum-without-leader", "standby-controller-asked", "controller-slow"});
 
 /// Whether the line does not say what is wrong.
 bool isVague(const LogMessage& message)

@@ -225,6 +225,9 @@ void LogEntryReader::beginEntry(std::string_view line, const LineHead& head)
     entry_.messageStart = head.size;
     entry_.messageEnd = line.size();
     digest_.end = entry_.at;
+    if (digest_.firstTime == 0) {
+        digest_.firstTime = head.time;
+    }
 
     // A line without a level continues a message of several lines and keeps its level, unless the JVM printed it.
     if (head.level == LogLevel::None) {

@@ -125,8 +125,10 @@ struct LogDigest {
 
     // The file.
     std::string source = {};
+    std::string searched = {};          // the folder or archive that `source` is relative to; empty: it was named
     std::string container = {};         // if the file has the output of several
     std::vector<LogDigest> others = {}; // the further containers or logs in the file
+    std::int64_t firstTime = 0;         // as in LogMoment
     LogMoment end = {};
     bool oldestLeftOut = false; // it has the newest line first, and is longer than kMostReversedBytes
     bool hasLevels = false;     // some line has a level such as INFO

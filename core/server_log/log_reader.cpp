@@ -4,7 +4,7 @@
 // 1. feed() makes all line ends "\n". If the newest line comes first, it only collects the text, which finish() then
 //    reads in the order of time.
 // 2. splitIntoLines() cuts the blocks into lines, without a copy unless a line spans two blocks.
-// 3. takeLine() removes colour codes and the prefixes of Docker, Kubernetes and systemd, and unpacks JSON records.
+// 3. takeLine() removes colour codes and the prefixes of Docker, systemd and log viewers, and unpacks JSON records.
 // 4. passToReader() gives the line to the reader of its log. One file can hold several logs: those of several
 //    containers, told by their prefix, or logs that were joined with cat.
 // 5. finish() reads a short text again in case it was wrapped (wrapped_text.h), and collects the digests.
@@ -166,8 +166,12 @@ std::string_view MessageScanner::takePrefix(std::string_view line, std::string& 
         storage = plainText(line);
         line = storage;
     }
-    const BareLine bare = withoutPrefix(line);
-    machineWritten_ = machineWritten_ || bare.text.size() < line.size();
+    const BareLine known = withoutPrefix(line);
+    BareLine bare = prefixes_.strip(known.text);
+    if (!known.container.empty()) {
+        bare.container = known.container;
+    }
+    machineWritten_ = machineWritten_ || known.text.size() < line.size() || prefixes_.hasRecurred();
     if (!bare.container.empty() && bare.container != container_) {
         selectContainer(bare.container);
     }

@@ -3,6 +3,7 @@
 
 #include "core/server_log/entry_reader.h"
 #include "core/server_log/line_order.h"
+#include "core/server_log/lines/learned_prefix.h"
 #include "core/server_log/wrapped_text.h"
 
 namespace core {
@@ -49,6 +50,7 @@ private:
     std::int64_t lineNumber_ = 0;
     std::int64_t reversedLine_ = 0; // for a text with the newest line first: the number that the user is shown
     bool machineWritten_ = false;   // some lines had a prefix or were JSON, so none was wrapped
+    LearnedPrefixes prefixes_;
 
     // The logs in the file.
     std::vector<LogEntryReader> logs_; // never empty

@@ -13,6 +13,7 @@
 #include <set>
 
 #include "core/server_log/messages/message_rows.h"
+#include "core/server_log/rotated_logs.h"
 #include "core/server_log/tell_story.h"
 
 namespace core {
@@ -24,64 +25,84 @@ namespace {
 struct LogInFile {
     const LogDigest* log;
     std::string_view container; // empty unless its file has several
+    std::optional<std::int32_t> nodeId;
+};
+
+/// The hosts of a cluster all have logs/server.log, so a folder is known only together with the input that has it.
+struct LogFolder {
+    std::string_view searched = {};
+    std::string_view path = {};
+    // NOLINTNEXTLINE(modernize-use-nullptr)
+    friend auto operator<=>(const LogFolder&, const LogFolder&) = default;
 };
 
 /// Logs with equal authors make one story. The stories are returned in this order, so those of known nodes come first.
 struct StoryAuthor {
     std::int32_t nodeId = INT32_MAX; // this value if it is unknown
-    std::string_view path = {}; // of an unknown node: the folder of a broker's logs, or the file of another program
+    LogFolder folder = {};           // of an unknown node
+    std::string_view file = {};      // of another program than a broker
     std::string_view container = {}; // of an unknown node
     // NOLINTNEXTLINE(modernize-use-nullptr)
     friend auto operator<=>(const StoryAuthor&, const StoryAuthor&) = default;
 };
 
-std::string_view folderOfSource(std::string_view source)
+std::map<LogFolder, std::vector<LogInFile>> logsByFolder(const std::vector<LogDigest>& files)
 {
-    return source.substr(0, source.rfind('/') + 1);
-}
-
-std::vector<LogInFile> logsInFiles(const std::vector<LogDigest>& files)
-{
-    std::vector<LogInFile> logs;
+    std::map<LogFolder, std::vector<LogInFile>> folders;
     for (const LogDigest& file : files) {
+        const std::string_view source = file.source;
+        std::vector<LogInFile>& logs =
+            folders[{.searched = file.searched, .path = source.substr(0, source.rfind('/') + 1)}];
         const std::string_view container = file.others.empty() ? std::string_view() : file.container;
-        logs.push_back({.log = &file, .container = container});
+        logs.push_back({.log = &file, .container = container, .nodeId = file.nodeId});
         for (const LogDigest& other : file.others) {
-            logs.push_back({.log = &other, .container = other.container});
+            logs.push_back({.log = &other, .container = other.container, .nodeId = other.nodeId});
         }
     }
-    return logs;
+    return folders;
 }
 
-StoryAuthor authorOfLog(const LogInFile& each, const std::set<std::int32_t>& nodesInFolder)
+/// Gives the older logs of a broker whose ID has changed its present one.
+void followChangesOfNodeId(std::vector<LogInFile>& logsOfFolder)
 {
-    const LogDigest& log = *each.log;
-    if (log.nodeId) {
-        return {.nodeId = *log.nodeId};
+    std::vector<const LogDigest*> digests;
+    std::ranges::transform(logsOfFolder, std::back_inserter(digests), &LogInFile::log);
+    const std::vector<std::optional<std::int32_t>> nodes = currentNodesOf(digests);
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        logsOfFolder[i].nodeId = nodes[i];
     }
-    if (!log.ofBroker) {
-        return {.path = log.source, .container = each.container};
+}
+
+StoryAuthor authorOfLog(const LogInFile& each, const LogFolder& folder, const std::set<std::int32_t>& nodesInFolder)
+{
+    if (each.nodeId) {
+        return {.nodeId = *each.nodeId};
+    }
+    if (!each.log->ofBroker) {
+        return {.folder = folder, .file = each.log->source, .container = each.container};
     }
     // Some files of a broker never name it, so they are taken for those of the only node in their folder. One container
     // among several is not, because it is a process of its own and may be another broker.
     if (nodesInFolder.size() == 1 && each.container.empty()) {
         return {.nodeId = *nodesInFolder.begin()};
     }
-    return {.path = folderOfSource(log.source), .container = each.container};
+    return {.folder = folder, .container = each.container};
 }
 
-std::map<StoryAuthor, std::vector<const LogDigest*>> groupByAuthor(const std::vector<LogInFile>& logs)
+std::map<StoryAuthor, std::vector<const LogDigest*>> groupByAuthor(const std::vector<LogDigest>& files)
 {
-    std::map<std::string_view, std::set<std::int32_t>> nodesByFolder;
-    for (const LogInFile& each : logs) {
-        if (each.log->nodeId) {
-            nodesByFolder[folderOfSource(each.log->source)].insert(*each.log->nodeId);
-        }
-    }
-
     std::map<StoryAuthor, std::vector<const LogDigest*>> groups;
-    for (const LogInFile& each : logs) {
-        groups[authorOfLog(each, nodesByFolder[folderOfSource(each.log->source)])].push_back(each.log);
+    for (auto& [folder, logs] : logsByFolder(files)) {
+        followChangesOfNodeId(logs);
+        std::set<std::int32_t> nodes;
+        for (const LogInFile& each : logs) {
+            if (each.nodeId) {
+                nodes.insert(*each.nodeId);
+            }
+        }
+        for (const LogInFile& each : logs) {
+            groups[authorOfLog(each, folder, nodes)].push_back(each.log);
+        }
     }
     return groups;
 }
@@ -99,16 +120,16 @@ void dropErrorsOfOtherProgram(LogStory& story)
 
 std::vector<LogStory> storiesOf(const std::vector<LogDigest>& logs)
 {
-    const std::vector<LogInFile> all = logsInFiles(logs);
     std::map<StoryAuthor, StoryDraft> drafts;
     ClusterTimeline cluster;
-    for (auto& [author, group] : groupByAuthor(all)) {
+    bool hasBroker = false;
+    for (auto& [author, group] : groupByAuthor(logs)) {
         StoryDraft draft = draftOfLogs(std::move(group));
+        hasBroker = hasBroker || draft.story.ofBroker;
         cluster.add(draft.runs, draft.story.matches);
         drafts.emplace(author, std::move(draft));
     }
 
-    const bool hasBroker = std::ranges::any_of(all, [](const LogInFile& each) { return each.log->ofBroker; });
     std::vector<LogStory> stories;
     for (auto& [author, draft] : drafts) {
         LogStory story = tellStory(std::move(draft), cluster);

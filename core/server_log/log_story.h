@@ -31,7 +31,7 @@ struct LogStory {
 };
 
 /// Returns one story for each node. A log that names no node belongs to the only one in its folder, unless it is that
-/// of another container.
+/// of another container. The rotated logs of a broker whose ID has changed make one story.
 std::vector<LogStory> storiesOf(const std::vector<LogDigest>& logs);
 
 /// Returns the matches in the story of a text, which is read as one log even if it is from several containers. Unknown

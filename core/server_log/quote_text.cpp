@@ -91,6 +91,15 @@ Text positionOfQuote(const LogQuote& quote)
                      arg::name(englishTime(quote.at.time).substr(0, kUpToSeconds))});
 }
 
+/// Our sentence has its own punctuation after the quote, which would double a full stop inside it. An ellipsis stays.
+std::string withoutFullStop(std::string words)
+{
+    if (words.ends_with('.') && !words.ends_with("..")) {
+        words.pop_back();
+    }
+    return words;
+}
+
 /// If the line and its cause are too long together, a long cause says enough by itself.
 bool quotesOnlyCause(const LogQuote& quote)
 {
@@ -119,10 +128,10 @@ Text sentenceOf(const LogQuote& quote)
     }
     if (quote.cause.empty() || quotesOnlyCause(quote)) {
         const std::string& words = quote.cause.empty() ? quote.text : quote.cause;
-        return sentence(CORE_TEXT("core", "%1: \"%2\"."), {position, loggedWords(words)});
+        return sentence(CORE_TEXT("core", "%1: \"%2\"."), {position, loggedWords(withoutFullStop(words))});
     }
     return sentence(CORE_TEXT("core", "%1: \"%2\", caused by \"%3\"."),
-                    {position, loggedWords(quote.text), loggedWords(quote.cause)});
+                    {position, loggedWords(withoutFullStop(quote.text)), loggedWords(withoutFullStop(quote.cause))});
 }
 
 std::vector<std::string> quotesIn(const Text& text)

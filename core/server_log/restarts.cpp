@@ -12,6 +12,7 @@
 #include "core/server_log/restarts.h"
 
 #include <algorithm>
+#include <span>
 
 #include "core/server_log/messages/message_rows.h"
 #include "core/server_log/run_failures.h"
@@ -58,7 +59,7 @@ void explainEarlierFailure(StoryDraft& draft, std::size_t index)
     if (draft.streakUpTo(index, failedWhileServing) > 1) {
         cause->role = MessageRole::EndedEarlierRun;
     } else {
-        cause->conclusion = sentence(CORE_TEXT("core", "This ended an earlier run."));
+        cause->conclusion = sentence(CORE_TEXT("core", "This error stopped the broker in an earlier run."));
     }
 }
 
@@ -66,22 +67,32 @@ const char* sentenceOfKill(const BrokerRun& killed)
 {
     if (killed.signal) {
         return CORE_TEXT(
-            "core", "The previous run got a signal, but did not finish its shutdown. Runs without a clean end: %1.");
+            "core",
+            "The previous run received a signal but did not finish shutting down. Runs without a clean shutdown: %1.");
     }
     if (killed.stopping) {
         return CORE_TEXT("core",
-                         "The previous run began to shut down, but did not finish. Runs without a clean end: %1.");
+                         "The previous run began to shut down, but did not finish. Runs without a clean shutdown: %1.");
     }
-    return CORE_TEXT("core", "The previous run ends without an error or a signal. Runs without a clean end: %1.");
+    return CORE_TEXT("core",
+                     "The previous run ended without logging an error or a signal. Runs without a clean shutdown: %1.");
 }
 
 void explainEarlierKill(StoryDraft& draft, const BrokerRun& killed)
 {
-    // The last run is left out, because it may still be running. Unlike failures, kills need not be in a row or recent:
-    // any two in the logs make a problem, provided that the previous run is one of them. The sentence gives their
-    // number.
-    const std::int64_t kills = std::count_if(draft.runs.begin(), std::prev(draft.runs.end()), wasKilled);
-    const MessageRole role = currentIf(kills > 1);
+    // The last run is left out, because it may still be running. The sentence gives the number of all kills.
+    const auto earlierRuns = std::span(draft.runs).first(draft.runs.size() - 1);
+    const std::int64_t kills = std::ranges::count_if(earlierRuns, wasKilled);
+
+    // Unlike failures, kills need not be in a row: two in the last week of the log make a problem. A last run that has
+    // ended with a clean shutdown shows that they are over.
+    constexpr std::int64_t kWeekMs = 604'800'000;
+    const auto wasKilledLately = [&draft](const BrokerRun& run) {
+        return wasKilled(run) && draft.end.time - run.next.time <= kWeekMs;
+    };
+    const BrokerRun& last = draft.runs.back();
+    const bool endedCleanly = last.ready && last.shutDown;
+    const MessageRole role = currentIf(std::ranges::count_if(earlierRuns, wasKilledLately) > 1 && !endedCleanly);
     if (killed.stopsWithoutZooKeeper) {
         draft.conclude(kShutdownWithoutZooKeeper, *killed.stopsWithoutZooKeeper, role,
                        sentence(CORE_TEXT("core", "The previous run never finished its shutdown.")));
@@ -167,9 +178,9 @@ void noteLongRecovery(StoryDraft& draft, const BrokerRun& run)
     const std::int64_t sinceStartMs = draft.end.time - run.start.time;
     if (run.isStarting() && run.isLoadingLogs() && sinceStartMs >= kLongMs) {
         // Recovery ends by itself, so this gets the role that makes it a note.
-        draft.conclude(
-            kStillRecovering, run.start, MessageRole::Past,
-            sentence(CORE_TEXT("core", "The log ends %1 after the start."), {durationInSeconds(sinceStartMs)}));
+        draft.conclude(kStillRecovering, run.start, MessageRole::Past,
+                       sentence(CORE_TEXT("core", "The server log ends %1 after startup began."),
+                                {durationInSeconds(sinceStartMs)}));
     }
 }
 
@@ -183,7 +194,7 @@ void noteHangingShutdown(StoryDraft& draft, const BrokerRun& run)
     }
     const LogMoment& since = *run.stopsWithoutZooKeeper;
     draft.conclude(kShutdownWithoutZooKeeper, since, currentIf(draft.end.time - since.time >= kLongMs),
-                   sentence(CORE_TEXT("core", "The log ends during the shutdown.")));
+                   sentence(CORE_TEXT("core", "The server log ends during the shutdown.")));
 }
 
 } // namespace core

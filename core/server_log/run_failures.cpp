@@ -259,8 +259,8 @@ void explainUnfinishedStart(StoryDraft& draft, std::size_t index)
     if (!run.signal) {
         draft.conclude(
             killed, run.next, MessageRole::EndedStart,
-            sentence(CORE_TEXT("core", "The broker starts again here, but logged no error or signal before that. "
-                                       "It was probably killed with SIGKILL, for example by a memory limit.")));
+            sentence(CORE_TEXT("core", "The broker restarts at this line, with no error or signal logged beforehand. "
+                                       "It was probably killed with SIGKILL, for example because of a memory limit.")));
         return;
     }
 
@@ -269,8 +269,8 @@ void explainUnfinishedStart(StoryDraft& draft, std::size_t index)
     const std::int64_t starts = draft.streakUpTo(index, [](const BrokerRun& each) { return each.isStarting(); });
     if (starts > 1 || run.isLoadingLogs()) {
         const char* const text =
-            starts > 1 ? CORE_TEXT("core", "The broker was stopped from outside during %1 startups in a row. The last "
-                                           "one got SIGTERM or SIGINT after %2, without an error.")
+            starts > 1 ? CORE_TEXT("core", "The broker was stopped externally during %1 consecutive startups. The last "
+                                           "time, it received SIGTERM or SIGINT after %2, with no error logged.")
                        : CORE_TEXT("core", "The broker got SIGTERM or SIGINT %2 into its startup, without an error.");
         draft.conclude(killed, *run.signal, MessageRole::EndedStart,
                        sentence(text, {arg::count(starts), durationInSeconds(run.signal->time - run.start.time)}));

@@ -140,7 +140,7 @@ std::optional<std::int32_t> nodeIdInProperties(const std::string& text)
 std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile file)
 {
     if (hasMoreLinesThan(kMostPropertyLines, file.text)) {
-        return {makeError(Errc::Unsupported, CORE_TEXT("core", "%1 has too many lines for settings"),
+        return {makeError(Errc::Unsupported, CORE_TEXT("core", "%1 has too many lines to be a settings file"),
                           {arg::path(file.source)})};
     }
 
@@ -171,7 +171,7 @@ std::vector<Error> addPropertiesFile(SettingsEvidence& evidence, SettingsFile fi
 
     std::vector<Error> unread;
     if (isTemplate) {
-        unread.push_back(makeError(Errc::Malformed, CORE_TEXT("core", "%1 has a placeholder for %2"),
+        unread.push_back(makeError(Errc::Malformed, CORE_TEXT("core", "%1 has a placeholder instead of a value for %2"),
                                    {arg::path(file.source), arg::name(verdicts.settingWithPlaceholder)}));
     }
     evidence.settings.push_back(std::move(file));

@@ -18,13 +18,13 @@ namespace core {
 struct RecoveredBatches {
     RebuiltIndexes indexes = {};
     std::vector<std::byte> txnEntries = {};
-    Frame::State lastFrame = Frame::State::Whole;
+    Frame::State lastFrame = Frame::State::Whole; // of the bytes at which recovery ended
     Offset end = {};
-    std::vector<EpochEntry> epochs = {}; // each higher than all before it
-    std::optional<Offset> producersEnd = {};
-    bool hasMarkers = false;
+    std::vector<EpochEntry> epochs = {};     // each higher than all before it
+    std::optional<Offset> producersEnd = {}; // the offset up to which the producer state has seen batches
+    bool hasMarkers = false;                 // Kafka versions differ in how they apply transaction markers
 
-    /// Each batch of magic 2 that recovery accepts.
+    /// Call this for each batch of magic 2 that recovery accepts.
     void note(const BatchHeader& header)
     {
         if (header.partitionLeaderEpoch > (epochs.empty() ? -1 : epochs.back().epoch)) {
@@ -38,6 +38,7 @@ struct RecoveredBatches {
 /// Thread-safe.
 class RecoveryCache {
 public:
+    /// Valid only for a recovery that starts with the producer state `before`.
     struct Entry {
         RecoveredBatches batches = {};
         ProducerState::Saved before = {};
@@ -51,6 +52,7 @@ public:
         return found == entries_.end() ? nullptr : found->second;
     }
 
+    /// Does nothing if the cache would take too much memory.
     void keep(const std::string& key, Entry entry)
     {
         constexpr std::size_t kMostBytes = std::size_t{64} << 20;

@@ -67,6 +67,10 @@ struct StartOptions {
     bool keepsFiles = true;
     /// False: StartPrediction::next stays null.
     bool predictsNext = true;
+    /// What the user says about log dirs that have neither a clean shutdown file nor a running broker. Only the case
+    /// reads this (core/case/broker_source.h).
+    enum class Source : std::uint8_t { Auto, LiveCopy, Crashed };
+    Source source = Source::Auto;
 };
 
 enum class StartOp : std::uint8_t {

@@ -85,10 +85,10 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
     std::vector<StartIdentity> all = others;
     all.insert(all.begin(), own);
     if (std::ranges::none_of(all, [](const StartIdentity& each) { return each.file == File::Read; })) {
-        return stops({{CORE_TEXT("core", "No log dir of this broker has a readable meta.properties.")}});
+        return stops({{CORE_TEXT("core", "No log directory of this broker has a readable meta.properties.")}});
     }
     if (std::ranges::count_if(all, &StartIdentity::metadataLog) > 1) {
-        return stops({{CORE_TEXT("core", "Two log dirs contain %1.")}, {arg::name(kClusterMetadataDir)}});
+        return stops({{CORE_TEXT("core", "Two log directories contain %1.")}, {arg::name(kClusterMetadataDir)}});
     }
     std::string clusterId = options.clusterId.value_or("");
     std::optional<std::int32_t> nodeId = options.nodeId ? options.nodeId : configuredNodeId(options.settings);
@@ -96,18 +96,19 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         const StartIdentity& each = all[i];
         if (each.file == File::Unreadable) {
             if (each.metadataLog) {
-                return stops({{CORE_TEXT("core", "meta.properties of the log dir with %1 cannot be read.")},
-                              {arg::name(kClusterMetadataDir)}});
+                return stops(
+                    {{CORE_TEXT("core", "meta.properties cannot be read in the log directory that contains %1.")},
+                     {arg::name(kClusterMetadataDir)}});
             }
             continue;
         }
         if (i > 0 && each.isPartialCopy()) { // no file of this log dir is at fault
             return StartFailure{StartFailure::Effect::AbortStart,
-                                {{CORE_TEXT("core", "Another log dir of this broker is not formatted.")}},
+                                {{CORE_TEXT("core", "Another log directory of this broker is not formatted.")}},
                                 kIdentitySection};
         }
         if (each.file == File::Absent) {
-            return stops({{CORE_TEXT("core", "A log dir has no meta.properties.")}});
+            return stops({{CORE_TEXT("core", "A log directory has no meta.properties.")}});
         }
         if (each.blank) {
             return stops(sentence(kBlankMeta));
@@ -129,8 +130,9 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         clusterId = each.clusterId;
         nodeId = each.nodeId;
         if (rules.kraftComparesAllProperties && own.file == File::Read && each.directoryId != own.directoryId) {
-            return stops({{CORE_TEXT("core", "This Kafka version requires identical meta.properties in all log dirs. "
-                                             "Remove the directory.id lines with seglens repair --downgrade.")}});
+            return stops(
+                {{CORE_TEXT("core", "This Kafka version requires identical meta.properties in all log directories. "
+                                    "Remove the directory.id lines with seglens repair --downgrade.")}});
         }
         if (!rules.directoryIds || each.directoryId.empty()) {
             continue;
@@ -142,7 +144,7 @@ std::optional<StartFailure> identityFailure(const StartIdentity& own, const std:
         if (std::any_of(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(i),
                         [&](const StartIdentity& other) { return other.directoryId == each.directoryId; })) {
             return stops(
-                {{CORE_TEXT("core", "Two log dirs have the directory.id %1.")}, {arg::words(each.directoryId)}});
+                {{CORE_TEXT("core", "Two log directories have the directory.id %1.")}, {arg::words(each.directoryId)}});
         }
     }
     if (own.file == File::Unreadable) {

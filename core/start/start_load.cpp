@@ -332,11 +332,10 @@ void PartitionLoad::cutLeaderEpochs()
     bool cut = epochs_.cutEnd(nextOffset_);
     cut = epochs_.cutStart(rules_.epochsCutAtCheckpointedStart ? logStartCheckpoint_ : logStart()) || cut;
     if (cut && (rules_.epochsRewrittenUnchanged || epochs_.entries() != before)) {
-        writeEpochs(
-            {{{CORE_TEXT("core",
-                         "Leader epochs are truncated to the range from the log start offset to log end offset %1.")},
-              {arg::offset(nextOffset_.value)}},
-             "3.7"});
+        writeEpochs({{{CORE_TEXT("core", "Leader epochs are truncated to the range between the log start offset and "
+                                         "the log end offset (%1).")},
+                      {arg::offset(nextOffset_.value)}},
+                     "3.7"});
     }
 }
 

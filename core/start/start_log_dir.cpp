@@ -104,7 +104,7 @@ private:
             StartAction action;
             action.op = StartOp::Rewrite;
             action.file = kMetaPropertiesFile;
-            action.reason = {{CORE_TEXT("core", "The log dir has no directory.id, so it gets a new one.")}};
+            action.reason = {{CORE_TEXT("core", "The log directory has no directory.id, so a new ID is assigned.")}};
             action.section = "2.2";
             prediction_.rootActions.push_back(std::move(action));
         }
@@ -143,9 +143,10 @@ private:
             fail(failureOf({std::move(reason), "2.2", file}, rules_));
         };
         if (!mayUseRoot(Access::Read | Access::Search)) {
-            io({{CORE_TEXT("core", "The broker has no permission to read the log dir.")}});
+            io({{CORE_TEXT("core", "The broker does not have permission to read the log directory.")}});
         } else if (!mayUse(kLockFile, Access::Write)) {
-            io({{CORE_TEXT("core", "The broker has no permission to write %1.")}, {arg::name(kLockFile)}}, kLockFile);
+            io({{CORE_TEXT("core", "The broker does not have permission to write to %1.")}, {arg::name(kLockFile)}},
+               kLockFile);
         } else if (!mayUseRoot(Access::Write)) {
             std::vector<const char*> made = {kLockFile, kRecoveryPointFile};
             if (rules_.producerStates) {
@@ -153,11 +154,11 @@ private:
             }
             const auto missing = std::ranges::find_if(made, [&](const char* file) { return !exists(file); });
             if (missing != made.end()) {
-                io({{CORE_TEXT("core", "The broker has no permission to create %1 in the log dir.")},
+                io({{CORE_TEXT("core", "The broker does not have permission to create %1 in the log directory.")},
                     {arg::name(*missing)}},
                    *missing);
             } else if (exists(kCleanShutdownFile)) {
-                io({{CORE_TEXT("core", "The broker has no permission to delete %1 from the log dir.")},
+                io({{CORE_TEXT("core", "The broker does not have permission to delete %1 from the log directory.")},
                     {arg::name(kCleanShutdownFile)}},
                    kCleanShutdownFile);
             }
@@ -210,9 +211,10 @@ private:
             return {};
         }
         if (!mayUse(name, Access::Read)) {
-            fail(failureOf(
-                {{{CORE_TEXT("core", "The broker has no permission to read %1.")}, {arg::name(name)}}, "2.5", name},
-                rules_));
+            fail(failureOf({{{CORE_TEXT("core", "The broker does not have permission to read %1.")}, {arg::name(name)}},
+                            "2.5",
+                            name},
+                           rules_));
             return {};
         }
         const FileContent content = orThrow(overlay_->open(name));
@@ -433,7 +435,8 @@ private:
             isReplacedByFutureLog(options, others_, *elsewhere_, name, topicId)) {
             action.op = StartOp::Rename;
             action.to = markedDirName(name, "<random>", "-delete");
-            action.reason = {{CORE_TEXT("core", "The replica has moved to another log dir, so this copy is deleted.")}};
+            action.reason = {
+                {CORE_TEXT("core", "The replica has moved to another log directory, so this copy is deleted.")}};
             action.section = kMovedReplicaSection;
             action.phase = StartPhase::MovedReplica;
             renameDir(model, markedDirName(name, kRandom, "-delete"));
@@ -445,7 +448,7 @@ private:
             action.op = StartOp::Rename;
             action.to = plain;
             action.reason = {{CORE_TEXT(
-                "core", "The replica is assigned to this log dir, so the future log becomes the current log.")}};
+                "core", "The replica is assigned to this log directory, so the future log becomes the current log.")}};
             renameDir(model, plain);
             return action;
         }
@@ -459,7 +462,7 @@ private:
         }
         if (const auto other = elsewhere_->find({name.topic, name.partition, name.state}); other != elsewhere_->end()) {
             fail({StartFailure::Effect::AbortStart,
-                  {{CORE_TEXT("core", "Duplicate partition: %1 also exists in another log dir, as %2.")},
+                  {{CORE_TEXT("core", "Duplicate partition: %1 also exists in another log directory, as %2.")},
                    {arg::path(dir), arg::path(other->second.front().dir)}},
                   "2.2f"});
         }

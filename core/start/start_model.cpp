@@ -78,8 +78,8 @@ bool StartModel::may(const DirEntry& entry, Access access) const
 void StartModel::requireDirWritable() const
 {
     if (!dirWritable_) {
-        throw BrokerIo{
-            {{CORE_TEXT("core", "The broker has no permission to create or delete files in %1.")}, {arg::name(dir_)}}};
+        throw BrokerIo{{{CORE_TEXT("core", "The broker does not have permission to create or delete files in %1.")},
+                        {arg::name(dir_)}}};
     }
 }
 
@@ -93,7 +93,7 @@ void StartModel::requireWritable(const std::string& file) const
     // what the broker itself has made it may write
     if (!may(*entry, Access::Write) && orThrow(overlay().origin(path(file)))->basePath) {
         throw BrokerIo{
-            {{CORE_TEXT("core", "The broker has no permission to write %1.")}, {arg::name(escapeName(file))}},
+            {{CORE_TEXT("core", "The broker does not have permission to write to %1.")}, {arg::name(escapeName(file))}},
             "2.6",
             file};
     }

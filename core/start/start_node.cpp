@@ -1,3 +1,9 @@
+// Before a KRaft node loads any log, it reads its quorum files and replays the metadata log. nodeFaults() lists what
+// would stop it there: a corrupt file, a feature level or record type that its Kafka version does not support, a
+// duplicate topic, or a gap. Both the startup prediction (startNode()) and the checks use that list, so they agree.
+//
+// A level is the number of a feature such as metadata.version. Each Kafka version supports a range of them.
+
 #include "core/start/start_node.h"
 
 #include <algorithm>
@@ -11,9 +17,11 @@ namespace core {
 
 namespace {
 
+/// Kafka's Uuid.METADATA_TOPIC_ID, which is the same in every cluster.
 constexpr std::string_view kMetadataTopicId = "AAAAAAAAAAAAAAAAAAAAAQ";
 constexpr std::string_view kNodeFileCheck = "kraft-file-corrupt";
 
+/// Names an argument, for a {key} in a sentence and as a fact of the finding.
 TextArg keyed(std::string_view key, TextArg value)
 {
     value.key = key;
@@ -26,14 +34,20 @@ std::optional<int> metadataLevelOf(const ClusterState& cluster)
     return level == cluster.features.end() ? std::nullopt : std::optional<int>(level->second);
 }
 
+/// The version without its patch number.
+Release releaseLineOf(const Release& release)
+{
+    return {release.major, release.minor, 0, 0};
+}
+
 /// A controller validates each FeatureLevelRecord as it replays it, and not only the final level.
 std::optional<NodeFault> replayedLevelFault(const ClusterState& cluster, const Release& release)
 {
     for (const auto& [feature, level] : cluster.quorum.highestLevels) {
         const auto current = cluster.features.find(feature);
         const std::optional<Release> needed = firstReleaseWithFeature(feature, level);
-        if ((current == cluster.features.end() || current->second < level) && needed &&
-            release < Release{needed->major, needed->minor, 0, 0}) {
+        const bool wasLowered = current == cluster.features.end() || current->second < level;
+        if (wasLowered && needed && release < releaseLineOf(*needed)) {
             return NodeFault{
                 kLevelCheck,
                 "replayed",
@@ -46,13 +60,15 @@ std::optional<NodeFault> replayedLevelFault(const ClusterState& cluster, const R
     return std::nullopt;
 }
 
-/// Brokers registered without any metadata.version, as they did up to Kafka 3.2.
+/// Whether the cluster is from Kafka 3.2 or older, which had no metadata.version: the log has none, no broker's
+/// registration states a supported level (newestLevel is 0), and no lost record could have held one.
 bool predatesLevels(const ClusterState& cluster)
 {
     return !metadataLevelOf(cluster) && !cluster.lacksRecords() && !cluster.quorum.brokers.empty() &&
            std::ranges::all_of(cluster.quorum.brokers, [](const auto& each) { return each.second.newestLevel == 0; });
 }
 
+/// The first feature level, if any, with which this Kafka version cannot run.
 std::optional<NodeFault> levelFault(const ClusterState& cluster, const Release& release, bool controller)
 {
     const ReleaseRules rules = rulesOf(release);
@@ -61,10 +77,12 @@ std::optional<NodeFault> levelFault(const ClusterState& cluster, const Release& 
         return sentence(text, {keyed("level", arg::number(level)), keyed("limit", arg::number(limit)),
                                keyed("release", arg::name(releaseText(release)))});
     };
-    const std::optional<int> level = metadataLevelOf(cluster);
+
+    // A feature needs a newer Kafka. If it is metadata.version, the next branch has the better message, unless this
+    // Kafka version supports no level at all.
     const std::optional<RequiredRelease> required = requiredRelease(&cluster);
     if (required && (required->feature != kMetadataVersion || levels.newest == 0) &&
-        release < Release{required->release.major, required->release.minor, 0, 0}) {
+        release < releaseLineOf(required->release)) {
         return NodeFault{kLevelCheck,
                          "feature",
                          {},
@@ -73,8 +91,11 @@ std::optional<NodeFault> levelFault(const ClusterState& cluster, const Release& 
                                                    keyed("release", arg::name(releaseText(release))),
                                                    keyed("neededRelease", arg::name(releaseText(required->release)))})};
     }
+
+    const std::optional<int> level = metadataLevelOf(cluster);
     if (level && *level > levels.newest) {
         NodeFault fault{kLevelCheck, "unknown-level", {}, reason(kLevelTooNew, *level, levels.newest)};
+        // The usual finding names the version to upgrade to. The variant remains if Seglens knows none.
         if (const std::optional<Release> needed = firstReleaseWithLevel(*level)) {
             fault.variant = {};
             fault.reason.args.append({keyed("neededRelease", arg::name(releaseText(*needed)))});
@@ -88,6 +109,8 @@ std::optional<NodeFault> levelFault(const ClusterState& cluster, const Release& 
         return NodeFault{
             kLevelCheck, "missing", {}, sentence(kLevelMissing, {keyed("release", arg::name(releaseText(release)))})};
     }
+
+    // Level 0 stands for a corrupt bootstrap.checkpoint, which nodeFaults() reports.
     const int bootstrap = cluster.quorum.bootstrapLevel.value_or(0);
     if (rules.bootstrapLevelChecked && bootstrap != 0 &&
         (bootstrap < levels.oldest || bootstrap > levels.newestKnown)) {
@@ -103,18 +126,20 @@ bool hasUnknownLevel(const ClusterState& cluster)
     return metadataLevelOf(cluster) > rulesOf(kNewestRelease).metadataLevels.newest;
 }
 
-/// Metadata from the future shows that the broker is newer than any version that Seglens could assume for it.
+/// A metadata.version above all known ones shows that the broker is newer than any Kafka version that Seglens could
+/// assume for it. Its levels are then judged only if the user has given a version.
 bool isJudgedByKnownRelease(const ClusterState& cluster, const Settings& settings)
 {
     return settings.isReleaseGiven() || !hasUnknownLevel(cluster);
 }
 
-/// Only for a version that the user, the log or the node's registration names.
+/// The metadata log has a record type that no known Kafka version has. That is a fault only for a version that the
+/// user, the log or the node's registration names: a newer Kafka, or a vendor's, may know the type.
 std::optional<NodeFault> recordTypeFault(const ClusterState& cluster, const Settings& settings)
 {
     const std::optional<UnknownRecord>& record = cluster.quorum.unknownRecord;
     const bool assumed = settings.releaseSource == SettingSource::Default && !settings.isReleaseGiven();
-    const bool newer = Release{settings.release.major, settings.release.minor, 0, 0} > kNewestRelease;
+    const bool newer = releaseLineOf(settings.release) > kNewestRelease;
     if (!record || record->isOfVendor() || assumed || newer) {
         return std::nullopt;
     }
@@ -133,7 +158,8 @@ std::optional<BatchHeader> firstValidBatch(Bytes log)
     return valid ? first : std::nullopt;
 }
 
-/// A migrated broker keeps meta.properties of version 0, but it has a metadata log.
+/// `kraft` alone does not tell: a broker that was migrated to KRaft keeps meta.properties of version 0. It has a
+/// metadata log, though, in this log dir or in another one (`cluster`).
 bool isZooKeeperDir(const StartIdentity& identity, const ClusterState* cluster)
 {
     return identity.file == StartIdentity::File::Read && identity.nodeId && !identity.kraft && !identity.metadataLog &&
@@ -153,15 +179,17 @@ Text unknownInMetadata(const ClusterState* cluster)
         return {};
     }
     if (hasUnknownLevel(*cluster)) {
-        return sentence(CORE_TEXT("core", "metadata.version %1 is newer than Seglens knows, so the next startup is not "
-                                          "predicted."),
-                        {arg::number(*metadataLevelOf(*cluster))});
+        return sentence(
+            CORE_TEXT(
+                "core",
+                "metadata.version %1 is newer than any that Seglens knows, so the next startup cannot be predicted."),
+            {arg::number(*metadataLevelOf(*cluster))});
     }
     if (const std::optional<UnknownRecord>& record = cluster->quorum.unknownRecord) {
-        return sentence(CORE_TEXT("core", "The metadata log has records of type %1, which Seglens does not know. They "
-                                          "may change the topics, and Apache Kafka does not start with them up to "
-                                          "version %2."),
-                        {arg::name(std::to_string(record->type)), arg::name(releaseText(kNewestRelease))});
+        return sentence(
+            CORE_TEXT("core", "The metadata log has records of type %1, which Seglens does not know. These records may "
+                              "change the topics. Apache Kafka %2 and older do not start with them."),
+            {arg::name(std::to_string(record->type)), arg::name(releaseText(kNewestRelease))});
     }
     if (cluster->unknownCount == 0) {
         return {};
@@ -180,12 +208,15 @@ std::vector<NodeFault> nodeFaults(const ClusterState& cluster, const Settings& s
     const ReleaseRules rules = rulesOf(release);
     const QuorumFacts& quorum = cluster.quorum;
     std::vector<NodeFault> faults;
+
     const auto corrupt = [&](bool applies, std::string_view variant, const std::string& file) {
         if (applies) {
             faults.push_back(
                 {kNodeFileCheck, variant, file, sentence(kNodeFileCorrupt, {keyed("name", arg::path(file))})});
         }
     };
+    // kraftReady is false for the versions in which KRaft was a preview. A bootstrapLevel of 0 stands for a corrupt
+    // file, and a missing file has none.
     corrupt(rules.kraftReady && quorum.bootstrapLevel == 0, "bootstrap", kBootstrapFile);
     corrupt(rules.kraftReady && !quorum.corruptSnapshot.empty(), {}, quorum.corruptSnapshot);
     corrupt(rules.quorumStateFaultStops && quorum.corruptQuorumState, "quorum-state", kQuorumStateFile);
@@ -193,12 +224,18 @@ std::vector<NodeFault> nodeFaults(const ClusterState& cluster, const Settings& s
         faults.push_back({kNodeFileCheck, "topic-id", kPartitionMetadataFile,
                           sentence(kMetadataTopicIdWrong, {keyed("topicId", arg::path(quorum.topicId))})});
     }
+
     if (isJudgedByKnownRelease(cluster, settings)) {
-        std::optional<NodeFault> fault = levelFault(cluster, release, node && quorum.voters.contains(*node));
-        if (fault || (fault = recordTypeFault(cluster, settings))) {
+        const bool isController = node && quorum.voters.contains(*node);
+        std::optional<NodeFault> fault = levelFault(cluster, release, isController);
+        if (!fault) {
+            fault = recordTypeFault(cluster, settings);
+        }
+        if (fault) {
             faults.push_back(std::move(*fault));
         }
     }
+
     if (const auto& duplicate = quorum.duplicateTopic; duplicate && rules.duplicateTopicStops) {
         faults.push_back({kDuplicateTopicCheck,
                           {},
@@ -224,12 +261,14 @@ NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& 
     const bool metadataLog = own.metadataLog || std::ranges::any_of(others, &StartIdentity::metadataLog);
     NodeStart node;
     if (rulesOf(release).kraftOnly && !metadataLog && isZooKeeperDir(own, options.cluster.get())) {
-        node.incompatible =
-            sentence(CORE_TEXT("core", "This log dir is from ZooKeeper mode and has no KRaft metadata. Kafka %1 cannot "
-                                       "serve it unless the cluster was migrated to KRaft with Kafka 3.9 or older."),
-                     {arg::name(releaseText(release))});
+        node.incompatible = sentence(
+            CORE_TEXT("core", "This log directory is from ZooKeeper mode and has no KRaft metadata. Kafka %1 cannot "
+                              "serve it unless the cluster was migrated to KRaft with Kafka 3.9 or older."),
+            {arg::name(releaseText(release))});
     } else if (metadataLog && options.cluster != nullptr) {
         for (const NodeFault& fault : nodeFaults(*options.cluster, options.settings, own.nodeId)) {
+            // A level fault means that the files are intact and the Kafka version is the wrong one. It becomes the
+            // failure below, unless there is another.
             if (fault.check == kLevelCheck) {
                 node.incompatible = fault.reason;
             } else if (!node.failure) {
@@ -237,6 +276,8 @@ NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& 
             }
         }
     }
+
+    // A prediction for a single partition goes on, to show what this Kafka version does with its files.
     if (!node.failure && !node.incompatible.empty() && !options.onlyDir) {
         node.failure = unfitNodeFailure(node.incompatible);
     }
@@ -246,10 +287,12 @@ NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& 
 Text unreadableFormat(const Directory& logDir, const std::string& dir, const Release& release)
 {
     const ReleaseRules rules = rulesOf(release);
+    // zstd is the newest addition to the format, so a version that reads it reads everything.
     const Result<std::vector<DirEntry>> entries = rules.readsZstd ? std::vector<DirEntry>() : logDir.names(dir);
     if (!entries) {
         return {};
     }
+
     for (const DirEntry& entry : entries.value()) {
         const FileName name = parseFileName(entry.name);
         if (name.kind != FileKind::Log || name.state != FileState::Live) {
@@ -260,6 +303,7 @@ Text unreadableFormat(const Directory& logDir, const std::string& dir, const Rel
         if (!first) {
             continue;
         }
+
         const TextArgs args = {arg::name(releaseText(release)), arg::path(joinPath(dir, entry.name)),
                                arg::number(first->magic)};
         if (first->magic > rules.newestMagic) {

@@ -28,7 +28,7 @@ inline constexpr const char* kUnknownRecordType =
 inline constexpr const char* kNodeFileCorrupt =
     CORE_TEXT("core", "{name} is corrupt or incomplete, and a KRaft node reads it at every startup.");
 inline constexpr const char* kMetadataTopicIdWrong = CORE_TEXT(
-    "core", "partition.metadata of the metadata log has topic ID {topicId} instead of AAAAAAAAAAAAAAAAAAAAAQ.");
+    "core", "The metadata log's partition.metadata has topic ID {topicId} instead of AAAAAAAAAAAAAAAAAAAAAQ.");
 
 inline constexpr std::string_view kLevelCheck = "kraft-metadata-version";
 inline constexpr std::string_view kDuplicateTopicCheck = "kraft-duplicate-topic";
@@ -45,12 +45,14 @@ std::vector<NodeFault> nodeFaults(const ClusterState& cluster, const Settings& s
 /// What Seglens does not understand in this metadata, so that a startup that it expects to succeed may fail. Empty if
 /// there is nothing. `cluster` may be null.
 Text unknownInMetadata(const ClusterState* cluster);
+/// Why a node fails if its metadata log lacks the offset `gap`.
 Text gapReason(Offset gap);
 
 struct NodeStart {
     std::optional<StartFailure> failure = {};
     Text incompatible = {}; // as in StartPrediction
 };
+/// Whether the node gets as far as loading its logs. `own` is this log dir, and `others` are the node's other ones.
 NodeStart startNode(const StartIdentity& own, const std::vector<StartIdentity>& others, const StartOptions& options);
 
 /// Whether this Kafka version can parse the name of a directory in a log dir. Newer versions added suffixes.

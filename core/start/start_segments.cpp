@@ -46,10 +46,12 @@ void PartitionLoad::openSegment(Offset base)
     const bool timeIndexMissing = rules_.timeIndexes && !model_.exists(segment.timeIndexFile());
     const std::optional<DirEntry> log = orThrow(model_.overlay().find(model_.dir() + "/" + segment.logFile()));
     if (!log) {
-        model_.create(segment.logFile(), 0,
-                      {{{CORE_TEXT("core", "The broker opens segment %1 by its 20-digit name, and creates that file.")},
-                        {arg::number(base.value)}},
-                       kSegmentsSection});
+        model_.create(
+            segment.logFile(), 0,
+            {{{CORE_TEXT("core",
+                         "The broker expects a 20-digit file name for segment %1, and creates a file with that name.")},
+              {arg::number(base.value)}},
+             kSegmentsSection});
     }
     model_.requireWritable(segment.logFile());
     if (log && log->size > kMostLogBytes) {

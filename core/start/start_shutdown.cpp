@@ -11,6 +11,8 @@ void shutDownAfterFailure(Overlay& logDir, const std::vector<PartitionStart>& pa
     if (rules.failedStart == ReleaseRules::FailedStart::LeavesAsIs || !logDir.hasRootFiles()) {
         return;
     }
+
+    // The checkpoints get a line only for the logs that were loaded before the failure.
     std::vector<PartitionOffset> recoveryPoints;
     std::vector<PartitionOffset> logStarts;
     for (const PartitionStart& partition : partitions) {
@@ -25,6 +27,8 @@ void shutDownAfterFailure(Overlay& logDir, const std::vector<PartitionStart>& pa
     }
     orThrow(logDir.write(kRecoveryPointFile, writeOffsetCheckpoint(recoveryPoints)));
     orThrow(logDir.write(kLogStartFile, writeOffsetCheckpoint(logStarts)));
+
+    // A clean shutdown file from before the startup is put back. Some versions write one even if there was none.
     if (marker || rules.failedStart == ReleaseRules::FailedStart::WritesMarker) {
         orThrow(
             logDir.write(kCleanShutdownFile, marker ? orThrow(logDir.base().open(kCleanShutdownFile)) : FileContent()));

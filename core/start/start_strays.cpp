@@ -41,8 +41,9 @@ Text strayReason(Belonging belonging, std::int32_t partition)
     case Belonging::NoTopicId:
         return {{CORE_TEXT("core", "The directory has no topic ID, which KRaft needs to identify the replica.")}};
     case Belonging::NoReplica:
-        return {{CORE_TEXT("core", "The cluster has no replica of partition %1 of this topic on this broker.")},
-                {arg::number(partition)}};
+        return {
+            {CORE_TEXT("core", "The cluster does not assign a replica of partition %1 to this broker.")},
+            {arg::number(partition)}};
     case Belonging::Here:
     case Belonging::UnknownTopic:
         break;

@@ -47,10 +47,10 @@ std::string withoutSwap(const std::string& file)
 void requireReadable(const StartModel& model, const DirEntry& entry)
 {
     if (!model.mayRead(entry)) {
-        throw BrokerIo{
-            {{CORE_TEXT("core", "The broker has no permission to read %1.")}, {arg::name(escapeName(entry.name))}},
-            "3.1",
-            entry.name};
+        throw BrokerIo{{{CORE_TEXT("core", "The broker does not have permission to read %1.")},
+                        {arg::name(escapeName(entry.name))}},
+                       "3.1",
+                       entry.name};
     }
 }
 

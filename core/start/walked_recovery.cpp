@@ -1,3 +1,10 @@
+// Recovery does two things with each batch: it indexes it, and it applies it to the producer state. The indexes depend
+// only on the segment, so RecoveryFollower builds them during the walk. The producer state also depends on the segments
+// before, so the follower only notes the few batches that matter for it, and the prediction replays those later.
+//
+// The follower gives up where the walk and recovery part, such as at a corrupt batch. finish() then returns a result
+// only if recovery would end there too.
+
 #include "core/start/walked_recovery.h"
 
 #include <algorithm>
@@ -54,6 +61,8 @@ void RecoveryFollower::take(std::span<const WalkedBatch> batches)
 {
     for (const WalkedBatch& batch : batches) {
         const BatchHeader& header = batch.header;
+        // The walk goes on after corrupt bytes, where recovery stops. So a batch must start where the previous one
+        // ended.
         following_ = following_ && batch.crcValid() && static_cast<std::uint64_t>(header.pos.value) == rebuild_.pos() &&
                      rebuild_.take(header);
         if (!following_) {
@@ -68,16 +77,19 @@ void RecoveryFollower::take(std::span<const WalkedBatch> batches)
     }
 }
 
+/// Notes the first and last batch of each run of one kind, and every marker. finish() adds the end of each last run.
 void RecoveryFollower::takeProducer(const BatchHeader& header)
 {
     if (header.producerId != latestId_) {
         latestId_ = header.producerId;
         latest_ = &producers_[latestId_];
     }
+
     const auto pos = static_cast<std::uint64_t>(header.pos.value);
     const auto kind = static_cast<std::int16_t>(header.attributes & (kTransactionalAttribute | kControlAttribute));
     if (kind != latest_->kind || header.isControl()) {
-        if (latest_->kind >= 0) {
+        const bool hasEarlierBatch = latest_->kind >= 0;
+        if (hasEarlierBatch) {
             found_.producerBatches.push_back(latest_->last);
         }
         found_.producerBatches.push_back(pos);
@@ -88,16 +100,19 @@ void RecoveryFollower::takeProducer(const BatchHeader& header)
 
 std::optional<WalkedRecovery> RecoveryFollower::finish()
 {
-    // One more step learns why recovery ends here.
+    // stop() is still End unless take() has refused a batch, such as for an offset overflow. If step() can take one
+    // more batch, the follower gave up too early. Otherwise step() sets stop() to the reason why recovery ends here.
     if (rebuild_.stop() != RebuiltIndexes::Stop::End || rebuild_.step() || log_.changedWhileReading()) {
         return std::nullopt;
     }
+
     std::vector<std::uint64_t>& positions = found_.producerBatches;
     for (const auto& [id, producer] : producers_) {
         positions.push_back(producer.last);
     }
     std::ranges::sort(positions);
     positions.erase(std::unique(positions.begin(), positions.end()), positions.end());
+
     found_.batches.lastFrame = frameAt(log_.bytes(), rebuild_.pos()).state;
     found_.batches.end = rebuild_.end();
     found_.batches.indexes = rebuild_.finish(rebuild_.stop());

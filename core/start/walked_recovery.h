@@ -22,10 +22,10 @@ struct WalkedRecovery {
     std::vector<std::uint64_t> producerBatches = {};
 };
 
-/// Equal for a file and settings from which recovery derives the same.
+/// A key of the file and of those settings that affect its recovery.
 std::string recoveryKey(const DirEntry& log, const Settings& settings);
 
-/// Of one partition. Not thread-safe.
+/// The recoveries of the walked segments of one partition. Not thread-safe.
 class WalkedRecoveries {
 public:
     /// Null if the file was not walked, has changed since, or is to be indexed by other settings.
@@ -59,10 +59,11 @@ private:
 
     FileContent log_;
     SegmentRebuild rebuild_;
-    bool producerStates_;
+    bool producerStates_; // this Kafka version has them
     bool following_ = true;
     WalkedRecovery found_;
     std::unordered_map<std::int64_t, Producer> producers_;
+    // The producer of the previous batch, which saves a lookup for most batches.
     std::int64_t latestId_ = -1;
     Producer* latest_ = nullptr;
 };

@@ -4,7 +4,8 @@
 //      many incidents, and what it leaves decides what else is said about them.
 //   3. The rules give each incident its own list of steps.
 //   4. The lists of all problems and the commands become one procedure (step_order.h). A note needs no action, so its
-//      list stays apart.
+//      list stays apart. The procedure for a single problem is cut to five steps (step_limit.h).
+//   5. The problems that a copy of a running broker would explain become one question (source_question.h).
 //
 // Two lists are called incidents. `verdict.incidents` has each occurrence, such as a corrupt batch in orders-0 and one
 // in orders-1. `Assessment::incidents` has one entry for all like occurrences, and gets the steps.
@@ -21,7 +22,9 @@
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/evidence_check.h"
 #include "core/health/replicas/replica_survey.h"
+#include "core/health/source_question.h"
 #include "core/steps/rehearsal.h"
+#include "core/steps/step_limit.h"
 #include "core/steps/step_order.h"
 #include "core/steps/step_rules.h"
 #include "core/steps/stop_warning.h"
@@ -82,20 +85,13 @@ std::vector<RepairCandidate> repairCandidatesOf(const CaseFacts& facts, const st
 /// It cannot
 ///   - if the log directory has no path on disk, as in an archive. The archive would still show the old state.
 ///   - if the user named a partition in the log directory, or a file of one. /data/orders-0 no longer exists then.
-///   - if another program's folder stays behind. The check would take a file such as analytics/000003.log for a
-///     segment, and advise to rename it.
-bool inputsSurviveMove(const Case& subject, std::size_t logDir, std::span<const Finding> findings)
+bool inputsSurviveMove(const Case& subject, std::size_t logDir)
 {
     const auto path = subject.logDirs()[logDir].directory->diskPath();
     const auto isInsideLogDir = [&path](const CaseInput& input) {
         return !input.opened.partitionDir.empty() && input.opened.directory->diskPath() == path;
     };
-    const auto isOfAnotherProgram = [logDir](const Finding& finding) {
-        const bool isOnlyLostAndFound = finding.count == 1 && lastName(finding.file) == "lost+found";
-        return finding.logDir == logDir && finding.has(Trait::ForeignDirectory) && !isOnlyLostAndFound;
-    };
-    return path && std::ranges::none_of(subject.inputs(), isInsideLogDir) &&
-           std::ranges::none_of(findings, isOfAnotherProgram);
+    return path && std::ranges::none_of(subject.inputs(), isInsideLogDir);
 }
 
 /// Returns the new subdirectory, quoted for a shell, of each log directory whose data the steps move.
@@ -103,7 +99,7 @@ std::map<std::size_t, std::string> newPathsOfLogDirs(const CaseFacts& facts)
 {
     constexpr std::string_view kCheckVerb = "seglens check ";
     std::map<std::size_t, std::string> paths;
-    for (const Finding* const fix : facts.logDirReplacements()) {
+    for (const Finding* const fix : facts.manualChanges()) {
         // Other fixes, such as formatting, keep the path and have no such command.
         if (const std::optional<std::string> check = checkOfNewLogDir(*fix)) {
             paths[fix->logDir] = check->substr(kCheckVerb.size());
@@ -114,23 +110,24 @@ std::map<std::size_t, std::string> newPathsOfLogDirs(const CaseFacts& facts)
 
 /// Returns the command of the check before the start. It covers the whole case, because only the broker's other log
 /// directories and the other replicas show what a moved log directory lacks.
-std::string closingCheck(const CaseFacts& facts, std::span<const Finding> findings, const std::string& workingDir)
+std::string closingCheck(const CaseFacts& facts, const std::string& workingDir)
 {
     const Case& subject = facts.subject();
     const std::map<std::size_t, std::string> newPaths = newPathsOfLogDirs(facts);
     const bool canRepeatInputs = std::ranges::all_of(newPaths, [&](const auto& moved) {
         const auto& [logDir, newPath] = moved;
-        return inputsSurviveMove(subject, logDir, findings);
+        return inputsSurviveMove(subject, logDir);
     });
+    if (canRepeatInputs) {
+        return facts.commands().check();
+    }
 
-    // A search below the inputs can miss a new directory that has no partitions yet, so the command always names it.
-    // Without the inputs, the command names the other log directories too.
-    std::string command = canRepeatInputs ? facts.commands().check() : "seglens check";
+    std::string command = "seglens check";
     for (std::size_t i = 0; i < subject.logDirs().size(); ++i) {
         const Directory& logDir = *subject.logDirs()[i].directory;
         if (newPaths.contains(i)) {
             command += ' ' + newPaths.at(i);
-        } else if (!canRepeatInputs && subject.logDirs()[i].isInView() && logDir.diskPath()) {
+        } else if (subject.logDirs()[i].isInView() && logDir.diskPath()) {
             command += ' ' + shellPath(pathInCommand(logDir, workingDir));
         }
     }
@@ -149,7 +146,7 @@ std::set<std::int32_t> nodesRestartedFirst(const Case& subject, std::span<const 
         }
         for (const std::size_t i : stop->brokers) {
             const Broker& broker = subject.brokers()[i];
-            if (!broker.running && broker.nodeId) {
+            if (!broker.wasRunning() && broker.nodeId) {
                 nodes.insert(*broker.nodeId);
             }
         }
@@ -160,7 +157,7 @@ std::set<std::int32_t> nodesRestartedFirst(const Case& subject, std::span<const 
 /// Returns what stopping the broker takes offline when its turn comes. Only its cluster metadata can tell.
 Text warningBeforeStop(const Broker& broker, const std::set<std::int32_t>& restartedFirst)
 {
-    if (!broker.running || broker.cluster == nullptr || !broker.nodeId) {
+    if (!broker.wasRunning() || broker.cluster == nullptr || !broker.nodeId) {
         return {};
     }
 
@@ -177,6 +174,19 @@ Text warningBeforeStop(const Broker& broker, const std::set<std::int32_t>& resta
     return stopWarning(*broker.cluster, *broker.nodeId, stillDown, minIsrOf);
 }
 
+/// Whether the case has other brokers of this one's cluster. Old Kafka versions store no cluster ID, so such brokers
+/// have no `peerLogDirs`, although they are read as one cluster.
+bool isOneOfSeveralBrokers(const Case& subject, const Broker& broker)
+{
+    const auto lacksOnlyClusterId = [](const Broker& each) {
+        return each.clusterId.empty() && each.nodeId && !each.successor;
+    };
+    const auto isLikelyPeer = [&](const Broker& other) {
+        return lacksOnlyClusterId(broker) && lacksOnlyClusterId(other) && other.nodeId != broker.nodeId;
+    };
+    return !broker.peerLogDirs.empty() || std::ranges::any_of(subject.brokers(), isLikelyPeer);
+}
+
 std::vector<StepBroker> stepBrokersOf(const Case& subject, std::span<const std::vector<Step>> ofProblems)
 {
     const std::set<std::int32_t> restartedFirst = nodesRestartedFirst(subject, ofProblems);
@@ -184,11 +194,26 @@ std::vector<StepBroker> stepBrokersOf(const Case& subject, std::span<const std::
     for (const Broker& broker : subject.brokers()) {
         // `hasPeers` only affects the words: a lone broker is "the broker", and one of several is named by its node ID.
         brokers.push_back({.node = broker.nodeId,
-                           .running = broker.running,
-                           .hasPeers = !broker.peerLogDirs.empty(),
+                           .running = broker.wasRunning(),
+                           .hasPeers = isOneOfSeveralBrokers(subject, broker),
                            .warning = warningBeforeStop(broker, restartedFirst)});
     }
     return brokers;
+}
+
+/// The repairs cannot wait for a change that the user may never make, such as restoring a backup that does not exist.
+/// So its advice comes before them, and this step sends a user who has followed it back to the check.
+void insertCheckBeforeRepairs(std::vector<Step>& procedure)
+{
+    const auto firstRepair = std::ranges::find(procedure, StepSpec::Repair, &Step::kind);
+    if (firstRepair == procedure.end()) {
+        return;
+    }
+    const Text text =
+        sentence(CORE_TEXT("core", "If you have restored or changed any file, repeat this check and follow the new "
+                                   "steps. The steps below apply to the files before any change."));
+    const Step check{.text = text, .incidents = firstRepair->incidents};
+    procedure.insert(firstRepair, check);
 }
 
 /// Fills in the procedure of the assessment, and the steps of each of its incidents.
@@ -196,19 +221,29 @@ void fillInSteps(Assessment& assessment, const CaseFacts& facts, ChosenRepairs r
 {
     // The problems come before the notes, so an index of ofProblems is also one of Assessment::incidents.
     std::vector<std::vector<Step>> ofProblems;
+    bool mayChangeFilesByHand = false;
     for (std::size_t i = 0; i < facts.incidents().size(); ++i) {
         const IncidentFacts incident(facts, i, repairs);
         if (incident.isNote()) {
             assessment.incidents[i].steps = stepsOfIncident(incident);
         } else {
             ofProblems.push_back(stepsOfIncident(incident));
+            mayChangeFilesByHand = mayChangeFilesByHand || incident.mayChangeFilesByHand();
+            if (ofProblems.back().empty()) {
+                assessment.incidents[i].why.push_back(incident.fix().repair.how);
+            }
         }
     }
 
     // Each problem shows the steps of the common procedure that serve it.
     const std::vector<StepBroker> brokers = stepBrokersOf(facts.subject(), ofProblems);
-    assessment.steps =
-        orderSteps(ofProblems, std::move(repairs.steps), brokers, closingCheck(facts, assessment.findings, workingDir));
+    assessment.steps = orderSteps(ofProblems, std::move(repairs.steps), brokers, closingCheck(facts, workingDir));
+    if (mayChangeFilesByHand) {
+        insertCheckBeforeRepairs(assessment.steps);
+    }
+    if (ofProblems.size() == 1) {
+        joinAdviceToFit(assessment.steps);
+    }
     for (const Step& step : assessment.steps) {
         for (const std::size_t i : step.incidents) {
             assessment.incidents[i].steps.push_back(step);
@@ -229,7 +264,7 @@ void suggestFurtherCheck(Assessment& assessment, const Case& subject, const Case
         assessment.further = collectionStep(subject);
     } else if (assessment.verdict.problem.rating == Rating::Healthy && subject.evidence().logs.empty()) {
         assessment.further =
-            Step{.text = sentence(CORE_TEXT("core", "If something is still wrong, add the broker's log:")),
+            Step{.text = sentence(CORE_TEXT("core", "If something is still wrong, add the broker's server log:")),
                  .command = commands.check() + " server.log"};
     }
 }
@@ -248,6 +283,9 @@ void advise(const Case& subject, const AssessOptions& options, Assessment& asses
         rehearseRepairs(subject, assessment, options, repairCandidatesOf(facts, unrecoverable), context);
     fillInSteps(assessment, facts, std::move(repairs), options.workingDir);
     suggestFurtherCheck(assessment, subject, facts.commands());
+    if (std::ranges::any_of(assessment.findings, &Finding::copyExplains)) {
+        askForSource(assessment, likelierSourceOf(subject));
+    }
 }
 
 Assessment assessAndAdvise(const Case& subject, const AssessOptions& options, const RunContext& context,

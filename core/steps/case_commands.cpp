@@ -1,3 +1,11 @@
+// Builds the shell commands that the answer of a check tells the user to run. A step is one thing to do, with its
+// command. The case is everything that the user gave: its inputs are the opened paths with Kafka's data, its evidence
+// is the server logs and settings, and given() has the options that the user has stated.
+//
+// The first half fills in templates. The catalogue has a row for each kind of finding, whose steps (StepSpec) contain
+// {placeholders} for paths and for the finding's facts, which are its named values. The second half, CaseCommands,
+// writes `check` and `repair`. Each ...Words() function returns options with a space in front, or nothing.
+
 #include "core/steps/case_commands.h"
 
 #include <algorithm>
@@ -202,7 +210,7 @@ std::string CaseCommands::check() const
     // checkingWords() writes --depth and --start. `given.kind` is the kind of startup that the user has asked to
     // assume.
     return "seglens check " + wordsOfPaths(paths()) + checkingWords(request().depth, given.kind) +
-           optionWords("now", now) + settingWords(given.settings) + backupWords();
+           sourceWords(given.source) + optionWords("now", now) + settingWords(given.settings) + backupWords();
 }
 
 RepairRequest CaseCommands::request() const
@@ -247,15 +255,20 @@ std::string CaseCommands::restoreFromCopy(const Finding& finding) const
            " --replica COPY";
 }
 
-std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const
+std::string CaseCommands::pathOfLogDir(std::size_t logDir) const
 {
     std::optional<std::string> onDisk;
-    if (finding.logDir < case_.logDirs().size()) {
-        onDisk = case_.logDirs()[finding.logDir].directory->diskPath();
+    if (logDir < case_.logDirs().size()) {
+        onDisk = case_.logDirs()[logDir].directory->diskPath();
     }
 
     // Only the user knows where the files of an archive belong.
-    const std::string logDir = onDisk ? relativeToWorkingDir(*onDisk) : "LOG_DIR";
+    return onDisk ? relativeToWorkingDir(*onDisk) : "LOG_DIR";
+}
+
+std::optional<Step> CaseCommands::fromRow(const StepSpec& spec, const Finding& finding) const
+{
+    const std::string logDir = pathOfLogDir(finding.logDir);
     return stepOfRow(spec, finding, {.logDir = logDir, .inputs = wordsOfPaths(paths()), .check = check()});
 }
 

@@ -43,6 +43,8 @@ public:
     std::string repair(const RepairRequest& request) const;
     /// Returns the `seglens repair` that restores the finding's partition from a COPY that the user names.
     std::string restoreFromCopy(const Finding& finding) const;
+    /// Returns the path of a log dir as a command names it, but not yet quoted.
+    std::string pathOfLogDir(std::size_t logDir) const;
     /// Calls stepOfRow() with the paths of the case.
     std::optional<Step> fromRow(const StepSpec& spec, const Finding& finding) const;
 

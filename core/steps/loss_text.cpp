@@ -1,9 +1,18 @@
+// Words the loss that is printed with a repair step, before the user runs it. The ranges come from the plan of the
+// repair, and are first merged by partition (`LostRange::dir`). For a few partitions, each loss is named with its
+// offsets. For more, only the totals are given.
+//
+// A restore is a repair that copies batches from another replica. A salvage rewrites a segment without its corrupt
+// bytes.
+
 #include "core/steps/loss_text.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_phrases.h"
 
 namespace core {
 
@@ -12,6 +21,9 @@ namespace {
 /// The most losses that the text names, and also the most transactions. Further losses are only counted, whereas
 /// further transactions are left out silently. The plan lists all of both.
 constexpr std::size_t kMostNamedLosses = 20;
+
+/// The losses of more partitions than this are added up.
+constexpr std::size_t kMostPartitionsWithOffsets = 3;
 
 /// What all replicas of one partition lose, by the four kinds of LostRange.
 struct PartitionLoss {
@@ -43,6 +55,9 @@ struct PartitionLoss {
             bytesWithoutBatch += range.bytes;
         }
     }
+
+    bool namesOffsets() const { return !offsets.empty() || !replacedRecords.empty(); }
+    bool isEmpty() const { return !namesOffsets() && misplacedRecords == 0 && bytesWithoutBatch == 0; }
 };
 
 /// Appends one phrase for each thing that the partition loses.
@@ -53,10 +68,10 @@ void appendLossPhrases(std::vector<Text>& phrases, const std::string& partition,
                                    {arg::path(partition), arg::text(offsetsPhrase(OffsetSet(loss.offsets)))}));
     }
     for (const auto& [firstOffset, records] : loss.replacedRecords) {
-        phrases.push_back(
-            {{CORE_TEXT_N("core", "%n intact records of %1 from offset %2 on"), "%n intact record of %1 at offset %2"},
-             {arg::path(partition), arg::offset(firstOffset.value)},
-             static_cast<std::int64_t>(records)});
+        phrases.push_back({{CORE_TEXT_N("core", "%n intact records of %1 starting at offset %2"),
+                            "%n intact record of %1 at offset %2"},
+                           {arg::path(partition), arg::offset(firstOffset.value)},
+                           static_cast<std::int64_t>(records)});
     }
     if (loss.misplacedRecords > 0) {
         phrases.push_back({{CORE_TEXT_N("core", "%n records of %1 in batches that repeat earlier offsets"),
@@ -67,11 +82,53 @@ void appendLossPhrases(std::vector<Text>& phrases, const std::string& partition,
 
     // Bytes are only worth naming if no offset can be named, because offsets tell the user more. Misplaced records name
     // no offsets.
-    const bool namesOffsets = !loss.offsets.empty() || !loss.replacedRecords.empty();
-    if (!namesOffsets && loss.bytesWithoutBatch > 0) {
+    if (!loss.namesOffsets() && loss.bytesWithoutBatch > 0) {
         phrases.push_back(sentence(CORE_TEXT("core", "%2 of %1 without a complete batch"),
                                    {arg::path(partition), arg::fileSize(loss.bytesWithoutBatch)}));
     }
+}
+
+/// Offsets from corrupt files can have any value, so a total must not overflow.
+void addToLossTotal(std::uint64_t& total, std::uint64_t amount)
+{
+    constexpr std::uint64_t kLargestTotal = INT64_MAX;
+    total += std::min(amount, kLargestTotal - total);
+}
+
+/// Returns a text such as "up to 400 records in 20 partitions: t0-0, t1-0, t2-0 and 17 more." It says "up to" because
+/// an offset can also be that of a transaction marker or of a compacted record.
+Text totalLossText(const std::map<std::string, PartitionLoss>& byPartition)
+{
+    std::set<std::string> partitions;
+    std::uint64_t records = 0;
+    std::uint64_t bytes = 0;
+    for (const auto& [partition, loss] : byPartition) {
+        partitions.insert(partition);
+
+        const OffsetSet offsets(loss.offsets); // counts once what several replicas lose
+        for (const OffsetSpan& span : offsets.spans()) {
+            addToLossTotal(records, static_cast<std::uint64_t>(span.size()));
+        }
+        for (const auto& [firstOffset, replaced] : loss.replacedRecords) {
+            addToLossTotal(records, replaced);
+        }
+        addToLossTotal(records, loss.misplacedRecords);
+        if (!loss.namesOffsets()) {
+            addToLossTotal(bytes, loss.bytesWithoutBatch);
+        }
+    }
+
+    std::vector<Text> totals;
+    if (records > 0) {
+        totals.push_back(
+            {{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, static_cast<std::int64_t>(records)});
+    }
+    if (bytes > 0) {
+        totals.push_back(sentence(CORE_TEXT("core", "%1 without a complete batch"), {arg::fileSize(bytes)}));
+    }
+    return sentence(CORE_TEXT("core", "%1 in %2 partitions: %3."),
+                    {arg::text(listPhrase(totals)), arg::count(static_cast<std::int64_t>(partitions.size())),
+                     arg::text(partitionDirsPhrase(partitions))});
 }
 
 Text lostRecordsText(std::span<const LostRange> lost)
@@ -79,6 +136,10 @@ Text lostRecordsText(std::span<const LostRange> lost)
     std::map<std::string, PartitionLoss> byPartition;
     for (const LostRange& range : lost) {
         byPartition[range.dir].add(range);
+    }
+    std::erase_if(byPartition, [](const auto& entry) { return entry.second.isEmpty(); });
+    if (byPartition.size() > kMostPartitionsWithOffsets) {
+        return totalLossText(byPartition);
     }
 
     std::vector<Text> phrases;

@@ -24,6 +24,7 @@ constexpr std::uint64_t kMostRehearsedRebuildBytes = std::uint64_t{16} << 20;
 struct RepairExtent {
     std::set<std::string> partitions = {}; // an empty name stands for the root files of a log directory
     bool hasRunningBroker = false;
+    bool hasRunningAdopter = false; // another broker has taken over a wrong log start offset, and must stop too
     bool onlyRebuildsIndexes = true;
 };
 
@@ -32,6 +33,7 @@ RepairExtent extentOfRepairs(const Case& subject, const Assessment& assessment,
 {
     const OpenProblems problems(assessment.findings);
     RepairExtent extent;
+    std::set<std::string> repairedOnAllReplicas;
     for (const RepairCandidate& candidate : candidates) {
         // Such a candidate is only there because the repair of another problem may end it.
         if (candidate.hasNoOwnRepair) {
@@ -42,9 +44,19 @@ RepairExtent extentOfRepairs(const Case& subject, const Assessment& assessment,
             if (subject.brokerOf(problem->logDir).running) {
                 extent.hasRunningBroker = true;
             }
+            if (problem->has(Trait::StopsAllReplicas)) {
+                repairedOnAllReplicas.insert(lastName(problem->partition()));
+            }
             if (problem->repair.verb != RepairVerb::RebuildIndexes || !hasAutomaticRepair(*problem)) {
                 extent.onlyRebuildsIndexes = false;
             }
+        }
+    }
+
+    for (const SurveyedPartition& surveyed : assessment.replicas) {
+        if (repairedOnAllReplicas.contains(surveyed.partition.name) &&
+            std::ranges::any_of(surveyed.partition.replicas, &ReplicaState::running)) {
+            extent.hasRunningAdopter = true;
         }
     }
     return extent;
@@ -106,9 +118,12 @@ RehearsalDecision decideOnRehearsal(const Case& subject, const Assessment& asses
 
     // A rehearsal promises what a command will do. The files of a running broker change before the command runs, and
     // after an incomplete check the command may find more than the rehearsal knows. One command covers all partitions,
-    // so either reason rules out the whole rehearsal.
+    // so any such reason rules out the whole rehearsal.
     if (extent.hasRunningBroker) {
         return {.whyNot = sentence(CORE_TEXT("core", "the broker is running"))};
+    }
+    if (extent.hasRunningAdopter) {
+        return {.whyNot = sentence(CORE_TEXT("core", "another broker is still running"))};
     }
     if (!assessment.verdict.complete) {
         return {.whyNot = sentence(CORE_TEXT("core", "not everything was checked"))};
@@ -136,7 +151,7 @@ ChosenRepairs rehearseRepairs(const Case& subject, const Assessment& assessment,
             attemptRepairs(trials);
             return std::move(trials).finish();
         } catch (const Error& error) { // such as no room for a temporary file
-            decision.whyNot = sentence(CORE_TEXT("core", "the rehearsal failed (%1)"), {arg::error(error)});
+            decision.whyNot = sentence(CORE_TEXT("core", "the simulation failed (%1)"), {arg::error(error)});
         } catch (const std::bad_alloc&) {
             decision.whyNot = sentence(CORE_TEXT("core", "there was not enough memory"));
         }

@@ -284,8 +284,10 @@ void attemptNamedWithLoss(RepairTrials& trials)
     const std::size_t stepsBefore = trials.stepCount();
     offerNamedRepairs(trials, NamedRepairs::WithLoss);
 
-    // A root file that was replaced just now may have been the reason for an earlier refusal.
+    // A root file or leader-epoch-checkpoint that was replaced just now may have been the reason for an earlier
+    // refusal.
     if (trials.stepCount() > stepsBefore && std::ranges::any_of(trials.repairable(), isRefusedCandidate)) {
+        trials.findEasedRepairs();
         attemptLossless(trials);
         attemptAcceptedLoss(trials);
     }

@@ -27,11 +27,11 @@ Text actionForProblem(const HelpedProblem& problem, const RepairRequest& request
 
     const auto isOneBit = [](const Finding* finding) { return hasOneFlippedBit(*finding); };
     if (request.restoreBits && std::ranges::any_of(open, isOneBit)) {
-        return sentence(CORE_TEXT("core", "Restore the flipped bit that explains the CRC mismatch."));
+        return sentence(CORE_TEXT("core", "Restore the flipped bit that causes the CRC mismatch."));
     }
     // The catalogue expects a restore from other replicas, but nothing had to be copied.
     if (effect.onlyCorrectedLogs && fix.repair.verb == RepairVerb::Restore) {
-        return sentence(CORE_TEXT("core", "Correct the log from the partition's own files."));
+        return sentence(CORE_TEXT("core", "Repair the log using the partition's own files."));
     }
     // A salvage gives up records, with two exceptions that a lossless command is tried for: a flipped bit, which is
     // handled above, and a lost transaction marker that other files prove.
@@ -49,21 +49,26 @@ Text actionForProblem(const HelpedProblem& problem, const RepairRequest& request
     // what other replicas have, for example, and left the rest. The list begins with the cause, or else with the worst
     // finding, so its first problem speaks for all.
     if (request.acceptLoss) {
-        return sentence(CORE_TEXT("core", "Give up the records that no replica has."));
+        return sentence(CORE_TEXT("core", "Accept the loss of the records that no replica has."));
     }
     return open.front()->repair.how;
 }
 
-/// Returns "Repair orders-0, orders-1 and the log dir.", which names each partition once.
+/// Returns "Repair orders-0, orders-1 and the log directory.", which names each partition once.
 Text actionForSeveralProblems(const RepairEffect& effect)
 {
+    // A partition that the list left out would seem to stay broken.
+    std::vector<const Finding*> fixes;
+    std::ranges::transform(effect.helped, std::back_inserter(fixes), &HelpedProblem::fix);
+    std::ranges::copy(effect.ended, std::back_inserter(fixes));
+
     std::vector<Text> targets;
     std::set<std::string> named;
-    for (const HelpedProblem& problem : effect.helped) {
-        const std::string& partition = problem.fix->partition();
+    for (const Finding* const fix : fixes) {
+        const std::string& partition = fix->partition();
         const bool isNew = named.insert(lastName(partition)).second;
         if (isNew) {
-            targets.push_back(partition.empty() ? sentence(CORE_TEXT("core", "the log dir"))
+            targets.push_back(partition.empty() ? sentence(CORE_TEXT("core", "the log directory"))
                                                 : sentence("%1", {arg::path(lastName(partition))}));
         }
     }
@@ -92,12 +97,14 @@ Text withAssurance(const Text& action, const Step& step, const RepairEffect& eff
         // cause must set the reason, or the step makes a false promise.
         const bool onlyRebuildsIndexes = effect.whyNotRehearsed.empty();
         if (onlyRebuildsIndexes) {
-            return sentence(CORE_TEXT("core", "%1 No log is changed, and it can be undone."), {arg::text(action)});
+            return sentence(CORE_TEXT("core", "%1 No .log file is changed, and this can be undone."),
+                            {arg::text(action)});
         }
         return sentence(
             step.repair->lossless
-                ? CORE_TEXT("core", "%1 This was not rehearsed, because %2, but --lossless refuses any loss.")
-                : CORE_TEXT("core", "%1 This was not rehearsed, because %2, so read the plan first."),
+                ? CORE_TEXT("core",
+                            "%1 This was not simulated because %2, but --lossless refuses any plan that loses records.")
+                : CORE_TEXT("core", "%1 This was not simulated because %2. Read the plan first."),
             {arg::text(action), arg::text(effect.whyNotRehearsed)});
     }
 
@@ -105,9 +112,9 @@ Text withAssurance(const Text& action, const Step& step, const RepairEffect& eff
     if (!step.loses.empty()) {
         return sentence(CORE_TEXT("core", "%1 This can be undone."), {arg::text(action)});
     }
-    // A finding has a last uploaded offset only if its repair removes local segments that tiered storage is to serve.
+    // A finding has these facts only if its repair removes local batches that tiered storage is to serve.
     const auto reliesOnTieredStorage = [](const HelpedProblem& problem) {
-        return lastUploadedOffset(*problem.fix).has_value();
+        return lastUploadedOffset(*problem.fix) || problem.fix->evidence.find("tieredOffsets");
     };
     if (std::ranges::any_of(effect.helped, reliesOnTieredStorage)) {
         return sentence(CORE_TEXT("core", "%1 Nothing is lost if the remote segments are intact, which Seglens "

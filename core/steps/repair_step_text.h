@@ -15,6 +15,7 @@ struct HelpedProblem {
 /// What the trial of a command has shown. A trial is a rehearsal if one is possible, and otherwise assumes success.
 struct RepairEffect {
     std::vector<HelpedProblem> helped = {}; // at least one
+    std::vector<const Finding*> ended = {}; // the fixes of all that it has ended, even if it was not chosen for them
     bool onlyCorrectedLogs = false;         // the command corrected logs from their own files, and copied no batch
     Text whyNotRehearsed = {};              // empty if it was rehearsed, or only rebuilds indexes
 };

@@ -130,7 +130,7 @@ void RepairTrials::offer(const RepairRequest& request, const CandidateGroup& gro
 
     if (after) {
         repaired_.emplace(std::move(*after));
-        creditEndedCandidates(before, incidents);
+        effect.ended = creditEndedCandidates(before, incidents);
     }
     Step step{.command = commands_.repair(request),
               .loses = std::move(loss),
@@ -216,8 +216,9 @@ std::vector<std::size_t> RepairTrials::brokersOf(std::span<const Member> members
 }
 
 /// Adds the incidents that the last command has ended, even if it was not chosen for them. `before` are the problems
-/// that remained before that command.
-void RepairTrials::creditEndedCandidates(const std::set<ProblemKey>& before, std::set<std::size_t>& incidents)
+/// that remained before that command. Returns the fixes of what it has ended.
+std::vector<const Finding*> RepairTrials::creditEndedCandidates(const std::set<ProblemKey>& before,
+                                                                std::set<std::size_t>& incidents)
 {
     // A problem that is new in a replica may be the old one under another id, so nothing counts as ended there.
     std::set<ProblemLocation> withNewProblem;
@@ -227,14 +228,17 @@ void RepairTrials::creditEndedCandidates(const std::set<ProblemKey>& before, std
         }
     }
 
+    std::vector<const Finding*> ended;
     for (RepairCandidate& candidate : candidates_) {
         const ProblemKey key = ProblemKey::of(problems_.fixOf(candidate));
         const bool isGone = before.contains(key) && !problems_.remaining().contains(key);
         if (isGone && !withNewProblem.contains(key.location)) {
             candidate.resolved = true;
             incidents.insert(candidate.incident);
+            ended.push_back(&problems_.fixOf(candidate));
         }
     }
+    return ended;
 }
 
 bool RepairTrials::findEasedRepairs()

@@ -56,7 +56,8 @@ private:
     void assumeRepaired(const CandidateGroup& group);
     bool wasHelped(const Member& member) const;
     std::vector<std::size_t> brokersOf(std::span<const Member> members) const;
-    void creditEndedCandidates(const std::set<ProblemKey>& before, std::set<std::size_t>& incidents);
+    std::vector<const Finding*> creditEndedCandidates(const std::set<ProblemKey>& before,
+                                                      std::set<std::size_t>& incidents);
     void noteLossesAtStart();
 
     const Case& case_;

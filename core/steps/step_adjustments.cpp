@@ -66,7 +66,7 @@ void recheckAfterStart(const IncidentFacts& /*incident*/, std::vector<Step>& ste
 {
     for (Step& step : steps) {
         if (step.kind == StepSpec::Recheck) {
-            step.text = sentence(CORE_TEXT("core", "Check again with the broker's new log."));
+            step.text = sentence(CORE_TEXT("core", "Check again with the broker's new server log."));
             step.needsCluster = true;
         }
     }
@@ -112,9 +112,9 @@ void holdBeforeCheck(const IncidentFacts& incident, std::vector<Step>& steps)
     // The repairs were tried on an overlay, and a simulated start after them still lost records. The closing check
     // would be followed by that start, so the Hold goes before it. `rehearsed` tells the reader of the JSON report that
     // the loss was simulated, and is no generic warning.
-    const Text text = sentence(CORE_TEXT("core", "Do not start a broker yet. In a rehearsal, a start "
-                                                 "after these repairs still lost records: %1"),
-                               {arg::text(incident.lossAfterRepairs())});
+    const Text text = sentence(
+        CORE_TEXT("core", "Do not start a broker yet. A simulated startup after these repairs still lost records: %1"),
+        {arg::text(incident.lossAfterRepairs())});
     const auto checkOrEnd = std::ranges::find(steps, StepSpec::Check, &Step::kind);
     steps.insert(checkOrEnd, Step{.text = text, .kind = StepSpec::Hold, .rehearsed = true});
 }
@@ -147,10 +147,20 @@ void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps
     // files waits for the next check, and a list works on files if it stops a broker. On broker 1 itself, mere advice
     // waits too, because it is about files that will be gone or elsewhere.
     const bool worksOnFiles = stopsBroker(steps);
-    if (worksOnFiles || incident.isOnBrokerWithReplacedLogDir()) {
-        const Text text = sentence(CORE_TEXT("core", "Do not start a broker yet. A log directory must be moved or "
-                                                     "formatted first, and the check after that gives the steps "
-                                                     "for the remaining problems."));
+    if (worksOnFiles || incident.isOnBrokerWithManualChange()) {
+        const Text text =
+            sentence(CORE_TEXT("core", "Do not start a broker yet. Files must be changed manually first. The next "
+                                       "check then gives the steps for the remaining problems."));
+        steps = {Step{.text = text, .kind = StepSpec::Hold}};
+    }
+}
+
+void postponeUntilThereIsRoom(const IncidentFacts& incident, std::vector<Step>& steps)
+{
+    const bool comesAfterStart = std::ranges::all_of(steps, &Step::needsCluster);
+    if (!comesAfterStart && (stopsBroker(steps) || incident.isOnBrokerWithoutRoom())) {
+        const Text text = sentence(CORE_TEXT("core", "Do not start a broker yet. Once the disk has room, the next "
+                                                     "check gives the steps for the remaining problems."));
         steps = {Step{.text = text, .kind = StepSpec::Hold}};
     }
 }

@@ -1,6 +1,7 @@
 #pragma once
 // Changes to an incident's list of steps that do not depend on which rule gave the list. The tables in step_rules.cpp
-// say for which incidents each is made, and in which order. No list is empty.
+// say for which incidents each is made, and in which order. Only
+// the list of a problem that ends by itself is empty, and no addition is made to that.
 
 #include "core/steps/step_facts.h"
 
@@ -37,8 +38,12 @@ void holdBeforeCheck(const IncidentFacts& incident, std::vector<Step>& steps);
 /// Only for a problem that no repair ends, and that loses records when the broker starts.
 void turnAdviceIntoHold(const IncidentFacts& incident, std::vector<Step>& steps);
 
-/// Only for a case in which the steps of another problem move or format a log directory. Leaves this problem to the
+/// Only for a case in which the steps of another problem change files by hand. Leaves this problem to the
 /// check after that, if it is on the same broker or if its steps work on the files of any broker.
 void postponeToNextCheck(const IncidentFacts& incident, std::vector<Step>& steps);
+
+/// Only for a case in which room must be made on a disk. Leaves this problem to the check after that, if it is on the
+/// same broker or if its steps work on the files of any broker.
+void postponeUntilThereIsRoom(const IncidentFacts& incident, std::vector<Step>& steps);
 
 } // namespace core::adjust

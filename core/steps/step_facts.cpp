@@ -15,9 +15,12 @@
 #include <set>
 
 #include "core/health/catalogue/finding_sets.h"
+#include "core/health/catalogue/manual_fixes.h"
 #include "core/health/catalogue/named_facts.h"
+#include "core/health/files_read.h"
 #include "core/health/incident_text.h"
 #include "core/health/replicas/replica_check.h"
+#include "core/health/replicas/replica_peers.h"
 #include "core/repair/planner/case_repair.h"
 
 namespace core {
@@ -30,15 +33,33 @@ bool listsStep(const Finding& finding, StepSpec::Kind kind)
     return finding.stepsFrom != nullptr && std::ranges::count(finding.stepsFrom->steps, kind, &StepSpec::kind) > 0;
 }
 
-/// Whether the finding's steps have the user move, set aside or format the contents of a log directory.
-bool replacesLogDir(const Finding& finding)
+/// Whether the finding's steps have the user move or format a log directory, or otherwise change its files.
+bool isFixedByManualChange(const Finding& finding)
 {
-    return finding.stepsFrom != nullptr && std::ranges::any_of(finding.stepsFrom->steps, &StepSpec::replacesLogDir);
+    const bool replacesLogDir =
+        finding.stepsFrom != nullptr && std::ranges::any_of(finding.stepsFrom->steps, &StepSpec::replacesLogDir);
+    return replacesLogDir || (!hasRepair(finding) && requiresChangeByHand(finding));
 }
 
 bool isCorruptLogProblem(const Finding& finding)
 {
     return finding.has(Trait::CorruptLog) && isProblem(finding);
+}
+
+/// Returns the findings about disks that were measured, and on which the startup or a repair does not fit.
+std::vector<const Finding*> disksWithoutRoom(const CaseFacts& ofCase)
+{
+    std::vector<const Finding*> disks;
+    for (const Repeats& occurrences : ofCase.incidents()) {
+        const Finding& first = ofCase.finding(occurrences.front()->cause);
+        if (!isFullDiskProblem(first) || first.has(Trait::Logged) || lacksRoomOnlyToFetch(first)) {
+            continue;
+        }
+        for (const Incident* const occurrence : occurrences) {
+            disks.push_back(&ofCase.finding(occurrence->cause));
+        }
+    }
+    return disks;
 }
 
 bool hasLogDirThatIsNotOnDisk(const Case& subject)
@@ -71,6 +92,14 @@ bool FindingFacts::isAssignmentKnown() const
     return unseenReplicasOf(case_, finding_).has_value();
 }
 
+bool FindingFacts::isOnlyReplica() const
+{
+    const Broker& own = case_.brokerOf(finding_.logDir);
+    const std::optional<Assignment> assignment =
+        assignmentIn(case_, own.cluster.get(), lastName(finding_.partition()), own.settings);
+    return assignment && assignment->state.replicas.size() == 1;
+}
+
 std::vector<std::int32_t> FindingFacts::unseenReplicas() const
 {
     return unseenReplicasOf(case_, finding_).value_or(std::vector<std::int32_t>());
@@ -78,9 +107,7 @@ std::vector<std::int32_t> FindingFacts::unseenReplicas() const
 
 bool FindingFacts::isLostForGood() const
 {
-    const std::optional<std::vector<std::int32_t>> unseen = unseenReplicasOf(case_, finding_);
-    const bool hasAllReplicas = unseen && unseen->empty();
-    if (!hasAllReplicas || !assessment_.verdict.complete) {
+    if (!wereAllReplicasRead(case_, assessment_.coverage, finding_)) {
         return false;
     }
 
@@ -183,8 +210,8 @@ CaseFacts::CaseFacts(const Case& subject, const AssessOptions& options, const As
     }
     for (const Repeats& occurrences : incidents_) {
         const Incident& first = *occurrences.front();
-        if (first.kind == Incident::Kind::Problem && replacesLogDir(finding(first.fix))) {
-            logDirReplacements_.push_back(&finding(first.fix));
+        if (first.kind == Incident::Kind::Problem && isFixedByManualChange(finding(first.fix))) {
+            manualChanges_.push_back(&finding(first.fix));
         }
     }
 }
@@ -238,6 +265,25 @@ const Finding* IncidentFacts::affectedClient() const
 bool IncidentFacts::isNote() const
 {
     return occurrences().front()->kind != Incident::Kind::Problem;
+}
+
+bool IncidentFacts::endsByItself() const
+{
+    // Findings that follow from the cause can make the incident worse than the cause is.
+    const bool isMild = occurrences().front()->severity == Severity::Degraded;
+    return isMild && needsNoAction(fix()) && !affectsClient() && !startLosesWithoutRepair();
+}
+
+bool IncidentFacts::mustChangeFilesByHand() const
+{
+    return isFixedByManualChange(fix());
+}
+
+bool IncidentFacts::mayChangeFilesByHand() const
+{
+    // The step for a replica outside the case is a repair command, which Seglens plans when it is run.
+    const bool getsOnlyAdvice = !hasRepair(fix()) && !isEndedByOtherRepairs() && !lacksRecordsOfUnseenReplica();
+    return !isNote() && getsOnlyAdvice && suggestsChangeByHand(fix());
 }
 
 bool IncidentFacts::hasCatalogueSteps() const
@@ -295,6 +341,20 @@ bool IncidentFacts::lacksRecordsOfUnseenReplica() const
     return lacksRecordsWithoutRepair() && !ofCase_.factsOf(fix()).unseenReplicas().empty() && !isCaseReadOnly();
 }
 
+bool IncidentFacts::overlapsBesideUnseenReplica() const
+{
+    const bool canBeChanged = !isCaseReadOnly() && !isOnlyInLiveCopy();
+    return isAboutOverlappingSegments(fix()) && !ofCase_.factsOf(fix()).unseenReplicas().empty() && canBeChanged;
+}
+
+bool IncidentFacts::isOnlyInLiveCopy() const
+{
+    return std::ranges::all_of(occurrences(), [this](const Incident* occurrence) {
+        const Finding& cause = ofCase_.finding(occurrence->cause);
+        return ofCase_.subject().brokerOf(cause.logDir).source == BrokerSource::LiveCopy;
+    });
+}
+
 /// The verdict says that the broker can simply be started, and its log recovery fixes this incident. The user is then
 /// told to start it, and gets no repair command.
 bool IncidentFacts::isRepairedByStartup() const
@@ -310,17 +370,17 @@ bool IncidentFacts::waitsForHeldBroker() const
     return kWaitsForBrokers.contains(fix().id) && ofCase_.hasStepsThatControlStart();
 }
 
-/// No rehearsal covers moving or formatting a log directory, so the three facts about that work together:
-///   - isAnyLogDirReplaced() keeps repair commands from being tried.
-///   - This one selects the incidents that may have to wait. The one whose own steps do the move keeps its steps.
-///   - Of those, an incident waits if its steps stop a broker, or if isOnBrokerWithReplacedLogDir(). Its steps are then
+/// No rehearsal covers a change that the user makes by hand, so the three facts about that work together:
+///   - hasCaseManualChange() keeps repair commands from being tried.
+///   - This one selects the incidents that may have to wait. One whose own steps make such a change keeps its steps.
+///   - Of those, an incident waits if its steps stop a broker, or if isOnBrokerWithManualChange(). Its steps are then
 ///     replaced by one that says not to start a broker before the next check.
-bool IncidentFacts::isLogDirReplacedByOther() const
+bool IncidentFacts::waitsForManualChange() const
 {
-    return isAnyLogDirReplaced() && !replacesLogDir(fix());
+    return hasCaseManualChange() && !mustChangeFilesByHand() && !isFullDisk();
 }
 
-bool IncidentFacts::isOnBrokerWithReplacedLogDir() const
+bool IncidentFacts::isOnBrokerWithManualChange() const
 {
     const auto& logDirs = ofCase_.subject().logDirs();
     for (const Incident* const occurrence : occurrences()) {
@@ -329,8 +389,31 @@ bool IncidentFacts::isOnBrokerWithReplacedLogDir() const
         if (logDir >= logDirs.size()) {
             continue;
         }
-        for (const Finding* const replacement : ofCase_.logDirReplacements()) {
-            if (logDirs[replacement->logDir].broker == logDirs[logDir].broker) {
+        for (const Finding* const change : ofCase_.manualChanges()) {
+            if (logDirs[change->logDir].broker == logDirs[logDir].broker) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+bool IncidentFacts::isFullDisk() const
+{
+    return isFullDiskProblem(cause()) && ofCase_.subject().hasData();
+}
+
+bool IncidentFacts::isRoomMadeFirst() const
+{
+    return !disksWithoutRoom(ofCase_).empty();
+}
+
+bool IncidentFacts::isOnBrokerWithoutRoom() const
+{
+    const Case& subject = ofCase_.subject();
+    for (const Finding* const disk : disksWithoutRoom(ofCase_)) {
+        for (const Incident* const occurrence : occurrences()) {
+            if (&subject.brokerOf(ofCase_.finding(occurrence->cause).logDir) == &subject.brokerOf(disk->logDir)) {
                 return true;
             }
         }

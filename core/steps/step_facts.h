@@ -23,6 +23,8 @@ public:
     bool givesUpRecords() const;
     /// Whether the case shows which brokers have the partition.
     bool isAssignmentKnown() const;
+    /// Whether the case shows that only one broker has the partition.
+    bool isOnlyReplica() const;
     /// Returns the brokers that have the partition but are not in the case. Empty if the assignment is unknown.
     std::vector<std::int32_t> unseenReplicas() const;
     /// Whether all replicas were read completely, and none has what this one lacks.
@@ -66,9 +68,9 @@ public:
     bool hasProblemThatComesFirst() const;
     /// Whether the catalogue's steps for some incident forbid a start, or say how to start.
     bool hasStepsThatControlStart() const;
-    /// Returns the fixes of the problems whose steps move or format a log directory. Empty if a problem comes first,
-    /// because the others then wait for the next check anyway.
-    const std::vector<const Finding*>& logDirReplacements() const { return logDirReplacements_; }
+    /// Returns the fixes for which the user must change files by hand, as by moving or formatting a log directory.
+    /// Empty if a problem comes first, because the others then wait for the next check anyway.
+    const std::vector<const Finding*>& manualChanges() const { return manualChanges_; }
 
 private:
     const Case& case_;
@@ -77,7 +79,7 @@ private:
     std::vector<Repeats> incidents_;
     bool isReadOnly_;
     bool hasUnreadFiles_;
-    std::vector<const Finding*> logDirReplacements_;
+    std::vector<const Finding*> manualChanges_;
 };
 
 /// One incident of the case, with all its occurrences.
@@ -104,6 +106,12 @@ public:
     bool needsConfirmation() const { return cause().confirmFrom != nullptr; }
     /// The catalogue lists steps for the fix, and the finding has the facts for at least one of them.
     bool hasCatalogueSteps() const;
+    /// The problem ends by itself once the brokers run.
+    bool endsByItself() const;
+    /// The user must move, edit or delete files, and no repair is worked out before that.
+    bool mustChangeFilesByHand() const;
+    /// The user is advised to change files, as by restoring a backup, but may not be able to.
+    bool mayChangeFilesByHand() const;
     /// The catalogue's remedy for fix() changes no file. The incident then gets only advice, and no check after it.
     bool hasNoFixInFiles() const { return fix().repair.verb == RepairVerb::None; }
     /// `seglens repair` cannot carry out the remedy, so the user gets advice. Also true if hasNoFixInFiles().
@@ -122,9 +130,13 @@ public:
     bool lacksRecordsForGood() const;
     /// Records are missing, and a replica outside the case may have them.
     bool lacksRecordsOfUnseenReplica() const;
+    /// Segments overlap, and a replica outside the case may be able to replace them.
+    bool overlapsBesideUnseenReplica() const;
 
     // What the rest of the case means for the incident.
 
+    /// It occurs only on brokers that were copied while running.
+    bool isOnlyInLiveCopy() const;
     /// A log directory that was asked about is not on disk, as in an archive, so no command can change it.
     bool isCaseReadOnly() const { return ofCase_.isReadOnly(); }
     /// Files that a repair depends on could not be read.
@@ -135,12 +147,23 @@ public:
     bool isRepairedByStartup() const;
     /// The incident may only result from brokers being down, and the steps of some incident decide when they may start.
     bool waitsForHeldBroker() const;
-    /// The steps of some problem, perhaps of this one, move or format a log directory.
-    bool isAnyLogDirReplaced() const { return !ofCase_.logDirReplacements().empty(); }
-    /// The steps of another problem do so, and those of this one do not.
-    bool isLogDirReplacedByOther() const;
-    /// The incident occurs on a broker that has such a log directory.
-    bool isOnBrokerWithReplacedLogDir() const;
+    /// For some problem, perhaps for this one, the user must change files by hand.
+    bool hasCaseManualChange() const { return !ofCase_.manualChanges().empty(); }
+    /// That holds for another problem, and not for this one.
+    bool waitsForManualChange() const;
+    /// The incident occurs on a broker whose files are changed by hand.
+    bool isOnBrokerWithManualChange() const;
+
+    // A full disk.
+
+    /// The incident is a full disk, and the case has the broker's files.
+    bool isFullDisk() const;
+    /// Room must be made on some disk of the case, which changes files and which the next check can see.
+    bool isRoomMadeFirst() const;
+    /// That is so, and this incident is another problem.
+    bool waitsForRoom() const { return isRoomMadeFirst() && !isFullDisk(); }
+    /// The incident occurs on a broker with such a disk.
+    bool isOnBrokerWithoutRoom() const;
 
     // What the rehearsal found. A rule that bars repairs cannot use these, because it is asked before the rehearsal.
 

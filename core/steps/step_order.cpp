@@ -2,7 +2,8 @@
 // broker before its other problems are repaired. So they are taken apart and merged:
 //   1. Each step is put into a stage, by its position in its own list. Equal steps of several incidents become one.
 //   2. The brokers that must be stopped are divided into turns: first all that are down anyway, and then each running
-//      one alone, so that the cluster stays available.
+//      one alone, so that the cluster stays available. Those that must stop together join the first turn
+//      (joint_stop.h).
 //   3. The procedure is written: what must be confirmed; for each turn the stop, preparations, repairs, manual fixes
 //      and start; and what needs the running cluster. The start of the last turn follows the closing check.
 // While any step forbids a start, no other step asks for one without a condition.
@@ -20,6 +21,7 @@
 #include <set>
 
 #include "core/health/replicas/replica_findings.h"
+#include "core/steps/joint_stop.h"
 
 namespace core {
 
@@ -159,6 +161,7 @@ public:
                 for (const std::size_t broker : step.brokers) {
                     incidentsOfStopped_[broker].insert(incident);
                 }
+                jointStop_.add(step);
             } else if (step.kind != StepSpec::Repair) { // finish() gets the commands that this mark stands for
                 // A step after the stop is done in the turn of the brokers that its incident stops.
                 if (stop && stage != Stage::Confirm) {
@@ -172,6 +175,7 @@ public:
     /// Writes the procedure.
     std::vector<Step> finish(std::vector<Step> repairs) &&
     {
+        jointStop_.addRepairs(repairs);
         stages_[Stage::Repair] = std::move(repairs);
         procedure_ = std::move(stages_[Stage::Confirm]);
 
@@ -215,12 +219,16 @@ private:
         Turn down;
         std::vector<Turn> turns;
         for (const auto& [broker, incidents] : incidentsOfStopped_) {
-            if (brokers_[broker].running) {
+            if (brokers_[broker].running && !jointStop_.includes(broker)) {
                 turns.push_back({broker});
             } else {
                 down.push_back(broker);
             }
         }
+
+        // The worst problem is repaired first. Stopping another broker before that could get its replica elected.
+        const auto firstIncidentOf = [this](const Turn& turn) { return *incidentsOfStopped_.at(turn.front()).begin(); };
+        std::ranges::stable_sort(turns, {}, firstIncidentOf);
 
         if (!down.empty() || turns.empty()) {
             turns.insert(turns.begin(), std::move(down));
@@ -273,7 +281,7 @@ private:
         // A later check has the same command, and would look like this step printed twice.
         for (Step& later : stages_[Stage::Running]) {
             if (later.kind == StepSpec::Check) {
-                later.text = sentence(CORE_TEXT("core", "Check again after the start."));
+                later.text = sentence(CORE_TEXT("core", "Check again after startup."));
             }
         }
         procedure_.push_back(std::move(check_));
@@ -306,6 +314,13 @@ private:
 
     Text stopText(const Turn& turn) const
     {
+        const auto runs = [this](std::size_t broker) { return brokers_[broker].running; };
+        const auto runsAndStopsJointly = [&](std::size_t broker) {
+            return runs(broker) && jointStop_.includes(broker);
+        };
+        if (std::ranges::any_of(turn, runsAndStopsJointly)) {
+            return jointStop_.text(turn, runs, [this](const Turn& brokers) { return namesOf(brokers); });
+        }
         if (isClusterDown(turn)) {
             return sentence(CORE_TEXT("core", "Keep the brokers stopped."));
         }
@@ -324,7 +339,7 @@ private:
     /// Returns the start between two turns. The brokers must be back in the ISR before the next one is stopped.
     Step startStep(const Turn& turn) const
     {
-        const Text text = sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partition."),
+        const Text text = sentence(CORE_TEXT("core", "Start %1, and wait until this command lists no partitions."),
                                    {arg::text(namesOf(turn))});
         return {.text = withStartCondition(text),
                 .command = kAwaitIsr,
@@ -338,7 +353,7 @@ private:
         if (!isStartForbidden_) {
             return start;
         }
-        return sentence(CORE_TEXT("core", "Only when no earlier step or check forbids it any more: %1"),
+        return sentence(CORE_TEXT("core", "Only when no earlier step or check still forbids a startup: %1"),
                         {arg::text(start)});
     }
 
@@ -388,6 +403,7 @@ private:
     Step check_;                                                      // the closing check
     std::map<std::size_t, std::set<std::size_t>> incidentsOfStopped_; // for each broker that an incident stops
     std::map<Stage, std::vector<Step>> stages_;
+    JointStop jointStop_;
     bool isStartForbidden_ = false; // some incident has a Hold
     std::vector<Step> procedure_;
 };

@@ -8,19 +8,27 @@
 
 #include "core/steps/step_parts.h"
 
+#include <algorithm>
 #include <set>
 
 #include "core/base/escape.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/steps/joint_stop.h"
+#include "core/steps/step_limit.h"
 #include "core/steps/step_rules.h"
 
 namespace core {
 
 namespace {
 
-/// Each occurrence that the repairs leave gets a step of advice, up to this many. The next check lists the others.
-constexpr std::size_t kMostUnrepairedSteps = 5;
+/// Returns for how many occurrences that the repairs leave there is room in the list. The next check lists the others.
+std::size_t roomForUnrepaired(const IncidentFacts& incident)
+{
+    constexpr std::size_t kStopAndCheck = 2;
+    const std::size_t taken = kStopAndCheck + incident.repairs().size();
+    return taken < kMostStepsOfOneCause ? kMostStepsOfOneCause - taken : 1;
+}
 
 /// Returns the brokers on which the incident occurs, as indexes of Case::brokers().
 std::set<std::size_t> brokersOfIncident(const IncidentFacts& incident)
@@ -34,6 +42,43 @@ std::set<std::size_t> brokersOfIncident(const IncidentFacts& incident)
     return brokers;
 }
 
+/// Whether several brokers lack the beginning of a log. Stopping one of them could then get another elected.
+bool isLossSpreadByRollingRestart(const CaseFacts& ofCase)
+{
+    std::set<std::size_t> brokers;
+    for (const Finding& finding : ofCase.assessment().findings) {
+        if (finding.has(Trait::SpreadsIfLeader)) {
+            brokers.insert(ofCase.subject().logDirs()[finding.logDir].broker);
+        }
+    }
+    return brokers.size() > 1;
+}
+
+/// Returns the brokers of all replicas of those partitions whose restore needs them stopped, if one of them runs.
+std::set<std::size_t> brokersOfEndangeredReplicas(const IncidentFacts& incident)
+{
+    const CaseFacts& ofCase = incident.ofCase();
+    const bool anyMaySpread = incident.fix().has(Trait::SpreadsIfLeader) && isLossSpreadByRollingRestart(ofCase);
+    std::set<std::string> partitions;
+    for (const Incident* const occurrence : incident.occurrences()) {
+        const Finding& fix = ofCase.finding(occurrence->fix);
+        if (fix.has(Trait::StopsAllReplicas) || (anyMaySpread && fix.has(Trait::SpreadsIfLeader))) {
+            partitions.insert(lastName(fix.partition()));
+        }
+    }
+
+    std::set<std::size_t> brokers;
+    for (const SurveyedPartition& surveyed : ofCase.assessment().replicas) {
+        const std::vector<ReplicaState>& replicas = surveyed.partition.replicas;
+        if (partitions.contains(surveyed.partition.name) && std::ranges::any_of(replicas, &ReplicaState::running)) {
+            for (const ReplicaState& replica : replicas) {
+                brokers.insert(ofCase.subject().logDirs()[replica.logDir].broker);
+            }
+        }
+    }
+    return brokers;
+}
+
 Step stopMark(const std::set<std::size_t>& brokers)
 {
     return {.kind = StepSpec::Stop, .brokers = {brokers.begin(), brokers.end()}};
@@ -42,10 +87,10 @@ Step stopMark(const std::set<std::size_t>& brokers)
 Step fetchCopyStep(const CaseFacts& ofCase, const Finding& fix)
 {
     const Text sources = nodesPhrase(ofCase.factsOf(fix).unseenReplicas());
-    return {.text = sentence(CORE_TEXT("core",
-                                       "Copy %1 from another replica (%2) to a folder outside the log dir, and pass "
-                                       "that folder as COPY. If it cannot help, the plan says what to do next."),
-                             {arg::path(lastName(fix.partition())), arg::text(sources)}),
+    return {.text = sentence(
+                CORE_TEXT("core", "Copy %1 from another replica (%2) to a folder outside the log directory, and pass "
+                                  "that folder as COPY. If the copy does not help, the plan says what to do next."),
+                {arg::path(lastName(fix.partition())), arg::text(sources)}),
             .command = ofCase.commands().restoreFromCopy(fix),
             .kind = StepSpec::Fetch,
             .takesCopy = true};
@@ -59,12 +104,25 @@ std::vector<Step> give::stop(const IncidentFacts& incident)
     for (const Step* const command : incident.repairs()) {
         brokers.insert(command->brokers.begin(), command->brokers.end());
     }
+    if (const std::set<std::size_t> others = brokersOfEndangeredReplicas(incident); !others.empty()) {
+        return {jointStopMark(brokers, others)};
+    }
     return {stopMark(brokers)};
 }
 
 std::vector<Step> give::stopOwnBrokers(const IncidentFacts& incident)
 {
     return {stopMark(brokersOfIncident(incident))};
+}
+
+std::vector<Step> give::stopIfRunning(const IncidentFacts& incident)
+{
+    const std::set<std::size_t> brokers = brokersOfIncident(incident);
+    const auto runs = [&incident](std::size_t i) { return incident.ofCase().subject().brokers()[i].running; };
+    if (std::ranges::none_of(brokers, runs)) {
+        return {};
+    }
+    return {stopMark(brokers)};
 }
 
 std::vector<Step> give::repair(const IncidentFacts& /*incident*/)
@@ -95,14 +153,21 @@ std::vector<Step> give::catalogueSteps(const IncidentFacts& incident)
     return steps;
 }
 
-std::vector<Step> give::acceptLoss(const IncidentFacts& /*incident*/)
+std::vector<Step> give::acceptLoss(const IncidentFacts& incident)
 {
-    // %1 is the shared sentence that no other replica has the records. The step has no command to paste, because the
-    // user must look for a backup first.
-    const Text text =
-        sentence(CORE_TEXT("core", "%1 If there is no backup, repair with --accept-loss records the loss, "
-                                   "and later checks no longer count it as a problem."),
-                 {arg::text(sentence(kNoOtherReplica))});
+    // Someone who gave only one broker's files would wonder how the other replicas are known to lack the records.
+    const auto hasOneReplica = [&ofCase = incident.ofCase()](const Incident* occurrence) {
+        return ofCase.factsOf(ofCase.finding(occurrence->fix)).isOnlyReplica();
+    };
+    const char* const reason = std::ranges::all_of(incident.occurrences(), hasOneReplica)
+                                   ? CORE_TEXT("core", "The replication factor is 1, so only a backup can bring these "
+                                                       "records back. The broker can run without them.")
+                                   : kNoOtherReplica;
+
+    // The step has no command to paste, because the user must look for a backup first.
+    const Text text = sentence(CORE_TEXT("core", "%1 If there is no backup, run repair with --accept-loss to record "
+                                                 "the loss. Later checks then no longer count it as a problem."),
+                               {arg::text(sentence(reason))});
     return {Step{.text = text}};
 }
 
@@ -120,8 +185,8 @@ std::vector<Step> give::hintAtOtherReplica(const IncidentFacts& incident)
     // Unlike in fetchCopyStep(), there may be no other replica. So the command is only mentioned, and is not one to
     // run.
     const std::string restore = incident.ofCase().commands().restoreFromCopy(incident.fix());
-    const Text text = sentence(CORE_TEXT("core", "If the partition has a replica on another broker, copy that "
-                                                 "here and run %1 instead."),
+    const Text text = sentence(CORE_TEXT("core", "Before you accept a loss, look for a replica of the partition on "
+                                                 "another broker. If there is one, copy it here and run %1 instead."),
                                {arg::name(escapeName(restore))});
     return {Step{.text = text, .takesCopy = true}};
 }
@@ -130,7 +195,7 @@ std::vector<Step> give::adviceForUnrepaired(const IncidentFacts& incident)
 {
     std::vector<Step> steps;
     for (const RepairCandidate* const candidate : incident.unresolved()) {
-        if (steps.size() == kMostUnrepairedSteps) {
+        if (steps.size() == roomForUnrepaired(incident)) {
             break;
         }
         const OccurrenceFacts occurrence(incident.ofCase(), *candidate);
@@ -139,6 +204,13 @@ std::vector<Step> give::adviceForUnrepaired(const IncidentFacts& incident)
         steps.push_back(std::move(step));
     }
     return steps;
+}
+
+std::vector<Step> give::checkOriginal(const IncidentFacts& /*incident*/)
+{
+    const Text text = sentence(CORE_TEXT("core", "These files were copied from a running broker. To get the repair "
+                                                 "commands, check the log directories on the broker's host."));
+    return {Step{.text = text}};
 }
 
 std::vector<Step> give::extractFirst(const IncidentFacts& /*incident*/)
@@ -164,13 +236,15 @@ std::vector<Step> give::fixFirstProblem(const IncidentFacts& /*incident*/)
 
 std::vector<Step> give::startToRepair(const IncidentFacts& incident)
 {
-    const Text text = sentence(CORE_TEXT("core", "Start the broker, which repairs this."));
+    const Text text = sentence(CORE_TEXT("core", "Start the broker. It repairs this problem itself."));
     return {Step{.text = text, .loses = incident.fix().repair.loses, .kind = StepSpec::Start}};
 }
 
 std::vector<Step> give::checkOnceBrokersRun(const IncidentFacts& /*incident*/)
 {
-    const Text text = sentence(CORE_TEXT("core", "Once all brokers run again, check whether this remains."));
+    const Text text =
+        sentence(CORE_TEXT("core", "When the other steps are done and all brokers are running again, check whether any "
+                                   "partition is still unavailable or waiting for a broker."));
     return {Step{.text = text, .needsCluster = true}};
 }
 
@@ -194,8 +268,8 @@ Step instead::runFullCheck(const OccurrenceFacts& /*occurrence*/)
 
 Step instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
 {
-    const Text text = sentence(CORE_TEXT("core", "Seglens has no safe repair for this: %1. Back up the files, and "
-                                                 "start no broker until you have decided what to keep."),
+    const Text text = sentence(CORE_TEXT("core", "Seglens has no safe repair for this: %1. Back up the files, and do "
+                                                 "not start any broker until you have decided what to keep."),
                                {arg::error(*occurrence.candidate().refusal)});
     return {.text = text, .kind = StepSpec::Hold};
 }
@@ -203,9 +277,9 @@ Step instead::holdAfterRefusal(const OccurrenceFacts& occurrence)
 Step instead::fixByHand(const OccurrenceFacts& occurrence)
 {
     const Finding& fix = occurrence.fix();
-    const Text text =
-        sentence(CORE_TEXT("core", "In a rehearsal, this problem remained after all repairs: %1 To fix it by hand: %2"),
-                 {arg::text(fix.sentence), arg::text(fix.repair.how)});
+    const Text text = sentence(
+        CORE_TEXT("core", "In a simulation, this problem remained after all repairs: %1 To fix it by hand: %2"),
+        {arg::text(fix.sentence), arg::text(fix.repair.how)});
     const bool isLossOrWorse = fix.severity <= Severity::Loss;
     return {.text = text, .kind = isLossOrWorse ? StepSpec::Hold : StepSpec::Own};
 }

@@ -10,12 +10,14 @@ namespace core {
 /// for a single occurrence that the repairs leave.
 namespace give {
 
-// These four only mark a position in the list. orderSteps() merges the marks of all incidents, and words them.
+// These only mark a position in the list. orderSteps() merges the marks of all incidents, and words them.
 
 /// Stop the brokers on which the incident occurs, and all others that its repairs change.
 std::vector<Step> stop(const IncidentFacts& incident);
 /// Stop only the brokers on which the incident occurs.
 std::vector<Step> stopOwnBrokers(const IncidentFacts& incident);
+/// The same, but only if one of them runs.
+std::vector<Step> stopIfRunning(const IncidentFacts& incident);
 /// The repair commands of the case run here, if it has any.
 std::vector<Step> repair(const IncidentFacts& incident);
 /// Check the case again.
@@ -35,6 +37,8 @@ std::vector<Step> hintAtOtherReplica(const IncidentFacts& incident);
 /// One step for each of the first few occurrences that the repairs leave.
 std::vector<Step> adviceForUnrepaired(const IncidentFacts& incident);
 
+/// Check the broker's own files, and not their copy, to get repair commands.
+std::vector<Step> checkOriginal(const IncidentFacts& incident);
 /// Extract the archive to get repair commands.
 std::vector<Step> extractFirst(const IncidentFacts& incident);
 /// Start no broker, and make all files readable.

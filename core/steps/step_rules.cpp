@@ -21,6 +21,7 @@
 
 #include <algorithm>
 
+#include "core/steps/room_steps.h"
 #include "core/steps/step_adjustments.h"
 #include "core/steps/step_parts.h"
 
@@ -73,9 +74,13 @@ constexpr UnrepairedRule::Effects kBarsLoss{.barsLoss = true};
 
 /// The catalogue's advice suits any deployment. The rules before it replace it where the case shows something better.
 const StepRule kCaseRules[] = {
+    // What can go from the disk depends on its files and on the other replicas. The list has its own ending.
+    {"full disk", &If::isFullDisk, {give::makeRoom}, kFinal},
     // The incident goes with the repair of another, so it only shares those steps. The rule is final, because the
     // additions would confirm and verify a fix that nobody has to make.
     {"ended by other repairs", &If::isEndedByOtherRepairs, {give::stop, give::repair, give::check}, kFinal},
+    // There is nothing to do, so there is no step. The incident's reasons say why.
+    {"ends by itself", &If::endsByItself, {}, kFinal},
     // A partition is unavailable, say, because a broker is down that another incident forbids to start. The catalogue
     // would say to start it.
     {"behind a held broker", &If::waitsForHeldBroker, {give::checkOnceBrokersRun}, kFinal},
@@ -83,6 +88,8 @@ const StepRule kCaseRules[] = {
     // shows that there is none, or which one to fetch.
     {"lost for good", &If::lacksRecordsForGood, {give::acceptLoss}},
     {"on an unseen replica", &If::lacksRecordsOfUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
+    // The replica's own files do not tell which overlapping segment is right, but another replica replaces both.
+    {"overlap", &If::overlapsBesideUnseenReplica, {give::stopOwnBrokers, give::fetchCopy, give::check}},
     // The catalogue has a whole procedure for this kind of finding, and not just one sentence of advice.
     {"listed in the catalogue", &If::hasCatalogueSteps, {give::catalogueSteps}},
 };
@@ -94,25 +101,31 @@ const StepRule kCaseRules[] = {
 /// goes into the second group, before those that the user can only deal with after it.
 const StepRule kFixRules[] = {
     // These need no command, so no obstacle matters. A note is no problem, so the user is not asked to repair or check
-    // it. Its finding may still have a repair, which the rehearsal would try without kBarsRepair. The other two have no
-    // repair to bar. A remedy that changes no file leaves the finding as it is, so a check would only find the same
-    // again. A manual fix changes files, and is checked.
+    // it. Its finding may still have a repair, which the rehearsal would try without kBarsRepair. The others have no
+    // repair to bar. Nobody may move the files of a running broker. A remedy that changes no file leaves the finding as
+    // it is, so a check would only find the same again. A manual fix changes files, and is checked.
     {"note", &If::isNote, {give::advice}, kBarsRepair},
+    {"files changed by hand", &If::mustChangeFilesByHand, {give::stopIfRunning, give::advice, give::check}},
     {"no fix in the files", &If::hasNoFixInFiles, {give::advice}},
     {"manual fix", &If::hasOnlyManualFix, {give::advice, give::check}},
-    // The obstacles. A log directory in an archive cannot be changed until it is extracted.
+    // The obstacles. A running broker has moved on since it was copied, so a repaired copy is of no use to it.
+    {"copy of a running broker", &If::isOnlyInLiveCopy, {give::advice, give::checkOriginal}, kBarsRepair},
+    // A log directory in an archive cannot be changed until it is extracted.
     {"read-only copy", &If::isCaseReadOnly, {give::advice, give::extractFirst}, kBarsRepair},
     // A file that could not be read may have the only copy of records that a repair would give up.
     {"unread files", &If::hasUnreadFiles, {give::grantAccess, give::check}, kBarsRepair},
     // Such as an interrupted repair, which must be finished or undone before anything else is changed.
     {"another problem first", &If::waitsForFirstProblem, {give::fixFirstProblem}, kBarsRepair},
+    // No repair can write to a full disk, and making room changes the files on which it would be rehearsed. The row is
+    // there for kBarsRepair: postponeUntilThereIsRoom() in kSafeguards replaces its steps with a hold.
+    {"room is made first", &If::isRoomMadeFirst, {give::stop, give::repair, give::check}, kBarsRepair},
     // The verdict says that the broker can simply be started, and its log recovery makes this very repair.
     {"left to startup", &If::isRepairedByStartup, {give::startToRepair, give::check}, kBarsRepair},
-    // Some step will have the user move or format a log directory. No rehearsal covers that, so no repair command is
-    // worked out, and the check after the move tells what the files need. The row is there for kBarsRepair. Its steps
-    // are the usual frame of a repair, in which give::repair stays empty. An incident whose own fix does the move keeps
+    // Some step will have the user change files by hand. No rehearsal covers that, so no repair command is worked out,
+    // and the check after the change tells what the files need. The row is there for kBarsRepair. Its steps are the
+    // usual frame of a repair, in which give::repair stays empty. An incident whose own fix makes the change keeps
     // them. For any other, postponeToNextCheck() in kSafeguards replaces them with a hold.
-    {"log directory replaced", &If::isAnyLogDirReplaced, {give::stop, give::repair, give::check}, kBarsRepair},
+    {"manual change first", &If::hasCaseManualChange, {give::stop, give::repair, give::check}, kBarsRepair},
     // Nothing is in the way. The hint is only given before a repair that gives up records of a partition whose replicas
     // are unknown: the user should rather restore from one of those.
     {"repair", kAlways, {give::stop, give::hintAtOtherReplica, give::repair, give::adviceForUnrepaired, give::check}},
@@ -155,8 +168,9 @@ const StepAdjustment kSafeguards[] = {
     // repair ends such a problem.
     {"hold before a start that loses despite the repairs", &If::startLosesAfterRepairs, adjust::holdBeforeCheck},
     {"hold before a start that loses without a repair", &If::startLosesWithoutRepair, adjust::turnAdviceIntoHold},
-    // Another incident has the user move or format a log directory, after which this one may look different.
-    {"postpone behind a replaced log directory", &If::isLogDirReplacedByOther, adjust::postponeToNextCheck},
+    // Another incident has the user change files by hand, after which this one may look different.
+    {"postpone behind a manual change", &If::waitsForManualChange, adjust::postponeToNextCheck},
+    {"postpone behind a full disk", &If::waitsForRoom, adjust::postponeUntilThereIsRoom},
 };
 
 template <class Row, class Facts>

@@ -56,11 +56,11 @@ Text outageOfPartitions(const ClusterState& cluster, const PlannedStop& stop, co
     }
 
     if (!offline.empty()) {
-        return sentence(CORE_TEXT("core", "Until it is back, this takes %1 offline."),
+        return sentence(CORE_TEXT("core", "Stopping it takes %1 offline until it restarts."),
                         {arg::text(listPhrase(offline))});
     }
     if (!readOnly.empty()) {
-        return sentence(CORE_TEXT("core", "Until it is back, writes with acks=all fail for %1."),
+        return sentence(CORE_TEXT("core", "While it is stopped, writes with acks=all fail for %1."),
                         {arg::text(listPhrase(readOnly))});
     }
     return {};
@@ -75,8 +75,8 @@ Text worstOutage(const ClusterState& cluster, const PlannedStop& stop, const Min
         return {};
     }
     if (endsQuorumMajority(cluster, stop)) {
-        return sentence(CORE_TEXT("core", "Until it is back, the controller quorum has no majority, so no leader can "
-                                          "be elected and the cluster can go offline."));
+        return sentence(CORE_TEXT("core", "While it is stopped, the controller quorum has no majority, so no leader "
+                                          "can be elected and the cluster can go offline."));
     }
     return outageOfPartitions(cluster, stop, minIsrOf);
 }
@@ -95,7 +95,8 @@ Text stopWarning(const ClusterState& cluster, std::int32_t node, const std::set<
 
     // The outage may be due to the nodes that are down already. With those back, the stop may cause none at all.
     return sentence(
-        CORE_TEXT("core", "%1 The cluster is already running without %2, so bring that back first if you can."),
+        CORE_TEXT("core",
+                  "%1 The cluster is already running without %2, which you should bring back first if you can."),
         {arg::text(outage), arg::text(nodesPhrase(othersDown))});
 }
 

@@ -4,10 +4,10 @@
 <context>
     <name>ui::AbsencePanel</name>
     <message numerus="yes">
-        <source>It deletes the oldest first, and %Ln older segment(s) remain.</source>
+        <source>Retention deletes the oldest segment first, and %Ln older segment(s) remain.</source>
         <translation>
-            <numerusform>It deletes the oldest first, and %Ln older segment remains.</numerusform>
-            <numerusform>It deletes the oldest first, and %Ln older segments remain.</numerusform>
+            <numerusform>Retention deletes the oldest segment first, and %Ln older segment remains.</numerusform>
+            <numerusform>Retention deletes the oldest segment first, and %Ln older segments remain.</numerusform>
         </translation>
     </message>
 </context>
@@ -32,7 +32,42 @@
     </message>
 </context>
 <context>
+    <name>ui::FieldRows</name>
+    <message numerus="yes">
+        <source>%Ln more, not shown</source>
+        <translation>
+            <numerusform>%Ln more, not shown</numerusform>
+            <numerusform>%Ln more, not shown</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln byte(s)</source>
+        <extracomment>the format of a key or value, and its size</extracomment>
+        <translation>
+            <numerusform>%1, %Ln byte</numerusform>
+            <numerusform>%1, %Ln bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln item(s)</source>
+        <translation>
+            <numerusform>%Ln item</numerusform>
+            <numerusform>%Ln items</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::FieldText</name>
+    <message numerus="yes">
+        <source>%Ln byte(s)</source>
+        <translation>
+            <numerusform>%Ln byte</numerusform>
+            <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::FieldsPanel</name>
     <message numerus="yes">
         <source>%Ln byte(s)</source>
         <translation>
@@ -44,10 +79,10 @@
 <context>
     <name>ui::FindingDetail</name>
     <message numerus="yes">
-        <source>With %1 the CRC matches, so all %Ln record(s) are intact.</source>
+        <source>With a length of %1, the CRC matches, so all %Ln record(s) are intact.</source>
         <translation>
-            <numerusform>With %1 the CRC matches, so its %Ln record is intact.</numerusform>
-            <numerusform>With %1 the CRC matches, so all %Ln records are intact.</numerusform>
+            <numerusform>With a length of %1, the CRC matches, so the %Ln record is intact.</numerusform>
+            <numerusform>With a length of %1, the CRC matches, so all %Ln records are intact.</numerusform>
         </translation>
     </message>
 </context>
@@ -189,6 +224,13 @@
             <numerusform>%Ln matches; some data could not be read</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln match(es) so far…</source>
+        <translation>
+            <numerusform>%Ln match so far…</numerusform>
+            <numerusform>%Ln matches so far…</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -201,12 +243,32 @@
     </message>
 </context>
 <context>
+    <name>ui::MatchLane</name>
+    <message numerus="yes">
+        <source>%Ln match(es) starting at offset %1</source>
+        <translation>
+            <numerusform>%Ln match at offset %1</numerusform>
+            <numerusform>%Ln matches starting at offset %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::PartitionsModel</name>
     <message numerus="yes">
         <source>%Ln partition(s)</source>
         <translation>
             <numerusform>%Ln partition</numerusform>
             <numerusform>%Ln partitions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::PlacePicture</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) missing here</source>
+        <translation>
+            <numerusform>%Ln entry is missing here</numerusform>
+            <numerusform>%Ln entries are missing here</numerusform>
         </translation>
     </message>
 </context>
@@ -337,10 +399,10 @@
 <context>
     <name>ui::ProblemRow</name>
     <message numerus="yes">
-        <source>%Ln record(s) need another replica.</source>
+        <source>%Ln record(s) must be recovered from another replica.</source>
         <translation>
-            <numerusform>%Ln record needs another replica.</numerusform>
-            <numerusform>%Ln records need another replica.</numerusform>
+            <numerusform>%Ln record must be recovered from another replica.</numerusform>
+            <numerusform>%Ln records must be recovered from another replica.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -351,10 +413,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Up to %Ln record(s) need another replica.</source>
+        <source>Up to %Ln record(s) must be recovered from another replica.</source>
         <translation>
-            <numerusform>%Ln record needs another replica.</numerusform>
-            <numerusform>Up to %Ln records need another replica.</numerusform>
+            <numerusform>%Ln record must be recovered from another replica.</numerusform>
+            <numerusform>Up to %Ln records must be recovered from another replica.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -416,6 +478,33 @@
         <translation>
             <numerusform>%1 did not finish loading within %n second.</numerusform>
             <numerusform>%1 did not finish loading within %n seconds.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SignLegend</name>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln match</numerusform>
+            <numerusform>%Ln matches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::SizeView</name>
+    <message numerus="yes">
+        <source>%Ln key(s); the largest holds %1.</source>
+        <translation>
+            <numerusform>%Ln key; it holds %1.</numerusform>
+            <numerusform>%Ln keys; the largest holds %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Show the %Ln record(s)</source>
+        <translation>
+            <numerusform>Show the %Ln record</numerusform>
+            <numerusform>Show the %Ln records</numerusform>
         </translation>
     </message>
 </context>
@@ -482,6 +571,33 @@
     </message>
 </context>
 <context>
+    <name>ui::TopicList</name>
+    <message numerus="yes">
+        <source>%1 of %Ln topic(s)</source>
+        <translation>
+            <numerusform>%1 of %Ln topic</numerusform>
+            <numerusform>%1 of %Ln topics</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopicModel</name>
+    <message numerus="yes">
+        <source>%Ln replica(s)</source>
+        <translation>
+            <numerusform>%Ln replica</numerusform>
+            <numerusform>%Ln replicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln segment(s)</source>
+        <translation>
+            <numerusform>%Ln segment</numerusform>
+            <numerusform>%Ln segments</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::VerdictBar</name>
     <message numerus="yes">
         <source>%Ln incident(s) in this case</source>
@@ -495,6 +611,23 @@
         <translation>
             <numerusform>Plan repair of %Ln partition…</numerusform>
             <numerusform>Plan repair of %Ln partitions…</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::WriteRateChart</name>
+    <message numerus="yes">
+        <source>%Ln large record(s)</source>
+        <translation>
+            <numerusform>%Ln large record</numerusform>
+            <numerusform>%Ln large records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln record(s)</source>
+        <translation>
+            <numerusform>%Ln record</numerusform>
+            <numerusform>%Ln records</numerusform>
         </translation>
     </message>
 </context>

@@ -5,6 +5,7 @@
 
 #include "core/format/java_text.h"
 #include "core/query/find_query.h"
+#include "core/query/match_count.h"
 #include "core/query/search.h"
 #include "core/schema/schema_set.h"
 #include "tests/bench/baselines.h"
@@ -17,6 +18,7 @@ namespace bench {
 namespace {
 
 constexpr double kFilterGoal = 1.5;
+constexpr double kSecondThreadGoal = 0.6;
 
 /// The orders have one segment.
 std::vector<core::BatchHeader> batchHeadersOf(const core::PartitionDir& orders)
@@ -71,6 +73,19 @@ std::uint64_t countWithFilter(const core::PartitionDir& orders, const char* sear
     return matches;
 }
 
+/// As the Records page does.
+std::uint64_t countOnThreads(const core::PartitionDir& orders, const char* search, unsigned threads)
+{
+    const auto listed =
+        std::make_shared<const core::ListedPartition>("orders", orders, core::InternalDecoder("orders"));
+    const core::RecordList list({"orders"}, [listed](std::size_t, const core::RunContext&) {
+        return core::Result<core::RecordList::Shared>(listed);
+    });
+    const core::ListQuery query{.filter = core::parseSearch(search).filter};
+    return static_cast<std::uint64_t>(
+        value(core::countMatches(list, query, {.withPlaces = true}, {.threads = threads})).rows);
+}
+
 } // namespace
 
 void measureFilter(const Options& options, const std::string& root)
@@ -91,6 +106,17 @@ void measureFilter(const Options& options, const std::string& root)
                  .theirs = [&] { expect(bareLoop() > 0, "no order is refunded"); }},
                 options.repeats);
     }
+
+    printHeading("Counting the matches of that filter on two threads, over one thread");
+    const auto countWith = [&](unsigned threads) {
+        expect(countOnThreads(orders, "state: refunded", threads) == refunds, "the count has other matches");
+    };
+    compare({.name = "state: refunded",
+             .goal = kSecondThreadGoal,
+             .bytes = workload.bytes,
+             .ours = [&] { countWith(2); },
+             .theirs = [&] { countWith(1); }},
+            options.repeats);
 }
 
 } // namespace bench

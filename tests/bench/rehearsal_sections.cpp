@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
+#include <set>
 
 #include "tests/bench/measure.h"
 #include "tests/bench/reading.h"
@@ -63,23 +64,34 @@ void measureLargeReplicas(const Options& options, const std::string& dir)
             options.repeats);
 }
 
+/// Returns the path of one broker or three, in which each partition has one corrupt replica.
+std::string corruptPartitions(const std::string& dir, std::uint64_t partitions, std::uint64_t brokers)
+{
+    const std::string source = fmt::format("{}/source-{}-of-{}", dir, partitions, brokers);
+    const std::string cluster = fmt::format("{}/cluster-{}-of-{}", dir, partitions, brokers);
+    writeLogDir(source, partitions);
+    linkBrokers(source, cluster);
+    for (std::uint64_t i = 0; i < partitions; ++i) {
+        corruptCopyOf(fmt::format("{}/{}/orders-{}/{:020}.log", cluster, 1 + i % brokers, i, 0));
+    }
+    return brokers == 1 ? cluster + "/1" : cluster;
+}
+
+/// Among three brokers a restore is rehearsed, and for one an accepted loss. The search for the origin of a misdirected
+/// page looks at up to 64 partitions, so the smaller pair of sizes lies on both sides of that limit.
 void measureManyReplicas(const Options& options, const std::string& dir)
 {
-    const auto clusterOf = [&dir](std::uint64_t partitions) {
-        const std::string source = fmt::format("{}/source-{}", dir, partitions);
-        std::string cluster = fmt::format("{}/cluster-{}", dir, partitions);
-        writeLogDir(source, partitions);
-        linkBrokers(source, cluster);
-        for (std::uint64_t i = 0; i < partitions; ++i) {
-            corruptCopyOf(fmt::format("{}/{}/orders-{}/{:020}.log", cluster, 1 + i % 3, i, 0));
+    printHeading("check of ten times as many corrupt partitions");
+    const std::uint64_t most = std::clamp<std::uint64_t>(200 * options.bytes / Options().bytes, 3, 200);
+    for (const std::uint64_t fewer : std::set{std::min<std::uint64_t>(40, most), most}) {
+        for (const std::uint64_t brokers : {1U, 3U}) {
+            const std::string name =
+                fmt::format("{} over {}, {}", 10 * fewer, fewer, brokers == 1 ? "1 broker" : "3 brokers");
+            compare({name, 12, 0, checkOfCluster(options, corruptPartitions(dir, 10 * fewer, brokers), 1),
+                     checkOfCluster(options, corruptPartitions(dir, fewer, brokers), 1)},
+                    options.repeats);
         }
-        return cluster;
-    };
-    const std::uint64_t fewer = std::clamp<std::uint64_t>(200 * options.bytes / Options().bytes, 3, 200);
-    printHeading(fmt::format("check of {} partitions with a corrupt replica each, over {}", 10 * fewer, fewer));
-    compare({"ten times as many", 12, 0, checkOfCluster(options, clusterOf(10 * fewer), 1),
-             checkOfCluster(options, clusterOf(fewer), 1)},
-            options.repeats);
+    }
 }
 
 } // namespace

@@ -303,7 +303,7 @@ void writeProducers(const std::string& root, std::uint64_t producers)
     Writer(root, shape).write(producers * templates(shape).front().size());
 }
 
-void writeLogDir(const std::string& root, std::uint64_t partitions)
+core::Offset writeLogDir(const std::string& root, std::uint64_t partitions)
 {
     const Workload first = Writer(root, Shape{"orders", core::CodecId::None, 6, true}).write(std::uint64_t{16} << 10);
     constexpr std::string_view kTopicId = "version: 0\ntopic_id: 3kF0bWx1T9mZr2cVd8sHqA";
@@ -314,10 +314,31 @@ void writeLogDir(const std::string& root, std::uint64_t partitions)
     }
     constexpr std::string_view kMeta = "version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\n";
     OutFile(root + "/" + core::kMetaPropertiesFile).write(std::as_bytes(std::span(kMeta)));
+    const core::Offset end{static_cast<std::int64_t>(first.records)};
     std::vector<core::PartitionOffset> ends;
     for (std::uint64_t i = 0; i < partitions; ++i) {
-        ends.push_back(
-            {"orders", static_cast<std::int32_t>(i), core::Offset{static_cast<std::int64_t>(first.records)}});
+        ends.push_back({"orders", static_cast<std::int32_t>(i), end});
+    }
+    for (const char* const file : {core::kRecoveryPointFile, core::kHighWatermarkFile}) {
+        OutFile(root + "/" + file).write(core::writeOffsetCheckpoint(ends));
+    }
+    return end;
+}
+
+void writeTopics(const std::string& root, std::uint64_t topics, std::uint64_t partitionsInTopic)
+{
+    const core::Offset end = writeLogDir(root, topics * partitionsInTopic);
+    std::vector<core::PartitionOffset> ends;
+    for (std::uint64_t i = 0; i < topics * partitionsInTopic; ++i) {
+        const std::uint64_t number = i / partitionsInTopic;
+        const std::string topic = fmt::format("prod.team{}.topic-{}.v1", number % 20, number);
+        const auto partition = static_cast<std::int32_t>(i % partitionsInTopic);
+        const std::string dir = fmt::format("{}/{}-{}", root, topic, partition);
+        std::filesystem::rename(fmt::format("{}/orders-{}", root, i), dir);
+
+        const std::string topicId = fmt::format("version: 0\ntopic_id: T{:020}A", number);
+        OutFile(dir + "/" + core::kPartitionMetadataFile).write(std::as_bytes(std::span(topicId)));
+        ends.push_back({topic, partition, end});
     }
     for (const char* const file : {core::kRecoveryPointFile, core::kHighWatermarkFile}) {
         OutFile(root + "/" + file).write(core::writeOffsetCheckpoint(ends));

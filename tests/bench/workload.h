@@ -53,7 +53,9 @@ Workload writeLargeIndexes(const std::string& root, const std::string& name, std
 /// A partition with about this many producer IDs.
 void writeProducers(const std::string& root, std::uint64_t producers);
 
-/// Partitions of one small segment each, in the log dir `root`.
-void writeLogDir(const std::string& root, std::uint64_t partitions);
+/// Partitions of one small segment each, in the log dir `root`. Returns their log end offset.
+core::Offset writeLogDir(const std::string& root, std::uint64_t partitions);
+/// The same with the partitions spread over topics, whose names have twenty dotted prefixes.
+void writeTopics(const std::string& root, std::uint64_t topics, std::uint64_t partitionsInTopic);
 
 } // namespace bench

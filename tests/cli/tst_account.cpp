@@ -99,7 +99,7 @@ private Q_SLOTS:
     {
         const std::string dir = original("pictured") + "/data/orders-0";
         VERIFY_HAS(run("find --offset 5 " + dir).out, "Offset 5 was deleted by retention");
-        VERIFY_HAS(run("find --offset 11711 " + dir).out, "is corrupt: the bytes of offsets 11710 to 11810");
+        VERIFY_HAS(run("find --offset 11711 " + dir).out, "is corrupt: the data for offsets 11710 to 11810");
         VERIFY_HAS(run("find --offset 20000 " + dir).out, "the next offset is 14717");
         const CliRun found = run("find --json --offset 8000 " + dir);
         QCOMPARE(found.exitCode, 0);
@@ -135,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(open.exitCode, 0);
         VERIFY_HAS(open.out, "2 readable, 9 missing unless compaction removed them.");
         VERIFY_HAS(open.out, "Not fully checked.");
-        VERIFY_HAS(open.out, "Add the topic's cleanup.policy");
+        VERIFY_HAS(open.out, "Pass the topic's cleanup.policy");
         writeFile("host.jsonl", ofText(run("check --jsonl case").out));
         const CliRun merged = run("report --from host.jsonl");
         QCOMPARE(merged.exitCode, 0);
@@ -187,7 +187,7 @@ private Q_SLOTS:
     {
         const std::string cluster = original("leader-dir-deleted");
         QCOMPARE(ranges(cluster, "kafka-1/events-0"), u"missing 0-1019 (other), missing 1020-2039");
-        VERIFY_HAS(headline(cluster), "Lost for good: 1020 records.");
+        VERIFY_HAS(headline(cluster), "In addition, 1020 records of events-0 can no longer be recovered");
     }
 
     void aDeletedBeginningIsFoundWhileTheBrokersRun()
@@ -242,7 +242,17 @@ private Q_SLOTS:
     void theHeadlineNamesTheFirstStopAndAllThatIsLost()
     {
         VERIFY_HAS(headline(original("three-faults")), "cannot get past offset 10.");
-        VERIFY_HAS(headline(fixture("clusters/lossless-step-loses")), "Lost for good: 20 records of");
+        VERIFY_HAS(headline(fixture("clusters/lossless-step-loses")),
+                   "Another partition, rf2-2, has permanently lost 20 records.");
+    }
+
+    void theReasonsExplainTheirOffsets()
+    {
+        const auto reasons = [this](const std::string& name) {
+            return run("check --json " + fixture("clusters/" + name)).out;
+        };
+        VERIFY_HAS(reasons("compacted-from-snapshot"), "not every offset has a record");
+        VERIFY_HAS(reasons("marker-lost"), "at offset 100 on brokers 1, 2 and 3.");
     }
 
     void oneCauseIsOneProblem()
@@ -250,7 +260,9 @@ private Q_SLOTS:
         QCOMPARE(problems(original("renamed-segment")).size(), std::size_t{1});
         QCOMPARE(ranges(original("renamed-segment"), "orders-0").section(u'-', 0, 0), u"readable 0");
         const std::string zeroed = run("check " + original("zeroed-base-last-batch")).out;
-        QVERIFY2(!mentions(zeroed, "only a backup") && !mentions(zeroed, "Lost for good"), zeroed.c_str());
+        QVERIFY2(!mentions(zeroed, "only a backup") && !mentions(zeroed, "Permanently lost") &&
+                     !mentions(zeroed, "permanently lost") && !mentions(zeroed, "no longer be recovered"),
+                 zeroed.c_str());
         // Behind a corrupt first batch, the snapshot of its segment makes the producer seem to skip sequences.
         take(original("pictured") + "/replica");
         const std::string log = "case/orders-0/" + segmentName(6249, ".log");
@@ -296,7 +308,7 @@ private Q_SLOTS:
     {
         const std::string text = run("check " + fixture("account/index-faults")).out;
         VERIFY_HAS(text, "in segment 16955. 4 more segments have index problems.");
-        VERIFY_HAS(text, "The index file was cut off");
+        VERIFY_HAS(text, "truncated the index file");
     }
 
     void equalBytesElsewhereProveNothing()

@@ -175,7 +175,7 @@ private Q_SLOTS:
         const ScratchCopy cluster(stage("prepared"));
         copyByHand(cluster, "orders-0", true);
         QCOMPARE(problemsIn(checked({cluster.path})), Names{"adopt-log-start"});
-        QVERIFY(!mentions(checked({cluster.path}).at("incidents").dump(), "--finding lepoch-mismatch-batches"));
+        QVERIFY(!mentions(checked({cluster.path}).at("incidents").dump(), "lepoch-mismatch-batches"));
         QVERIFY(problemsIn(checked({cluster.path, "--config", "retention.ms=604800000"})).contains("adopt-retention"));
 
         QCOMPARE(cluster.change("place", {"--adopt", stage("old")}).exitCode, 0);
@@ -251,7 +251,7 @@ private Q_SLOTS:
         const ScratchCopy broker(stage("prepared") + "/kafka-2");
         const CliRun placed = broker.change("place", {"--adopt", old.path});
         QCOMPARE(readFile(broker.path + kFirstLog), readFile(stage("old") + "/kafka-1" + kFirstLog));
-        QVERIFY(mentions(placed.out, "Broker 3 has replicas too"));
+        QVERIFY(mentions(placed.out, "Broker 3 also has replicas"));
     }
 
     void aStrayOfAnEarlierTopicIsNamed()

@@ -94,6 +94,8 @@ private Q_SLOTS:
                                                                             : problems <= 1 ? 20
                                                                                             : 40),
                  qPrintable(lines.join(u'\n')));
+        const qsizetype steps = lines.filter(QRegularExpression(u"^ +\\d+\\. "_s)).size();
+        QVERIFY2(problems != 1 || steps <= 5, qPrintable(lines.join(u'\n')));
         QVERIFY2(lines.filter(QRegularExpression(u"\\{[a-zA-Z]+\\}|%[1-9n]"_s)).isEmpty(),
                  qPrintable(lines.join(u'\n')));
     }
@@ -128,7 +130,46 @@ private Q_SLOTS:
     {
         const std::string drill = fixture("drills/f1-metadata-one");
         QCOMPARE(runCli({"check", drill}).err, "");
-        QVERIFY(mentions(runCli({"check", drill, "--only", "idx-missing"}).err, "only partly readable"));
+        const std::string note = runCli({"check", drill, "--only", "idx-missing"}).err;
+        QVERIFY2(mentions(note, "only partly readable") && mentions(note, "kafka-1/__cluster_metadata-0/"),
+                 note.c_str());
+    }
+
+    void whatForbidsAStartComesFirst()
+    {
+        const std::string cluster = fixture("account/last-isr-disk-replaced-3.9");
+        const QStringList lines = answerOn({cluster});
+        QVERIFY2(labelledLines(lines).at(0).startsWith(u"DATA LOSS"_s), qPrintable(lines.join(u'\n')));
+        QCOMPARE(lines.filter(QRegularExpression(u"^ +1\\. "_s)).size(), 1); // one list of steps
+
+        const CliRun checked = runCli({"check", "--json", cluster});
+        QVERIFY2(!mentions(checked.out, "/../"), checked.out.c_str());
+    }
+
+    void saysWhatTheFilesShow_data()
+    {
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("expected");
+        const auto add = [](const char* name, const char* expected) {
+            QTest::addRow("%s: %s", name, expected) << QString::fromLatin1(name) << QString::fromLatin1(expected);
+        };
+        add("drills/a-leader-flip", "Records are corrupt at offsets 3000");
+        add("drills/j-segment-deleted", "Records are missing at offsets 2020");
+        add("clusters/old-topic-dir-electable", "the ID of an earlier topic");
+        add("account/jbod-disk-replaced", "broker 1 can be elected");
+        add("incidents/single-replica-loss", "replication factor is 1");
+        add("incidents/follower-ahead-of-its-leader", "Keep the brokers stopped");
+        add("account/zeroed-base-last-batch", "Repair solo-0, orders-1 and solo-1");
+        add("reports/old-broker-reads-new-acl-type", "-0: Offsets 0 to 29");
+        add("reports/offsets-on-removed-broker", "4 partitions have no leader");
+    }
+
+    void saysWhatTheFilesShow()
+    {
+        QFETCH(QString, name);
+        QFETCH(QString, expected);
+        const QString answer = answerOn({fixture(name.toStdString())}).join(u'\n');
+        QVERIFY2(answer.contains(expected), qPrintable(answer));
     }
 
     void titleIsTheConsequence()

@@ -239,8 +239,8 @@ void TestArguments::whatCannotBeRead_data()
     row("entries of a directory", "index", root, "is a directory");
     row("fields of a directory", "fields", root, "is a directory");
     row("fields of a foreign file", "fields", QStringLiteral("/etc/hostname"), "format");
-    row("check of a foreign file", "check", QStringLiteral("/etc/hostname"), "is no file of a partition");
-    row("rebuild of a foreign file", "rebuild", QStringLiteral("/etc/hostname"), "is no file of a partition");
+    row("check of a foreign file", "check", QStringLiteral("/etc/hostname"), "is not one of the files that Kafka keeps");
+    row("rebuild of a foreign file", "rebuild", QStringLiteral("/etc/hostname"), "is not one of the files that Kafka keeps");
     row("stream of an archive", "check", QStringLiteral("-"), "reads a tar stream from standard input");
     row("dump of a directory", "dump", root, "is a directory");
 }

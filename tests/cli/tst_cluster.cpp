@@ -225,7 +225,7 @@ private Q_SLOTS:
         const auto first = core::HeldLock::take("hosts/kafka-1/.lock", true);
         const auto second = core::HeldLock::take("hosts/kafka-2/.lock", true);
         const std::string steps = HostBench::merged()["steps"].dump();
-        QVERIFY2(test::mentions(steps, "on host1. Until it is back, the controller quorum has no majority"),
+        QVERIFY2(test::mentions(steps, "on host1. While it is stopped, the controller quorum has no majority"),
                  steps.c_str());
     }
 
@@ -233,9 +233,9 @@ private Q_SLOTS:
     {
         const std::vector results{altered(1, R"({"damage":{"holes":[100,120,500,0]}})"),
                                   altered(2, R"({"damage":{"holes":[100,140,900,0]}})")};
-        QVERIFY(!test::mentions(merged(results).out, "Accept no loss"));
-        QVERIFY(
-            test::mentions(merged({results[0], results[1], ""}).out, "Accept no loss before you have a result of c"));
+        QVERIFY(!test::mentions(merged(results).out, "Do not accept any loss"));
+        QVERIFY(test::mentions(merged({results[0], results[1], ""}).out,
+                               "Do not accept any loss until you have a result from c"));
     }
 
     void resultsOfTheLastVersionStillGiveSteps()
@@ -297,7 +297,7 @@ private Q_SLOTS:
             const auto lock = core::HeldLock::take(copy.path + "/.lock", true);
             const test::CliRun run = merged({checked({copy.path}), checked({diverged(2)})});
             QVERIFY(!problems(run).contains(u"replica-"));
-            QCOMPARE(test::mentions(run.out, "orders-0 on a, by 216 offsets"), logDir == healthy(1));
+            QCOMPARE(test::mentions(run.out, "orders-0 on a lags the most, by 216 offsets"), logDir == healthy(1));
         }
     }
 
@@ -314,7 +314,7 @@ private Q_SLOTS:
         QCOMPARE(problems(against("{\"epochs\":[0,0,1,500],\"cleanedTo\":600}")), QString());
         QCOMPARE(problems(against("{\"logEnd\":700}")), QString()); // above the high watermark
         QVERIFY(test::mentions(against("{\"topicId\":\"other\"}").out, "different topic IDs"));
-        QVERIFY(test::mentions(against("{\"epochs\":[]}").out, "divergence would not show"));
+        QVERIFY(test::mentions(against("{\"epochs\":[]}").out, "divergence cannot be detected"));
     }
 
     void corruptReplicaDoesNotAccuseTheOthers()

@@ -45,8 +45,8 @@ void TestCompareCommand::sentencesComeFirst()
     QVERIFY2(
         run.out.starts_with("A and B diverge at offset 726: A continues in leader epoch 3, B in epoch 4.\nKeep B: "),
         run.out.c_str());
-    QVERIFY(run.out.find("A            segment 402, position 26431, batch 726 to 731, 526 bytes") != std::string::npos);
-    QVERIFY(run.out.find("B            segment 402, position 26431, batch 726 to 730, 350 bytes") != std::string::npos);
+    QVERIFY(run.out.find("in A   segment 402, position 26431, batch 726 to 731, 526 bytes") != std::string::npos);
+    QVERIFY(run.out.find("in B   segment 402, position 26431, batch 726 to 730, 350 bytes") != std::string::npos);
 }
 
 void TestCompareCommand::theDocument()

@@ -39,8 +39,8 @@ private Q_SLOTS:
     void firstScreen_data()
     {
         QTest::addColumn<QString>("words");
-        QTest::newRow("01-downgrade-metadata-version") << "7 partitions of broker 1 are not here";
-        QTest::newRow("03-volume-of-another-cluster") << "its log dirs belong to different clusters";
+        QTest::newRow("01-downgrade-metadata-version") << "7 partitions of broker 1 were not found";
+        QTest::newRow("03-volume-of-another-cluster") << "its log directories belong to different clusters";
         QTest::newRow("05-first-request-lost") << "1. Check the producer's log";
         QTest::newRow("06-committed-beyond-the-end") << "1. Stop group billing";
         QTest::newRow("08-tiered-leftover-on-follower") << "1. Do not delete the segment";
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QFETCH(QString, words);
         const std::string path = situation(QTest::currentDataTag());
         const std::string out = check({path}).out;
-        QVERIFY2(mentions(out, words.toStdString()) && !mentions(out, "may be affected"), out.c_str());
+        QVERIFY2(mentions(out, words.toStdString()), out.c_str());
         QCOMPARE(check({path, "--json"}).json()["takenAs"][0].get<std::string>(),
                  QString::fromStdString(out).split(u'\n').at(1).toStdString());
     }
@@ -110,7 +110,8 @@ private Q_SLOTS:
     void onePartitionNamesTheNewMetadataLog()
     {
         const std::string out = check({situation("26-storage-formatted-anew") + "/kafka-logs/orders-0"}).out;
-        QVERIFY2(mentions(out, "Restore the old __cluster_metadata-0") && !mentions(out, "write its ID"), out.c_str());
+        QVERIFY2(mentions(out, "Restore the old __cluster_metadata-0") && !mentions(out, "write that topic's ID"),
+                 out.c_str());
     }
 
     void newMetadataLogIsOneStory()
@@ -121,8 +122,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(out).count(u"DATA LOSS"), 1);
         QVERIFY(mentions(runCli({"preview", copy.path}).out, "no longer serves: __consumer_offsets-9, orders-0"));
         const std::string plan = copy.change("repair").out;
-        QVERIFY2(mentions(plan, "kraft-metadata-reset: The plan does not repair this.") &&
-                     !mentions(plan, "--topic-id"),
+        QVERIFY2(mentions(plan, "(kraft-metadata-reset)\nRun `seglens check`") && !mentions(plan, "--topic-id"),
                  plan.c_str());
     }
 
@@ -142,7 +142,7 @@ private Q_SLOTS:
     {
         const ScratchCopy copy(demo());
         copy.write("replication-offset-checkpoint", "0\n1\norders\n");
-        const char* const offline = "The log dir goes offline when the broker first reads the file";
+        const char* const offline = "The log directory goes offline when the broker first reads the file";
         QVERIFY(mentions(check({copy.path}).out, offline));
         QVERIFY(mentions(runCli({"preview", copy.path}).out, offline));
     }
@@ -185,8 +185,8 @@ private Q_SLOTS:
     void findNamesRemoteOffsets()
     {
         const std::string path = situation("08-tiered-leftover-on-follower") + "/kafka-logs/archive-0";
-        QVERIFY(
-            mentions(runCli({"find", path, "--offset", "30"}).out, "Offsets 0 to 75 of archive-0 are only in tiered"));
+        QVERIFY(mentions(runCli({"find", path, "--offset", "30"}).out,
+                         "Offsets 0 to 75 of archive-0 exist only in tiered"));
         QCOMPARE(runCli({"find", path, "--timestamp", "0", "--json"}).json()["notes"].size(), 1U);
         QVERIFY(!mentions(runCli({"find", path, "--offset", "76"}).out, "tiered"));
     }

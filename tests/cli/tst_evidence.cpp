@@ -111,13 +111,13 @@ private Q_SLOTS:
         const auto row = [](const char* name, const char* problems, const char* words) {
             QTest::newRow(name) << QByteArray(problems) << QByteArray(words);
         };
-        row("probe-kills-the-recovery", "fatal killed-in-recovery", "stopped from outside during 2 startups in a row");
+        row("probe-kills-the-recovery", "fatal killed-in-recovery", "stopped externally during 2 consecutive startups");
         row("tmp-cleaner-took-a-segment", "fatal removed-below-tmp", "move the log directory out of /tmp");
         row("static-quorum-without-voters", "fatal quorum-voters-missing", "controller.quorum.voters=1@HOST:PORT");
-        row("follower-ahead-of-its-leader", "fatal truncation-refused", "2051 to 2390, which are up to 340 records");
+        row("follower-ahead-of-its-leader", "fatal truncation-refused", "2051 to 2390 (up to 340 records)");
         row("cleaner-died-offsets-topic-huge", "degraded cleaner-buffer-too-small", "18,012 records for 120 keys");
         row("min-isr-above-replicas", "degraded topic-min-isr-unreachable", "No group can join or commit");
-        row("corrupt-index-found", "", "index 254473 still ends in preallocated zeros");
+        row("corrupt-index-found", "", "segment 254473 still ends in preallocated zeros");
     }
 
     void publicReports()
@@ -515,7 +515,7 @@ private Q_SLOTS:
         row("log.retention.minutes=10", "deletes records after 10 min");
         row("log.retention.ms=3000", "only every 5 min");
         row("log.retention.hours=-1", "retention deletes nothing");
-        row("log.retention.bytes=1048576", "each partition 1.0 MiB plus a segment of 1.0 GiB");
+        row("log.retention.bytes=1048576", "1.0 MiB per partition, plus one segment of 1.0 GiB");
         row("log.cleaner.enable=false", "Log compaction is switched off");
         row("log.cleanup.policy=compact", "only the last record of each key");
         row("offsets.retention.minutes=1440", "pauses for 1 d");
@@ -529,7 +529,7 @@ private Q_SLOTS:
         row("listeners=A://localhost:9092 advertised.listeners=A://localhost:9092", "");
         row("advertised.listeners=A://localhost:9092,B://kafka:29092", "");
         row("controller.quorum.voters=1@a:9093,2@a:9094", "");
-        row("controller.quorum.voters=1@a:9093,2@b:9093,3@a:9093", "nodes 1 and 3 the same address");
+        row("controller.quorum.voters=1@a:9093,2@b:9093,3@a:9093", "the same address for nodes 1 and 3");
         row("log.dirs=/kafka/kafka-logs-0123456789ab", "named after the container");
     }
 
@@ -624,7 +624,7 @@ private Q_SLOTS:
             {reported("corrupt-index-found") + "/dir",
              write("server.log", zooKeeper + changed + failedStart(20, "java.io.IOException: Map failed"))});
         QVERIFY2(mentions(told.json["settings"].dump(), "123456789012") &&
-                     mentions(told.screen, "segment.ms=1000 creates very many"),
+                     mentions(told.screen, "segment.ms=1000 creates a very large number"),
                  told.screen.c_str());
     }
 
@@ -669,8 +669,8 @@ private Q_SLOTS:
     void aLongRecoveryIsANote()
     {
         const std::string recovering = bootLines(0) + logLine(600, "INFO Recovering unflushed segment 0");
-        QVERIFY(
-            mentions(Told({write("server.log", recovering)}).screen, "still loading its logs. The log ends 10 min"));
+        QVERIFY(mentions(Told({write("server.log", recovering)}).screen,
+                         "still loading its logs. The server log ends 10 min"));
         const std::string done =
             logLine(601, "INFO Loaded 3 logs in 600000ms.") + logLine(602, "INFO Kafka Server started");
         QVERIFY(mentions(Told({write("server.log", recovering + done)}).screen, "took minutes to load its logs"));
@@ -684,8 +684,8 @@ private Q_SLOTS:
                                    "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1\n"
                                    "\tTopic: __consumer_offsets\tPartition: 0\tLeader: 2\tReplicas: 2\tIsr: 2\n")})
                 .out;
-        QVERIFY2(mentions(out, "retention.ms=5000 deletes nothing from a") && mentions(out, "without broker 2") &&
-                     mentions(out, "whenever broker 2 is down"),
+        QVERIFY2(mentions(out, "retention.ms=5000 deletes nothing from a") &&
+                     mentions(out, "broker 2 is not in the ISR") && mentions(out, "whenever broker 2 is down"),
                  out.c_str());
     }
 
@@ -716,7 +716,7 @@ private Q_SLOTS:
         QVERIFY2(told.problems == "fatal killed-in-recovery, fatal disk-full" ||
                      told.problems == "fatal disk-full, fatal killed-in-recovery",
                  told.screen.c_str());
-        QVERIFY2(mentions(told.screen, "Broker 2 does not start. It is killed") &&
+        QVERIFY2(mentions(told.screen, "Broker 2 does not start. The broker is killed") &&
                      mentions(told.screen, "Container kafka-3") && mentions(told.screen, "all.log, line 10"),
                  told.screen.c_str());
     }
@@ -732,7 +732,7 @@ private Q_SLOTS:
         QVERIFY(mentions(screen(pause + "7412.301ms"), "Garbage collection stopped the JVM"));
         QVERIFY(mentions(screen("[Full GC (Allocation Failure) 7.4 secs] [Times: user=9.10 sys=0.02, real=7.41 secs]"),
                          "Garbage collection stopped the JVM"));
-        QVERIFY(mentions(screen(pause + "12.301ms"), "no current problem in the logs and settings.\n"));
+        QVERIFY(mentions(screen(pause + "12.301ms"), "no current problem in the server logs and settings.\n"));
     }
 
     void oneBrokerIsTooFewForTheOffsetsTopic()
@@ -980,7 +980,7 @@ private Q_SLOTS:
                     "offset 254473",
                     reported("corrupt-index-found")})
                 .out;
-        QVERIFY2(mentions(out, "rebuild the index themselves") && mentions(out, "it does not mean corruption") &&
+        QVERIFY2(mentions(out, "rebuild the index automatically") && mentions(out, "It does not indicate corruption") &&
                      mentions(out, "idx-zero-tail-active"),
                  out.c_str());
     }

@@ -85,8 +85,8 @@ private Q_SLOTS:
         take("jbod-disk-replaced", "bare");
         fs::remove("bare/kafka-1/d2/meta.properties");
         for (const char* const paths : {"bare", "bare/kafka-1", "bare/kafka-1/d1 bare/kafka-1/d2"}) {
-            QCOMPARE(titles(paths), "A disk of broker 1 is empty, so it will not start. Before it does, restore what "
-                                    "that disk held: pair-1.\n");
+            QCOMPARE(titles(paths), "A disk of broker 1 is empty, so the broker will not start. First restore the "
+                                    "partitions that the disk held: pair-1.\n");
             const CliRun checked = run(std::string("check ") + paths);
             QCOMPARE(checked.exitCode, 1);
             VERIFY_SAYS(checked.out, "--ignore-formatted");
@@ -94,7 +94,8 @@ private Q_SLOTS:
         for (const char* const path : {"bare", "bare/kafka-1"}) {
             const CliRun previewed = run(std::string("preview ") + path);
             QCOMPARE(previewed.exitCode, 1);
-            VERIFY_SAYS(previewed.out, "fails: Another log dir of this broker is not formatted.");
+            VERIFY_SAYS(previewed.out, "will not start (Kafka 4.4.0, unclean shutdown): Another log directory of this "
+                                       "broker is not formatted.");
         }
     }
 
@@ -136,8 +137,8 @@ private Q_SLOTS:
     void manyAbsentPartitionsAreLostOrNotCopied()
     {
         copyNodes(fixture("drills/healthy"), "few", {"orders-0", "prices-0"});
-        VERIFY_SAYS(unsettled("few"), "9 partitions of brokers 1, 2 and 3 are not here: orders-1, orders-2");
-        VERIFY_SAYS(unsettled("few/kafka-2"), "9 partitions of broker 2 are not here");
+        VERIFY_SAYS(unsettled("few"), "9 partitions of brokers 1, 2 and 3 were not found: orders-1, orders-2");
+        VERIFY_SAYS(unsettled("few/kafka-2"), "9 partitions of broker 2 were not found");
         VERIFY_SAYS(run("check few/kafka-2/orders-0").out, "No problems found");
     }
 
@@ -149,7 +150,7 @@ private Q_SLOTS:
         fs::rename("plain/orders-1", "plain/orders-1.0123456789abcdef0123456789abcdef-delete");
         VERIFY_SAYS(run("check plain").out, "No problems found");
         fs::remove_all("plain/orders-2");
-        VERIFY_SAYS(unsettled("plain"), "1 partition that is not here: orders-2.");
+        VERIFY_SAYS(unsettled("plain"), "1 partition that was not found: orders-2.");
     }
 
     void anUnknownRecordSwitchesNoCheckOff()
@@ -157,7 +158,7 @@ private Q_SLOTS:
         take("unknown-metadata-record", "vendor");
         QCOMPARE(titles("vendor"), "All records of p1-0 are missing.\n");
         VERIFY_SAYS(run("check vendor").out, "records of type 10000");
-        QVERIFY(!mentions(run("preview vendor").out, "succeeds"));
+        QVERIFY(!mentions(run("preview vendor").out, "will start"));
 
         writeFile("vendor/data1/p2-0/partition.metadata", ofText("version: 0\ntopic_id: QuojuufISjqoX91Y_WGGEw"));
         VERIFY_SAYS(run("check vendor").out, "(inferred)  The broker will stop serving the records of p2-0.");
@@ -168,16 +169,17 @@ private Q_SLOTS:
         take("unknown-metadata-record", "later");
         writeRecordOfType30("later/data");
         VERIFY_SAYS(run("check later").out, "FATAL  Kafka 4.4.0 will not start with this cluster metadata.");
-        VERIFY_SAYS(run("preview later").out, "fails: The metadata log has a record of type 30");
+        VERIFY_SAYS(run("preview later").out,
+                    "will not start (Kafka 4.4.0, clean shutdown): The metadata log has a record of type 30");
     }
 
     void aNewerMetadataVersionIsNoFault()
     {
         take("metadata-level-34", "newer");
-        VERIFY_SAYS(unsettled("newer"), "metadata.version 34 is newer than Seglens knows");
+        VERIFY_SAYS(unsettled("newer"), "metadata.version 34 is newer than any that Seglens knows");
         QVERIFY(!mentions(run("check newer --json").out, "The broker will start"));
         const CliRun previewed = run("preview newer");
-        QVERIFY2(previewed.exitCode == 0 && !mentions(previewed.out, "succeeds"), previewed.out.c_str());
+        QVERIFY2(previewed.exitCode == 0 && !mentions(previewed.out, "will start"), previewed.out.c_str());
         QCOMPARE(run("preview newer --json").json().value("uncertain", false), true);
         QCOMPARE(titles("newer --release 4.4.0"), "Kafka 4.4.0 will not start with this cluster metadata.\n");
     }
@@ -190,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(findings("voters", "kraft-topics-lost").empty());
         QVERIFY(findings("voters/kafka-1 voters/kafka-2", "kraft-topics-lost").empty());
         damageTopicRecord("voters/kafka-3/d1", "solo", std::byte{0x5a});
-        QCOMPARE(titles("voters"), "If the cluster starts now, 1 topic vanishes: solo.\n"); // idle has no records
+        QCOMPARE(titles("voters"), "If the cluster starts now, 1 topic disappears: solo.\n"); // idle has no records
         const std::string text = run("check voters").out;
         VERIFY_SAYS(text, "Do not start any node");
         VERIFY_SAYS(text, "seglens explain adoption");

@@ -156,7 +156,7 @@ private Q_SLOTS:
     void shareGroupsAndCordonedDirs()
     {
         const std::string dir = incidentDir("streams-and-share");
-        QVERIFY(!mentions(runCli({"groups", dir}).out, "REJECTED"));
+        QVERIFY(!QString::fromStdString(runCli({"groups", dir}).out).contains(u"Rejected", Qt::CaseInsensitive));
         const Json plan = runCli({"move", dir + "/data", dir + "/data1", dir + "/data2", "--json"}).json();
         QVERIFY(mentions(plan.dump(), "cordoned.log.dirs") && !plan.at("rows").empty());
         QVERIFY(!mentions(plan.at("rows").dump(), "/data2"));
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QVERIFY(mentions(with("retention.ms=-1"), "The largest topic is orders"));
         QVERIFY(mentions(with("retention.ms=-1"), "so nothing is deleted"));
         QVERIFY(mentions(with("retention.bytes=1048576"), "lets each partition keep 1.0 MiB"));
-        QVERIFY(mentions(with("cleanup.policy=compact"), "retention does not limit it"));
+        QVERIFY(mentions(with("cleanup.policy=compact"), "retention does not limit its size"));
     }
 
     void aDeletionBetweenTwoRenames()

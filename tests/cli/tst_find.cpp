@@ -187,7 +187,8 @@ void TestFind::aWrongIndexIsTold()
     const Json document = runCli({"find", copy, "--offset", "580", "--json"}).json();
     QCOMPARE(document["offset"], Json(580)); // the true answer
     QCOMPARE(document["indexWrong"], Json(true));
-    QVERIFY(runCli({"find", copy, "--offset", "580"}).out.find("An index misleads the broker") != std::string::npos);
+    QVERIFY(runCli({"find", copy, "--offset", "580"}).out.find("An index gives the broker a wrong result") !=
+            std::string::npos);
 }
 
 void TestFind::keys()

@@ -67,7 +67,7 @@ private Q_SLOTS:
                           {"2885 is plain JSON", "schema ID 17", "payments-sink", "--to-offset 2886"});
         verifyFirstScreen("19-schema-history-lost-its-beginning",
                           {"Debezium", "0 to 36", "7 d", "retention.ms=-1", "2026-12-28"});
-        verifyFirstScreen("22-group-that-never-committed", {"cost-service ran 3 times", "starts at the log end"});
+        verifyFirstScreen("22-group-that-never-committed", {"cost-service ran 3 times", "skip to the log end"});
         verifyFirstScreen("24-share-group-gave-up",
                           {"packers archived offsets 19, 39 of jobs-0", "3 delivery attempts", "2026-11-30"});
         verifyFirstScreen("25-connect-offsets-with-delete", {"Kafka Connect", "cleanup.policy=compact", "7 d"});

@@ -37,6 +37,15 @@ private Q_SLOTS:
         QVERIFY(!mentions(RecordedCase::run("check case/data/p1-0").out, caveat));
     }
 
+    void deletedRemoteSegmentsAreNotInTieredStorage()
+    {
+        const RecordedCase bench("tiered-off-on");
+        const CliRun run = RecordedCase::run("check --json case/data/onagain-0");
+        QCOMPARE(run.exitCode, 0);
+        const Json expected{{"deleted", 500}, {"tiered", 200}, {"readable", 200}};
+        QVERIFY2(run.json().at("accounts").at(0).at("sum") == expected, run.out.c_str());
+    }
+
     void tieredEpochsComeFromTheUploads_data()
     {
         QTest::addColumn<QByteArray>("content");
@@ -141,15 +150,18 @@ private Q_SLOTS:
         QVERIFY(fs::exists(kUploadedLog) && fs::exists("case/data/tier-0/00000000000000008210.log"));
     }
 
-    void aStepThatGivesUpRecordsPromisesNoUploads()
+    void wrongEpochsAreNoReasonToGiveUpUploadedRecords()
     {
         const RecordedCase bench("tiered-healthy");
         zeroUploadedPage();
         test::writeFile(kTieredEpochFile, test::ofText("0\n2\n0 0\n2 8500\n"));
-        const std::string steps = RecordedCase::steps().dump();
-        QVERIFY2(mentions(steps, "9274 to 9292") && !mentions(steps, "from tiered storage"), steps.c_str());
-        QCOMPARE(RecordedCase::run("repair case --finding lepoch-mismatch-batches --yes").exitCode, 0);
-        QVERIFY(!mentions(RecordedCase::steps().dump(), "--accept-loss"));
+        const CliRun refused = RecordedCase::run("repair case --accept-loss --yes");
+        QVERIFY2(refused.exitCode == 4 && mentions(refused.err, "9274 to 9292"), (refused.out + refused.err).c_str());
+
+        const Json steps = RecordedCase::steps();
+        QVERIFY2(!mentions(steps.dump(), "--accept-loss"), steps.dump().c_str());
+        QCOMPARE(RecordedCase::follow({{"steps", steps}}), "");
+        QVERIFY(!fs::exists(kUploadedLog) && RecordedCase::problems("case").empty());
     }
 
     void rebuiltEpochsFindTheUploads()
@@ -173,7 +185,7 @@ private Q_SLOTS:
         const CliRun run = RecordedCase::run("repair case/data --accept-loss --yes");
         QVERIFY2(run.exitCode == 0 && mentions(run.out, "No file was changed"), (run.out + run.err).c_str());
         const CliRun after = RecordedCase::run("check case/data/codec-snappy-0");
-        QVERIFY2(after.exitCode == 0 && mentions(after.out, "given up"), after.out.c_str());
+        QVERIFY2(after.exitCode == 0 && mentions(after.out, "accepted as lost"), after.out.c_str());
         QCOMPARE(RecordedCase::run("undo case/data --yes").exitCode, 0);
         QCOMPARE(RecordedCase::run("check case/data").exitCode, 1);
     }
@@ -185,7 +197,7 @@ private Q_SLOTS:
         const std::string steps = RecordedCase::steps().dump();
         QVERIFY2(mentions(screen, "DATA LOSS") && RecordedCase::has(RecordedCase::steps(), "hold"), screen.c_str());
         QVERIFY2(mentions(steps, "--ignore-formatted"), steps.c_str());
-        QVERIFY2(!mentions(steps, "Start it while") && !mentions(steps, "Start broker 3 with"), steps.c_str());
+        QVERIFY2(!RecordedCase::has(RecordedCase::steps(), "start"), steps.c_str());
 
         test::writeFile("case/kafka-3/meta.properties",
                         test::ofText("version=1\nnode.id=3\ncluster.id=c2VnbGVucy1kcmlsbHMtMQ\n"

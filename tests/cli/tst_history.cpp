@@ -260,7 +260,8 @@ private Q_SLOTS:
         }
         const CliRun resumed = run("resume new --yes");
         QCOMPARE(resumed.exitCode, 0);
-        QVERIFY(!mentions(resumed.out, "Completed as planned") && mentions(resumed.out, "Run the same place again"));
+        QVERIFY(!mentions(resumed.out, "Completed as planned") &&
+                mentions(resumed.out, "Run the same place command again"));
     }
 };
 

@@ -48,7 +48,7 @@ private Q_SLOTS:
     void firstRequestLost()
     {
         const QStringList lines = screenOf({situation("05-first-request-lost")});
-        QCOMPARE(lines.filter(u"17 records of producer 9007 never arrived"_s).size(), 1);
+        QCOMPARE(lines.filter(u"first 17 records never arrived"_s).size(), 1);
         QVERIFY(lines.at(2).endsWith(u"17 records that producer 9007 sent to incidents-0 were never stored."_s));
         QVERIFY(!lines.contains(u"No data is lost."_s));
     }
@@ -206,7 +206,7 @@ private Q_SLOTS:
         QCOMPARE(result.rootSerious(), "");
         QCOMPARE(evidence(result.only("lepoch-beyond-leo"), "logEnd"), "181");
         const core::NextStartup startup = core::verdictOf(result.findings, result.outlook).startup;
-        QCOMPARE(english(startup.headline), "Starts, but can give wrong results");
+        QCOMPARE(english(startup.headline), "The broker will start, but can give wrong results");
         QCOMPARE(startup.rating, core::Rating::Wrong);
     }
 
@@ -225,7 +225,8 @@ private Q_SLOTS:
         const auto findings = core::assess(subject, {.decodeLimitBytes = 70}, {}).findings;
         QCOMPARE(std::ranges::count(findings, "batch-count-mismatch", &core::Finding::id), 1);
         QVERIFY(english(core::assess(subject, {.decodeLimitBytes = 69}, {}).verdict.notChecked.at(0))
-                    .starts_with("Records in 1 partition (70 bytes) were not decoded, because the limit is 69 bytes."));
+                    .starts_with(
+                        "Records in 1 partition (70 bytes) were not decoded, because the decoding limit is 69 bytes."));
     }
 
     void allLogFilesGone()

@@ -72,7 +72,7 @@ private Q_SLOTS:
 
     void nfsLeftovers()
     {
-        firstScreenSays(situation("13-nfs-leftovers"), 1, {"deleted while still open", "NFS", "local disk"});
+        firstScreenSays(situation("13-nfs-leftovers"), 1, {"deleted while it was still open", "NFS", "local disk"});
     }
 
     void redpanda()
@@ -85,10 +85,10 @@ private Q_SLOTS:
     void logDirBelowTheMount()
     {
         for (const char* const name : {"/mount", "/data-0", "/mount-tried-before"}) {
-            firstScreenSays(volumes() + name, 0, {"the log dir kafka-log0", "No problems found"});
+            firstScreenSays(volumes() + name, 0, {"the log directory kafka-log0", "No problems found"});
         }
-        firstScreenSays(volumes() + "/mount-tried-before", 0, {"log.dirs must point to the inner one"});
-        firstScreenSays(volumes(), 0, {"3 log dirs, including copies"});
+        firstScreenSays(volumes() + "/mount-tried-before", 0, {"log.dirs must point to the inner directory"});
+        firstScreenSays(volumes(), 0, {"3 log directories separately. Some are copies"});
     }
 
     void brokersOfOneCluster()
@@ -189,7 +189,8 @@ private Q_SLOTS:
         for (const char* const name : {"etc", "empty/", "case-4711/"}) {
             const test::CliRun run = check({at(name)});
             QCOMPARE(run.exitCode, 3);
-            QCOMPARE(run.out + run.err, "seglens: " + at(name) + " contains no Kafka log dir, partition or segment.\n");
+            QCOMPARE(run.out + run.err,
+                     "seglens: " + at(name) + " contains no Kafka log directory, partition or segment.\n");
         }
         firstScreenSays(at("missing"), 3, {"No such file"});
         test::writeFile(at("bucket/orders-AvbO9pSzQXGn4d7umOyqjg/0/00000000000000000019-iWdC0u7CTMKOcETw-su7JQ.log"),

@@ -172,7 +172,7 @@ void TestInternalTopics::tombstonesAndUnknownTypes()
     QCOMPARE(rows[2]["decoded"], Json::parse(R"({"type":"OffsetCommit","version":null,
                  "key":{"group":"app-1","topic":"orders","partition":1},"value":null})"));
     QCOMPARE(rows[3]["decoded"], Json::parse(R"({"type":31,"version":0,"key":null,"value":null,
-                 "reason":"A group record of type 31, which Kafka 4.4 does not know."})"));
+                 "reason":"This group record has type 31, which is unknown in Kafka 4.4."})"));
     QCOMPARE(rows[4]["decoded"]["value"]["leader"], Json(nullptr));
     QCOMPARE(recordsOf(root + "/__consumer_offsets-0", {"--payload=hex"})[0]["decoded"]["value"]["metadata"],
              Json("by hand"));

@@ -199,12 +199,12 @@ private Q_SLOTS:
         for (int i = 0; i < 70; ++i) {
             deep += "d/";
         }
-        row("too deep", deep + "server.log", kFailedRun, "too many files or levels");
+        row("too deep", deep + "server.log", kFailedRun, "too many files or nested folders");
         row("only zeros", "server.log", std::string(5'000, '\0'), "server.log is not a text file");
         row("binary", "server.log.1", std::string(500, '\x02'), "server.log.1 is not a text file");
         row("cut archive", "server.log.2.gz", "\x1f\x8b\x08", "server.log.2.gz");
         row("bad tool output", "topics.txt", "Topic: t\tPartitionCount: 1\tConfigs: retention.ms=6x\n", "line 1");
-        row("long and newest first", "server.log", {}, "newest line first");
+        row("long and newest first", "server.log", {}, "newest lines first");
     }
 
     void whatIsLeftOutIsListed()

@@ -1,15 +1,35 @@
 // `seglens lab`: where its input comes from, what it writes, and its exit codes.
 
+#include <QRegularExpression>
+#include <QSet>
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
 #include <fcntl.h>
 #include <filesystem>
 
 #include "core/io/syscalls.h"
+#include "core/lab/exercise.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/fixtures.h"
+
+namespace {
+
+/// The options of `seglens repair` and the tools of Kafka that a text names.
+QSet<QString> remediesIn(const std::string& text)
+{
+    const QRegularExpression remedy(
+        QStringLiteral("--lossless|--restore-bits|--accept-loss|kafka-[a-z-]+\\.sh|find-hanging"));
+    QSet<QString> found;
+    for (const auto& match : remedy.globalMatch(QString::fromStdString(text))) {
+        found.insert(match.captured());
+    }
+    return found;
+}
+
+} // namespace
 
 class TestLabCommand : public QObject {
     Q_OBJECT
@@ -109,6 +129,40 @@ private Q_SLOTS:
         QVERIFY(test::runCli({"lab", "--exercise", "4", "--answer"})
                     .out.ends_with("Next: seglens lab --exercise 5 --output exercise-5\n"));
         QCOMPARE(test::runCli({"lab", "1", "--no-answers"}).exitCode, 2);
+    }
+
+    void solutionsFollowTheStepsOfCheck()
+    {
+        for (std::uint64_t seed = 0; seed < 10; ++seed) { // these have each fault once
+            const std::string number = std::to_string(seed);
+            const std::string files = path("solved-") + number;
+            QCOMPARE(test::runCli({"lab", "--exercise", number, "-o", files}).exitCode, 0);
+            const test::Json steps = test::runCli({"check", files, "--json"}).json().at("steps");
+            QVERIFY2(!steps.empty(), number.c_str());
+
+            std::string commands;
+            bool staysStopped = false;
+            for (const test::Json& step : steps) {
+                if (step.at("command").is_string()) {
+                    commands += step.at("command").get<std::string>() + "\n";
+                }
+                staysStopped = staysStopped || step.at("kind") == "stop";
+            }
+
+            for (const char* const language : {"en", "zh_CN"}) {
+                const core::Lesson exercise = core::exerciseLesson(seed, language);
+                const core::LessonStep& solution = exercise.steps.at(3);
+                const core::LessonStep& repair = exercise.steps.at(4);
+                const std::string told = solution.explanation + " " + repair.explanation;
+                QVERIFY2(remediesIn(told) == remediesIn(commands), told.c_str());
+
+                // Where check keeps the brokers stopped, the exercise starts none before its repair.
+                const auto starts = [](const core::LessonCommand& command) { return command.is("start"); };
+                const bool startsFirst =
+                    std::ranges::any_of(solution.commands, starts) || starts(repair.commands.front());
+                QVERIFY2(startsFirst != staysStopped, told.c_str());
+            }
+        }
     }
 
     void theOutputKeepsTheSettings()

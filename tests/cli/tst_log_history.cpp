@@ -313,7 +313,7 @@ private Q_SLOTS:
         const std::string top = recordedCase("dir-not-on-the-volume-all-runs");
         QCOMPARE(LogAnswer({top}).problems.c_str(), "loss restarted-empty");
         const std::string out = runCli({"check", top}).out;
-        QVERIFY2(mentions(out, "orders-0 had reached offset 298") && mentions(out, "on the persistent volume"),
+        QVERIFY2(mentions(out, "orders-0 had reached offset 298") && mentions(out, "on a persistent volume"),
                  out.c_str());
 
         const std::string log = asText(readFile(top + "/server.log"));
@@ -347,7 +347,7 @@ private Q_SLOTS:
         const std::string top = recordedCase("crc-error-but-disk-is-fine");
         QCOMPARE(LogAnswer({top}).problems.c_str(), "wrong changed-on-the-way");
         const std::string out = runCli({"check", top}).out;
-        QVERIFY2(mentions(out, "Repair nothing") && !mentions(out, "salvage"), out.c_str());
+        QVERIFY2(mentions(out, "These files need no repair") && !mentions(out, "salvage"), out.c_str());
 
         const ScratchCopy copy(top + "/data");
         std::string other = asText(readFile(top + "/consumer.log"));
@@ -368,7 +368,7 @@ private Q_SLOTS:
         const std::string top = recordedCase("deleted-at-every-restart-3seg");
         QCOMPARE(LogAnswer({top}).problems.c_str(), "loss deleted-for-zero-time");
         const std::string out = runCli({"check", top}).out;
-        QVERIFY2(mentions(out, "before each start") && !mentions(out, "producer"), out.c_str());
+        QVERIFY2(mentions(out, "before each startup") && !mentions(out, "producer"), out.c_str());
     }
 
     void segmentsAreHeldAgainstTheLimitOfMappings()
@@ -387,7 +387,8 @@ private Q_SLOTS:
                                   "---------------  P R O C E S S  ---------------\n"
                                   "OutOfMemoryError java_heap_errors=1\n";
         const std::string out = runCli({"check", partition, log, write("hs_err_pid1.log", crash)}).out;
-        QVERIFY2(mentions(out, "The default of vm.max_map_count is 65,530") && !mentions(out, "-Xmx"), out.c_str());
+        QVERIFY2(mentions(out, "The default value of vm.max_map_count is 65,530") && !mentions(out, "-Xmx"),
+                 out.c_str());
     }
 
     void oldSpellingsNameTheSamePartition()

@@ -74,7 +74,8 @@ private Q_SLOTS:
         for (const char* const stage : {"before/switched", "before/refused"}) {
             QVERIFY2(mentions(onlyTitle(stage), "loses all topics"), onlyTitle(stage).c_str());
             const std::string answer = run(std::string("check ") + stage).out;
-            QVERIFY(!mentions(answer, "Configure the broker with node ID") && !mentions(answer, "Set broker.id"));
+            QVERIFY(!mentions(answer, "or mount the volume of broker") && !mentions(answer, "Set broker.id"));
+            QVERIFY(!mentions(answer, "or mount this broker's own volume"));
         }
         QCOMPARE(run("check before/switched/data").exitCode, 0);
         // The sample file for the other mode says nothing.
@@ -86,7 +87,7 @@ private Q_SLOTS:
     void zooKeeperDirAfterTheStart()
     {
         take("zookeeper", "after");
-        QVERIFY(mentions(onlyTitle("after/started"), "All topics are gone"));
+        QVERIFY(mentions(onlyTitle("after/started"), "All topics disappeared"));
         writeFile("after/started/data/.kafka_cleanshutdown", {});
         // A client has created the topic again.
         fs::create_directory("after/started/data/events-1");

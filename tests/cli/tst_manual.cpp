@@ -343,7 +343,7 @@ private Q_SLOTS:
     {
         QCOMPARE(
             unresolved(u"LogSegment,FileRecords,OffsetIndex,mmap,zero copy,零拷贝,基准偏移量,位移,incident,verdict,"
-                       "normal state,root files"_s.split(u',')),
+                       "normal state,root files,top-level files"_s.split(u',')),
             QString());
         QCOMPARE(
             unresolved(u"偏移量索引,时间索引,事务索引,日志压实,保留策略,滚动,截断,重建索引,基偏移量,索引密度,预分配,"

@@ -95,7 +95,8 @@ private Q_SLOTS:
         QCOMPARE(problemsOf(dir), "0");
         for (const char* const base : {"110", "000", "055", "165", "220", "275"}) {
             const std::string log = dir + "00000000000000000" + base + ".log";
-            std::filesystem::rename(log, log + ".gz");
+            test::writeFile(log + ".gz", core::compress(core::CodecId::Gzip, 2, test::readFile(log)));
+            std::filesystem::remove(log);
             const test::CliRun run = test::runCli({"check", dir});
             QVERIFY2(run.exitCode == 1 && test::mentions(run.out, ".log.gz"), run.out.c_str());
             QVERIFY2(test::mentions(run.out, "gunzip") && !test::mentions(run.out, "backup"), run.out.c_str());

@@ -3,6 +3,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
 #include <filesystem>
 
 #include "core/change/journal.h"
@@ -10,7 +11,9 @@
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"
+#include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
+#include "tests/support/log_dirs.h"
 
 namespace {
 
@@ -23,10 +26,23 @@ void verifyInOrder(const std::string& out, const std::vector<std::string>& parts
     }
 }
 
+/// Flips these bits of one byte.
+void flipBits(const std::string& path, std::size_t position, std::uint8_t bits)
+{
+    std::vector<std::byte> bytes = test::readFile(path);
+    bytes.at(position) ^= std::byte{bits};
+    test::writeFile(path, bytes);
+}
+
 std::string planOfPictured(std::vector<std::string> options)
 {
     options.insert(options.begin(), {"repair", test::fixture("account/pictured") + "/pictured/data", "--dry-run"});
     return test::runCli(options).out;
+}
+
+std::string losslessPlanOf(const std::string& recording)
+{
+    return test::runCli({"repair", test::fixture(recording), "--lossless", "--dry-run"}).out;
 }
 
 /// A partition without its log dir, whose last segment is cut before the batch at offset 14395. Its offset index still
@@ -60,25 +76,99 @@ private Q_SLOTS:
     {
         const std::string out = planOfPictured({});
         verifyInOrder(out, {"9,917 readable, 118 corrupt, 1,566 missing", "9,934 readable, 101 corrupt, 1,566 missing",
-                            "1. Correct", "Recovers 17 records", "batchLength is 5169 and becomes 1073", "2. Copy",
-                            "May recover the other 1,667", "3. Give up the rest: 1,667 records. Not in this plan.",
+                            "1. Recover 17 records", "batchLength", "5169", "1073",
+                            "consumers still stop at offset 11710", "101 corrupt records and 1,566 missing records",
                             "1,566 missing: offsets 7812 to 9377, written 2026-12-28 between 12:13 and 13:35 UTC",
-                            "consumers still stop at offset 11710", "1 file changes.", "00000000000000004684.log"});
+                            "--replica", "scp ", "--accept-loss", "1 file changes.", "00000000000000004684.log"});
+        QVERIFY2(!test::mentions(out, "\n2. "), out.c_str());
         QVERIFY(!test::mentions(out, "ok: ") && test::mentions(planOfPictured({"--verbose"}), "ok: "));
     }
 
     void aLossHasItsTimeSpan()
     {
         verifyInOrder(planOfPictured({"--accept-loss"}),
-                      {"1,667 given up", "Recovers 17 records",
+                      {"1,667 accepted as lost", "1. Recover 17 records", "\n2. Discard 101 corrupt records",
+                       "1,566 records that are already missing",
                        "lost: offsets 11710 to 11810 (101 corrupt), written 2026-12-28 between 15:25 and 15:31 UTC"});
     }
 
     void aCopyLeavesNothingToGiveUp()
     {
-        verifyInOrder(planOfPictured({"--replica", test::fixture("account/pictured") + "/pictured/replica/orders-0"}),
-                      {"11,601 readable\n", "2. Copy from another replica. Recovers 1,6",
-                       "Offsets 7812 to 9377: ", "3. Give up the rest. Not needed."});
+        const std::string out =
+            planOfPictured({"--replica", test::fixture("account/pictured") + "/pictured/replica/orders-0"});
+        verifyInOrder(out, {"11,601 readable\n", "2. Recover 1,667 records", "Offsets 7812 to 9377: "});
+        QVERIFY2(!test::mentions(out, "\n3. ") && !test::mentions(out, "--accept-loss"), out.c_str());
+    }
+
+    /// Consumers stop at the first corrupt batch, which has one flipped bit. The cut end needs another replica.
+    void theWayWithoutLossComesFirst()
+    {
+        const CutPartition cut;
+        flipBits(cut.dir + "/00000000000000004684.log", 1000, 0x04);
+        verifyInOrder(cut.run({"repair", "--dry-run"}).out,
+                      {"still stop at offset 4684", "--restore-bits", "offsets 4684 to ", "322 missing", "--replica",
+                       "--accept-loss"});
+    }
+
+    /// Offsets 0 to 99, then 65 to 164. The four batches that start below 100 leave a gap of five offsets.
+    void repeatedOffsetsHaveOneFigure()
+    {
+        test::PartitionBuilder builder;
+        test::SegmentBuilder& segment = builder.segment();
+        for (int batch = 0; batch < 20; ++batch) {
+            segment.records(10);
+        }
+        test::FileMap files = builder.highWatermark(165).recoveryPoint(165).files();
+        for (const test::PlacedBatch& batch : std::span(segment.batches()).subspan(10)) {
+            test::patch64(files["orders-0/" + test::segmentName(0, ".log")], batch.pos, batch.baseOffset - 35);
+        }
+        const QTemporaryDir folder;
+        const std::string logDir = folder.path().toStdString() + "/logs";
+        test::writeFiles(logDir, files);
+
+        const std::string accepted = test::runCli({"repair", logDir, "--accept-loss", "--dry-run"}).out;
+        verifyInOrder(accepted, {"1. Discard 40 records", "offsets 100 to 104"});
+        const std::string plain = test::runCli({"repair", logDir, "--dry-run"}).out;
+        verifyInOrder(plain, {"repeat earlier offsets", "--accept-loss"});
+        QVERIFY2(!test::mentions(accepted + plain, "5 corrupt") && !test::mentions(accepted, "5 accepted as lost"),
+                 (accepted + plain).c_str());
+    }
+
+    void damageThatAnAccountOnlyCountsIsInTheTotal()
+    {
+        using core::OffsetState;
+        const core::Account account{.ranges = {{.offsets = {{0}, {2}}, .state = OffsetState::Corrupt},
+                                               {.offsets = {{2}, {900}},
+                                                .state = OffsetState::Readable,
+                                                .holes = 98,
+                                                .holeState = OffsetState::Corrupt}},
+                                    .onlyRecords = true};
+        const std::vector<core::ReplicaAccount> replicas{{.name = "a/t-0", .account = account},
+                                                         {.logDir = 1, .name = "b/t-0", .account = account}};
+        std::vector<core::DamagedRecords> ranges = core::damagedRanges(replicas);
+        std::ranges::move(core::scatteredDamage(replicas), std::back_inserter(ranges));
+        QCOMPARE(core::english(core::recordsByStatePhrase(ranges)), "100 corrupt records");
+    }
+
+    void aPartitionIsNamedAsAShellCompletesIt()
+    {
+        const std::string plain = planOfPictured({"--partition", "orders-0"});
+        verifyInOrder(plain, {"1. Recover 17 records"});
+        QCOMPARE(planOfPictured({"--partition", "orders-0/"}), plain);
+        QCOMPARE(planOfPictured({"--partition", "data/orders-0/"}), plain);
+
+        const std::string data = test::fixture("account/pictured") + "/pictured/data";
+        for (const char* const name : {"orders-7/", "meta.properties", ".", "/"}) {
+            const test::CliRun run = test::runCli({"repair", data, "--dry-run", "--partition", name});
+            QCOMPARE(run.exitCode, 4);
+            QCOMPARE(std::ranges::count(run.err, '\n'), 1);
+        }
+    }
+
+    void resumeHasItsOwnWords()
+    {
+        const std::string err = CutPartition().run({"resume", "--yes"}).err;
+        QVERIFY2(test::mentions(err, "nothing to resume") && !test::mentions(err, "undo"), err.c_str());
     }
 
     /// The leader's directory is gone, and its followers had only the first half of its 2,040 records.
@@ -86,8 +176,9 @@ private Q_SLOTS:
     {
         const std::string cluster = test::fixture("account/leader-dir-deleted") + "/leader-dir-deleted";
         const std::string out = test::runCli({"repair", cluster, "--accept-loss", "--dry-run"}).out;
-        verifyInOrder(out, {"kafka-1/events-0", "2,040 missing", "1,020 readable, 1,020 given up",
-                            "Recovers 1,020 records", "lost: offsets 1020 to 2039 (1,020 missing), written after "});
+        verifyInOrder(out, {"kafka-1/events-0", "2,040 missing", "1,020 readable, 1,020 accepted as lost",
+                            "1. Recover 1,020 records", "2. Accept the loss of 1,020 records",
+                            "lost: offsets 1020 to 2039 (1,020 missing), written after "});
         QVERIFY2(!test::mentions(out, "kafka-3/events-0\n"), out.c_str());
     }
 
@@ -129,8 +220,8 @@ private Q_SLOTS:
         QCOMPARE(rebuilt.exitCode, 0);
         verifyInOrder(rebuilt.out, {"lost: offsets 14395 to 14662", "are already missing", "To revert: "});
 
-        verifyInOrder(cut.run({"check"}).out, {"268 given up"});
-        verifyInOrder(cut.run({"report", "-o", "-"}).out, {"The repair gave up 268 records"});
+        verifyInOrder(cut.run({"check"}).out, {"268 accepted as lost"});
+        verifyInOrder(cut.run({"report", "-o", "-"}).out, {"The repair accepted the loss of 268 missing records"});
 
         QCOMPARE(cut.run({"undo", "--yes"}).exitCode, 0);
         verifyInOrder(cut.run({"check"}).out, {"268 missing"});
@@ -145,6 +236,98 @@ private Q_SLOTS:
                       {"lost: offsets 14395 to 14662"});
     }
 
+    void aCorrectionKeepsTheEvidenceOfALostEnd()
+    {
+        for (const char* const segment : {"/00000000000000004684.log", "/00000000000000014044.log"}) {
+            const CutPartition cut;
+            flipBits(cut.dir + segment, 5, 0x01); // in the baseOffset of the first batch
+            verifyInOrder(cut.run({"repair", "--yes"}).out, {"baseOffset", "To revert: "});
+            verifyInOrder(cut.run({"check"}).out, {"322 missing"});
+        }
+    }
+
+    void aSegmentThatIsRenamedBackIsRecovered()
+    {
+        const CutPartition cut;
+        const std::string log = cut.dir + "/00000000000000004684.log";
+        std::filesystem::rename(log, log + ".bak");
+        verifyInOrder(cut.run({"repair", "--dry-run"}).out, {"After: ", " 322 missing", "1. Recover "});
+    }
+
+    /// Only users-0 has a finding of its own, but the empty broker erases eight partitions.
+    void thePlanHasTheFigureOfTheCheck()
+    {
+        const std::string cluster = test::fixture("account/last-isr-disk-replaced-3.9");
+        QVERIFY(test::runCli({"check", cluster, "--json"}).json().at("verdict").at("loss").at("discarded") == 16'943);
+        const std::string plan = test::runCli({"repair", cluster, "--dry-run"}).out;
+        verifyInOrder(plan, {"16,943 records of 8 partitions"});
+        QVERIFY2(!test::mentions(plan, "kafka-1"), plan.c_str());
+    }
+
+    /// Broker 3 has no replica of the repaired partitions.
+    void aPartitionOnSomeBrokersIsSummarized()
+    {
+        const std::string cluster = test::fixture("clusters/elected-idle");
+        verifyInOrder(test::runCli({"repair", cluster, "--lossless", "--dry-run"}).out,
+                      {"400 records of 4 partitions", "Now: ", "After: ", "1. "});
+    }
+
+    void anEmptyPlanNamesTheProblemThatItLeaves()
+    {
+        for (const char* const name :
+             {"situations/22-group-that-never-committed", "reports/old-broker-reads-new-acl-type"}) {
+            const std::string folder = test::fixture(name);
+            const std::string title =
+                test::runCli({"check", folder, "--json"}).json().at("incidents").at(0).at("title");
+            const test::CliRun plan = test::runCli({"repair", folder, "--lossless", "--dry-run"});
+            QCOMPARE(plan.exitCode, 0);
+            verifyInOrder(plan.out, {"because", title, "seglens check"});
+        }
+    }
+
+    /// The plan only removes a leftover file.
+    void aPlanBesideTheProblemSaysSo()
+    {
+        const test::ScratchCopy copy(test::fixture("situations/22-group-that-never-committed") + "/kafka-logs");
+        copy.write("wins-0/00000000000000000000.index.deleted", "");
+        verifyInOrder(copy.change("repair", {"--dry-run"}).out,
+                      {"does not fix", "group-never-committed", ".index.deleted: "});
+    }
+
+    void oneRestoredOffsetIsNoRange()
+    {
+        const std::string cluster = test::fixture("drills/f3-metadata-salvaged");
+        verifyInOrder(test::runCli({"repair", cluster, "--lossless", "--dry-run"}).out, {"offset 119 from "});
+    }
+
+    void fewerRecordsWithoutALossAreExplained()
+    {
+        verifyInOrder(losslessPlanOf("clusters/tombstone-batch-corrupt"), {"484 readable", "is more compacted"});
+        verifyInOrder(losslessPlanOf("clusters/compacted-from-snapshot"), {"484 readable", "offsets have no record"});
+        verifyInOrder(losslessPlanOf("clusters/old-topic-dir-electable"),
+                      {"300 readable", "an earlier topic", "140.snapshot: Rewrite the file."});
+    }
+
+    /// The repair only deletes an overlapping segment in each of two partitions.
+    void aReplacementNamesWhatChanges()
+    {
+        verifyInOrder(losslessPlanOf("clusters/rsync-twice"),
+                      {"Now and after: 517 readable", "1. Replace these offsets", "segment 0 covers offset 400",
+                       "and 5 more: Delete the file.", "Remove the entry for c1-0", "Remove the entry for c3-0"});
+    }
+
+    void aReplicaThatIsBehindGetsTheNewerRecords()
+    {
+        verifyInOrder(losslessPlanOf("clusters/power-loss"), {"1. Append the newer records"});
+    }
+
+    void aRewrittenMarkerIsNamedOnce()
+    {
+        const std::string out = losslessPlanOf("clusters/marker-lost");
+        verifyInOrder(out, {"Offset 201: This record", "is written again at offset 201"});
+        QVERIFY2(!test::mentions(out, "Then: "), out.c_str());
+    }
+
     void aLossIsJournaledOnlyWithItsLastEvidence()
     {
         const CutPartition cut;
@@ -153,7 +336,7 @@ private Q_SLOTS:
         QCOMPARE(cut.run({"check"}).exitCode, 1);
 
         verifyInOrder(cut.run({"rebuild", "--only", "snapshot", "--yes"}).out, {"lost: offsets 14395 to 14716"});
-        verifyInOrder(cut.run({"check"}).out, {"322 given up"});
+        verifyInOrder(cut.run({"check"}).out, {"322 accepted as lost"});
     }
 };
 

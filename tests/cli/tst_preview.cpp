@@ -57,7 +57,43 @@ private Q_SLOTS:
     void producersExpireByNow();
     void jsonLines();
     void refusals();
+    void aProblemOfTheCheckIsNotDenied();
+    void aDeletedTopicIsNoLoss();
+    void aLossThatACopyExplainsIsConditional();
 };
+
+void TestPreview::aProblemOfTheCheckIsNotDenied()
+{
+    for (const char* const name : {"reports/old-broker-reads-new-acl-type", "drills/a-leader-flip"}) {
+        const std::string folder = test::fixture(name);
+        const std::string title = runCli({"check", folder, "--json"}).json().at("incidents").at(0).at("title");
+        const CliRun run = runCli({"preview", folder});
+        QCOMPARE(run.exitCode, 0);
+        QVERIFY2(run.out.find(title) != std::string::npos, run.out.c_str());
+        QVERIFY2(run.out.find(".kafka_cleanshutdown") == std::string::npos, run.out.c_str());
+    }
+}
+
+void TestPreview::aDeletedTopicIsNoLoss()
+{
+    const std::string folder = test::fixture("reports/topic-delete-fails-log-dir");
+    const std::string all = runCli({"preview", folder}).out;
+    QVERIFY2(all.find("deleted topics: tmp5-2") != std::string::npos, all.c_str());
+
+    // The indexes of 33 segments are rebuilt, which takes two rows.
+    const std::string one = runCli({"preview", folder + "/data/tmp5-2"}).out;
+    QVERIFY2(one.find("32 more segments") != std::string::npos, one.c_str());
+    for (const std::string& out : {all, one}) {
+        QVERIFY2(out.find("Lost:") == std::string::npos && out.find("truncates") == std::string::npos, out.c_str());
+    }
+}
+
+void TestPreview::aLossThatACopyExplainsIsConditional()
+{
+    const std::string folder = test::fixture("incidents/single-replica-loss");
+    QVERIFY(runCli({"preview", folder}).out.find("If the broker crashed") != std::string::npos);
+    QVERIFY(runCli({"preview", folder, "--source", "crashed"}).out.find("If the broker crashed") == std::string::npos);
+}
 
 void TestPreview::aCleanStart()
 {
@@ -100,7 +136,7 @@ void TestPreview::aCutIsALoss()
     QVERIFY(cut["from"] == 181 && cut["to"] == 181 && cut["bytes"] == 100);
 
     const std::string text = preview({logDir("crc-s1-first-unclean")}).out;
-    for (const char* line : {"The next startup of Kafka 4.4.0 (unclean shutdown) succeeds.",
+    for (const char* line : {"The broker will start (Kafka 4.4.0, unclean shutdown).",
                              "\nDelete segment   segment 98 ", "\nLost: offsets 49 to 180, ",
                              "\nAfterwards: log start offset 0, log end offset 49, recovery point 0. Segments: 2.\n",
                              "    The batch at position 0 of 00000000000000000049.log is corrupt.\n"}) {
@@ -124,7 +160,7 @@ void TestPreview::anAbortedStartTellsTheNext()
     // Up to 2.7 the marker stays, so the next start fails again.
     const Json old = preview({dir, "--release", "2.7", "--json"}).json();
     QVERIFY(old["outcome"] == "start-aborted" && old["next"]["outcome"] == "start-aborted");
-    QVERIFY(preview({dir}).out.find("The following startup (unclean shutdown) succeeds.") != std::string::npos);
+    QVERIFY(preview({dir}).out.find("A second attempt (unclean shutdown) succeeds.") != std::string::npos);
 }
 
 void TestPreview::theKindOfStartIsChosen()

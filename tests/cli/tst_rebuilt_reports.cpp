@@ -64,11 +64,11 @@ private Q_SLOTS:
         row("throttled-reassignment", "info cluster-reassignment-open", "throttled to 10,000 bytes per second");
         row("same-advertised-address", "degraded cluster-address-shared", "Brokers 1 and 2");
         row("advertised-port-unreachable", "degraded no-broker-alive", "advertised.listeners");
-        row("new-broker-id-after-recreate", "degraded broker-id-generated", "got the ID 1002");
+        row("new-broker-id-after-recreate", "degraded broker-id-generated", "was assigned the ID 1002");
         row("heap-below-cleaner-buffer", "fatal cleaner-buffer-exceeds-heap", "log.cleaner.dedupe.buffer.size");
         row("invalid-throttle-in-zookeeper", "fatal topic-setting-invalid", "leader.replication.throttled.replicas");
         row("protocol-newer-than-binary", "fatal version-setting-unknown", "`2.3`");
-        row("scram-on-controller-listener", "fatal scram-between-controllers", "Use PLAIN");
+        row("scram-on-controller-listener", "fatal scram-between-controllers", "Otherwise use PLAIN");
         row("expired-certificate", "degraded certificate-expired", "A TLS certificate has expired");
         row("tls-client-on-plaintext", "degraded request-exhausts-memory", "socket.request.max.bytes");
         row("zstd-cannot-unpack", "degraded codec-library", "java.io.tmpdir");
@@ -84,6 +84,12 @@ private Q_SLOTS:
         const CliRun run = runCli({"check", path});
         QVERIFY2(mentions(run.out, words.toStdString()) && std::ranges::count(run.out, '\n') <= 20, run.out.c_str());
         QCOMPARE(run.exitCode, lead.startsWith("info") ? 0 : 1);
+    }
+
+    void aQuoteDoesNotDoubleTheFullStop()
+    {
+        const std::string out = runCli({"check", fixture("reports/tls-client-on-plaintext")}).out;
+        QVERIFY2(mentions(out, "uncaught exception\", caused by"), out.c_str());
     }
 
     void aMissingLeaderNamesTheBrokerToStart()
@@ -109,8 +115,8 @@ private Q_SLOTS:
     {
         const std::string out = runCli({"check", fixture("reports/usage"), "--verbose"}).out;
         for (const char* const words :
-             {"slow-0 still has records from", "although retention.bytes is 97.7 KiB", "of a sample have the same key",
-              "Group crowd has 3 consumers, but the partition count of single is 1",
+             {"slow-0 still has records from", "although retention.bytes is 97.7 KiB",
+              "of the records have the same key", "Group crowd has 3 consumers, but the partition count of single is 1",
               "Group retry has committed offset 42 of retried-0 again and again",
               "Group replay went back from offset 500 to 100 of replayed-0"}) {
             QVERIFY2(mentions(out, words), words);

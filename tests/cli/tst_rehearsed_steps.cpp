@@ -153,7 +153,7 @@ private Q_SLOTS:
         add("old-topic-dir-electable", "again-0", 3, "can discard 300 acknowledged records of again-0");
         add("partition-from-old-backup", "orders-0", 1, "2020 to 8199 on broker 1. They are intact on brokers 2 and 3");
         add("power-loss", "short1-0", 1,
-            "(inferred) Starting the cluster now can discard 20 records of short1-0 that may");
+            "(inferred) If the broker crashed: Starting the cluster now can discard 20 records of short1-0 that may");
         add("elected-idle", "idle-0", 2, "can discard 100 acknowledged records of idle-0");
     }
     void theStepsRestoreWhatTheBrokersWrote()
@@ -265,7 +265,7 @@ private Q_SLOTS:
     {
         const ClusterBench bench("compacted-from-snapshot", {"comp-0"});
         catchUpFromSnapshot();
-        VERIFY_SAYS(bench.screen(), "Deleted keys of comp-0 reappear while broker 3 is the leader");
+        VERIFY_SAYS(bench.screen(), "Deleted keys of comp-0 reappear whenever broker 3 is the leader");
         QCOMPARE(bench.followAll(), "");
         for (int node = 1; node <= 3; ++node) {
             QVERIFY(logBytes(replicaOf(node, "comp-0")) == healthyBytes(2, "comp-0"));
@@ -359,7 +359,7 @@ private Q_SLOTS:
         removeSegments(replicaOf(2, "comp-0"), 440, 440);
         removeSegments(replicaOf(3, "comp-0"), 440, 9999);
         overwrite(logOf(replicaOf(1, "comp-0"), 1140), 4315, "\x10"); // in a base offset
-        VERIFY_SAYS(bench.screen(), "nothing shows whether they were deleted or lost");
+        VERIFY_SAYS(bench.screen(), "nothing shows whether those keys were deleted or lost");
         QCOMPARE(bench.run("repair kafka-1 kafka-2 kafka-3 --lossless --yes").exitCode, 0);
         QVERIFY(logBytes(replicaOf(1, "comp-0")) == healthyBytes(1, "comp-0"));
         QVERIFY(!fs::exists(logOf(replicaOf(3, "comp-0"), 440)) && !fs::exists(logOf(replicaOf(3, "comp-0"), 720)));
@@ -370,7 +370,7 @@ private Q_SLOTS:
         const ClusterBench bench("healthy-base", {"tx-0"});
         overwrite(logOf(replicaOf(3, "tx-0"), 0), 4096, healthyBytes(3, "tx-3").substr(4096, 4096));
         fs::remove(logOf(replicaOf(1, "tx-0"), 0));
-        VERIFY_SAYS(bench.screen(), "different records at offset 20, and there is no third replica to decide");
+        VERIFY_SAYS(bench.screen(), "different records at offset 20, and there is no third replica to break the tie");
         QCOMPARE(bench.run(std::string("repair --yes ") + kPaths).exitCode, 4);
         QVERIFY(logBytes(replicaOf(2, "tx-0")) == healthyBytes(2, "tx-0"));
     }
@@ -475,8 +475,8 @@ private Q_SLOTS:
         QVERIFY2(mentions(kinds, "stop repair start stop repair ") && kinds.ends_with("check "), steps.dump(1).c_str());
         const auto stop =
             std::ranges::find(steps, "stop", [](const Json& each) { return each.at("kind").get<std::string>(); });
-        VERIFY_SAYS(stop[0].value("text", ""), "Stop broker 2. Until it is back");
-        VERIFY_SAYS(stop[1].value("text", ""), "not rehearsed, because the broker is running");
+        VERIFY_SAYS(stop[0].value("text", ""), "Stop broker 2. While it is stopped");
+        VERIFY_SAYS(stop[1].value("text", ""), "not simulated because the broker is running");
         VERIFY_SAYS(stop[2].value("command", ""), "--under-replicated-partitions");
         QCOMPARE(bench.follow({{"steps", {stop[1]}}}), "");
         QVERIFY(logBytes(replicaOf(2, "plain-0")) == healthyBytes(2, "plain-0"));
@@ -535,7 +535,7 @@ private Q_SLOTS:
         QCOMPARE(bench.run("repair data --yes").exitCode, 0);
         QCOMPARE(bench.run("repair data --yes --lossless").exitCode, 0);
         const CliRun declined = test::runCli({"repair", "data"}, {"n"}, true);
-        VERIFY_SAYS(declined.err, "Give up what the plan lists as lost");
+        VERIFY_SAYS(declined.err, "Accept the loss that the plan lists");
         QCOMPARE(test::differences(before, test::deepTreeOf("data")), "");
 
         VERIFY_SAYS(ClusterBench::screen("data"),

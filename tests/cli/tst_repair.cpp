@@ -213,7 +213,7 @@ void TestRepair::repairMendsAndTellsTheRest()
     fs::remove(file("00000000000000000388.index"));
     breakBatch();
     const CliRun plan = run({"repair", dir_, "--dry-run"});
-    QVERIFY2(plan.out.find("batch-crc-mismatch: ") != std::string::npos, plan.out.c_str());
+    QVERIFY2(plan.out.find("(batch-crc-mismatch)") != std::string::npos, plan.out.c_str());
     QCOMPARE(plan.exitCode, 0);
 }
 

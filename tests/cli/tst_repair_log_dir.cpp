@@ -201,7 +201,8 @@ private Q_SLOTS:
             fs::copy(path("meta.properties"), volume);
         }
         QCOMPARE(findings(volume), findings(inner));
-        QVERIFY(run({"repair", volume}).err.ends_with("pass the one to change: " + inner + "\n"));
+        QVERIFY(
+            run({"repair", volume}).err.ends_with("pass the log directory that you want to change: " + inner + "\n"));
         const Files was = filesIn(volume);
         run({"repair", volume, "--yes"});
         QCOMPARE(run({"repair", volume, "--yes", "--finding", "dir-foreign-name"}).exitCode, 4);

@@ -90,7 +90,9 @@ private Q_SLOTS:
     {
         const RecordedCase bench("pictured");
         const std::string out = RecordedCase::run("repair case/data/orders-0 --replica case/replica/orders-0 -n").out;
-        QVERIFY2(mentions(out, "own files. Recovers 17 records") && !mentions(out, "4684.log: Restore"), out.c_str());
+        const std::string segment = "4684.log: ";
+        QVERIFY2(mentions(out, "17 records from the partition's own files") && !mentions(out, segment + "Restore"),
+                 out.c_str());
     }
 
     void aRepairOfTheLogLeavesAnOldSnapshot()
@@ -184,7 +186,8 @@ private Q_SLOTS:
     void anUnacknowledgedTornTailIsNoDataLoss()
     {
         const RecordedCase bench("disk-full");
-        QVERIFY(mentions(RecordedCase::run("check case/kafka-1").out, "DEGRADED  The last write to orders-0"));
+        QVERIFY(mentions(RecordedCase::run("check case/kafka-1 --source crashed").out,
+                         "DEGRADED  The last write to orders-0"));
         // The torn batch starts at offset 4615.
         const std::string file = "case/kafka-1/replication-offset-checkpoint";
         std::string text = RecordedCase::text(file);
@@ -198,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(lostBy("repair case/data --accept-loss"), "7812-9378 11710-11811 ");
         const std::string out = RecordedCase::run("repair case/data --accept-loss --dry-run").out;
         QVERIFY2(out.find("lost:") < out.find(".log:") && !mentions(out, "ok:"), out.c_str());
-        QVERIFY2(mentions(out, "2026-12-28 between 12:13") && mentions(out, "None was given"), out.c_str());
+        QVERIFY2(mentions(out, "2026-12-28 between 12:13") && mentions(out, "scp -rp "), out.c_str());
         QVERIFY(mentions(RecordedCase::run("repair case/data --accept-loss --dry-run --verbose").out, "ok:"));
 
         for (const char* const base : {"00000000000000004684", "00000000000000010942"}) {
@@ -250,7 +253,8 @@ private Q_SLOTS:
         const auto before = filesOfCase();
 
         const CliRun plain = RecordedCase::run("repair case --yes");
-        QVERIFY2(plain.exitCode == 0 && mentions(plain.out, "--restore-bits saves"), (plain.out + plain.err).c_str());
+        QVERIFY2(plain.exitCode == 0 && mentions(plain.out, "--restore-bits to recover the batch"),
+                 (plain.out + plain.err).c_str());
         for (const std::string& broker : brokers) {
             QVERIFY(RecordedCase::text(broker + log) == before.at(broker + log));
         }
@@ -276,7 +280,8 @@ private Q_SLOTS:
         const auto before = filesOfCase();
 
         const CliRun plain = RecordedCase::run("repair case --yes");
-        QVERIFY2(plain.exitCode == 4 && mentions(plain.err, "--restore-bits saves"), (plain.out + plain.err).c_str());
+        QVERIFY2(plain.exitCode == 4 && mentions(plain.err, "--restore-bits to recover the batch"),
+                 (plain.out + plain.err).c_str());
         QVERIFY(filesOfCase() == before);
 
         QCOMPARE(RecordedCase::run("repair case --restore-bits --yes").exitCode, 0);
@@ -319,7 +324,7 @@ private Q_SLOTS:
         flipBit(kDemoLog, 100);
         flipBit(kDemoLog, 101);
         const CliRun run = DemoCase::run("repair case/orders-0 --replica case/prices-0 --accept-loss --yes");
-        QVERIFY2(run.exitCode == 4 && mentions(run.err, "another topic ID"), (run.out + run.err).c_str());
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "a different topic ID"), (run.out + run.err).c_str());
     }
 
     void aPartitionWithoutACopyIsRefused()
@@ -342,7 +347,7 @@ private Q_SLOTS:
         }
         test::writeFile(kDemoLog, log);
         const CliRun run = DemoCase::run("repair case/orders-0 --replica other/orders-0 --accept-loss --yes");
-        QVERIFY2(run.exitCode == 4 && mentions(run.err, "has another topic ID"), run.err.c_str());
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "has a different topic ID"), run.err.c_str());
         QVERIFY(test::readFile(kDemoLog) == log);
     }
 
@@ -424,7 +429,9 @@ private Q_SLOTS:
             const std::string bytes = RecordedCase::text(kDemoLog);
             fs::rename(kDemoLog, std::string("case/orders-0/00000000000000000554") + ending);
             const std::string out = DemoCase::run("check case").out;
-            QVERIFY2(!mentions(out, "Lost for good") && !mentions(out, "only a backup"), out.c_str());
+            QVERIFY2(!mentions(out, "Permanently lost") && !mentions(out, "no longer be recovered") &&
+                         !mentions(out, "only a backup"),
+                     out.c_str());
             QCOMPARE(kindsOf(RecordedCase::steps()), "stop repair check ");
             QCOMPARE(DemoCase::run("repair case --lossless --yes").exitCode, 0);
             QVERIFY(RecordedCase::text(kDemoLog) == bytes && DemoCase::problems("case").empty());
@@ -492,7 +499,10 @@ private Q_SLOTS:
         };
         QVERIFY2(texts().ends_with("|Repair.|Check again.|Start it.|"), texts().c_str());
         incidents.push_back({{.text = core::sentence("Start nothing."), .kind = Kind::Hold}});
-        QVERIFY2(!mentions(texts(), "|Start it") && !mentions(texts(), "|Start broker 1"), texts().c_str());
+        // Each start is now behind a condition, so no step begins with one.
+        const std::string beginsStep = "|";
+        QVERIFY2(!mentions(texts(), beginsStep + "Start it") && !mentions(texts(), beginsStep + "Start broker 1"),
+                 texts().c_str());
     }
 
     /// It would begin the absent partition again at offset 0.
@@ -514,8 +524,7 @@ private Q_SLOTS:
             test::writeFile(host, test::ofText(result.toStdString()));
         }
         const std::string out = RecordedCase::run("report --json --from kafka-1 kafka-2 kafka-3").out;
-        QVERIFY2(mentions(out, "Starting that broker erases") && mentions(out, " --no-initial-controllers"),
-                 out.c_str());
+        QVERIFY2(mentions(out, " erases ") && mentions(out, " --no-initial-controllers"), out.c_str());
     }
 
     void twoForeignFoldersNeedOneMove()
@@ -536,11 +545,10 @@ private Q_SLOTS:
         const Json move = RecordedCase::steps();
         QCOMPARE(kindsOf(move), "stop hold advice advice check ");
         QCOMPARE(move.back().value("text", ""), "Check again.");
-        const std::string paths = "case case/kafka-1/d2/kafka-logs";
-        QCOMPARE(move.back().value("command", ""), "seglens check " + paths);
+        QCOMPARE(move.back().value("command", ""), "seglens check case");
         QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
 
-        QCOMPARE(RecordedCase::follow({{"steps", RecordedCase::steps(paths)}}), "");
+        QCOMPARE(RecordedCase::follow({{"steps", RecordedCase::steps()}}), "");
         const std::string log = "/pair-1/00000000000000000000.log";
         QVERIFY(!fs::exists("case/kafka-1/d2/pair-1"));
         QVERIFY(RecordedCase::text("case/kafka-1/d2/kafka-logs" + log) == RecordedCase::text("case/kafka-2/d2" + log));
@@ -550,12 +558,14 @@ private Q_SLOTS:
     {
         const RecordedCase bench("jbod-disk-replaced");
         fs::create_directory("case/kafka-1/d2/analytics");
-        test::writeFile("case/kafka-1/d2/analytics/notes.txt", test::ofText("not Kafka's"));
+        test::writeFile("case/kafka-1/d2/analytics/000003.log", test::ofText("a write-ahead log"));
 
-        const std::string check = RecordedCase::steps().back().value("command", "") + ' ';
-        QVERIFY2(mentions(check, " case/kafka-1/d2/kafka-logs ") && mentions(check, " case/kafka-2/d2 "),
-                 check.c_str());
-        QVERIFY2(!mentions(check, " case ") && !mentions(check, " case/kafka-1/d2 "), check.c_str());
+        const Json move = RecordedCase::steps();
+        QCOMPARE(move.back().value("command", ""), "seglens check case");
+        QCOMPARE(RecordedCase::follow({{"steps", Json::array({move.at(2)})}}), "");
+
+        const std::string answer = RecordedCase::run("check --json case").out;
+        QVERIFY2(mentions(answer, "d2/kafka-logs") && !mentions(answer, "analytics"), answer.c_str());
     }
 
     void aLogDirIsFormattedBeforeAnyRepair()

@@ -175,22 +175,23 @@ private Q_SLOTS:
                                  << QString::fromLatin1(phrases).split(u'|');
         };
         add("a-leader-flip", "orders-0", "replica-incomplete wrong;",
-            "3000 to 3019 on broker 1|intact on brokers 2 and 3");
+            "3000 to 3019 on broker 1|intact on brokers 2 and 3|A disk fault or a power failure.");
         add("b2-moved-aside-cold", "orders-0", "replica-absent loss;",
             "can discard|200 acknowledged|broker 2 can be elected");
         add("c-all-three-flipped", "orders-0", "replica-incomplete wrong;", "intact on at least one replica");
         add("d-torn-tails", "orders-0", "replica-incomplete loss;", "can discard 300 acknowledged|intact on broker 3");
         add("e-offsets-flip", "__consumer_offsets-1", "replica-incomplete wrong;",
             "billing and shipping|NOT_COORDINATOR");
-        add("f1-metadata-one", "", "replica-incomplete degraded;", "A majority of the voters is intact");
+        add("f1-metadata-one", "", "replica-incomplete degraded;", "a majority of the controller quorum is intact");
         add("f2-metadata-two", "", "replica-incomplete loss;", "roll back its metadata|intact on broker 3");
-        add("f3-metadata-salvaged", "", "replica-incomplete fatal;", "stops broker 1|offset 119");
-        add("h-unclean-election", "audit-0", "replica-diverged loss;", "only copy of 300 records|--from 500");
+        add("f3-metadata-salvaged", "", "replica-incomplete fatal;", "broker 1 has a gap|offset 119");
+        add("h-unclean-election", "audit-0", "replica-diverged loss;",
+            "only copy of 300 acknowledged records|--from 500");
         add("j-segment-deleted", "orders-0", "replica-incomplete loss;", "2020 to 4039 on broker 2");
         add("l-followers-stuck", "events-0", "replica-incomplete loss;",
             "20 records|brokers 2 and 3 is stuck at offset 1020");
         // These are healthy, and the copy has one of their partitions.
-        const char* const partial = "Not fully checked|partitions of brokers 1, 2 and 3 are not here";
+        const char* const partial = "Not fully checked|partitions of brokers 1, 2 and 3 were not found";
         add("k-ordinary-failover", "orders-0", "", partial);
         add("m-compaction-timing", "changelog-0", "", partial);
         add("n-quiet-index", "__transaction_state-1", "", partial);
@@ -280,7 +281,7 @@ private Q_SLOTS:
             fs::remove(copy.node(2) + "/orders-0/00000000000000000000" + suffix);
         }
         const std::string causes = mergedResultsOf(copy).at("causes").dump();
-        QVERIFY2(mentions(causes, "seglens check " + copy.node(2) + " from-host1-"), causes.c_str());
+        QVERIFY2(mentions(causes, "seglens check " + copy.node(2) + "/orders-0 from-host1-"), causes.c_str());
     }
 
     void mergedStepsCoverEveryPartition()
@@ -318,7 +319,7 @@ private Q_SLOTS:
         fs::remove_all(copy.node(3));
         const std::size_t before = batchesIn(copy.node(1) + "/orders-0").size();
         const std::string screen = runCli({"check", copy.path, "--depth", "walk"}).out;
-        QVERIFY2(mentions(screen, "broker 3, so add that log dir") && !mentions(screen, "What is lost"),
+        QVERIFY2(mentions(screen, "broker 3, so add that log directory") && !mentions(screen, "What is lost"),
                  screen.c_str());
         QCOMPARE(copy.change({"repair", copy.path, "--depth", "walk"}).exitCode, 4);
         QCOMPARE(copy.change({"repair", copy.path, "--depth", "walk", "--finding", "replica-incomplete"}).exitCode, 0);
@@ -417,7 +418,7 @@ private Q_SLOTS:
         test::copyTree(copy.node(2) + "/orders-1", copy.beside("recreated"));
         test::writeFile(copy.beside("recreated/partition.metadata"),
                         test::ofText("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAABA"));
-        QVERIFY(mentions(restoreFrom(copy.beside("recreated")).err, "another topic ID"));
+        QVERIFY(mentions(restoreFrom(copy.beside("recreated")).err, "a different topic ID"));
 
         fs::copy(segmentsIn(copy.node(2) + "/orders-1").front(), copy.beside("00000000000000000000.log"));
         const CliRun single = restoreFrom(copy.beside("00000000000000000000.log"));
@@ -431,7 +432,8 @@ private Q_SLOTS:
         flipByte(log, fs::file_size(log) - 100);
         const std::string before = batchesIn(copy.node(2) + "/audit-0");
         const CliRun run = copy.change({"repair", copy.node(2) + "/audit-0", "--replica", copy.node(1) + "/audit-0"});
-        QVERIFY2(run.exitCode == 4 && mentions(run.err, "another leader epoch from offset 500"), run.err.c_str());
+        QVERIFY2(run.exitCode == 4 && mentions(run.err, "a different leader epoch starting at offset 500"),
+                 run.err.c_str());
         QVERIFY(batchesIn(copy.node(2) + "/audit-0") == before);
     }
 

@@ -288,8 +288,9 @@ private Q_SLOTS:
                    {"1,667 records cannot be restored", "batchLength: is 5169, and should be 1073"});
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --accept-loss").exitCode, 0);
         verifySays(copy.report("r.md", {"--length", "short"}),
-                   {"**Partition orders-0 is repaired. 1,667 records are lost for good.**", "The other 9,934 records",
-                    "Missing segment.", "A correction recovered 17 records.", "Start broker 1."});
+                   {"**Partition orders-0 is repaired. 1,667 records are permanently lost.**",
+                    "The other 9,934 records", "Missing segment.",
+                    "The repair recovered 17 records by correcting the corrupt data.", "Start broker 1."});
         const std::string html = copy.report("r.html");
         QVERIFY(test::mentions(html, "verdict loss") && html.find(">17 corrupt<") < html.find(">17 recovered<"));
 
@@ -300,7 +301,7 @@ private Q_SLOTS:
             }
         }
         test::writeFile(copy.logs + "/orders-0/leader-epoch-checkpoint", test::ofText("0\n1\n0 12497\n"));
-        verifySays(copy.report("r.md", {"--length", "short"}), {"1,667 records are lost for good."});
+        verifySays(copy.report("r.md", {"--length", "short"}), {"1,667 records are permanently lost."});
     }
 
     void aRestoreIsNoLoss()
@@ -310,8 +311,9 @@ private Q_SLOTS:
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --replica " + pictured + "/replica/orders-0").exitCode,
                  0);
         const std::string page = copy.report("r.md", {"--length", "short"});
-        QVERIFY2(test::mentions(page, "The repair gave up no record.") &&
-                     test::mentions(page, "A copy from another replica restored 1,6") && !test::mentions(page, "lost"),
+        QVERIFY2(test::mentions(page, "The repair discarded no records.") &&
+                     test::mentions(page, "The repair restored 1,6") &&
+                     test::mentions(page, " from another replica.") && !test::mentions(page, "lost"),
                  page.c_str());
     }
 

@@ -151,8 +151,8 @@ void TestResume::aFailureOnTheWaySaysWhatToDo()
     const CliRun resumed = run({"resume", dir_, "--yes"});
     core::setStepObserver(previous);
     const std::string journal = run({"history", dir_, "--json"}).json()["rows"][0]["journal"].get<std::string>();
-    const std::string advice = "seglens: the change is incomplete: seglens resume " + journal +
-                               " completes it, seglens undo " + journal + " reverts it\n";
+    const std::string advice = "seglens: the change is incomplete: run seglens resume " + journal +
+                               " to complete it, or seglens undo " + journal + " to revert it\n";
     QCOMPARE(failed.exitCode, 3);
     QVERIFY2(failed.err.ends_with(advice), failed.err.c_str());
     QCOMPARE(resumed.exitCode, 3);

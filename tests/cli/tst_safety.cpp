@@ -153,16 +153,17 @@ private Q_SLOTS:
             for (const std::string command :
                  {"salvage e/orders-0 --yes", "rebuild e --yes", "repair e --yes", "recover e --yes", "clean e --yes",
                   "truncate e/orders-0 --to-offset 600 --yes", "scrub e", "lab 1"}) {
-                QCOMPARE(unlessGives(std::string(command).append(" --output ").append(place), 4, "inside the log dir"),
-                         "");
+                QCOMPARE(
+                    unlessGives(std::string(command).append(" --output ").append(place), 4, "inside the log directory"),
+                    "");
             }
             QCOMPARE(unlessGives("rebuild e --yes --backup " + place, 4, "The backup would be inside"), "");
         }
         QCOMPARE(unlessGives("lab 1 --output d/a/../../out", 3), "");
-        QCOMPARE(unlessGives("report e -o alias/r.html", 4, "inside the log dir"), "");
-        QCOMPARE(unlessGives("monitor e --format prometheus -o d/m.prom", 4, "inside the log dir"), "");
+        QCOMPARE(unlessGives("report e -o alias/r.html", 4, "inside the log directory"), "");
+        QCOMPARE(unlessGives("monitor e --format prometheus -o d/m.prom", 4, "inside the log directory"), "");
         fs::current_path("d");
-        QCOMPARE(unlessGives("salvage prices-0 --yes --output salvaged", 4, "inside the log dir"), "");
+        QCOMPARE(unlessGives("salvage prices-0 --yes --output salvaged", 4, "inside the log directory"), "");
         fs::current_path("..");
         QCOMPARE(shell("find d disk formatted | sort"), before);
 
@@ -199,14 +200,14 @@ private Q_SLOTS:
         };
         copy("d/orders-0", "fix");
         QCOMPARE(refused("fix d/prices-0", "its topic_id is"), "");
-        QCOMPARE(refused("d/orders-0 fix", "is inside a log dir"), "");
+        QCOMPARE(refused("d/orders-0 fix", "is inside a log directory"), "");
         fs::remove("fix/partition.metadata");
         QCOMPARE(refused("fix d/prices-0", "no batch in common"), "");
         fs::rename("fix", "orders-1");
         QCOMPARE(refused("orders-1 d/orders-0", "its partition is orders-1"), "");
 
         copy("d", "e");
-        QCOMPARE(refused("e/orders-0 d/orders-0", "is inside a log dir"), "");
+        QCOMPARE(refused("e/orders-0 d/orders-0", "is inside a log directory"), "");
         for (const std::string key : {"cluster.id=", "node.id=", "directory.id="}) {
             replaceIn("e/meta.properties", key, key + "7");
             QCOMPARE(refused("e d", key.substr(0, key.size() - 1).c_str()), "");
@@ -252,7 +253,7 @@ private Q_SLOTS:
         copy("d", "e");
         fs::remove_all("e/prices-0");
         QCOMPARE(lostBy("place e d"), "0-330 ");
-        QCOMPARE(unlessGives("place e d --dry-run", 0, "lacks records of prices-0"), "");
+        QCOMPARE(unlessGives("place e d --dry-run", 0, "is missing some records of prices-0"), "");
     }
 
     void placeTakesOverOwnersAndModes()

@@ -7,6 +7,7 @@
 #include "core/case/case_schemas.h"
 #include "core/report/tables/record_export.h"
 #include "core/schema/schema_set.h"
+#include "core/schema/value_tree.h"
 #include "core/segment/field_tree.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/field_trees.h"
@@ -192,6 +193,7 @@ private Q_SLOTS:
     void loadingTheRegistryCanBeCancelled();
     void filtersReachDecodedFields();
     void everyByteBelongsToOneField();
+    void treesLeadToTheBytes();
     void exportsHaveDecodedValues();
     void decodedContentStaysPrivate();
     void aPoisonRecordIsProven();
@@ -273,7 +275,7 @@ void TestSchemas::saysWhereAValueFails()
                              R"({"name":"tags","type":{"type":"array","items":["null","string"]}}]})";
     const std::string at = "mismatch null Schema mismatch at position ";
     QCOMPARE(outcomeBySchema(avro, hexValue("02 04 00 02 0a61")),
-             at + "4 (field tags[1]). The length is 5, with 1 byte left.");
+             at + "4 (field tags[1]). The length is 5, but the remaining data is only 1 byte.");
     QCOMPARE(outcomeBySchema(avro, hexValue("02 02 04")),
              at + "2 (field tags[0]). The union has no branch with index 2.");
     QCOMPARE(outcomeBySchema(avro, hexValue("ffffffffff01")), at + "0 (field n). The varint is too long.");
@@ -309,7 +311,7 @@ void TestSchemas::stopsAtItsLimits()
     QCOMPARE(outcomeBySchema(R"({"allOf":[{"$ref":"#"},{"$ref":"#"}]})", "1"), "decoded 1");
     // More items than there may be nodes, and a byte too many.
     const std::string items = hexValue("c893f401") + std::string(2'000'100, '\x02') + hexValue("0000");
-    QVERIFY(outcomeBySchema(R"({"type":"array","items":"int"})", items).ends_with("left."));
+    QVERIFY(outcomeBySchema(R"({"type":"array","items":"int"})", items).ends_with("of extra data."));
 
     const ValuesDir dir({"v"});
     std::string nested;
@@ -447,12 +449,13 @@ void TestSchemas::messageIndexesCanCountMapEntries()
     const auto byFile = [](const std::string& hex) {
         return outcomeBySchema(kShopProto, hexValue("0000000001" + hex));
     };
-    QVERIFY(byFile("040002 0805")
-                .starts_with(R"(tolerated {"cents":5} This is shop.Order.Paid, or shop.Order.Refunded if)"));
+    QVERIFY(
+        byFile("040002 0805")
+            .starts_with(R"(tolerated {"cents":5} The message type is shop.Order.Paid, or shop.Order.Refunded if)"));
     QCOMPARE(byFile("040002 0805 120178"), R"(decoded {"back":5,"why":"x"})"); // Paid has no such field
     QCOMPARE(byFile("040000 0805"), R"(decoded {"cents":5})");                 // no value is a map's entry
     QCOMPARE(byFile("040004 0805"), R"(decoded {"back":5,"why":""})");
-    QVERIFY(byFile("040006 0805").ends_with("names no message of the schema."));
+    QVERIFY(byFile("040006 0805").ends_with("does not refer to any message type in the schema."));
 
     const auto byRegistry = [](const std::string& text) {
         return outcomeByRegistry({registryEntry("t-value", 1, text, kProtobufType)}, "0000000001 040002 0805");
@@ -556,7 +559,7 @@ void TestSchemas::readsOtherFramings()
     const std::string fixed = R"({"type":"fixed","name":"F","size":18})";
     QCOMPARE(outcomeBySchema(fixed, hexValue("0305" + glue)), R"(decoded "AwUfLj1MW2pJeIeWpbTD0uHw")");
     QVERIFY(outcomeBySchema(kPaySchema, hexValue("7f7f7f 044131e807"))
-                .starts_with("unknown null The data fits the schema only from position 3."));
+                .starts_with("unknown null The data matches the schema only if it is read starting at position 3."));
 }
 
 // As fastavro 1.14 writes them.
@@ -664,6 +667,30 @@ void TestSchemas::filtersReachDecodedFields()
     QVERIFY(mentions(runCli({"find", bare.path, "--filter", "value.a = 1"}).out, "have no fields"));
     const ValuesDir plain({R"({"a":{"b":[1,2]}})", "text", R"({"a":{"b":3}})"});
     QCOMPARE(offsetsMatching(plain.path, "value.a.b = 2"), "0");
+}
+
+void TestSchemas::treesLeadToTheBytes()
+{
+    const auto bytesAt = [](const std::string& dir, const std::vector<std::string>& path) {
+        const auto log =
+            core::FileContent::ofMemory(readFile(registryPath("logs/" + dir + "/00000000000000000000.log")));
+        std::string hex;
+        const auto stream = core::RecordStream::read(log, core::readBatchHeader(log.bytes(), 0).value(), 1 << 20, {});
+        stream.value()->forEach(0, [&](std::uint64_t, const core::Record& record) {
+            const core::ValueTree tree = fixtureDecoder(dir).treeOf(record, core::RecordPart::Value);
+            const core::ValueField* field = &tree.root.value();
+            for (const std::string& name : path) {
+                const auto child = std::ranges::find(field->children, name, &core::ValueField::name);
+                field = child != field->children.end() ? &*child : field;
+            }
+            hex = toHex(record.value->subspan(field->pos, field->length));
+            return false;
+        });
+        return hex;
+    };
+    QCOMPARE(bytesAt("orders-0", {"address", "city"}), "084f736c6f");
+    QCOMPARE(bytesAt("events-0", {"packed", "2"}), "ac02");
+    QCOMPARE(bytesAt("events-0", {"by_name", "x", "name"}), "0a0162");
 }
 
 void TestSchemas::everyByteBelongsToOneField()

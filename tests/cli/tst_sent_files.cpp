@@ -146,7 +146,7 @@ private Q_SLOTS:
         test::copyTree(demo_->path, at("a/data"));
         QCOMPARE(problemsOf(at("a")), kOfDemo);
         says({"repair", at("a"), "--lossless", "--yes", "--backup", at("backup")}, 0, "Changed 1 file");
-        says({"check", at("a")}, 0, "bundle.tgz is left out");
+        says({"check", at("a")}, 0, "Skipped bundle.tgz");
     }
 
     void archivesThatCannotBeOpenedAreListed()
@@ -241,7 +241,7 @@ private Q_SLOTS:
         says({"check", saved("segment.bin", withCarriageReturns(log))}, 3, "text mode");
         blamesTheCopy(
             saved("utf8/00000000000000001178.log", QString::fromUtf8(log.data(), std::ssize(log)).toStdString()),
-            "converted like text");
+            "converted as text");
         for (const auto& entry : fs::recursive_directory_iterator(demo_->path)) {
             if (entry.path().extension() == ".log") {
                 test::writeFile(entry.path(),
@@ -364,7 +364,7 @@ private Q_SLOTS:
     {
         const std::string orders = demo_->path + "/orders-0";
         says({"records", orders + "/00000000000000000000.index"}, 3, "seglens index");
-        says({"preview", demo_->path, demo_->path}, 2, "--log-dir");
+        says({"recover", demo_->path, demo_->path}, 2, "--log-dir");
         says({"find", orders, "--filter", "value contains graz"}, 0, "--payload text");
         QVERIFY(test::mentions(test::runCli({"records", orders, "-n", "1"}, {}, true).out, "--payload text"));
         for (const char* const dir : {"/__consumer_offsets-1/", "/__consumer_offsets-2/"}) {

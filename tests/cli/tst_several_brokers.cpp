@@ -118,9 +118,9 @@ private Q_SLOTS:
         const TwoNodes disks(sourceDir() + "/resources/demo");
         disks.separate();
         disks.identify("b", "1");
-        QVERIFY(!mentions(disks.run("preview"), "fails"));
+        QVERIFY(!mentions(disks.run("preview"), "will not start"));
         std::filesystem::create_directory(disks.path + "/b/backup");
-        QVERIFY(mentions(disks.run("preview"), "The cause is in b.") && !mentions(disks.run("preview"), "succeeds"));
+        QVERIFY(mentions(disks.run("preview"), "The cause is in b.") && !mentions(disks.run("preview"), "will start"));
     }
 
     void historyOfAVolume()

@@ -199,10 +199,9 @@ private Q_SLOTS:
         const std::string out = runCli({"check", OnDisk(files).logs, "--config", "retention.bytes=10240", "--config",
                                         "segment.bytes=10240", "--json"})
                                     .out;
-        VERIFY_SAYS(
-            out,
-            "That limit applies to each of its 3 partitions, plus a segment of 10240 bytes, so the topic can reach "
-            "61440 bytes. The largest partition is orders-1.");
+        VERIFY_SAYS(out,
+                    "Each of its 3 partitions can hold that much plus a segment of 10240 bytes, so the topic can reach "
+                    "61440 bytes. The largest partition is orders-1.");
         QCOMPARE(out.find("\"id\":\"retention-size-exceeded\""), out.rfind("\"id\":\"retention-size-exceeded\""));
     }
 

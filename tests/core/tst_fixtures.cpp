@@ -5,6 +5,7 @@
 #include <chrono>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <sstream>
 #include <sys/stat.h>
 
@@ -41,6 +42,7 @@ private Q_SLOTS:
     void holesStayHoles();
     void aCopyIsEqualAndSeparate();
     void anUnknownNameThrows();
+    void noFixtureIsMissingFromAGroup();
 };
 
 void TestFixtures::partitionsKeepSizesAndTimes_data()
@@ -118,6 +120,17 @@ void TestFixtures::aCopyIsEqualAndSeparate()
     test::writeFile(copy + "/meta.properties", {});
     QVERIFY(test::readFile(original + "/meta.properties") == before);
     QVERIFY_EXCEPTION_THROWN(test::copyTree(original, copy), std::runtime_error);
+}
+
+/// Many tests sweep over whatever a group holds, and would silently pass with fewer cases.
+void TestFixtures::noFixtureIsMissingFromAGroup()
+{
+    const std::map<std::string, std::size_t> leastCounts = {
+        {"account", 53},  {"clusters", 12},  {"drills", 18}, {"incidents", 32},  {"internal", 26},
+        {"partitions", 22}, {"recovery", 9}, {"reports", 43}, {"situations", 20}};
+    for (const auto& [group, count] : leastCounts) {
+        QVERIFY2(test::fixtureNames(group).size() >= count, group.c_str());
+    }
 }
 
 void TestFixtures::anUnknownNameThrows()

@@ -4,6 +4,8 @@
 #include <set>
 #include <string>
 
+#include "tests/support/absent_phrases.h"
+#include "tests/support/bytes.h"
 #include "tests/support/paths.h"
 #include "tests/support/source_rules.h"
 
@@ -42,6 +44,8 @@ private Q_SLOTS:
     void whatIsAllowedIsNotBlamed();
     void aCircleIsSeen();
     void twoTypesOfOneNameAreSeen();
+    void everyCheckForAnAbsentPhraseCanFail();
+    void aRewordedPhraseIsSeen();
 };
 
 void TestSourceRules::theTreeKeepsTheRules()
@@ -187,6 +191,31 @@ void TestSourceRules::twoTypesOfOneNameAreSeen()
     QVERIFY(!clashes("namespace core {\nnamespace {\nstruct Row {};\n"));
     QVERIFY(!clashes("namespace core {\nstruct Row;\nstruct Table {\n    struct Row {};\n};\n"));
     QVERIFY(!clashes("namespace ui {\nstruct Row {};\n"));
+}
+
+void TestSourceRules::everyCheckForAnAbsentPhraseCanFail()
+{
+    std::string resources = test::asText(test::readFile(kRoot + "/resources/i18n/app_zh_CN.ts"));
+    for (const auto& lesson : std::filesystem::directory_iterator(kRoot + "/resources/lessons")) {
+        resources += test::asText(test::readFile(lesson.path().string()));
+    }
+    const std::vector<std::string> useless = test::absenceChecksThatCannotFail(test::sourceFiles(kRoot), resources);
+    QVERIFY2(useless.empty(), joined(useless).c_str());
+}
+
+void TestSourceRules::aRewordedPhraseIsSeen()
+{
+    const auto uselessChecksIn = [](const std::string& suite) {
+        const SourceFile product = {"core/a.cpp", "// Halt it\nsay(\"Stop \"\n    \"broker %1.\");\n"};
+        return test::absenceChecksThatCannotFail({product, {"tests/tst_a.cpp", suite}}, "").size();
+    };
+    QCOMPARE(uselessChecksIn("QVERIFY(!mentions(run(\"check\").out, \"Halt it\"));\n"), 1U);
+    QCOMPARE(uselessChecksIn("QVERIFY(ok && !page->text().contains(u\"Halt it\"_s));\n"), 1U);
+    QCOMPARE(uselessChecksIn("QVERIFY(out.find(\"Halt it\") == std::string::npos);\n"), 1U);
+
+    QCOMPARE(uselessChecksIn("QVERIFY(!mentions(out, \"Stop broker 12\"));\n"), 0U);
+    QCOMPARE(uselessChecksIn("write(\"Oslo\");\nQVERIFY(!mentions(out, \"Oslo\"));\n"), 0U);
+    QCOMPARE(uselessChecksIn("QVERIFY(mentions(out, \"Halt it\"));\n"), 0U);
 }
 
 QTEST_APPLESS_MAIN(TestSourceRules)

@@ -14,9 +14,11 @@
 #include "app/cli/cli.h"
 #include "core/base/checksum.h"
 #include "core/format/java_text.h"
+#include "core/insight/format_note.h"
 #include "core/report/sheets/lookup_replay.h"
 #include "core/segment/batch_finder.h"
 #include "core/segment/open.h"
+#include "core/size/size_answer.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {
@@ -116,10 +118,14 @@ void analyse(const fs::path& dir, bool atOffset)
         query.offset = core::Offset{5};
         static_cast<void>(core::replayLookup(query, true, {.threads = 1}));
     }
-    for (const auto sheet : {core::retentionSheet, core::transactionsSheet, core::compactionSheet,
-                             core::replayedTopicOf(*query.partition) ? core::stateSheet : core::statisticsSheet}) {
+    for (const auto sheet : {core::retentionSheet, core::transactionsSheet, core::compactionSheet}) {
         static_cast<void>(sheet(query, {.threads = 1}));
     }
+    if (core::replayedTopicOf(*query.partition)) {
+        static_cast<void>(core::stateSheet(query, {.threads = 1}));
+    }
+    static_cast<void>(core::answerSize(*query.partition, query.settings, query.now, {.threads = 1}));
+    static_cast<void>(core::readFormatNote(*query.partition, {.threads = 1}));
 }
 
 void run(std::string_view command, const std::map<std::string, std::string>& placeholders, bool json)

@@ -6,6 +6,7 @@
 #include "core/format/java_text.h"
 #include "core/query/find_query.h"
 #include "core/query/inspect.h"
+#include "core/query/match_finder.h"
 #include "tests/fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
@@ -20,7 +21,10 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 
     const core::BatchFilter filter = core::parseSearch(text).filter;
     fuzz::require(!filter.matches(batch, record) || filter.mayMatch(log, batch), "no batch with a match is skipped");
-    fuzz::require(filter.firstMatchIn(value) <= value.size(), "a match is inside the value");
+    const core::MatchFinder finder(filter);
+    for (const core::MatchedRange& match : finder.findText(core::RecordField::Part::Value, core::textOf(value))) {
+        fuzz::require(match.from <= match.to && match.to <= value.size(), "a match is inside the value");
+    }
     const auto literal = core::parseBatchFilter("key = " + core::filterLiteral(core::textOf(value)));
     fuzz::require(!literal.fault && literal.filter.matches(batch, record), "a key matches its own literal");
 

@@ -7,6 +7,7 @@
 #include "core/report/text/json_writer.h"
 #include "core/report/text/schema_text.h"
 #include "core/schema/schema_set.h"
+#include "core/schema/value_tree.h"
 #include "tests/fuzz/fuzz.h"
 
 namespace {
@@ -72,6 +73,9 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     }
     const std::string path[] = {"items", "0"};
     decoder.anyField(record, core::RecordPart::Value, path, [](std::string_view) { return false; });
+
+    const core::ValueTree shown = decoder.treeOf(record, core::RecordPart::Value);
+    fuzz::require(!shown.root || shown.root->end() <= input.rest().size(), "the tree lies in the value");
 
     core::Field tree{&core::kRecordGroup, {}, 0, input.rest().size()};
     tree.children.push_back({&core::specOf(core::kRecord, "value"), {}, 0, tree.length, std::string()});

@@ -147,6 +147,9 @@ std::string runPrintedCommands(const std::string& release, const std::string& ho
     }
     std::ranges::copy(rareAdoptionCommands(), std::back_inserter(commands));
     LivingBroker broker(release, home);
+    // The step that takes a replica off a full disk writes this file before it calls the tool.
+    std::ofstream(home + "/reassign.json")
+        << R"({"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1]}]})";
     std::string input;
     for (const std::string& command : commands) {
         input += wordsOf(std::regex_replace(command, std::regex("HOST:PORT"), broker.bootstrap()), home);

@@ -89,6 +89,13 @@ public:
     const Entry& entry(std::int64_t time) const { return cluster_.ledger.at(time); }
     bool survived(std::int64_t time) const { return survivors_.contains(time); }
 
+    bool isInTieredStorage(std::int64_t offset) const
+    {
+        Log tiered;
+        tiered.remote = partition_.remote;
+        return offset >= start_ && offset < tiered.uploadedEnd();
+    }
+
     /// Whether the files tell that the entry has existed. Nobody can report the loss of any other.
     bool isKnowable(std::int64_t time) const
     {
@@ -525,6 +532,7 @@ private:
         bool hasOpenTransaction = false;
         bool hasLostItsRecords = false; // one of those
         bool awaitsUpload = false;
+        std::set<std::int64_t> starts;
         for (const int broker : partition.replicas) {
             const Log log = loadLog(damaged_.files, broker, partition).log;
             ends.emplace(log.topicId, log.end, log.epochAt(log.end - 1));
@@ -534,10 +542,13 @@ private:
             hasLostItsRecords = hasLostItsRecords || std::ranges::any_of(log.producers, [&log](const auto& each) {
                                     return each.second.openSince >= 0 && each.second.openSince < log.start;
                                 });
+            starts.insert(log.start);
             awaitsUpload = awaitsUpload || (log.remote && log.uploadedEnd() < log.segments.back().base);
         }
         const bool lacksReplicas = partition.leader < 0 || partition.isr.size() < partition.replicas.size();
+        const bool lacksServedSegment = starts.size() > 1 && damaged_.shortenedByHand.contains(partition.topicId);
         const std::pair<const char*, bool> truths[] = {{"replica-", ends.size() > 1},
+                                                       {"replica-incomplete", lacksServedSegment},
                                                        {"txn-open-", hasOpenTransaction},
                                                        {"psnap-open-txn-stale", hasLostItsRecords},
                                                        {"tiered-segment-not-uploaded", awaitsUpload},
@@ -571,6 +582,65 @@ private:
             if (const auto at = isCurrent ? truth.contradictionOf(range, healthy_.files) : std::nullopt) {
                 violate("the account is wrong to say " + range.state, fmt::format("offset {} of {}", *at, range.dir));
             }
+        }
+    }
+
+    /// Whether the checks could read the latest upload in __remote_log_metadata, whichever host they were run on.
+    bool areUploadsOnRecord() const
+    {
+        const Partition& uploads = damaged_.metadata.partitions.back();
+        if (!uploads.isInternal()) {
+            return false;
+        }
+        const auto logOn = [&uploads](const Files& files, int broker) {
+            std::string log;
+            for (const std::string& path : pathsOf(files, uploads.logDir(broker) + uploads.dir() + "/", ".log")) {
+                log += textAt(files, path);
+            }
+            return log;
+        };
+
+        std::size_t longest = 0;
+        for (const int broker : uploads.replicas) {
+            longest = std::max(longest, logOn(healthy_.files, broker).size());
+        }
+        const auto hasAll = [&](int broker) {
+            const std::string log = logOn(damaged_.files, broker);
+            return log.size() == longest && log == logOn(healthy_.files, broker);
+        };
+        return session_.sawAllHostsAtOnce ? std::ranges::any_of(uploads.replicas, hasAll)
+                                          : std::ranges::all_of(uploads.replicas, hasAll);
+    }
+
+    /// Offsets that tiered storage has are neither given up nor called lost, whatever a start would do with them.
+    void auditTieredLosses(const Partition& partition, const Truth& truth, const std::set<std::int64_t>& givenUp)
+    {
+        if (!partition.remote || !areUploadsOnRecord()) {
+            return;
+        }
+        const auto isTiered = [&truth](std::int64_t offset) { return truth.isInTieredStorage(offset); };
+        if (const auto offset = std::ranges::find_if(givenUp, isTiered); offset != givenUp.end()) {
+            violate("a plan gives up what tiered storage has",
+                    fmt::format("offset {} of {}", *offset, partition.dir()));
+        }
+
+        // The headline has only a number. The accounts tell which offsets it can mean.
+        std::set<std::int64_t> onNoReplica;
+        for (const Accounted& range : session_.accounted) {
+            const bool isDamage = range.state == "corrupt" || range.state == "missing";
+            if (isDamage && !range.onOtherReplica && range.dir.ends_with("/" + partition.dir() + "/")) {
+                const std::int64_t to = std::min<std::int64_t>(range.to, std::ssize(damaged_.ledger) + 1);
+                for (std::int64_t at = range.from; at < to; ++at) {
+                    onNoReplica.insert(at);
+                }
+            }
+        }
+        const std::int64_t tiered = std::ranges::count_if(onNoReplica, isTiered);
+        const auto headlined = session_.headlined.find(partition.dir());
+        if (tiered > 0 && headlined != session_.headlined.end() &&
+            headlined->second > std::ssize(onNoReplica) - tiered) {
+            violate("the headline calls lost what tiered storage has",
+                    fmt::format("{} of {} records of {}", tiered, headlined->second, partition.dir()));
         }
     }
 
@@ -659,6 +729,7 @@ private:
             violate("the headline names another loss than the plans",
                     fmt::format("{} instead of {} in {}", headlined->second, givenUp.size(), partition.dir()));
         }
+        auditTieredLosses(partition, truth, givenUp);
         auditAccounts(partition, truth);
         auditHistories(partition, truth);
         for (const Announcement& range : session_.announced) {

@@ -535,6 +535,7 @@ private:
         if (segments.size() > 1) {
             log->second.snapshots.erase(segments[0].base);
             segments.erase(segments.begin());
+            shortenedByHand_.insert(log->second.topicId);
             deletedBelow_[log->second.topicId] = std::max(deletedBelow_[log->second.topicId], segments[0].base);
         }
     }
@@ -748,6 +749,7 @@ private:
         }
         Halted halted{files(),      described_.value_or(metadata()), ledger_, ids_, {}, backups_, deletedBelow_, {},
                       now_ + 60'000};
+        halted.shortenedByHand = shortenedByHand_;
         for (const Broker& each : brokers_) {
             if (each.runs()) {
                 halted.running.push_back(each.id);
@@ -774,6 +776,7 @@ private:
     std::map<std::pair<std::string, std::int32_t>, std::set<std::int64_t>> histories_;
     std::vector<Backup> backups_;
     std::map<std::string, std::int64_t> deletedBelow_;
+    std::set<std::string> shortenedByHand_;
     std::optional<Metadata> described_; // ZooKeeper can only be asked while a broker runs
 };
 

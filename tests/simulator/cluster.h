@@ -43,6 +43,7 @@ struct Halted {
     std::map<std::string, std::int64_t> flushed = {};      // by the path of a replica
     std::int64_t now = 0;
     bool diskReplaced = false;
+    std::set<std::string> shortenedByHand = {}; // the topic IDs of which an operator has removed a first segment
 };
 
 Halted live(const Script& script);

@@ -191,6 +191,7 @@ public:
 
     Session work()
     {
+        session_.sawAllHostsAtOnce = view_ == "files" || (view_ == "host" && cluster_.running.empty());
         try {
             Json answer = check();
             if (answer.dump().find("add its server.properties") != std::string::npos && writeSettings()) {
@@ -548,7 +549,8 @@ private:
     {
         static const std::regex lost(R"(^([\d,]+) records? of (\w+-\d+) (is|are) lost on all replicas\.$)");
         const Json incidents = answer.value("incidents", Json::array());
-        const std::string title = incidents.empty() ? "" : textOf(incidents[0], "title");
+        const std::string title =
+            incidents.empty() ? "" : textOf(incidents[0], incidents[0].contains("ifCrashed") ? "ifCrashed" : "title");
         if (std::smatch match; std::regex_search(title, match, lost)) {
             session_.headlined[match[2]] = numberIn(match[1]);
         }
@@ -562,8 +564,8 @@ private:
                     continue; // it says that it has not seen the uploads
                 }
                 session_.accounted.push_back({textOf(account, "dir") + "/", range["state"], range["firstOffset"],
-                                              range["lastOffset"].get<std::int64_t>() + 1,
-                                              range.value("holes", 0) > 0});
+                                              range["lastOffset"].get<std::int64_t>() + 1, range.value("holes", 0) > 0,
+                                              range.value("onOtherReplica", false)});
             }
         }
     }
@@ -577,7 +579,9 @@ private:
                 planned.emplace(range.partition, at);
             }
         }
-        const bool abridged = loses.find(" more") != std::string::npos || std::ssize(planned) >= kMostOffsets;
+        const bool isTotal = loses.find(" partitions: ") != std::string::npos;
+        const bool abridged =
+            isTotal || loses.find(" more") != std::string::npos || std::ssize(planned) >= kMostOffsets;
         if (!abridged && planned != offsetsNamedIn(loses)) {
             throw Failed("a step names other offsets than its plan: " + loses);
         }

@@ -34,6 +34,7 @@ struct Accounted {
     std::int64_t from;
     std::int64_t to; // exclusive
     bool hasHoles;
+    bool onOtherReplica;
 };
 
 struct Session {
@@ -43,6 +44,7 @@ struct Session {
     std::vector<Announcement> announced = {};
     std::map<std::string, std::int64_t> headlined = {}; // by partition, the records that the first title calls lost
     std::vector<Accounted> accounted = {};
+    bool sawAllHostsAtOnce = true;        // no check had only the files of one host
     bool uncompared = false;              // the last answer says that it has not compared the contents of the replicas
     bool sawOneReplica = false;           // its all-clear says that it has not compared other replicas at all
     std::set<std::int64_t> exported = {}; // the timestamps of those records

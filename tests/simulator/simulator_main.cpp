@@ -3,6 +3,7 @@
 #include <atomic>
 #include <fmt/format.h>
 #include <fstream>
+#include <regex>
 #include <sstream>
 #include <sys/mman.h>
 #include <sys/wait.h>
@@ -26,10 +27,12 @@ seglens_simulator start DIR                      what each replica of the real K
 --jobs N        processes for `seeds` (default: 1)
 --program PATH  run this program for each command, instead of the command line inside the simulator
 --dir DIR       where the files are written (default: below /dev/shm); the last case stays there
---open FILE     seeds with a known violation, at the start of its lines; they must have one, and no others may
+--open FILE     known violations, as `seeds` prints them; each must recur with its kind, and no other may occur
 --shrink no     show the whole script of a `seed`
 --list yes      also list the recoverable seeds that were not fully recovered
 )";
+
+constexpr std::uint64_t kLeastRecoveredPercent = 98;
 
 using Options = std::map<std::string, std::string>;
 
@@ -55,22 +58,48 @@ void say(const std::string& line)
     std::fflush(stdout);
 }
 
-std::set<std::uint64_t> seedsListedIn(const std::string& path)
+/// The kind of each known violation, by seed, from lines such as "seed 7: a fetch fails (offset 13 of orders-0)".
+std::map<std::uint64_t, std::string> violationsListedIn(const std::string& path)
 {
-    std::set<std::uint64_t> seeds;
+    static const std::regex listed(R"(seed (\d+): (.+?) \(.*)");
+    std::map<std::uint64_t, std::string> kinds;
     std::ifstream in(path);
     for (std::string line; std::getline(in, line);) {
-        std::istringstream words(line.starts_with("seed ") ? line.substr(line.find(' ')) : line);
-        for (std::uint64_t seed = 0; words >> seed;) {
-            seeds.insert(seed);
+        if (std::smatch match; std::regex_match(line, match, listed)) {
+            kinds[std::stoull(match[1])] = match[2];
         }
     }
-    return seeds;
+    return kinds;
+}
+
+/// The kind of violation in a first line such as "# Open: a fetch fails (why it does)". Empty for any other script.
+std::string openViolationOf(const std::string& script)
+{
+    static const std::regex open(R"(# Open:? *(.*?)( \(.*)?)");
+    const std::string firstLine = script.substr(0, script.find('\n'));
+    std::smatch match;
+    if (!std::regex_match(firstLine, match, open)) {
+        return {};
+    }
+    return match[1].length() > 0 ? match[1].str() : "a violation whose kind it names";
+}
+
+/// Says how a result differs from the known violation `open`, which is empty if there is none. Empty if it does not.
+std::string surpriseOf(const std::string& result, const std::string& open)
+{
+    if (result == open) {
+        return {};
+    }
+    if (open.empty()) {
+        return result;
+    }
+    return result.empty() ? "passes, so it is no longer open"
+                          : fmt::format("is listed with \"{}\", but has \"{}\"", open, result);
 }
 
 int trySeeds(std::uint64_t first, std::uint64_t count, Workplace workplace, const Options& options)
 {
-    const std::set<std::uint64_t> open = seedsListedIn(options.at("--open"));
+    std::map<std::uint64_t, std::string> open = violationsListedIn(options.at("--open"));
     auto& tally = sharedMemory<Tally>();
     std::map<pid_t, const std::uint64_t*> workers; // with the seed that each is at
     for (int job = 0; job < std::stoi(options.at("--jobs")); ++job) {
@@ -85,10 +114,10 @@ int trySeeds(std::uint64_t first, std::uint64_t count, Workplace workplace, cons
             ++tally.tried;
             tally.recoverable += verdict.recoverable ? 1 : 0;
             tally.recovered += verdict.recovered ? 1 : 0;
-            if (verdict.violation.empty() == open.contains(seed)) {
+            if (const std::string surprise = surpriseOf(verdict.violation, open[seed]); !surprise.empty()) {
                 ++tally.surprises;
-                if (open.contains(seed)) {
-                    say(fmt::format("seed {}: passes, so remove it from the list", seed));
+                if (!open[seed].empty()) {
+                    say(fmt::format("Seed {} {}.", seed, surprise));
                 }
             }
             if (!verdict.violation.empty()) {
@@ -111,8 +140,13 @@ int trySeeds(std::uint64_t first, std::uint64_t count, Workplace workplace, cons
         tally.tried.load(), count, tally.violations.load(), tally.recovered.load(), tally.recoverable.load(),
         100.0 * static_cast<double>(tally.recovered) /
             static_cast<double>(std::max<std::uint64_t>(tally.recoverable, 1))));
+
     // Refusing every repair would avoid all violations.
-    return tally.tried == count && tally.surprises == 0 && tally.recovered * 100 >= tally.recoverable * 95 ? 0 : 1;
+    const bool recoversEnough = tally.recovered * 100 >= tally.recoverable * kLeastRecoveredPercent;
+    if (!recoversEnough) {
+        say(fmt::format("At least {} % must be recovered.", kLeastRecoveredPercent));
+    }
+    return tally.tried == count && tally.surprises == 0 && recoversEnough ? 0 : 1;
 }
 
 std::string resultOf(const Verdict& verdict)
@@ -156,15 +190,11 @@ int tryScripts(const std::vector<std::string>& paths, Workplace workplace)
         const Verdict verdict = simulate(parseScript(text.str()), workplace);
         // A script in which a person has the last word says so in its first line.
         const bool mayStay = text.str().starts_with("# Not recoverable");
-        const bool isOpen = text.str().starts_with("# Open");
         const std::string result = mayStay ? verdict.violation : resultOf(verdict);
-        const bool failed = result.empty() == isOpen;
-        say(fmt::format("{}: {} {}", fs::path(path).filename().string(),
-                        !failed  ? "passed"
-                        : isOpen ? "passes, so remove its first line"
-                                 : result,
+        const std::string surprise = surpriseOf(result, openViolationOf(text.str()));
+        say(fmt::format("{}: {} {}", fs::path(path).filename().string(), surprise.empty() ? "passed" : surprise,
                         verdict.detail));
-        code = failed ? 1 : code;
+        code = surprise.empty() ? code : 1;
     }
     return code;
 }

@@ -150,6 +150,9 @@ std::vector<std::string> fixtureNames(std::string_view group)
             names.push_back(fmt::format("{}/{}", group, name));
         }
     }
+    if (names.empty()) {
+        throw std::runtime_error(fmt::format("no fixtures in {}/{}", test::dataDir(), group));
+    }
     std::ranges::sort(names);
     return names;
 }

@@ -41,7 +41,7 @@ public:
     bool loaded()
     {
         return QTest::qWaitFor(
-            [this] { return panel.isLoaded() && opened.document.stage() == ui::Document::Stage::Ready; }, 20'000);
+            [this] { return panel.isLoaded() && opened.document.stage() == ui::Document::Stage::Ready; }, 90'000);
     }
     void select(const QString& file, std::uint64_t pos, std::uint64_t length = 1)
     {

@@ -1,6 +1,7 @@
 #include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QClipboard>
+#include <QMenu>
 #include <QSignalSpy>
 #include <QTest>
 #include <QTreeView>
@@ -10,9 +11,11 @@
 #include "tests/support/cases/internal_topics.h"
 #include "tests/support/damage.h"
 #include "tests/support/fixtures.h"
+#include "tests/ui/open_menu.h"
 #include "tests/ui/opened_partition.h"
 #include "ui/bytes/bytes_panel.h"
 #include "ui/bytes/fields_panel.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"
 
 using namespace Qt::StringLiterals;
@@ -29,6 +32,19 @@ test::PartitionBuilder partition()
     test::PartitionBuilder built("orders", 3);
     built.segment(2000).producer(4017, 3, true).records(3, 40).codec(core::CodecId::Lz4).records(50, 60);
     return built;
+}
+
+const std::string kOrder = R"({"id": 7, "customer": {"tier": "gold"}, "items": [{"sku": "A"}, {"sku": "B"}]})";
+
+/// Records 2000 and 2001 are stored as they are, 2002 and 2003 compressed.
+test::FileMap recordsWith(const std::string& value)
+{
+    test::PartitionBuilder built("orders", 3);
+    const test::BuiltBatch plain{.records = {{"k0", value, 1'700'000'000'000}, {"k1", value, 1'700'000'000'000}}};
+    test::BuiltBatch packed = plain;
+    packed.codec = core::CodecId::Lz4;
+    built.segment(2000).batch(plain).batch(packed);
+    return built.files();
 }
 
 class Shown {
@@ -70,16 +86,34 @@ public:
     {
         return index.siblingAtColumn(column).data().toString();
     }
-    /// The child of the root with this name.
-    QModelIndex child(const QString& name) const
+    /// The row at the end of a path such as "value/customer".
+    QModelIndex row(const QString& path, QModelIndex parent = {}) const
     {
-        for (int row = 0; row < model().rowCount(top()); ++row) {
-            const QModelIndex index = model().index(row, 0, top());
-            if (index.data().toString() == name) {
-                return index;
-            }
+        for (const QString& name : path.split(u'/')) {
+            const QModelIndex first = model().index(0, 0, parent);
+            parent = model().match(first, Qt::DisplayRole, name, 1, Qt::MatchExactly).value(0);
         }
-        return {};
+        return parent;
+    }
+    /// The child of the first row with this name.
+    QModelIndex child(const QString& name) const { return row(name, top()); }
+    QString valueOf(const QString& path) const { return text(row(path), FieldTreeModel::Value); }
+    QString current() const { return panel.tree()->currentIndex().data().toString(); }
+    QString subtitle() const { return panel.findChild<ui::ElidedLabel*>(u"fields.subtitle"_s)->text(); }
+    bool isOpen(const QString& path) const { return panel.tree()->isExpanded(row(path)); }
+    bool goTo(std::int64_t offset)
+    {
+        opened.selection.select({.offset = core::Offset{offset}});
+        return loaded();
+    }
+    void chooseInMenu(const QString& path, const QString& entry) const
+    {
+        QTreeView* const tree = panel.tree();
+        tree->scrollTo(row(path));
+        const QPoint point = tree->visualRect(row(path)).center();
+        QContextMenuEvent event(QContextMenuEvent::Mouse, point, tree->viewport()->mapToGlobal(point));
+        QApplication::sendEvent(tree->viewport(), &event);
+        test::chooseInOpenMenu(entry);
     }
 
     test::OpenedPartition opened;
@@ -112,7 +146,11 @@ private Q_SLOTS:
     void bytesSelectTheRow();
     void recordOfABatch();
     void recordFromElsewhereIsShownAsOne();
-    void recordButtonTakesTheFirst();
+    void formatFieldsStayOpen();
+    void jsonIsLinkedToItsBytes();
+    void aFieldBecomesAFilterOrAColumn();
+    void aHugeValueIsShortened();
+    void addressesSwitchToHexadecimal();
     void recordOfKafkasOwnTopics();
     void keepsItsRowsWhileOneWalksAround();
     void damagedCrcShowsBothValues();
@@ -134,7 +172,8 @@ void TestFieldsPanel::batchFieldByField()
     Shown shown(partition().files());
     shown.select(kLog, 17, 4);
     QVERIFY(shown.loaded());
-    QTRY_COMPARE(shown.top().data().toString(), u"Batch 0"_s);
+    QTRY_COMPARE(shown.top().data().toString(), u"Batch"_s);
+    QCOMPARE(shown.valueOf(u"Batch"_s), u"2,000 to 2,002, uncompressed, CRC valid"_s);
     // Names and places as in the specification of the batch.
     const std::vector<std::pair<const char*, QString>> fields = {
         {"baseOffset", u"+0, 8"_s},       {"batchLength", u"+8, 4"_s},    {"partitionLeaderEpoch", u"+12, 4"_s},
@@ -194,15 +233,13 @@ void TestFieldsPanel::recordOfABatch()
     Shown shown(partition().files());
     shown.select(kLog, 66, 2); // the key of the first record, chosen in the bytes
     QVERIFY(shown.loaded());
-    QVERIFY(!shown.panel.showsRecord()); // in the batch's tree, opened up to it
-    QCOMPARE(shown.panel.tree()->currentIndex().data().toString(), u"key"_s);
-    QCOMPARE(shown.text(shown.panel.tree()->currentIndex(), FieldTreeModel::Value), u"k0"_s);
-    shown.panel.setShowsRecord(true);
-    QCOMPARE(shown.top().data().toString(), u"Record 2,000"_s);
-    QCOMPARE(shown.text(shown.top(), FieldTreeModel::Value), u"index 0 of 3"_s);
-    QCOMPARE(shown.text(shown.child(u"length"_s), FieldTreeModel::Bytes), u"+0, 1"_s);
-    QCOMPARE(shown.panel.tree()->currentIndex().data().toString(), u"key"_s);
-    QCOMPARE(shown.text(shown.child(u"timestampDelta"_s), FieldTreeModel::Value), u"+0 ms = 22:13:20.000"_s);
+    QCOMPARE(shown.current(), u"key"_s);
+    QCOMPARE(shown.valueOf(u"key"_s), u"k0"_s);
+    QVERIFY(shown.subtitle().startsWith(u"record 2,000"_s));
+    QVERIFY(!shown.isOpen(u"Batch"_s) && !shown.isOpen(u"Record header"_s));
+    QCOMPARE(shown.text(shown.row(u"Record header/length"_s), FieldTreeModel::Bytes), u"+0, 1"_s);
+    QCOMPARE(shown.valueOf(u"Record header/timestampDelta"_s), u"+0 ms = 22:13:20.000"_s);
+    QCOMPARE(shown.text(shown.row(u"Batch/crc"_s), FieldTreeModel::Bytes), u"+17, 4"_s);
 }
 
 void TestFieldsPanel::recordFromElsewhereIsShownAsOne()
@@ -212,18 +249,17 @@ void TestFieldsPanel::recordFromElsewhereIsShownAsOne()
     place.offset = core::Offset{2020}; // in the compressed batch
     shown.opened.selection.select(place);
     QVERIFY(shown.loaded());
-    QVERIFY(shown.panel.showsRecord());
-    QCOMPARE(shown.top().data().toString(), u"Record 2,020"_s);
-    QCOMPARE(shown.text(shown.top(), FieldTreeModel::Value), u"index 17 of 50"_s);
+    QVERIFY(shown.subtitle().startsWith(u"record 2,020"_s));
+    QCOMPARE(shown.valueOf(u"Record header/offsetDelta"_s), u"17"_s);
     shown.select(kLog, 0, 8);
     QVERIFY(shown.loaded());
-    QVERIFY(!shown.panel.showsRecord());
+    QCOMPARE(shown.model().rowCount(), 1); // the batch alone
     // A field of the record leads into the decompressed bytes.
     shown.opened.selection.select(place);
     QVERIFY(shown.loaded());
     shown.bytes.setPrefersDecompressed(true);
     QVERIFY(shown.loaded());
-    const QModelIndex value = shown.child(u"value"_s);
+    const QModelIndex value = shown.row(u"value"_s);
     shown.panel.tree()->setCurrentIndex(value);
     QCOMPARE(shown.selected().record, std::optional<std::int64_t>(17));
     QVERIFY(shown.selected().decompressed);
@@ -231,15 +267,100 @@ void TestFieldsPanel::recordFromElsewhereIsShownAsOne()
     QCOMPARE(shown.bytes.hex()->marks().selected, (ui::ByteSpan{shown.selected().pos, 60}));
 }
 
-void TestFieldsPanel::recordButtonTakesTheFirst()
+void TestFieldsPanel::formatFieldsStayOpen()
+{
+    Shown shown(recordsWith(kOrder));
+    QVERIFY(shown.loaded() && shown.goTo(2001));
+    QVERIFY(!shown.isOpen(u"Batch"_s));
+    shown.panel.tree()->expand(shown.row(u"Batch"_s));
+    shown.panel.tree()->collapse(shown.row(u"value/customer"_s));
+    QVERIFY(shown.goTo(2003));
+    QVERIFY(shown.isOpen(u"Batch"_s) && !shown.isOpen(u"Record header"_s) && !shown.isOpen(u"value/customer"_s));
+
+    // A field of the batch lies in the file, and the record remains selected.
+    shown.panel.tree()->setCurrentIndex(shown.row(u"Batch/crc"_s));
+    QVERIFY(shown.loaded());
+    QVERIFY(shown.current() == u"crc" && shown.subtitle().startsWith(u"record 2,003"_s));
+    QVERIFY(!shown.bytes.showsDecompressed() && shown.bytes.hex()->marks().selected.length == 4);
+}
+
+void TestFieldsPanel::jsonIsLinkedToItsBytes()
+{
+    Shown shown(recordsWith(kOrder));
+    QVERIFY(shown.loaded());
+    const ui::HexView& hex = *shown.bytes.hex();
+    for (const std::int64_t offset : {2000, 2002}) {
+        QVERIFY(shown.goTo(offset));
+        QCOMPARE(shown.valueOf(u"value/items/1/sku"_s), u"\"B\""_s);
+        const std::uint64_t value = shown.model().field(shown.row(u"value"_s))->pos;
+        const std::uint64_t recordBytes = shown.model().field(shown.row(u"Record header"_s))->length;
+        shown.panel.tree()->setCurrentIndex(shown.row(u"value/customer/tier"_s));
+        QVERIFY(shown.loaded());
+        QCOMPARE(hex.marks().selected, (ui::ByteSpan{value + kOrder.find("\"tier"), 14}));
+
+        // One click selects the field, although it is in the next record.
+        const std::uint64_t seven = value + recordBytes + kOrder.find('7');
+        QTest::mouseClick(hex.viewport(), Qt::LeftButton, {}, hex.cellRect(seven).value().center());
+        QTRY_COMPARE(shown.current(), u"id"_s);
+        QCOMPARE(hex.marks().selected, (ui::ByteSpan{seven - 6, 7}));
+        QCOMPARE(shown.valueOf(u"key"_s), u"k1"_s);
+    }
+}
+
+void TestFieldsPanel::aFieldBecomesAFilterOrAColumn()
+{
+    Shown shown(recordsWith(kOrder));
+    QVERIFY(shown.loaded() && shown.goTo(2000));
+    ui::Pages& pages = shown.opened.pages;
+    QSignalSpy filters(&pages, &ui::Pages::filterRequested);
+    std::vector<std::string> column;
+    connect(&pages, &ui::Pages::columnRequested, this, [&](const core::RecordField& field) { column = field.path; });
+
+    shown.chooseInMenu(u"value/customer/tier"_s, u"Use as Filter"_s);
+    QCOMPARE(filters.value(0).value(0).toString().toStdString(),
+             core::fieldEqualsFilter({.path = {"customer", "tier"}}, "gold"));
+    shown.chooseInMenu(u"value/customer/tier"_s, u"Exclude"_s);
+    QVERIFY(filters.size() == 2 && filters.at(1) != filters.at(0));
+    shown.chooseInMenu(u"value/items/1/sku"_s, u"Show as Column"_s);
+    QVERIFY((column == std::vector<std::string>{"items", "1", "sku"}));
+
+    pages.setAppliedFilter("tier: gold");
+    QVERIFY(shown.model().isMatched(shown.row(u"value/customer/tier"_s)));
+    QVERIFY(!shown.model().isMatched(shown.row(u"value/id"_s)));
+    QCOMPARE(shown.bytes.hex()->marks().matched.size(), 1U);
+}
+
+void TestFieldsPanel::aHugeValueIsShortened()
+{
+    Shown deep(recordsWith(std::string(10'000, '[') + std::string(10'000, ']')));
+    QVERIFY(deep.loaded() && deep.goTo(2000));
+    QModelIndex last = deep.row(u"value"_s);
+    while (deep.model().hasChildren(last)) {
+        last = deep.model().index(0, 0, last);
+    }
+    QCOMPARE(deep.model().rowAt(last)->role, ui::FieldRow::Role::Omitted);
+
+    std::string numbers = "[0";
+    for (int i = 1; i < 3000; ++i) {
+        numbers += ",0";
+    }
+    Shown wide(recordsWith(numbers + ']'));
+    QVERIFY(wide.loaded() && wide.goTo(2000));
+    QCOMPARE(wide.model().rowCount(wide.row(u"value"_s)), 1001);
+    QVERIFY(wide.valueOf(u"value/…"_s).startsWith(u"2,000"_s));
+}
+
+void TestFieldsPanel::addressesSwitchToHexadecimal()
 {
     Shown shown(partition().files());
     shown.select(kLog, 17, 4);
     QVERIFY(shown.loaded());
-    shown.panel.setShowsRecord(true);
-    QVERIFY(shown.loaded());
-    QTRY_COMPARE(shown.top().data().toString(), u"Record 2,000"_s);
-    QVERIFY(shown.panel.showsRecord());
+    const ui::HexView& hex = *shown.bytes.hex();
+    for (const bool hexadecimal : {true, false}) {
+        QTest::mouseClick(hex.viewport(), Qt::LeftButton, {}, QPoint(20, 5));
+        QCOMPARE(hex.hasHexAddresses(), hexadecimal);
+        QCOMPARE(shown.selected().pos, 17U);
+    }
 }
 
 void TestFieldsPanel::recordOfKafkasOwnTopics()
@@ -248,11 +369,10 @@ void TestFieldsPanel::recordOfKafkasOwnTopics()
     shown.select(u"00000000000000000000.log"_s, 66, 2); // in the key of the first record
     QVERIFY(shown.loaded());
     QTRY_VERIFY(shown.top().isValid());
-    QVERIFY(!shown.panel.docText().contains(u"app-1"_s));
-    shown.panel.setShowsRecord(true);
     QVERIFY2(shown.panel.docText().contains(u"<b>OffsetCommit</b> group app-1, orders-0: offset 42"_s),
              qPrintable(shown.panel.docText()));
-    QVERIFY(shown.panel.docText().contains(u"{&quot;hidden&quot;:7}"_s)); // free text of the client
+    // The free text of the client is not shown.
+    QVERIFY(!shown.model().match(shown.top(), Qt::DisplayRole, u"hidden"_s, 1, Qt::MatchRecursive).isEmpty());
 }
 
 void TestFieldsPanel::keepsItsRowsWhileOneWalksAround()
@@ -261,11 +381,16 @@ void TestFieldsPanel::keepsItsRowsWhileOneWalksAround()
     shown.select(kLog, 0, 8);
     QVERIFY(shown.loaded());
     QSignalSpy reset(&shown.model(), &QAbstractItemModel::modelReset);
-    for (const std::uint64_t pos : {8U, 17U, 43U, 57U, 66U}) {
+    for (const std::uint64_t pos : {8U, 17U, 43U, 57U}) {
         shown.select(kLog, pos, 1);
         QVERIFY(shown.loaded());
     }
     QVERIFY(reset.isEmpty());
+    for (const std::uint64_t pos : {61U, 66U, 70U}) { // in the first record
+        shown.select(kLog, pos, 1);
+        QVERIFY(shown.loaded());
+    }
+    QCOMPARE(reset.size(), 1);
 }
 
 void TestFieldsPanel::damagedCrcShowsBothValues()
@@ -283,7 +408,9 @@ void TestFieldsPanel::damagedCrcShowsBothValues()
     const auto hex = [](std::uint32_t value) { return u"%1"_s.arg(value, 8, 16, QLatin1Char('0')).toUpper(); };
     QCOMPARE(shown.text(shown.child(u"crc"_s), FieldTreeModel::Value), u"%1 ≠ %2"_s.arg(hex(stored), hex(computed)));
     QVERIFY(shown.panel.model().field(shown.child(u"crc"_s))->damaged);
-    QCOMPARE(shown.text(shown.top(), FieldTreeModel::Value), u"corrupt"_s);
+    QVERIFY(shown.valueOf(u"Batch"_s).endsWith(u"CRC mismatch"_s));
+    QVERIFY(shown.goTo(2001) && shown.isOpen(u"Batch"_s));
+    QVERIFY(shown.goTo(2020) && !shown.isOpen(u"Batch"_s)); // the next batch is intact
 }
 
 void TestFieldsPanel::damagedRange()
@@ -301,7 +428,7 @@ void TestFieldsPanel::damagedRange()
     QCOMPARE(shown.text(shown.top(), FieldTreeModel::Value), u"zeros inside the log"_s);
     QCOMPARE(shown.panel.tree()->currentIndex().data().toString(), u"zeros"_s);
     QCOMPARE(shown.text(shown.panel.tree()->currentIndex(), FieldTreeModel::Value),
-             u"8,192 bytes of zeros, whole pages of 4.0 KiB"_s);
+             u"8,192 bytes of zeros in whole pages of 4.0 KiB"_s);
 }
 
 void TestFieldsPanel::documentationOfTheField()
@@ -395,16 +522,16 @@ void TestFieldsPanel::modelHoldsItsRules()
     test::SegmentBuilder segment;
     segment.records(20, 5);
     const auto tree = std::make_shared<const core::Field>(core::batchFields(segment.log(), 0, 10));
-    model.setTree(tree, tree.get(), u"Batch"_s, {}, ui::Look::Ok);
+    model.setTree(tree);
     model.setRaw(true);
     model.setHovered(17, 4);
     QCOMPARE(model.indexOf(17, 4).data().toString(), u"crc"_s);
     QCOMPARE(model.indexOf(18, 1).data().toString(), u"crc"_s); // a part of it
-    QCOMPARE(model.indexOf(0, segment.log().size()).data().toString(), u"Batch"_s);
+    QCOMPARE(model.indexOf(0, segment.log().size()).data().toString(), u"batch"_s);
     QVERIFY(!model.indexOf(segment.log().size() + 5, 1).isValid());
     // A part of the tree alone.
     const core::Field& record = tree->children.back().children[3];
-    model.setTree(tree, &record, {}, {}, std::nullopt);
+    model.setTree({tree, &record});
     QCOMPARE(model.index(0, 0).data().toString(), u"record 3"_s);
     QCOMPARE(model.indexOf(record.pos, record.length).data().toString(), u"record 3"_s);
     model.clear();

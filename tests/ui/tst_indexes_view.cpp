@@ -464,7 +464,7 @@ private Q_SLOTS:
         VERIFY_SAYS(page.effect(), "Reading the log without its indexes gives the same result");
         QCOMPARE(page.selected().offset, core::Offset{1325});
         page.lookUp(u"2409"_s);
-        VERIFY_SAYS(page.effect(), "Its transaction was aborted");
+        VERIFY_SAYS(page.effect(), "The record's transaction was aborted");
         page.lookUp(u"soon"_s);
         VERIFY_SAYS(page.effect(), "Enter an offset");
     }

@@ -76,8 +76,8 @@ void TestLogModels::jsonSummary()
 {
     const auto summary = [](QString json) { return ui::summaryOfJson(json.replace(u'\'', u'"')); };
     const ui::MarkedText order = summary(u"{'id':'a,b:c','n':5,'in':{'x':[1,'}']}}"_s);
-    QCOMPARE(order.text, u"id: a,b:c  n: 5  in: {'x':[1,'}']}"_s.replace(u'\'', u'"'));
-    QVERIFY((order.names == std::vector<std::pair<qsizetype, qsizetype>>{{0, 4}, {11, 14}, {17, 21}}));
+    QCOMPARE(order.text, u"id: a,b:c  n: 5  in: {x: [1, }]}"_s);
+    QVERIFY((order.names == std::vector<std::pair<qsizetype, qsizetype>>{{0, 4}, {11, 14}, {17, 21}, {22, 25}}));
     QCOMPARE(summary(u"{'cut':'ab…"_s).text, u"cut: ab…"_s);
     QCOMPARE(summary(u"{'a':''}"_s).text, u"a: "_s + QString(2, u'"'));
     QCOMPARE(summary(u"[1,2]"_s).text, u"[1,2]"_s);

@@ -1,9 +1,11 @@
 // The plan page on a partition with three faults: a flipped length, a deleted segment and a page of zeros.
 
+#include <QDialog>
 #include <QDropEvent>
 #include <QFileDialog>
 #include <QMenu>
 #include <QMimeData>
+#include <QRegularExpression>
 #include <QTest>
 #include <QToolButton>
 
@@ -92,10 +94,11 @@ private Q_SLOTS:
         const ui::PlanView& plan = faults.plan();
         plan.ladder().giveUpBox().click();
         QCOMPARE(faults.after(OffsetState::GivenUp), 1667);
-        QCOMPARE(plan.executeButton()->text(), u"Give up 1,667 records…"_s);
+        QCOMPARE(plan.executeButton()->text(), u"Accept the loss of 1,667 records…"_s);
         QVERIFY(!plan.executeButton()->isEnabled()); // until it is rehearsed
         QTRY_VERIFY(faults.isIn(State::Ready) && plan.executeButton()->isEnabled());
         QCOMPARE(faults.after(OffsetState::GivenUp), 1667);
+        QVERIFY(plan.executeButton()->property("destructive").toBool());
         plan.ladder().giveUpBox().click();
         QCOMPARE(plan.executeButton()->text(), u"Recover 17 records"_s);
         plan.ladder().giveUpBox().click();
@@ -115,6 +118,15 @@ private Q_SLOTS:
             QVERIFY(blocks.at(1).loss.starts_with("1,667 "));
             QCOMPARE(ui::ReportPages(blocks, ui::reportLanguage(language)).count(), 1U);
         }
+    }
+
+    void theDialogForAReplicaIsNotInTheTabOrder()
+    {
+        QTest::failOnWarning(QRegularExpression(u"setTabOrder"_s));
+        ui::PlanLadder ladder(nullptr);
+        QDialog dialog(ladder.findChild<ui::ReplicaDrop*>());
+        const QPushButton open(&dialog);
+        ladder.setStages({}, {});
     }
 
     void aDroppedReplicaRestoresEverything()
@@ -142,7 +154,7 @@ private Q_SLOTS:
         faults.open();
         const auto headline = [&] { return faults.shown->window->verdictBar()->findChild<ui::ElidedLabel*>()->text(); };
         const QString stop = u"Consumers of orders-0 cannot get past offset 5,366."_s;
-        const QString withLoss = stop + u" Lost for good: 1,667 records."_s;
+        const QString withLoss = stop + u" Permanently lost: 1,667 records."_s;
         QCOMPARE(headline(), withLoss);
         faults.drop(test::fixture("partitions/codecs") + "/data/codec-lz4-0");
         QTRY_VERIFY(faults.isIn(State::Ready));
@@ -151,7 +163,7 @@ private Q_SLOTS:
         QTRY_VERIFY(faults.isIn(State::Ready));
         QCOMPARE(faults.plan().executeButton()->text(), u"Recover 1,684 records"_s);
         QCOMPARE(headline(), stop);
-        faults.shown->workspace().showPage(u"disk"_s);
+        faults.shown->workspace().showPage(u"groups"_s);
         QCOMPARE(headline(), stop);
         faults.shown->workspace().closePage(u"plan"_s); // the replica goes with it
         QTRY_COMPARE(headline(), withLoss);

@@ -412,7 +412,7 @@ void TestReportDialog::chosenPartitionsOfALogDir()
     const QString all = written(request);
     QVERIFY(all.contains(u"## orders-0"_s));
     QVERIFY(!all.contains(u"## prices-0"_s)); // nothing is wrong with it, and nobody chose it
-    QVERIFY(!all.contains(u"This report covers"_s));
+    QVERIFY(!all.contains(u"partitions were not checked"_s));
 }
 
 void TestReportDialog::findingsAreExported()

@@ -111,7 +111,7 @@ void TestShellArchive::nothingIsWrittenIntoOne()
     QVERIFY(execute != nullptr);
     QTRY_VERIFY(execute->isVisible());
     QVERIFY(!execute->isEnabled());
-    QCOMPARE(execute->toolTip(), u"These files are in an archive: extract it first."_s);
+    QCOMPARE(execute->toolTip(), u"These files are in an archive. Extract it first."_s);
 }
 
 void TestShellArchive::theBannerExtractsIt()
@@ -138,7 +138,7 @@ void TestShellArchive::severalLogDirsAreToldOf()
     bench_->open(write("both.tgz", files));
     QCOMPARE(document().glance().partitionDirs.size(), std::size_t{4});
     QVERIFY(std::ranges::any_of(window().findChildren<QLabel*>(), [](const QLabel* label) {
-        return label->isVisible() && label->text().startsWith(u"Reading 2 log dirs, including copies of the same one");
+        return label->isVisible() && label->text().startsWith(u"Reading 2 log directories separately. Some are copies");
     }));
     document().openPartition(u"broker2/orders-0"_s);
     bench_->settle();

@@ -53,7 +53,7 @@ private Q_SLOTS:
 
         bench.open(logs + u"/data1/broken-0"_s);
         QCOMPARE(core::english(bench.document().verdict().notChecked.back()),
-                 "These files do not show whether the open transactions hang.");
+                 "These files do not show whether the open transactions are hanging.");
     }
 
     void noPartitionIsHealthyWithoutItsCheckpoints()

@@ -71,8 +71,8 @@ private Q_SLOTS:
     {
         core::Finding unsent = finding(Severity::Info);
         unsent.id = "segments-not-sent";
-        QVERIFY(words({finding(Severity::Loss)}).start.headline.startsWith(u"Starts"));
-        QCOMPARE(words({finding(Severity::Loss), unsent}).start.headline, u"Unknown"_s);
+        QVERIFY(words({finding(Severity::Loss)}).start.headline.startsWith(u"The broker will start"));
+        QCOMPARE(words({finding(Severity::Loss), unsent}).start.headline, u"The next startup is unknown"_s);
     }
     void stillChecking();
     void worstClassAndCount();

@@ -65,7 +65,11 @@ private:
     }
     void type(const QString& text) { QTest::keyClicks(QApplication::focusWidget(), text); }
     const Selection& selection() { return bench_->workspace().selection().current(); }
-    bool dockShown(const char* id) { return window().layoutOfDocks().dock(QString::fromLatin1(id))->isVisible(); }
+    bool dockShown(const char* id)
+    {
+        const QWidget* const panel = window().layoutOfDocks().panel(QString::fromLatin1(id));
+        return panel != nullptr && panel->isVisible();
+    }
 
     std::unique_ptr<test::WindowBench> bench_;
 };
@@ -123,14 +127,14 @@ void TestShellWindow::openingShowsTheVerdict()
     QVERIFY(window().verdictBar()->isVisible());
     QVERIFY2(window().verdictBar()->accessibleName().contains(u"in segment 1,700."_s),
              qPrintable(window().verdictBar()->accessibleName()));
-    QVERIFY(window().verdictBar()->primaryButton()->isHidden()); // Health has the one button for a rebuild
+    QVERIFY(window().verdictBar()->primaryButton()->isVisible());
     QVERIFY(window().statusLine()->depthText().startsWith(u"All records read"_s));
     QCOMPARE(bench_->workspace().page(), u"health"_s);
     QVERIFY(bench_->workspace().tabs()->tabText(0).contains(u"1"_s)); // the open transaction is normal
     key(Qt::Key_2, Qt::ControlModifier);
     QTRY_COMPARE(bench_->workspace().page(), u"log"_s);
     QVERIFY(window().verdictBar()->primaryButton()->isVisible());
-    QVERIFY(window().verdictBar()->height() <= 44);
+    QVERIFY(window().verdictBar()->height() <= 36);
 }
 
 void TestShellWindow::firstFindingIsSelected()
@@ -293,8 +297,8 @@ void TestShellWindow::panesByKeyboard()
     QVERIFY(reached(bench_->workspace().timeline()));
     QVERIFY(reached(bench_->workspace().tabs()));
     QVERIFY(reached(bench_->workspace().view(u"health"_s)));
-    QVERIFY(reached(window().layoutOfDocks().dock(u"bytes"_s)));
-    QVERIFY(reached(window().layoutOfDocks().dock(u"fields"_s)));
+    QVERIFY(reached(window().layoutOfDocks().panel(u"bytes"_s)));
+    QVERIFY(reached(window().layoutOfDocks().panel(u"fields"_s)));
     // The other way round leads back.
     QWidget* here = QApplication::focusWidget();
     key(Qt::Key_F6);
@@ -335,15 +339,17 @@ void TestShellWindow::resetLayout()
     window().layoutOfDocks().setShown(u"bytes"_s, false);
     window().layoutOfDocks().setShown(u"files"_s, true);
     window().layoutOfDocks().setTimelineFull(true);
-    QDockWidget* fields = window().layoutOfDocks().dock(u"fields"_s);
-    fields->setFloating(true);
+    bench_->workspace().paneArea().setSizes({.paneWidth = 700});
+    const QWidget* const fields = window().layoutOfDocks().panel(u"fields"_s);
+    QTRY_COMPARE(fields->width(), 700);
+    QDockWidget* files = window().layoutOfDocks().dock(u"files"_s);
+    files->setFloating(true);
     window().actions().action(u"view.resetLayout"_s)->trigger();
     QTRY_VERIFY(dockShown("bytes"));
-    QVERIFY(!fields->isFloating());
-    QCOMPARE(bench_->workspace().timeline()->height(), 120);
-    QTRY_VERIFY(fields->width() >= 420 && window().layoutOfDocks().dock(u"bytes"_s)->width() >= 600);
+    QVERIFY(!files->isFloating());
+    QCOMPARE(bench_->workspace().timeline()->height(), 122); // with the lane of the groups
+    QTRY_COMPARE(fields->width(), 504);
     QVERIFY(!dockShown("files"));
-    QTRY_VERIFY(std::abs(fields->height() - 276) < 6);
 }
 
 void TestShellWindow::narrowAndLow()
@@ -356,16 +362,13 @@ void TestShellWindow::narrowAndLow()
     FilesPanel* files = window().layoutOfDocks().files();
     QTRY_VERIFY(files->isFolded());
     QTRY_COMPARE(window().layoutOfDocks().dock(u"files"_s)->width(), 40);
-    QTRY_VERIFY(window()
-                    .tabifiedDockWidgets(window().layoutOfDocks().dock(u"bytes"_s))
-                    .contains(window().layoutOfDocks().dock(u"fields"_s)));
+    QVERIFY(dockShown("bytes") && dockShown("fields"));
     emit files->unfoldRequested();
     QTRY_VERIFY(!files->isFolded());
     window().resize(1440, 700);
-    QTRY_COMPARE(bench_->workspace().timeline()->height(), 120);
-    QTRY_VERIFY(window().tabifiedDockWidgets(window().layoutOfDocks().dock(u"bytes"_s)).isEmpty());
+    QTRY_COMPARE(bench_->workspace().timeline()->height(), 122); // with the lane of the groups
     window().resize(1440, 1000);
-    QTRY_COMPARE(bench_->workspace().timeline()->height(), 248);
+    QTRY_COMPARE(bench_->workspace().timeline()->height(), 250);
     QVERIFY(window().minimumWidth() <= 1000 && window().minimumHeight() <= 640);
 }
 
@@ -436,7 +439,7 @@ void TestShellWindow::languageSwitchesLive()
     QCOMPARE(currentLanguage(), u"zh_CN"_s);
     QVERIFY(window().verdictBar()->accessibleName().contains(u"可能给出错误结果"_s));
     QVERIFY(bench_->workspace().tabs()->tabText(0).contains(u"健康"_s));
-    QVERIFY(window().statusLine()->depthText().contains(u"记录"_s));
+    QVERIFY(window().statusLine()->depthText().contains(u"消息"_s));
     window().actions().action(u"view.language.en"_s)->trigger();
     QTRY_VERIFY(window().menuBar()->actions().constFirst()->text().contains(u"File"_s));
     QVERIFY(window().verdictBar()->accessibleName().contains(u"can give wrong results"_s));

@@ -2,7 +2,6 @@
 // brokers started on; what they did is in each case.json.
 
 #include <QClipboard>
-#include <QDockWidget>
 #include <QLabel>
 #include <QPushButton>
 #include <QtTest>
@@ -151,7 +150,7 @@ void TestStartupView::saysWhatTheBrokerDid()
     const Bench bench(name.toStdString());
     const int end = bench.json["result"]["logEndOffset"].get<int>();
     const int lost = 181 - end; // where the writer of the cases stopped
-    QVERIFY(bench.spoken().contains(u"loses %1 record"_s.arg(lost)));
+    QVERIFY(bench.spoken().contains(u"discard %1 record"_s.arg(lost)));
     const StartHandle start = bench.starts().current();
     QVERIFY(start != nullptr);
     QCOMPARE(start->loss.records(), std::uint64_t(lost));
@@ -186,10 +185,10 @@ void TestStartupView::tornTailIsTheBrokersWork()
     std::ofstream(bench.logDir().toStdString() + "/replication-offset-checkpoint") << "0\n1\ntorn-30-unclean 0 147\n";
     bench.open();
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"Starts"_s);
+    QCOMPARE(words.headline, u"The broker will start"_s);
     QCOMPARE(words.look, Look::Ok);
     QVERIFY(words.details.value(0).contains(u"147"_s) && words.details.value(0).contains(u"2,513"_s));
-    QVERIFY(bench.spoken().contains(u"Start the broker, which repairs this"_s));
+    QVERIFY(bench.spoken().contains(u"Start the broker. It repairs this problem itself"_s));
     QVERIFY(bench.window->verdictBar()->words().button != VerdictWords::Button::Plan);
 }
 
@@ -199,7 +198,7 @@ void TestStartupView::refusalShowsTheStartAfterIt()
     QVERIFY(bench.json["broker"].get<std::string>() == "start aborted");
     QVERIFY(bench.json["secondStart"]["broker"].get<std::string>() == "started");
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"Fails to start"_s);
+    QCOMPARE(words.headline, u"The broker will not start"_s);
     QCOMPARE(words.look, Look::Block);
     const auto stop = bench.rowOf(core::StartOp::AbortStart);
     QVERIFY(stop);
@@ -219,7 +218,7 @@ void TestStartupView::offline()
     const Bench bench("lepoch-text-unclean");
     QVERIFY(bench.json["broker"].get<std::string>() == "log dir offline");
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"Takes the log dir offline"_s);
+    QCOMPARE(words.headline, u"The log directory will go offline"_s);
     QVERIFY(bench.rowOf(core::StartOp::DirOffline));
 }
 
@@ -229,13 +228,13 @@ void TestStartupView::cleanStartDoesNotNotice()
     QCOMPARE(bench.json["result"]["logEndOffset"].get<int>(), 181); // the damaged batch is still there
     QVERIFY(bench.starts().foundClean());
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"Starts, but can give wrong results"_s);
+    QCOMPARE(words.headline, u"The broker will start, but can give wrong results"_s);
     QCOMPARE(words.look, Look::Wrong);
     // The same files without the marker: the batch, offsets 177 to 180, is cut off.
     bench.press(Qt::Key_C);
     QVERIFY(!bench.starts().isClean());
     QVERIFY(bench.starts().isChanged());
-    QTRY_VERIFY(bench.spoken().contains(u"loses 4 record"_s));
+    QTRY_VERIFY(bench.spoken().contains(u"discard 4 record"_s));
     QVERIFY(bench.spoken().contains(u"assumed"_s));
     QVERIFY(bench.window->startSelectors()->kindButton()->text().contains(u"assumed"_s));
     QVERIFY(bench.window->startSelectors()->kindButton()->font().bold());
@@ -434,7 +433,7 @@ void TestStartupView::nothingToChange()
     bench.settle();
     QVERIFY(bench.starts().foundClean());
     const StartWords words = wordStart(bench.document().verdict().startup);
-    QCOMPARE(words.headline, u"Starts"_s);
+    QCOMPARE(words.headline, u"The broker will start"_s);
     QCOMPARE(words.details, QStringList{u"No data is lost."_s});
     QCOMPARE(bench.view->side().matrix().matrix().chosen().data().toString(), u"starts"_s);
     QVERIFY(spokenFacts(bench.view->side()).contains(u"Lost: nothing"_s));
@@ -496,12 +495,11 @@ void TestStartupView::largeText()
     QVERIFY(inside(bench.window->startSelectors()));
     bench.window->showPage(u"log"_s);
     bench.settle();
-    auto* const bytes = bench.window->findChild<QDockWidget*>(u"dock.bytes"_s);
-    auto* const fields = bench.window->findChild<QDockWidget*>(u"dock.fields"_s);
-    QVERIFY(bytes != nullptr && fields != nullptr && bytes->isVisible());
-    for (QDockWidget* dock : {bytes, fields}) {
-        dock->raise(); // they are tabs at this size
-        for (const QAbstractButton* button : dock->findChildren<QAbstractButton*>()) {
+    bench.window->layoutOfDocks().setShown(u"bytes"_s, true); // it is in the drawer at this size
+    for (const QString& id : {u"bytes"_s, u"fields"_s}) {
+        const QWidget* const panel = bench.window->layoutOfDocks().panel(id);
+        QVERIFY(panel->isVisible());
+        for (const QAbstractButton* button : panel->findChildren<QAbstractButton*>()) {
             if (button->isVisible()) {
                 QTRY_VERIFY2(inside(button), qPrintable(button->text()));
                 QVERIFY2(button->height() >= QFontMetrics(button->font()).height(), qPrintable(button->text()));

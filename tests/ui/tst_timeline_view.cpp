@@ -342,9 +342,7 @@ void TestTimelineView::axisByButtonAndAction()
     QCOMPARE(buttons.size(), 3);
     QTest::mouseClick(buttons[2], Qt::LeftButton);
     QCOMPARE(shown.canvas().axis().kind(), TimelineAxisKind::Bytes);
-    if (shown.opened.actions.action(u"view.axisTime"_s) == nullptr) {
-        QSKIP("the window is built without a timeline");
-    }
+    QVERIFY(shown.opened.actions.action(u"view.axisTime"_s) != nullptr);
     shown.opened.trigger("view.axisTime");
     QCOMPARE(shown.canvas().axis().kind(), TimelineAxisKind::Time);
     QVERIFY(buttons[1]->isChecked());

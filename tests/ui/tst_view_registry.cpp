@@ -46,7 +46,7 @@ private Q_SLOTS:
             } else {
                 QTest::keySequence(shown.window.get(), action->shortcut());
             }
-            QCOMPARE(shown.workspace().page(), id);
+            QCOMPARE(shown.workspace().page(), QLatin1String(ui::findPage(id, shown.document())->id));
         }
     }
 
@@ -55,8 +55,13 @@ private Q_SLOTS:
         const test::PartitionCopy copy;
         const test::ShownWindow shown(copy.dir);
         QTRY_VERIFY(shown.isReady());
-        for (const auto& [former, page] :
-             {std::pair("find", "log"), {"lookup", "indexes"}, {"compare", "replicas"}, {"compaction", "retention"}}) {
+        for (const auto& [former, page] : {std::pair("find", "log"),
+                                           {"lookup", "indexes"},
+                                           {"compare", "replicas"},
+                                           {"content", "size"},
+                                           {"advice", "size"},
+                                           {"disk", "size"},
+                                           {"compaction", "retention"}}) {
             shown.workspace().showPage(QLatin1String(former));
             QCOMPARE(shown.workspace().page(), QLatin1String(page));
         }

@@ -50,10 +50,10 @@ void addDamage(std::vector<FoundRange>& found, const BatchIndex& index)
             if (part.kind == core::DamagePart::Kind::Broken && part.length > kShortestRun) {
                 // The header stays in sight: it tells what the batch was.
                 const std::uint64_t header = core::kMinBatchBytesV2;
-                found.push_back(placed(
-                    {part.from + header, part.length - header, HexRangeKind::Unparsed}, [](const QString& bytes) {
-                        return Words::tr("%1 bytes of records that no valid checksum covers").arg(bytes);
-                    }));
+                found.push_back(placed({part.from + header, part.length - header, HexRangeKind::Unparsed},
+                                       [](const QString& bytes) {
+                                           return Words::tr("%1 bytes of records without a valid checksum").arg(bytes);
+                                       }));
                 continue;
             }
             const bool skipped = part.kind == core::DamagePart::Kind::Skipped;

@@ -5,12 +5,16 @@
 
 #include <algorithm>
 
+#include "core/query/find_query.h"
+#include "ui/bytes/field_rows.h"
 #include "ui/document/actions.h"
 #include "ui/document/file_marks.h"
 #include "ui/document/log_steps.h"
 #include "ui/document/names.h"
 #include "ui/document/preferences.h"
+#include "ui/document/record_content.h"
 #include "ui/document/shown_bookmarks.h"
+#include "ui/document/shown_matches.h"
 #include "ui/document/step_changes.h"
 #include "ui/document/unit_path.h"
 #include "ui/look/field_text.h"
@@ -29,7 +33,7 @@ constexpr std::uint64_t kListedBytes = std::uint64_t{256} << 20; // work on more
 /// The selection stands in the batch's bytes as they are stored, and not for the batch as a whole.
 bool isPartOfStored(const Unit& unit)
 {
-    return !unit.place.decompressed && unit.batch && unit.place.length < unit.batch->size && !unit.place.record;
+    return !unit.place.decompressed && unit.batch && unit.place.length < unit.batch->size;
 }
 
 std::vector<FileMark> marksOfSource(const Document& document, const ByteSource& source)
@@ -53,7 +57,7 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
     , steps_(new LogSteps(context.document, context.selection, this))
-    , header_(new PanelHeader(this))
+    , header_(new PanelHeader(this, PanelHeader::kSlimHeight))
     , path_(new ElidedLabel(header_))
     , batchStepper_(new Stepper(header_))
     , problemStepper_(new Stepper(header_))
@@ -100,11 +104,14 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showMarks);
     connect(&context.document, &Document::findingsChanged, this, &BytesPanel::showNote);
     connect(&ShownBookmarks::of(context.document), &ShownBookmarks::changed, this, &BytesPanel::showMarks);
-    connect(&context.pages, &Pages::hitsChanged, this,
-            [this](const std::vector<std::int64_t>&, const HitPositions& hits) {
-                hits_ = hits;
-                showMarks();
-            });
+    connect(&ShownMatches::of(context.document), &ShownMatches::changed, this, [this] {
+        hits_ = ShownMatches::of(context_.document).count().positions;
+        showMarks();
+    });
+    connect(&context.pages, &Pages::appliedFilterChanged, this, [this] {
+        finder_ = core::MatchFinder(core::parseSearch(context_.pages.appliedFilter()).filter);
+        showMarks();
+    });
     connect(&context.preferences, &Preferences::changed, this, &BytesPanel::applyPreferences);
     connect(&cache_, &HexCache::needed, this, &BytesPanel::fetch);
     connect(hex_, &HexView::caretMoved, this, &BytesPanel::chooseByte);
@@ -120,11 +127,16 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     });
     connect(hex_, &HexView::foldsChanged, &context.actions, &ActionRegistry::refresh);
     hex_->setTip([this](std::uint64_t pos) { return tipAt(pos); });
+    hex_->setInnerField([this](std::uint64_t pos) { return innerFieldAt(pos); });
     connect(space_, &ChoiceButtons::chose, this, [this](int number) { setPrefersDecompressed(number == 1); });
     connect(form_, &ChoiceButtons::chose, this, [this](int number) { hex_->setCharacters(number == 1); });
     // Queued, because the buttons can change the size that decided whether they are shown.
-    connect(
-        hex_, &HexView::arranged, this, [this] { form_->setVisible(!hex_->geometry().text); }, Qt::QueuedConnection);
+    const auto fitHeader = [this] {
+        form_->setVisible(!hex_->geometry().text);
+        batchStepper_->setVisible(!hex_->isCompact());
+        problemStepper_->setVisible(!hex_->isCompact());
+    };
+    connect(hex_, &HexView::arranged, this, fitHeader, Qt::QueuedConnection);
     connect(batchStepper_, &Stepper::stepped, steps_, &LogSteps::stepBatch);
     connect(problemStepper_, &Stepper::stepped, this, [this](int direction) {
         context_.actions.action(QString::fromLatin1(direction > 0 ? "go.nextProblem" : "go.previousProblem"))
@@ -136,7 +148,10 @@ BytesPanel::BytesPanel(const ViewContext& context, QWidget* parent)
     applyPreferences();
     retranslate();
     follow();
-    onEvent(this, {QEvent::PaletteChange}, [this] { showNote(); });
+    onEvent(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] {
+        setQuiet(path_, secondaryFont());
+        showNote();
+    });
     onEvent(this, {QEvent::LanguageChange}, [this] {
         retranslate();
         findRanges();
@@ -219,6 +234,12 @@ ByteSource BytesPanel::wantedSource() const
 
 void BytesPanel::follow()
 {
+    // A byte of another record was clicked, and the fields in that record are known only now.
+    if (const auto byte = unit_.isLoading() ? std::nullopt : std::exchange(chosenByte_, std::nullopt)) {
+        if (const std::optional<ByteSpan> inner = innerFieldAt(*byte)) {
+            context_.selection.replace(unit_.placeAt(inner->from, inner->length, source_.isStream()), this);
+        }
+    }
     const ByteSource wanted = wantedSource();
     if (wanted != source_) {
         source_ = wanted;
@@ -243,6 +264,7 @@ void BytesPanel::follow()
 void BytesPanel::followSelection(const Selection& selection, QObject* origin)
 {
     keepPlace_ = origin == this;
+    chosenByte_.reset();
     const bool here =
         source_.file != nullptr && selection.file == source_.file->file && selection.length > 0 &&
         selection.decompressed == source_.isStream() &&
@@ -287,7 +309,8 @@ void BytesPanel::showPlace()
     if (span != userRange_) {
         userRange_ = {};
     }
-    hex_->setSelected(span, span == userRange_, parentsOf(span.from, span.length));
+    const bool isInnerField = showsRecordBytes() && unit.content->valueFieldAt(span.from, span.length) != nullptr;
+    hex_->setSelected(span, span == userRange_ || isInnerField, parentsOf(span.from, span.length));
     reveal();
     const core::Field* const field = unit_.fieldAt(place.pos, place.decompressed);
     hex_->setSpoken(field == nullptr ? QString() : fieldNameText(*field) + QLatin1Char(' ') + fieldValueText(*field));
@@ -488,6 +511,7 @@ void BytesPanel::showMarks()
         wrong.push_back({flip->byte, 1});
     }
     hex_->setWrong(std::move(wrong));
+    hex_->setMatched(showsRecordBytes() ? matchedSpans(unit_.unit(), finder_) : std::vector<ByteSpan>());
     for (const HexRange& range : hex_->layout().ranges()) {
         if (range.kind == HexRangeKind::Damaged && markAt(found, range.from, range.length) == nullptr) {
             marks.push_back({{range.from, range.length}, lookOf(core::Harm::Corrupt)});
@@ -523,6 +547,18 @@ void BytesPanel::choose(std::uint64_t pos, std::uint64_t length)
     context_.selection.select(unit_.placeAt(pos, length, source_.isStream()), this);
 }
 
+bool BytesPanel::showsRecordBytes() const
+{
+    const Unit& unit = unit_.unit();
+    return unit.content != nullptr && unit.isCompressed() == source_.isStream();
+}
+
+std::optional<ByteSpan> BytesPanel::innerFieldAt(std::uint64_t pos) const
+{
+    const core::ValueField* const field = showsRecordBytes() ? unit_.unit().content->valueFieldAt(pos, 1) : nullptr;
+    return field != nullptr ? std::optional(ByteSpan{field->pos, field->length}) : std::nullopt;
+}
+
 void BytesPanel::chooseByte(std::uint64_t pos)
 {
     if (pos >= cache_.size()) {
@@ -530,10 +566,15 @@ void BytesPanel::chooseByte(std::uint64_t pos)
     }
     const core::FieldLeaf* const leaf = cache_.leafAt(pos);
     const core::Field* const field = unit_.fieldAt(pos, source_.isStream());
-    if (field != nullptr && field->payload) { // only the tree knows the fields of a decoded value
+    if (const std::optional<ByteSpan> inner = innerFieldAt(pos)) {
+        choose(inner->from, inner->length);
+    } else if (field != nullptr && field->payload) {
         choose(field->pos, field->length);
     } else {
         choose(leaf != nullptr ? leaf->pos : pos, leaf != nullptr ? leaf->length : 1);
+    }
+    if (unit_.isLoading()) {
+        chosenByte_ = pos;
     }
     hex_->reveal({pos, 1});
 }
@@ -567,6 +608,11 @@ QString BytesPanel::tipAt(std::uint64_t pos)
     if (leaf == nullptr) {
         return {};
     }
+    if (const std::optional<ByteSpan> inner = innerFieldAt(pos)) {
+        return tr("%1 · %2").arg(unit_.unit().content->pathAt(pos, 1),
+                                 tr("position %1, length %Ln", nullptr, pluralCount(inner->length))
+                                     .arg(formatCount(inner->from)));
+    }
     const core::Field* const field = unit_.fieldAt(pos, source_.isStream());
     const bool known = field != nullptr && field->pos == leaf->pos && field->length == leaf->length;
     const QString name = fieldNameText(leaf->spec->name);
@@ -579,6 +625,7 @@ QString BytesPanel::tipAt(std::uint64_t pos)
 void BytesPanel::retranslate()
 {
     header_->setTitle(tr("Bytes"));
+    setQuiet(path_, secondaryFont());
     batchStepper_->setTexts(tr("Batch"), tr("Previous batch (Shift+F7)"), tr("Next batch (F7)"));
     problemStepper_->setTexts(tr("Problem"), tr("Previous problem (Shift+F8)"), tr("Next problem (F8)"));
     form_->setTexts({tr("Hex"), tr("Text")});

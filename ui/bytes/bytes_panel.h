@@ -2,6 +2,7 @@
 // The Bytes panel: the bytes of the selected file, or of the selected batch decompressed, with the path to the field
 // that is selected. It follows the selection and sets it.
 
+#include "core/query/match_finder.h"
 #include "ui/bytes/byte_fetch.h"
 #include "ui/bytes/hex_copy.h"
 #include "ui/bytes/hex_view.h"
@@ -46,6 +47,9 @@ private:
     void showMarks();
     void choose(std::uint64_t pos, std::uint64_t length);
     void chooseByte(std::uint64_t pos);
+    /// The field of the selected record's key or value at this byte.
+    std::optional<ByteSpan> innerFieldAt(std::uint64_t pos) const;
+    bool showsRecordBytes() const;
     /// The next damaged or unparsed range; null if there is none.
     const HexRange* unparsed(int direction) const;
     void showMenu(const QPoint& position);
@@ -70,6 +74,8 @@ private:
     HexView* hex_;
     ByteSource source_;
     HitPositions hits_;
+    core::MatchFinder finder_;
+    std::optional<std::uint64_t> chosenByte_; // while its record is being read
     std::optional<bool> prefersDecompressed_;
     bool findingRanges_ = false;
     bool keepPlace_ = false; // the last selection came from here

@@ -5,7 +5,8 @@
 #include <QPainter>
 #include <QPixmap>
 
-#include "core/schema/schema_decoder.h"
+#include "core/schema/value_tree.h"
+#include "ui/document/record_content.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/field_text.h"
 #include "ui/look/fonts.h"
@@ -16,48 +17,80 @@
 
 namespace ui {
 
-void FieldTreeModel::setTree(std::shared_ptr<const core::Field> tree, const core::Field* root, const QString& title,
-                             const QString& value, std::optional<Look> look)
+namespace {
+
+constexpr int kChipSide = 16;
+
+QIcon emptyChip()
+{
+    QPixmap pixmap(kChipSide, kChipSide);
+    pixmap.fill(Qt::transparent);
+    return pixmap;
+}
+
+QString nameOfRow(const FieldRow& row)
+{
+    return row.name.isEmpty() && row.field != nullptr ? fieldNameText(*row.field) : row.name;
+}
+
+QFont fontOfCell(const FieldRow& row, int column)
+{
+    const bool isDescription = row.summary && (row.role == FieldRow::Role::Batch || row.payload != nullptr);
+    if (column != FieldTreeModel::Value || isDescription) {
+        return secondaryFont();
+    }
+    QFont font = fixedFont();
+    font.setPixelSize(secondaryFont().pixelSize());
+    return font;
+}
+
+QString spanTextOfRow(const FieldRow& row)
+{
+    return row.role == FieldRow::Role::Format ? fieldSpanText(*row.field, row.origin) : QString();
+}
+
+} // namespace
+
+void FieldTreeModel::setRows(std::vector<FieldRow> rows, std::shared_ptr<const void> source)
 {
     beginResetModel();
-    tree_ = std::move(tree);
+    rows_ = std::move(rows);
+    source_ = std::move(source);
     nodes_.clear();
     hovered_.reset();
-    title_ = title;
-    value_ = value;
-    look_ = look;
-    if (root != nullptr) {
-        nodes_.push_back({root, 0, 0, 1});
-        for (std::size_t i = 0; i < nodes_.size(); ++i) {
-            nodes_[i].firstChild = nodes_.size();
-            int row = 0;
-            for (const core::Field& child : nodes_[i].field->children) {
-                nodes_.push_back({&child, i, row++, 0});
-            }
+    for (const FieldRow& row : rows_) {
+        nodes_.push_back({.shown = &row, .row = static_cast<int>(nodes_.size())});
+    }
+    for (std::size_t i = 0; i < nodes_.size(); ++i) {
+        nodes_[i].firstChild = nodes_.size();
+        int row = 0;
+        for (const FieldRow& child : nodes_[i].shown->children) {
+            nodes_.push_back({.shown = &child, .parent = i, .row = row++});
         }
     }
     endResetModel();
 }
 
+void FieldTreeModel::setTree(std::shared_ptr<const core::Field> tree)
+{
+    std::vector<FieldRow> rows;
+    rows.push_back(rowOfField(*tree, tree->pos));
+    setRows(std::move(rows), std::move(tree));
+}
+
 void FieldTreeModel::clear()
 {
-    setTree(nullptr, nullptr, {}, {}, std::nullopt);
+    setRows({}, nullptr);
+}
+
+const FieldRow* FieldTreeModel::rowAt(const QModelIndex& index) const
+{
+    return index.isValid() ? nodes_[index.internalId()].shown : nullptr;
 }
 
 const core::Field* FieldTreeModel::field(const QModelIndex& index) const
 {
-    return index.isValid() ? nodes_[index.internalId()].field : nullptr;
-}
-
-QString FieldTreeModel::name(const QModelIndex& index) const
-{
-    if (!index.isValid()) {
-        return {};
-    }
-    if (index.internalId() == 0 && !title_.isEmpty()) {
-        return title_;
-    }
-    return fieldNameText(*nodes_[index.internalId()].field);
+    return index.isValid() ? rowAt(index)->field : nullptr;
 }
 
 void FieldTreeModel::setRaw(bool raw)
@@ -65,17 +98,17 @@ void FieldTreeModel::setRaw(bool raw)
     if (std::exchange(raw_, raw) == raw || nodes_.empty()) {
         return;
     }
-    emit dataChanged(indexOfNode(0, Value), indexOfNode(0, Value));
+    emit dataChanged(indexOfNode(0, Value), indexOfNode(rows_.size() - 1, Value));
     for (const Node& node : nodes_) {
-        if (const std::size_t children = node.field->children.size()) {
+        if (const std::size_t children = node.shown->children.size()) {
             emit dataChanged(indexOfNode(node.firstChild, Value), indexOfNode(node.firstChild + children - 1, Value));
         }
     }
 }
 
-void FieldTreeModel::setHovered(std::uint64_t pos, std::uint64_t length)
+void FieldTreeModel::setHovered(std::uint64_t pos, std::uint64_t length, bool inStream)
 {
-    const QModelIndex index = length == 0 ? QModelIndex() : indexOf(pos, length);
+    const QModelIndex index = length == 0 ? QModelIndex() : indexOf(pos, length, inStream);
     const auto next = index.isValid() ? std::optional<std::size_t>(index.internalId()) : std::nullopt;
     if (next == hovered_) {
         return;
@@ -88,22 +121,34 @@ void FieldTreeModel::setHovered(std::uint64_t pos, std::uint64_t length)
     }
 }
 
-QModelIndex FieldTreeModel::indexOf(std::uint64_t pos, std::uint64_t length) const
+bool FieldTreeModel::isMatched(const QModelIndex& index) const
 {
-    if (nodes_.empty() || pos < nodes_[0].field->pos || pos >= nodes_[0].field->end()) {
-        return {};
-    }
-    const auto holds = [&](const core::Field& field) {
-        return pos >= field.pos && pos < field.end() && pos + length <= field.end();
+    const FieldRow& row = *rowAt(index);
+    const bool showsFieldsBelow = !row.children.empty() && row.children.front().role == FieldRow::Role::Content;
+    const auto touches = [&row](const ByteSpan& span) {
+        return span.from < row.span.end() && row.span.from < span.end();
     };
-    for (std::size_t node = 0;;) {
-        const std::vector<core::Field>& children = nodes_[node].field->children;
-        const auto child = std::ranges::find_if(children, holds);
-        if (child == children.end()) {
-            return indexOfNode(node, Name);
+    return row.role == FieldRow::Role::Content && !showsFieldsBelow && std::ranges::any_of(matched_, touches);
+}
+
+// A record's rows are not nested as its bytes are, so all rows are compared.
+QModelIndex FieldTreeModel::indexOf(std::uint64_t pos, std::uint64_t length, bool inStream) const
+{
+    std::optional<std::size_t> smallest;
+    for (std::size_t node = 0; node < nodes_.size(); ++node) {
+        const FieldRow& row = *nodes_[node].shown;
+        const bool holds = row.inStream == inStream && pos >= row.span.from && pos < row.span.end() &&
+                           length <= row.span.end() - pos;
+        // The records of a batch are one row that must not stand in for the only record in it.
+        const auto isBetter = [&](const FieldRow& other) {
+            return row.span.length < other.span.length ||
+                   (row.span.length == other.span.length && other.role != FieldRow::Role::RecordHeader);
+        };
+        if (holds && (!smallest || isBetter(*nodes_[*smallest].shown))) {
+            smallest = node;
         }
-        node = nodes_[node].firstChild + static_cast<std::size_t>(child - children.begin());
     }
+    return smallest ? indexOfNode(*smallest, Name) : QModelIndex();
 }
 
 QModelIndex FieldTreeModel::indexOfNode(std::size_t node, int column) const
@@ -116,24 +161,22 @@ QModelIndex FieldTreeModel::index(int row, int column, const QModelIndex& parent
     if (!hasIndex(row, column, parent)) {
         return {};
     }
-    return indexOfNode(parent.isValid() ? nodes_[parent.internalId()].firstChild + static_cast<std::size_t>(row) : 0,
-                       column);
+    const std::size_t first = parent.isValid() ? nodes_[parent.internalId()].firstChild : 0;
+    return indexOfNode(first + static_cast<std::size_t>(row), column);
 }
 
 QModelIndex FieldTreeModel::parent(const QModelIndex& index) const
 {
-    if (!index.isValid() || index.internalId() == 0) {
-        return {};
-    }
-    return indexOfNode(nodes_[index.internalId()].parent, 0);
+    const std::optional<std::size_t> node = index.isValid() ? nodes_[index.internalId()].parent : std::nullopt;
+    return node ? indexOfNode(*node, 0) : QModelIndex();
 }
 
 int FieldTreeModel::rowCount(const QModelIndex& parent) const
 {
     if (!parent.isValid()) {
-        return nodes_.empty() ? 0 : 1;
+        return static_cast<int>(rows_.size());
     }
-    return parent.column() > 0 ? 0 : static_cast<int>(nodes_[parent.internalId()].field->children.size());
+    return parent.column() > 0 ? 0 : static_cast<int>(rowAt(parent)->children.size());
 }
 
 /// A patch in the colour of the kind, with a border so that it stands out on any ground.
@@ -141,12 +184,11 @@ QIcon FieldTreeModel::chip(core::FieldKind kind) const
 {
     const Tints tints = Tints::current();
     const qreal dpr = qApp->devicePixelRatio();
-    constexpr int kSide = 16;
-    QPixmap pixmap(static_cast<int>(kSide * dpr), static_cast<int>(kSide * dpr));
+    QPixmap pixmap(static_cast<int>(kChipSide * dpr), static_cast<int>(kChipSide * dpr));
     pixmap.setDevicePixelRatio(dpr);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
-    drawPanel(&painter, QRect(2, 2, kSide - 4, kSide - 4), tints.field(kind), tints.color(Tint::LineStrong), 2);
+    drawPanel(&painter, QRect(2, 2, kChipSide - 4, kChipSide - 4), tints.field(kind), tints.color(Tint::LineStrong), 2);
     painter.end();
     QIcon icon(pixmap);
     icon.addPixmap(pixmap, QIcon::Selected); // not dyed by the selection
@@ -164,20 +206,47 @@ std::optional<Look> FieldTreeModel::lookOfField(const core::Field& field) const
                                   : std::optional(marked != nullptr ? marked->look : lookOf(core::Harm::Corrupt));
 }
 
-QString FieldTreeModel::valueText(std::size_t node) const
+bool FieldTreeModel::hasFlip(const FieldRow& row) const
 {
-    const core::Field& field = *nodes_[node].field;
-    if (node == 0 && !value_.isEmpty()) {
-        return value_;
+    return flip_ && !row.inStream && flip_->byte - row.span.from < row.span.length;
+}
+
+std::optional<Look> FieldTreeModel::faultOf(const FieldRow& row) const
+{
+    if (row.look) {
+        return row.look;
     }
-    if (node != 0 && field.spec->kind == core::FieldKind::IndexEntry && !field.children.empty() && field.note.empty()) {
+    if (row.role == FieldRow::Role::RecordHeader) { // its bytes include the key and the value, but its rows do not
+        for (const FieldRow& child : row.children) {
+            if (const std::optional<Look> look = faultOf(child)) {
+                return look;
+            }
+        }
+        return std::nullopt;
+    }
+    const bool isHeading = row.role == FieldRow::Role::Batch;
+    if (row.field != nullptr && !row.inStream && !isHeading) {
+        return lookOfField(*row.field);
+    }
+    const bool isBroken = hasFlip(row) || (row.field != nullptr && row.field->damaged);
+    return isBroken ? std::optional(lookOf(core::Harm::Corrupt)) : std::nullopt;
+}
+
+QString FieldTreeModel::valueText(const FieldRow& row) const
+{
+    if (row.summary || row.field == nullptr || row.content != nullptr) {
+        return row.content != nullptr ? valueFieldText(*row.content) : row.summary.value_or(QString());
+    }
+    const core::Field& field = *row.field;
+    if (field.spec->kind == core::FieldKind::IndexEntry && &row != rows_.data() && !field.children.empty() &&
+        field.note.empty()) {
         QStringList values;
         for (const core::Field& child : field.children) {
             values.push_back(fieldValueText(child));
         }
         return values.join(values.size() == 2 ? u" → " : u" · ");
     }
-    if (const FileMark* const marked = markAt(marks_, field.pos, field.length);
+    if (const FileMark* const marked = row.inStream ? nullptr : markAt(marks_, field.pos, field.length);
         marked != nullptr && marked->mark.right && marked->mark.field == field.spec && !raw_) {
         //: the value of a field, and its right value
         return tr("%1, should be %2").arg(fieldValueText(field), markValueText(*field.spec, *marked->mark.right));
@@ -187,21 +256,57 @@ QString FieldTreeModel::valueText(std::size_t node) const
 
 std::optional<MarkedText> FieldTreeModel::flippedValue(const QModelIndex& index) const
 {
-    const core::Field* const own = field(index);
-    if (!flip_ || own == nullptr || index.column() != Value || !own->children.empty() ||
-        flip_->byte - own->pos >= own->length) {
+    const FieldRow* const row = rowAt(index);
+    if (row == nullptr || !flip_ || index.column() != Value || !row->children.empty() || !hasFlip(*row)) {
         return std::nullopt;
     }
-    MarkedText marked{valueText(index.internalId())};
+    MarkedText marked{valueText(*row)};
     marked.flipped = {0, marked.text.size()};
-    core::Field restored = *own;
+    if (row->field == nullptr || row->content != nullptr) {
+        return marked;
+    }
+    core::Field restored = *row->field;
     auto* const bytes = std::get_if<std::string>(&restored.value);
-    if (const std::uint64_t at = flip_->byte - own->pos;
-        bytes != nullptr && at < bytes->size() && !core::isDecodedField(*own)) {
+    if (const std::uint64_t at = flip_->byte - restored.pos; bytes != nullptr && at < bytes->size()) {
         (*bytes)[at] = static_cast<char>((*bytes)[at] ^ (1 << flip_->bit));
         marked.markAgainst(raw_ ? fieldRawText(restored) : fieldValueText(restored));
     }
     return marked;
+}
+
+QVariant FieldTreeModel::decoration(const Node& node) const
+{
+    const FieldRow& row = *node.shown;
+    if (const std::optional<Look> look = faultOf(row)) {
+        return glyphIcon(*look);
+    }
+    if (row.payload != nullptr) {
+        return chip(row.payload->part == core::RecordField::Part::Key ? core::FieldKind::Key : core::FieldKind::Value);
+    }
+    if (row.role == FieldRow::Role::RecordHeader) {
+        return chip(core::FieldKind::Count);
+    }
+    // All bytes of a key or value have one colour. The empty icon keeps a name to the right of its parent's.
+    if (row.role != FieldRow::Role::Format && node.parent) {
+        return emptyChip();
+    }
+    return chip(row.field != nullptr ? row.field->spec->kind : core::FieldKind::Value);
+}
+
+QVariant FieldTreeModel::valueColour(const FieldRow& row) const
+{
+    const Tints tints = Tints::current();
+    if ((row.field != nullptr && row.field->damaged) || (row.children.empty() && !row.look && faultOf(row))) {
+        return tints.foreground(lookOf(core::Harm::Corrupt));
+    }
+    if (row.content != nullptr && row.content->kind == core::ValueField::Kind::String) {
+        return tints.foreground(Look::Ok);
+    }
+    if (row.content != nullptr) {
+        return tints.color(row.content->isContainer() ? Tint::Text2 : Tint::Accent);
+    }
+    const bool isHeader = row.named && row.named->part == core::RecordField::Part::Header;
+    return row.summary && !isHeader ? QVariant(tints.color(Tint::Text2)) : QVariant();
 }
 
 QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
@@ -210,46 +315,34 @@ QVariant FieldTreeModel::data(const QModelIndex& index, int role) const
         return {};
     }
     const auto node = static_cast<std::size_t>(index.internalId());
-    const core::Field& field = *nodes_[node].field;
+    const FieldRow& row = *nodes_[node].shown;
     switch (role) {
     case Qt::DisplayRole:
         if (index.column() == Name) {
-            return name(index);
+            return nameOfRow(row);
         }
-        if (index.column() == Value) {
-            return valueText(node);
-        }
-        return node == 0 ? formatCount(field.length) : fieldSpanText(field, nodes_.front().field->pos);
+        return index.column() == Value ? valueText(row) : spanTextOfRow(row);
     case Qt::DecorationRole:
-        if (index.column() != Name) {
-            return {};
-        }
-        if (node == 0 && look_) {
-            return glyphIcon(*look_);
-        }
-        if (const std::optional<Look> look = lookOfField(field)) {
-            return glyphIcon(*look);
-        }
-        return chip(field.spec->kind);
+        return index.column() == Name ? decoration(nodes_[node]) : QVariant();
     case Qt::FontRole:
-        if (node == 0 && index.column() == Name) {
-            return bold(bodyFont());
-        }
-        return index.column() == Value ? QVariant(fixedFont()) : QVariant();
+        return fontOfCell(row, index.column());
     case Qt::ForegroundRole:
-        if (index.column() == Value && (field.damaged || (field.children.empty() && lookOfField(field)))) {
-            return Tints::current().foreground(lookOf(core::Harm::Corrupt));
+        if (index.column() == Value) {
+            return valueColour(row);
         }
         return index.column() == Bytes ? QVariant(Tints::current().color(Tint::Text2)) : QVariant();
     case Qt::BackgroundRole:
         return hovered_ == node ? QVariant(Tints::current().color(Tint::Hover)) : QVariant();
     case Qt::ToolTipRole:
         if (index.column() == Value) {
-            const QString note = localized(field.note);
-            return literalToolTip(note.isEmpty() ? valueText(node) : note);
+            const QString note = row.role == FieldRow::Role::Format ? localized(row.field->note) : QString();
+            return literalToolTip(note.isEmpty() ? valueText(row) : note);
         }
-        return literalToolTip(index.column() == Name ? localizedSource(field.spec->doc)
-                                                     : tr("Position within the unit, and length in bytes"));
+        if (index.column() == Name) {
+            const bool isOfFormat = row.field != nullptr && row.role != FieldRow::Role::Content;
+            return literalToolTip(isOfFormat ? localizedSource(row.field->spec->doc) : nameOfRow(row));
+        }
+        return literalToolTip(tr("Position within the enclosing structure, and length in bytes"));
     default:
         return {};
     }

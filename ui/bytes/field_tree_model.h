@@ -1,5 +1,5 @@
 #pragma once
-// A field tree as an item model: field with its colour, value, bytes.
+// Rows of fields as an item model: field with its colour, value, bytes.
 
 #include <QAbstractItemModel>
 
@@ -9,6 +9,7 @@
 
 #include "core/format/field.h"
 #include "core/health/log/bit_flip.h"
+#include "ui/bytes/field_rows.h"
 #include "ui/document/file_marks.h"
 #include "ui/look/marked_text.h"
 #include "ui/look/tints.h"
@@ -22,30 +23,34 @@ public:
 
     using QAbstractItemModel::QAbstractItemModel;
 
-    /// The tree that stands below `root`, which belongs to `tree`. `title` and `value` replace what the root says of
-    /// itself where they are not empty; `look` is its glyph.
-    void setTree(std::shared_ptr<const core::Field> tree, const core::Field* root, const QString& title,
-                 const QString& value, std::optional<Look> look);
+    /// `source` keeps alive what the rows point into.
+    void setRows(std::vector<FieldRow> rows, std::shared_ptr<const void> source);
+    void setTree(std::shared_ptr<const core::Field> tree);
     void clear();
+    const FieldRow* rowAt(const QModelIndex& index) const;
+    /// Null for a row that is no field of Kafka's format.
     const core::Field* field(const QModelIndex& index) const;
-    /// Field names from the root to the index.
-    QString name(const QModelIndex& index) const;
 
-    /// Call it before setTree().
+    /// Both are about the file, and say nothing of rows in a decompressed stream. Call them before setRows().
     void setFlip(const std::optional<core::BitFlip>& flip) { flip_ = flip; }
     void setMarks(std::vector<FileMark> marks) { marks_ = std::move(marks); }
     const std::vector<FileMark>& marks() const { return marks_; }
     /// The look of the finding that blames this field or a part of it, or else of the damage that it shows.
     std::optional<Look> lookOfField(const core::Field& field) const;
+    /// The same for any row. Nothing if it has no fault.
+    std::optional<Look> faultOf(const FieldRow& row) const;
     /// The value of the innermost field that has the flipped bit; nothing for every other cell.
     std::optional<MarkedText> flippedValue(const QModelIndex& index) const;
 
     /// Values as stored.
     void setRaw(bool raw);
-    void setHovered(std::uint64_t pos, std::uint64_t length);
+    void setHovered(std::uint64_t pos, std::uint64_t length, bool inStream = false);
+    /// The bytes of the record that a filter has matched.
+    void setMatched(std::vector<ByteSpan> spans) { matched_ = std::move(spans); }
+    bool isMatched(const QModelIndex& index) const;
 
     /// The innermost field that holds these bytes.
-    QModelIndex indexOf(std::uint64_t pos, std::uint64_t length) const;
+    QModelIndex indexOf(std::uint64_t pos, std::uint64_t length, bool inStream = false) const;
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     QModelIndex parent(const QModelIndex& index) const override;
@@ -56,20 +61,22 @@ public:
 
 private:
     struct Node {
-        const core::Field* field = nullptr;
-        std::size_t parent = 0;
+        const FieldRow* shown = nullptr;
+        std::optional<std::size_t> parent = {};
         int row = 0;
         std::size_t firstChild = 0; // children stand together
     };
     QModelIndex indexOfNode(std::size_t node, int column) const;
-    QString valueText(std::size_t node) const;
+    QString valueText(const FieldRow& row) const;
+    QVariant decoration(const Node& node) const;
+    QVariant valueColour(const FieldRow& row) const;
+    bool hasFlip(const FieldRow& row) const;
     QIcon chip(core::FieldKind kind) const;
 
-    std::shared_ptr<const core::Field> tree_; // keeps the fields alive
-    std::vector<Node> nodes_;                 // breadth first
-    QString title_;
-    QString value_;
-    std::optional<Look> look_;
+    std::shared_ptr<const void> source_;
+    std::vector<FieldRow> rows_;
+    std::vector<Node> nodes_; // breadth first
+    std::vector<ByteSpan> matched_;
     std::optional<core::BitFlip> flip_;
     std::vector<FileMark> marks_;
     bool raw_ = false;

@@ -4,18 +4,19 @@
 #include <QEvent>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QLabel>
-#include <QStyledItemDelegate>
+#include <QScrollBar>
 #include <QTreeView>
 
 #include <algorithm>
 
-#include "ui/bytes/byte_fetch.h"
-#include "ui/document/internal_text.h"
+#include "core/query/find_query.h"
+#include "ui/bytes/field_delegate.h"
+#include "ui/bytes/field_note.h"
+#include "ui/document/record_content.h"
+#include "ui/document/scope_records.h"
 #include "ui/document/unit_path.h"
-#include "ui/look/field_text.h"
+#include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
-#include "ui/look/harm_paint.h"
 #include "ui/look/help_topic.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
@@ -27,89 +28,62 @@ namespace {
 
 constexpr int kWidth = 420;
 constexpr int kHeight = 262;
-constexpr int kMaxNameWidth = 176;
-constexpr int kValueWidth = 160;
-constexpr int kBytesWidth = 66;
-constexpr int kDocHeight = 66;
-constexpr int kLeastForDoc = 300; // height of the panel
-constexpr int kIndentation = 12;
+constexpr int kNameWidth = 200;
+constexpr int kNamePercent = 42; // of the width, at most
+constexpr int kIndentation = 14;
 
-class FlipDelegate : public QStyledItemDelegate {
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
+/// Not its name, which changes with the language.
+QString keyOfHeading(FieldRow::Role role)
+{
+    return QString::number(static_cast<int>(role));
+}
 
-    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
-    {
-        const std::optional<MarkedText> marked = static_cast<const FieldTreeModel*>(index.model())->flippedValue(index);
-        if (!marked) {
-            QStyledItemDelegate::paint(painter, option, index);
-            return;
-        }
-        QStyleOptionViewItem cell = option;
-        initStyleOption(&cell, index);
-        cell.text.clear();
-        cell.widget->style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
-        painter->save();
-        painter->setFont(cell.font);
-        marked->paint(*painter, cell.rect.adjusted(4, 0, -4, 0), cell.palette.color(QPalette::Text));
-        painter->restore();
-    }
-};
+bool isFormatHeading(const FieldRow& row)
+{
+    return row.role == FieldRow::Role::Batch || row.role == FieldRow::Role::RecordHeader;
+}
 
 } // namespace
 
 FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
-    , header_(new PanelHeader(this))
-    , kind_(new ChoiceButtons(2, header_))
+    , header_(new PanelHeader(this, PanelHeader::kSlimHeight))
+    , subtitle_(new ElidedLabel(header_))
     , tree_(new QTreeView(this))
     , model_(new FieldTreeModel(this))
-    , doc_(new QLabel(this))
-    , docArea_(newScrollArea(this, doc_))
+    , note_(new FieldNote(this))
 {
     setObjectName(QStringLiteral("fields"));
-    header_->addStretch();
-    header_->add(kind_);
+    subtitle_->setObjectName(QStringLiteral("fields.subtitle"));
+    header_->add(subtitle_, 1);
     tree_->setModel(model_);
-    tree_->setItemDelegate(new FlipDelegate(tree_));
+    tree_->setItemDelegate(new FieldDelegate(tree_));
     tree_->setObjectName(QStringLiteral("fieldTree"));
     tree_->setFrameShape(QFrame::NoFrame);
     tree_->setUniformRowHeights(true);
-    tree_->setAlternatingRowColors(true);
-    tree_->setIndentation(scaled(kIndentation));
     tree_->setMouseTracking(true);
+    tree_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     tree_->header()->setStretchLastSection(false);
     tree_->setHeaderHidden(true);
-    tree_->header()->setSectionResizeMode(FieldTreeModel::Name, QHeaderView::Stretch);
-    doc_->setWordWrap(true);
-    doc_->setTextFormat(Qt::RichText);
-    doc_->setTextInteractionFlags(Qt::TextBrowserInteraction | Qt::TextSelectableByKeyboard);
-    connect(doc_, &QLabel::linkActivated, this, [this](const QString& topic) { showHelp(this, topic); });
-    doc_->setContentsMargins(12, 6, 12, 6);
-    doc_->setAlignment(Qt::AlignTop | Qt::AlignLeading);
-    doc_->setAutoFillBackground(true);
-    doc_->setBackgroundRole(QPalette::Window);
-    docArea_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    layColumn(this, {header_, {tree_, 1}, docArea_});
+    tree_->hideColumn(FieldTreeModel::Bytes); // the delegate shows it
+    tree_->header()->setSectionResizeMode(FieldTreeModel::Value, QHeaderView::Stretch);
+    layColumn(this, {header_, {tree_, 1}, note_});
     setFocusProxy(tree_);
 
     connect(&unit_, &SelectedUnit::changed, this, &FieldsPanel::follow);
     connect(&unit_, &SelectedUnit::loadingChanged, this, &View::loadedChanged);
-    connect(&context.document, &Document::batchIndexReady, this, [this] {
-        showTree(); // a tree that gets its number is a new one, so its row is chosen anew
-        showCurrent();
-    });
-    connect(&context.document, &Document::findingsChanged, this, [this] {
-        showTree();
-        showCurrent();
+    connect(&context.document, &Document::findingsChanged, this, &FieldsPanel::follow);
+    connect(&context.pages, &Pages::appliedFilterChanged, this, [this] {
+        finder_ = core::MatchFinder(core::parseSearch(context_.pages.appliedFilter()).filter);
+        showMatches();
     });
     connect(&context.selection, &SelectionModel::changed, this,
             [this](const Selection&, QObject* origin) { ownSelection_ = origin == this; });
     connect(&context.selection, &SelectionModel::hovered, this, [this](const Selection& place, QObject* origin) {
         if (origin != this) {
-            const bool here = place.file == unit_.unit().place.file && place.decompressed == isStreamShown();
-            model_->setHovered(place.pos, here ? place.length : 0);
+            const bool here = place.file == unit_.unit().place.file;
+            model_->setHovered(place.pos, here ? place.length : 0, place.decompressed);
         }
     });
     connect(tree_->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& current) {
@@ -117,64 +91,43 @@ FieldsPanel::FieldsPanel(const ViewContext& context, QWidget* parent)
             choose(current);
         }
     });
+    connect(tree_, &QTreeView::clicked, this, &FieldsPanel::choose); // a row can be current without being selected
+    connect(tree_, &QTreeView::expanded, this, [this](const QModelIndex& index) { rememberExpansion(index, true); });
+    connect(tree_, &QTreeView::collapsed, this, [this](const QModelIndex& index) { rememberExpansion(index, false); });
     connect(ItemMenu::of(tree_), &ItemMenu::aboutToShow, this, &FieldsPanel::fillMenu);
     connect(tree_, &QTreeView::entered, this, &FieldsPanel::hover);
     connect(tree_, &QTreeView::viewportEntered, this, [this] { hover({}); });
     connect(tree_, &QTreeView::activated, this, [this] { context_.pages.show(QStringLiteral("bytes")); });
-    connect(kind_, &ChoiceButtons::chose, this, [this](int number) { setShowsRecord(number == 1); });
     context.actions.handle(
         QStringLiteral("edit.copy"), this, [this] { copy(); }, [this] { return tree_->currentIndex().isValid(); });
     qApp->installEventFilter(this); // Alt, wherever the focus is
-    onEvent(this, {QEvent::Resize, QEvent::FontChange}, [this] {
-        docArea_->setFixedHeight(scaled(kDocHeight));
-        docArea_->setVisible(height() >= scaled(kLeastForDoc)); // the fields come first
-        resizeColumns();
-    });
-    onEvent(this, {QEvent::LanguageChange}, [this] {
+    onEvent(this, {QEvent::Resize}, [this] { showDoc(); });
+    afterRestyle(this, [this] {
         retranslate();
-        shownTree_.reset();
-        shownRoot_ = nullptr;
-        showTree();
-        showCurrent();
+        resizeColumns();
+        shown_.reset();
+        follow();
     });
     retranslate();
     follow();
 }
 
-bool FieldsPanel::isStreamShown() const
+QString FieldsPanel::docText() const
 {
-    return shownTree_ != nullptr && shownTree_ == unit_.unit().records;
+    return note_->text();
 }
 
-void FieldsPanel::setShowsRecord(bool record)
+void FieldsPanel::openRecordHeader()
 {
-    const Unit& unit = unit_.unit();
-    if (record && !unit.place.record && unit.stream != nullptr && unit.stream->records() > 0) {
-        Selection first = unit_.placeAt(0, 0, unit.isCompressed());
-        first.batch = unit.place.batch;
-        first.record = 0;
-        record_ = true;
-        context_.selection.select(first, this);
-        return;
-    }
-    record_ = record;
-    showTree();
-    showCurrent();
+    expanded_.insert(keyOfHeading(FieldRow::Role::RecordHeader), true);
+    shown_.reset();
+    follow();
 }
 
 void FieldsPanel::follow()
 {
-    const Unit& unit = unit_.unit();
-    // What is selected decides which of both is shown: a record from elsewhere is shown as one, a batch never is.
-    if (!unit.place.record || unit.stream == nullptr) {
-        record_ = false;
-    } else if (unit.place.decompressed) {
-        record_ = true;
-    } else if (!ownSelection_ && unit.stored != nullptr) {
-        const auto fields = fieldsTo(*unit.stored, unit.place.pos, unit.place.length);
-        record_ = record_ || (!fields.empty() && isRecordField(*fields.back()) && fields.size() > 1);
-    }
     showTree();
+    showTitle();
     showCurrent();
     emit loadedChanged();
 }
@@ -182,195 +135,237 @@ void FieldsPanel::follow()
 void FieldsPanel::showTree()
 {
     const Unit& unit = unit_.unit();
-    const bool hasRecords = unit.stream != nullptr && unit.stream->records() > 0;
-    kind_->setAvailable(0, unit.batch.has_value());
-    kind_->setAvailable(1, hasRecords);
-    kind_->setChosen(record_ ? 1 : 0);
-    kind_->setVisible(unit.file == nullptr || unit.file->isLog());
-    const std::shared_ptr<const core::Field> tree = record_ && unit.isCompressed() ? unit.records : unit.stored;
-    const core::Field* root = tree.get();
-    QString title;
-    QString value;
-    std::optional<Look> look;
-    if (record_ && tree != nullptr) {
-        for (const core::Field* field : fieldsTo(*tree, unit.place.pos, unit.place.length)) {
-            if (isRecordField(*field)) {
-                root = field;
-            }
-        }
-        if (root != tree.get() && unit.place.record && unit.place.offset) {
-            title = tr("Record %1").arg(formatOffset(unit.place.offset->value));
-            value = tr("index %1 of %2").arg(formatCount(*unit.place.record), formatCount(unit.stream->records()));
-            value = hasCrcMismatch(unit) ? tr("%1, unverified").arg(value) : value;
-            look = root->damaged || hasCrcMismatch(unit) ? lookOf(core::Harm::Corrupt) : Look::Ok;
-        }
-    } else if (root != nullptr && unit.batch) {
-        const auto number = batchNumber(context_.document, unit);
-        title = number ? tr("Batch %1").arg(formatCount(*number)) : tr("Batch");
-        const bool broken = root->damaged || std::ranges::any_of(root->children, &core::Field::damaged);
-        look = broken ? lookOf(core::Harm::Corrupt) : Look::Ok;
-        value = broken ? tr("corrupt") : QString();
-    } else if (root != nullptr && unit.damage) {
-        look = lookOf(core::Harm::Corrupt);
-    }
-    const std::vector<FileMark> ofFile = marksIn(context_.document.findings(), unit.place.dir, unit.place.file);
-    // The records of a compressed batch have no positions in the file, so its marks hold for all of them.
-    const core::Field* const stored = tree == unit.stored ? root : unit.stored.get();
-    if (const FileMark* const marked =
-            look && stored != nullptr ? markAt(ofFile, stored->pos, stored->length) : nullptr) {
-        look = marked->look;
-    }
-    std::vector<FileMark> marks = tree == unit.stored ? ofFile : std::vector<FileMark>();
-    if (tree == shownTree_ && root == shownRoot_ && title == shownTitle_ && marks == model_->marks()) {
+    std::vector<FileMark> marks = marksIn(context_.document.findings(), unit.place.dir, unit.place.file);
+    // The rows of a record stay while the selection moves about in it and in its batch.
+    const bool hasSameTrees = shown_ != nullptr && shown_->stored == unit.stored && shown_->records == unit.records;
+    const bool isShown =
+        shown_ != nullptr && shown_->content == unit.content && (unit.content != nullptr || hasSameTrees);
+    if (isShown && marks == model_->marks()) {
         return;
     }
-    shownTree_ = tree;
-    shownRoot_ = root;
-    shownTitle_ = title;
+
+    const bool isOtherBatch = shown_ == nullptr || shown_->stream != unit.stream;
+    const bool staysWithRecords = shown_ != nullptr && shown_->content != nullptr && unit.content != nullptr;
+    const int scrolled = staysWithRecords ? tree_->verticalScrollBar()->value() : 0;
+    shown_ = std::make_shared<const Unit>(unit);
     following_ = true;
-    model_->setFlip(tree == unit.stored ? unit.flip : std::nullopt);
+    model_->setFlip(unit.flip);
     model_->setMarks(std::move(marks));
-    model_->setTree(tree, root, title, value, look);
-    if (root != nullptr) {
-        const QModelIndex top = model_->index(0, 0);
-        tree_->expand(top);
-        for (int row = 0; row < model_->rowCount(top); ++row) {
-            const QModelIndex child = model_->index(row, 0, top);
-            if (unit.damage || (record_ && model_->field(child)->spec->kind == core::FieldKind::Value)) {
-                tree_->expand(child);
+    model_->setRows(rowsOfUnit(*shown_, context_.document), shown_);
+    restoreExpansion({});
+    tree_->doItemsLayout();
+    tree_->verticalScrollBar()->setValue(scrolled); // so that one field can be watched from record to record
+    following_ = false;
+
+    showMatches();
+    if (isOtherBatch) {
+        readOutcome();
+    }
+}
+
+void FieldsPanel::showTitle()
+{
+    const Unit& unit = unit_.unit();
+    QStringList parts;
+    if (unit.content != nullptr && unit.place.offset) {
+        parts << tr("record %1").arg(formatOffset(unit.place.offset->value))
+              << tr("%Ln byte(s)", nullptr, pluralCount(unit.content->record.length));
+        if (hasCrcMismatch(unit)) {
+            parts << tr("unverified");
+        }
+    } else if (unit.batch) {
+        parts << tr("batch at position %1").arg(formatCount(unit.batch->pos.value))
+              << tr("%Ln byte(s)", nullptr, pluralCount(unit.batch->size));
+    } else if (unit.file != nullptr) {
+        parts << shownName(unit.file->file);
+    }
+    if (outcome_ == core::TxnOutcome::Committed) { // the others get a sentence below the tree
+        parts << tr("committed");
+    }
+    subtitle_->setText(parts.join(u" · "));
+}
+
+void FieldsPanel::showMatches()
+{
+    model_->setMatched(matchedSpans(unit_.unit(), finder_));
+    tree_->viewport()->update();
+}
+
+/// It has a job of its own, because the marker can be far away.
+void FieldsPanel::readOutcome()
+{
+    using Outcome = core::TxnOutcome;
+    const Unit& unit = unit_.unit();
+    const bool hasOutcome = unit.batch && unit.batch->isTransactional() && !unit.batch->isControl();
+    outcome_ = Outcome::None;
+    if (!hasOutcome && !readsOutcome_) {
+        return;
+    }
+    readsOutcome_ = true;
+    ScopeRecords& records = ScopeRecords::of(context_.document);
+    context_.document.run<Outcome>(
+        this, QStringLiteral("outcome"), QString(),
+        [hasOutcome, unit, list = records.list(),
+         partition = records.partitionOf(unit.place.dir)](const core::RunContext& context) -> core::Result<Outcome> {
+            if (!hasOutcome) { // this job only replaces the one that was running
+                return Outcome::None;
             }
+            // The markers of the log say nothing about a leftover file such as .log.deleted.
+            const core::FileName& name = unit.file->name;
+            if (!partition || name.state != core::FileState::Live || !name.base) {
+                return Outcome::Unknown;
+            }
+            const auto opened = list->open(*partition, context);
+            return opened ? opened.value()->outcomes.of(*name.base, *unit.batch, context) : Outcome::Unknown;
+        },
+        [this](const core::Result<Outcome>& outcome) {
+            readsOutcome_ = false;
+            outcome_ = outcome ? outcome.value() : Outcome::None;
+            showTitle();
+            showDoc();
+            emit loadedChanged();
+        });
+}
+
+/// The same for the same row of another record. Empty for a row whose expansion is not remembered.
+QString FieldsPanel::keyOfRow(const QModelIndex& index) const
+{
+    const FieldRow& row = *model_->rowAt(index);
+    if (shown_ == nullptr || shown_->content == nullptr) {
+        return {};
+    }
+    if (isFormatHeading(row)) {
+        return keyOfHeading(row.role);
+    }
+    const QString above = index.parent().isValid() ? keyOfRow(index.parent()) : QString();
+    return above + u'/' + index.data().toString();
+}
+
+void FieldsPanel::restoreExpansion(const QModelIndex& parent)
+{
+    for (int number = 0; number < model_->rowCount(parent); ++number) {
+        const QModelIndex index = model_->index(number, 0, parent);
+        const FieldRow& row = *model_->rowAt(index);
+        if (row.children.empty()) {
+            continue;
+        }
+        const bool opensForFault = isFormatHeading(row) && model_->faultOf(row);
+        if (opensForFault || expanded_.value(keyOfRow(index), row.isOpenAtFirst)) {
+            tree_->expand(index);
+            restoreExpansion(index);
         }
     }
-    following_ = false;
+}
+
+void FieldsPanel::rememberExpansion(const QModelIndex& index, bool expanded)
+{
+    if (following_) {
+        return;
+    }
+    if (const QString key = keyOfRow(index); !key.isEmpty()) {
+        expanded_.insert(key, expanded);
+    }
 }
 
 void FieldsPanel::showCurrent()
 {
     const Unit& unit = unit_.unit();
-    following_ = true;
-    QModelIndex current;
-    if (unit.place.decompressed == isStreamShown()) {
-        current = model_->indexOf(unit.place.pos, std::max<std::uint64_t>(unit.place.length, 1));
-    } else if (shownRoot_ != nullptr && unit.stream != nullptr) { // the payload that holds the place
-        current = model_->indexOf(unit.stream->filePos(), unit.stream->storedBytes());
-    }
-    const QModelIndex before = tree_->currentIndex();
-    if (current.isValid() && (current.internalId() != before.internalId() || !before.isValid())) {
-        tree_->setCurrentIndex(current);
-        if (!unit.batch) {
-            tree_->expand(current);
+    const Selection& place = unit.place;
+    const FieldRow* const before = model_->rowAt(tree_->currentIndex());
+    // Several rows can have the same bytes, and some have none.
+    const bool staysOnRow = ownSelection_ && before != nullptr &&
+                            (before->span.length == 0 || before->span == ByteSpan{place.pos, place.length});
+    if (!staysOnRow) {
+        following_ = true;
+        const QModelIndex current =
+            model_->indexOf(place.pos, std::max<std::uint64_t>(place.length, 1), place.decompressed);
+        const FieldRow* const row = model_->rowAt(current);
+        if (row != nullptr && row->role == FieldRow::Role::RecordHeader) { // the whole record, and none of its rows
+            tree_->setAutoScroll(false);
+            tree_->selectionModel()->setCurrentIndex(current, QItemSelectionModel::Clear);
+            tree_->setAutoScroll(true);
+        } else {
+            tree_->setCurrentIndex(current);
+            if (!unit.batch) {
+                tree_->expand(current);
+            }
+            tree_->scrollTo(current);
         }
-        tree_->scrollTo(current);
-        revealContent(current);
-    } else if (!current.isValid()) {
-        tree_->setCurrentIndex({});
+        // Of a whole batch or record, what is corrupt matters most.
+        if (row != nullptr && isFormatHeading(*row)) {
+            const bool flipIsInRecord = unit.flip && unit.content != nullptr && !unit.isCompressed() &&
+                                        unit.flip->byte - row->span.from < row->span.length;
+            tree_->scrollTo(flipIsInRecord ? model_->indexOf(unit.flip->byte, 1) : firstFault({}));
+        }
+        following_ = false;
     }
-    following_ = false;
     showDoc();
     context_.actions.refresh();
 }
 
-/// Of a whole batch or record, what is corrupt matters most, and then the key and the value.
-void FieldsPanel::revealContent(const QModelIndex& whole)
+/// Among the fields under "Batch" and "Record header".
+QModelIndex FieldsPanel::firstFault(const QModelIndex& parent) const
 {
-    if (whole.parent().isValid() || ownSelection_) {
-        return;
+    for (int number = 0; number < model_->rowCount(parent); ++number) {
+        const QModelIndex index = model_->index(number, 0, parent);
+        const FieldRow& row = *model_->rowAt(index);
+        if (isFormatHeading(row)) {
+            if (const QModelIndex below = firstFault(index); below.isValid()) {
+                return below;
+            }
+        } else if (parent.isValid() && (row.field->damaged || model_->faultOf(row))) {
+            return index;
+        }
     }
-    const std::vector<core::Field>& fields = model_->field(whole)->children;
-    const auto indexOf = [&](auto field) { return model_->index(static_cast<int>(field - fields.begin()), 0, whole); };
-    const std::optional<core::BitFlip>& flip = unit_.unit().flip;
-    if (const QModelIndex flipped =
-            flip && record_ && !isStreamShown() ? model_->indexOf(flip->byte, 1) : QModelIndex();
-        flipped.isValid()) {
-        tree_->scrollTo(flipped);
-    } else if (const auto damaged = std::ranges::find_if(
-                   fields, [this](const core::Field& each) { return each.damaged || model_->lookOfField(each); });
-               damaged != fields.end()) {
-        tree_->scrollTo(indexOf(damaged));
-    } else if (const auto content = std::ranges::find_if(fields, &core::Field::payload);
-               record_ && content != fields.end()) {
-        tree_->scrollTo(indexOf(content), QAbstractItemView::PositionAtTop);
-    }
+    return {};
 }
 
 void FieldsPanel::showDoc()
 {
-    const QModelIndex current = tree_->currentIndex();
+    const QModelIndex current = tree_->currentIndex().siblingAtColumn(FieldTreeModel::Name);
+    const FieldRow* const row = tree_->selectionModel()->hasSelection() ? model_->rowAt(current) : nullptr;
     const core::Field* const field = model_->field(current);
     setHelpTopic(this, field == nullptr ? QString() : QString::fromUtf8(field->spec->section));
-    QStringList parts;
-    if (field != nullptr) {
-        parts = {fieldDocText(*field, model_->name(current)), recordText()};
-    }
-    if (!current.parent().isValid()) {
-        std::ranges::reverse(parts); // the record itself: first of all what it says
-    }
-    parts.removeAll(QString());
-    doc_->setText(parts.join(QStringLiteral("<br>")));
-    docArea_->ensureVisible(0, 0);
-}
-
-/// Of the shown record, if it is one of Kafka's own topics.
-QString FieldsPanel::recordText() const
-{
-    constexpr std::size_t kMostJson = 4000; // bytes
-    const Unit& unit = unit_.unit();
-    if (!record_ || unit.stream == nullptr || !unit.place.record || unit.stream->header().isControl()) {
-        return {};
-    }
-    QString text;
-    unit.stream->forEach(
-        static_cast<std::uint64_t>(*unit.place.record), [&](std::uint64_t, const core::Record& record) {
-            if (const auto internal = decoderOf(context_.document).read(record.key, record.value)) {
-                const InternalText says = internalText(*internal);
-                QString json = QString::fromStdString(says.json.substr(0, kMostJson));
-                if (says.json.size() > kMostJson) {
-                    json += QChar(u'…');
-                }
-                text = QStringLiteral("<b>%1</b> %2<br>%3")
-                           .arg(says.kind, localized(says.sentence).toHtmlEscaped(), json.toHtmlEscaped());
-            }
-            return false;
-        });
-    return text;
+    note_->describe({.row = row,
+                     .name = current.data().toString(),
+                     .record = shown_ != nullptr ? shown_->content.get() : nullptr,
+                     .outcome = outcome_},
+                    size());
 }
 
 void FieldsPanel::choose(const QModelIndex& index)
 {
-    const core::Field* const field = model_->field(index);
-    showDoc();
-    if (field == nullptr || field->length == 0) {
-        return;
+    const FieldRow* const row = model_->rowAt(index);
+    if (row != nullptr && row->span.length > 0) {
+        const Selection& now = unit_.unit().place;
+        Selection place = unit_.placeAt(row->span.from, row->span.length, row->inStream);
+        if (!row->inStream || shown_->content != nullptr) {
+            place.offset = now.offset;
+            place.time = now.time;
+        }
+        if (shown_->content != nullptr) { // it stays selected while the fields of its batch are looked at
+            place.record = shown_->content->number;
+        }
+        context_.selection.select(place, this);
     }
-    Selection place = unit_.placeAt(field->pos, field->length, isStreamShown());
-    place.offset = unit_.unit().place.offset;
-    place.time = unit_.unit().place.time;
-    if (record_) {
-        place.record = unit_.unit().place.record;
-    } else if (index.internalId() == 0) {
-        place.record.reset();
-    }
-    if (!record_ && unit_.unit().batch) { // an offset goes with a record; the batch has its first one
-        place.offset = unit_.unit().batch->baseOffset;
-    }
-    context_.selection.select(place, this);
+    // Queued, because the view selects a row only after it has made it current. The note can then hide that row.
+    QMetaObject::invokeMethod(
+        this,
+        [this] {
+            showDoc();
+            layout()->activate();
+            tree_->scrollTo(tree_->currentIndex());
+        },
+        Qt::QueuedConnection);
 }
 
 void FieldsPanel::hover(const QModelIndex& index)
 {
-    const core::Field* const field = model_->field(index);
-    const Selection place =
-        field != nullptr && field->length > 0 ? unit_.placeAt(field->pos, field->length, isStreamShown()) : Selection();
-    model_->setHovered(place.pos, place.length);
+    const FieldRow* const row = model_->rowAt(index);
+    const bool hasBytes = row != nullptr && row->span.length > 0;
+    const Selection place = hasBytes ? unit_.placeAt(row->span.from, row->span.length, row->inStream) : Selection();
+    model_->setHovered(place.pos, place.length, place.decompressed);
     emit context_.selection.hovered(place, this);
-}
-
-void FieldsPanel::copy()
-{
-    const QModelIndex current = tree_->currentIndex();
-    if (current.isValid()) {
-        copyText(current.siblingAtColumn(FieldTreeModel::Value).data().toString());
-    }
 }
 
 bool FieldsPanel::eventFilter(QObject* watched, QEvent* event)
@@ -404,10 +399,9 @@ bool FieldsPanel::eventFilter(QObject* watched, QEvent* event)
 
 void FieldsPanel::resizeColumns()
 {
-    const int width = tree_->viewport()->width();
-    tree_->header()->resizeSection(FieldTreeModel::Value, std::max(std::min(scaled(kValueWidth), width * 2 / 5),
-                                                                   width - scaled(kMaxNameWidth + kBytesWidth)));
-    tree_->header()->resizeSection(FieldTreeModel::Bytes, std::min(scaled(kBytesWidth), width / 5));
+    tree_->setIndentation(scaled(kIndentation));
+    tree_->header()->resizeSection(FieldTreeModel::Name,
+                                   std::min(scaled(kNameWidth), tree_->viewport()->width() * kNamePercent / 100));
 }
 
 QSize FieldsPanel::sizeHint() const
@@ -418,9 +412,9 @@ QSize FieldsPanel::sizeHint() const
 void FieldsPanel::retranslate()
 {
     header_->setTitle(tr("Fields"));
-    kind_->setTexts({tr("Batch"), tr("Record")}, {tr("The batch header and its records"), tr("The selected record")});
+    setQuiet(subtitle_, secondaryFont());
     tree_->setAccessibleName(tr("Fields"));
-    doc_->setAccessibleName(tr("About the field"));
+    note_->setAccessibleName(tr("About the field"));
 }
 
 } // namespace ui

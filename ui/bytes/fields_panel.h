@@ -1,33 +1,38 @@
 #pragma once
-// The Fields panel: the batch, the record or the stretch of a file around the selection, field by field, and below what
-// the selected field is.
+// The Fields panel: the selected record, or else the batch or the stretch of a file around the selection, field by
+// field. Below the tree stands what the selected row has no room for.
 
+#include <QHash>
+
+#include "core/query/match_finder.h"
+#include "core/segment/batch_row.h"
 #include "ui/bytes/field_tree_model.h"
 #include "ui/document/selected_unit.h"
 #include "ui/document/view.h"
 #include "ui/look/panel_header.h"
 
-class QLabel;
 class QMenu;
-class QScrollArea;
 class QTreeView;
 
 namespace ui {
+
+class ElidedLabel;
+class FieldNote;
 
 class FieldsPanel : public View {
     Q_OBJECT
 public:
     FieldsPanel(const ViewContext& context, QWidget* parent);
 
-    bool isLoaded() const override { return !unit_.isLoading(); }
+    bool isLoaded() const override { return !unit_.isLoading() && !readsOutcome_; }
     QWidget* titleBar() override { return header_; }
     QSize sizeHint() const override;
 
     QTreeView* tree() const { return tree_; }
     FieldTreeModel& model() const { return *model_; }
-    bool showsRecord() const { return record_; }
-    void setShowsRecord(bool record);
-    QString docText() const { return doc_->text(); }
+    QString docText() const;
+    /// Expands "Record header", as the user can. "Batch" opens by itself when the batch or its field is selected.
+    void openRecordHeader();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -35,31 +40,36 @@ protected:
 private:
     void follow();
     void showTree();
+    void showTitle();
+    void showMatches();
+    void readOutcome();
+    QString keyOfRow(const QModelIndex& index) const;
+    void restoreExpansion(const QModelIndex& parent);
+    void rememberExpansion(const QModelIndex& index, bool expanded);
     void showCurrent();
-    void revealContent(const QModelIndex& whole);
+    QModelIndex firstFault(const QModelIndex& parent) const;
     void showDoc();
-    QString recordText() const;
     void choose(const QModelIndex& index);
     void hover(const QModelIndex& index);
     void copy();
     void fillMenu(QMenu* menu, const QModelIndex& index);
+    void addFilterEntries(QMenu& menu, const FieldRow& row);
     void retranslate();
     void resizeColumns();
-    bool isStreamShown() const; // positions in the tree count in the decompressed stream
 
     SelectedUnit& unit_;
     PanelHeader* header_;
-    ChoiceButtons* kind_;
+    ElidedLabel* subtitle_;
     QTreeView* tree_;
     FieldTreeModel* model_;
-    QLabel* doc_;
-    QScrollArea* docArea_;
-    bool record_ = false;
+    FieldNote* note_;
+    core::MatchFinder finder_;
+    QHash<QString, bool> expanded_; // by keyOfRow(): what the user chose, for all records
+    std::shared_ptr<const Unit> shown_; // what the rows were made of
+    core::TxnOutcome outcome_ = core::TxnOutcome::None;
+    bool readsOutcome_ = false;
     bool following_ = false;
     bool ownSelection_ = false; // the selection was made here
-    std::shared_ptr<const core::Field> shownTree_;
-    const core::Field* shownRoot_ = nullptr;
-    QString shownTitle_;
 };
 
 } // namespace ui

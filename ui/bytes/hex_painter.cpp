@@ -20,6 +20,7 @@ namespace ui {
 namespace {
 
 constexpr int kHexRowHeight = 20; // whatever the font, so that eight rows fit below the record list
+constexpr int kCompactRowHeight = 18;
 constexpr int kMarginWidth = 118;
 constexpr int kHatchTile = 8;
 constexpr std::array kDigits = {'0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'A', 'B', 'C', 'D', 'E', 'F'};
@@ -78,15 +79,19 @@ QPixmap hatchTile(QColor line, qreal dpr)
 
 } // namespace
 
-void HexPainter::restyle(qreal dpr)
+void HexPainter::restyle(qreal dpr, bool compact)
 {
-    const QFont font = fixedFont();
+    QFont font = fixedFont();
+    if (compact) {
+        font.setPixelSize(smallFont().pixelSize());
+    }
     tints_ = Tints::current();
     titleFont_ = bold(QApplication::font());
     const QFontMetricsF metrics(font);
     raw_ = QRawFont::fromFont(font);
     geometry_.charWidth = metrics.horizontalAdvance(QLatin1Char('0'));
-    rowHeight_ = std::max(scaled(kHexRowHeight), static_cast<int>(std::ceil(metrics.height())));
+    rowHeight_ =
+        std::max(scaled(compact ? kCompactRowHeight : kHexRowHeight), static_cast<int>(std::ceil(metrics.height())));
     ascent_ = std::round(metrics.ascent() + (rowHeight_ - metrics.height()) / 2);
     const auto glyphOf = [this](char16_t code) { return raw_.glyphIndexesForString(QChar(code)).value(0); };
     for (std::size_t code = 0; code < glyphs_.size(); ++code) {
@@ -205,6 +210,9 @@ void HexPainter::paintBytes(QPainter& painter, const Line& line, HexCache& cache
                         QPen(tints_.foreground(lookOf(core::Harm::Corrupt)), 1.5), Qt::NoBrush, 2);
         }
         pos = leaf != nullptr ? leaf->end() : pos + 1;
+    }
+    for (const ByteSpan& span : marks.matched) {
+        fillSpan(painter, line, span, tints_.color(Tint::Match), false);
     }
     if (marks.filled) {
         fillSpan(painter, line, marks.selected, tints_.color(Tint::Selected), false);
@@ -371,13 +379,14 @@ void HexPainter::frame(QPainter& painter, const std::vector<Line>& lines, const 
     flush();
 }
 
-/// In decimal, like every position in a finding and in Kafka's messages.
+/// In decimal, like every position in a finding and in Kafka's messages, unless the user compares with a hex editor.
 void HexPainter::addAddress(std::uint64_t pos, double y)
 {
-    const QString digits = formatCount(pos).rightJustified(geometry_.addressDigits);
+    const QString digits = hexAddresses_ ? QStringLiteral("0x") + formatHex(pos, 4) : formatCount(pos);
+    const int first = geometry_.addressDigits - static_cast<int>(digits.size());
     for (int i = 0; i < digits.size(); ++i) {
         if (!digits[i].isSpace()) {
-            addGlyph(digits[i], geometry_.addressX() + i * geometry_.charWidth, y, Faint);
+            addGlyph(digits[i], geometry_.addressX() + (first + i) * geometry_.charWidth, y, Faint);
         }
     }
 }

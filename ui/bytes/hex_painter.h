@@ -25,6 +25,7 @@ struct HexMarks {
     std::vector<ByteSpan> parents; // thin frames
     ByteSpan hovered;
     std::vector<ByteSpan> wrong;        // by the marks of findings, and the byte that explains a CRC mismatch
+    std::vector<ByteSpan> matched;      // by the filter of the Records page
     std::vector<ByteSpan> bookmarked;   // dashed frames
     std::vector<ByteSpan> changed;      // by a step of a lesson: underlined
     std::optional<std::uint64_t> caret; // shown when the view has the focus
@@ -42,8 +43,10 @@ class HexPainter {
     Q_DECLARE_TR_FUNCTIONS(ui::HexView)
 
 public:
-    /// Takes the present text size and theme.
-    void restyle(qreal dpr);
+    /// Takes the present text size and theme. `compact` makes the type smaller and the rows lower.
+    void restyle(qreal dpr, bool compact = false);
+    bool hasHexAddresses() const { return hexAddresses_; }
+    void setHexAddresses(bool hexadecimal) { hexAddresses_ = hexadecimal; }
     void setColored(bool colored) { colored_ = colored; }
     /// Characters in place of the digits, where there is no column for them.
     void setCharacters(bool characters) { characters_ = characters; }
@@ -78,6 +81,7 @@ private:
     Tints tints_{false};
     bool colored_ = true;
     bool characters_ = false;
+    bool hexAddresses_ = false;
     QFont titleFont_;
     QRawFont raw_;
     std::array<quint32, 128> glyphs_{}; // of ASCII

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/look/fonts.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -18,6 +19,7 @@ namespace ui {
 namespace {
 
 constexpr int kMapWidth = 20;
+constexpr int kCompactBelow = 680; // width of the view
 
 constexpr int kDragIntervalMs = 40;
 constexpr int kRowsAWheelStep = 3;
@@ -45,6 +47,9 @@ HexView::HexView(HexCache& cache, QWidget* parent)
     });
     dragTimer_.callOnTimeout(this, &HexView::dragOn);
     onToolTip(viewport(), [this](const QPoint& place) {
+        if (isOnAddresses(place)) {
+            return hasHexAddresses() ? tr("Click for decimal positions") : tr("Click for hexadecimal positions");
+        }
         const auto hit = hitAt(place, false);
         return hit && hit->title ? titles_[*hit->title] : hit && tip_ ? tip_(hit->pos) : QString();
     });
@@ -56,13 +61,14 @@ HexView::HexView(HexCache& cache, QWidget* parent)
 
 void HexView::restyle()
 {
-    painter_.restyle(devicePixelRatioF());
+    compact_ = width() < scaled(kCompactBelow);
+    painter_.restyle(devicePixelRatioF(), compact_);
     arrange();
 }
 
 void HexView::arrange()
 {
-    painter_.fit(viewport()->width(), perRow_, addressDigits(cache_.size()), named_);
+    painter_.fit(viewport()->width(), perRow_, addressDigits(cache_.size()), named_ && !compact_);
     geometry().perRow != layout_.perRow() ? rebuild(layout_.ranges()) : refresh();
     emit arranged();
 }
@@ -144,6 +150,24 @@ std::vector<MarginNote> HexView::notes() const
 void HexView::setColored(bool colored)
 {
     painter_.setColored(colored);
+    viewport()->update();
+}
+
+void HexView::setHexAddresses(bool hexadecimal)
+{
+    painter_.setHexAddresses(hexadecimal);
+    viewport()->update();
+}
+
+bool HexView::isOnAddresses(const QPointF& place) const
+{
+    const double end = geometry().addressX() + geometry().addressDigits * geometry().charWidth;
+    return layout_.rows() > 0 && place.x() + horizontalScrollBar()->value() < end;
+}
+
+void HexView::setMatched(std::vector<ByteSpan> spans)
+{
+    marks_.matched = std::move(spans);
     viewport()->update();
 }
 
@@ -249,7 +273,11 @@ void HexView::resizeEvent(QResizeEvent* event)
     QAbstractScrollArea::resizeEvent(event);
     const QRect port = viewport()->geometry();
     minimap_->setGeometry(port.right() + 1, port.top(), kMapWidth, port.height());
-    arrange();
+    if (const bool needsCompact = width() < scaled(kCompactBelow); needsCompact != compact_) {
+        restyle();
+    } else {
+        arrange();
+    }
 }
 
 void HexView::setSelected(const ByteSpan& span, bool filled, std::vector<ByteSpan> parents)
@@ -472,6 +500,11 @@ void HexView::moveCaret(std::uint64_t pos, bool extend)
 
 void HexView::mousePressEvent(QMouseEvent* event)
 {
+    if (event->button() == Qt::LeftButton && isOnAddresses(event->position())) {
+        inMargin_ = true;
+        setHexAddresses(!hasHexAddresses());
+        return;
+    }
     inMargin_ = geometry().margin > 0 && event->position().x() >= geometry().marginX();
     if (inMargin_) {
         for (const MarginNote& note : notes()) {
@@ -504,6 +537,10 @@ void HexView::mousePressEvent(QMouseEvent* event)
 
 void HexView::mouseDoubleClickEvent(QMouseEvent* event)
 {
+    if (isOnAddresses(event->position())) { // the second of two quick clicks
+        mousePressEvent(event);
+        return;
+    }
     const auto hit = hitAt(event->position(), false);
     if (hit && hit->title && event->button() == Qt::LeftButton) {
         toggleFold(*hit->title);
@@ -555,9 +592,13 @@ void HexView::wheelEvent(QWheelEvent* event)
 
 void HexView::hoverAt(const QPointF& place)
 {
-    const auto hit = hitAt(place, false);
+    viewport()->setCursor(isOnAddresses(place) ? Qt::PointingHandCursor : Qt::IBeamCursor);
+    const auto hit = isOnAddresses(place) ? std::nullopt : hitAt(place, false);
     const core::FieldLeaf* const leaf = hit && !hit->title ? cache_.leafAt(hit->pos) : nullptr;
-    const ByteSpan span = leaf != nullptr ? ByteSpan{leaf->pos, leaf->length} : ByteSpan{};
+    ByteSpan span = leaf != nullptr ? ByteSpan{leaf->pos, leaf->length} : ByteSpan{};
+    if (leaf != nullptr && innerField_) {
+        span = innerField_(hit->pos).value_or(span);
+    }
     if (span != marks_.hovered) {
         setHovered(span);
         pointing_ = span.length > 0;

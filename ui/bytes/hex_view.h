@@ -40,12 +40,19 @@ public:
     void setPerRow(int bytes, bool named = false);
     void setCharacters(bool characters);
     void setColored(bool colored);
+    bool hasHexAddresses() const { return painter_.hasHexAddresses(); }
+    void setHexAddresses(bool hexadecimal);
+    /// In a narrow view the type is smaller and the margin gives way to the text.
+    bool isCompact() const { return compact_; }
     /// Shown in place of rows; empty: none.
     void setMessage(const QString& message);
     /// What the byte under the caret is, for a screen reader: "crc, 9C1F04A2".
     void setSpoken(const QString& words);
     /// Text of the tool tip over a byte.
     void setTip(std::function<QString(std::uint64_t pos)> tip) { tip_ = std::move(tip); }
+    /// The decoded field at a byte of a key or value, which the cache knows only as a whole.
+    using InnerField = std::function<std::optional<ByteSpan>(std::uint64_t pos)>;
+    void setInnerField(InnerField find) { innerField_ = std::move(find); }
 
     const HexLayout& layout() const { return layout_; }
     const HexGeometry& geometry() const { return painter_.geometry(); }
@@ -58,6 +65,7 @@ public:
     void setSelected(const ByteSpan& span, bool filled, std::vector<ByteSpan> parents);
     void setHovered(const ByteSpan& span);
     void setWrong(std::vector<ByteSpan> spans);
+    void setMatched(std::vector<ByteSpan> spans);
     std::uint64_t caret() const { return caret_; }
     /// Scrolls as little as needed so that the start of the range is seen, and all of it if it fits.
     void reveal(const ByteSpan& span);
@@ -103,6 +111,7 @@ private:
         std::optional<std::size_t> title = {};
     };
     std::optional<Hit> hitAt(const QPointF& place, bool nearest) const;
+    bool isOnAddresses(const QPointF& place) const;
     void rebuild(std::vector<HexRange> ranges);
     void setTop(std::uint64_t row);
     void restyle();
@@ -123,6 +132,7 @@ private:
     bool foldsAll_ = true;
     int perRow_ = 16;
     bool named_ = false;
+    bool compact_ = false;
     std::uint64_t top_ = 0;
     HexMarks marks_;
     std::uint64_t caret_ = 0;
@@ -130,11 +140,12 @@ private:
     int column_ = 0;   // where Up and Down stay
     QTimer dragTimer_; // scrolls on while the pointer is outside
     QPointF dragPlace_;
-    bool inMargin_ = false; // the last press
+    bool inMargin_ = false; // the last press was beside the bytes
     int wheelRest_ = 0;
     QString message_;
     QString spoken_;
     std::function<QString(std::uint64_t)> tip_;
+    InnerField innerField_;
     bool pointing_ = false; // what is hovered is under the pointer here
 };
 

@@ -25,6 +25,7 @@ ChartCanvas::ChartCanvas(QWidget* parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
+
     QChart* const all = chart();
     all->legend()->hide();
     all->setAnimationOptions(QChart::NoAnimation);
@@ -54,7 +55,7 @@ void ChartCanvas::setRanges(const QRectF& values)
 
 WidgetPicture ChartCanvas::wholePicture()
 {
-    const auto [title, axis] = heading_ ? heading_() : std::pair<QString, QWidget*>(accessibleName(), nullptr);
+    const auto [title, axis] = heading_ ? heading_() : Heading{.title = accessibleName()};
     return axis != nullptr ? WidgetPicture(title, {axis, this}) : WidgetPicture(title, {this});
 }
 
@@ -65,6 +66,7 @@ bool ChartCanvas::save(const QString& path)
         const bool known = QImageWriter::supportedImageFormats().contains(QFileInfo(path).suffix().toLower().toUtf8());
         return picture.image().save(known ? path : path + QStringLiteral(".png"));
     }
+
     QSvgGenerator generator;
     generator.setFileName(path);
     generator.setSize(picture.size());

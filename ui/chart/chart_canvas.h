@@ -17,9 +17,15 @@ class ChartCanvas : public QChartView {
 public:
     explicit ChartCanvas(QWidget* parent);
 
-    /// Its pictures begin with this title, and with the widget that shows its x axis. That may be null.
-    void setHeading(std::function<std::pair<QString, QWidget*>()> heading) { heading_ = std::move(heading); }
-    bool save(const QString& path); // .svg, else a picture of pixels; .png is added to a name without an extension
+    /// What a saved or copied picture has above the chart.
+    struct Heading {
+        QString title;
+        QWidget* axis = nullptr; // a widget that shows the x axis; may be null
+    };
+    void setHeading(std::function<Heading()> heading) { heading_ = std::move(heading); }
+
+    /// Writes the format that the extension names. A name without a known extension gets ".png".
+    bool save(const QString& path);
     void askToSave();
     void copy();
     /// What the picture says, for the clipboard and screen readers.
@@ -35,7 +41,7 @@ protected:
 private:
     WidgetPicture wholePicture();
 
-    std::function<std::pair<QString, QWidget*>()> heading_;
+    std::function<Heading()> heading_;
     QValueAxis* xAxis_;
     QValueAxis* yAxis_;
 };

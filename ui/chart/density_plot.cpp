@@ -1,3 +1,12 @@
+// IndexChart gives this widget a picture whose x values are already pixels. Zooming and panning are only signalled, and
+// come back as a new picture. setContent() turns the bars into area series, and drawForeground() notes in marks_ what
+// can be clicked.
+//
+// A bar is Read from the index, Estimated from the file sizes until then, or Wrong. A pin's `room` is the width of the
+// offsets that it stands for, and `exact` means that it stands at one entry. A `row` is the number of a segment. A Tint
+// is a colour of the theme, a Look is the colour and glyph of a severity, and scaled() adapts a length to the UI's
+// size.
+
 #include "ui/chart/density_plot.h"
 
 #include <QKeyEvent>
@@ -31,6 +40,7 @@ QColor faded(QColor color, float alpha)
     return color;
 }
 
+/// "4 KiB" instead of "4.0 KiB".
 QString gapText(std::int64_t bytes)
 {
     return formatBytes(static_cast<std::uint64_t>(bytes))
@@ -63,13 +73,16 @@ void DensityPlot::setContent(Content content)
 {
     content_ = std::move(content);
     hasTxnLane_ = std::ranges::count(picture().pins, IndexFile::TxnIndex, &Picture::Pin::file) > 0;
-    std::array<QList<QPointF>, 3 * kStrips> outlines;
+
+    std::array<QList<QPointF>, (kBarKinds * kStrips)> outlines;
     for (std::size_t drawn = 0; const Picture::Bar& bar : picture().bars) {
         const double height = picture().heightOf(bar.bytes);
         const double right = std::min(bar.right, content_.right);
-        outlines.at(static_cast<std::size_t>(bar.kind) * kStrips + drawn++ * kStrips / picture().bars.size())
+        const std::size_t strip = drawn++ * kStrips / picture().bars.size();
+        outlines.at(static_cast<std::size_t>(bar.kind) * kStrips + strip)
             << QPointF(bar.left, 0) << QPointF(bar.left, height) << QPointF(right, height) << QPointF(right, 0);
     }
+
     arrange();
     for (std::size_t i = 0; i < series_.size(); ++i) {
         series_.at(i)->setVisible(!outlines.at(i).isEmpty());
@@ -81,15 +94,18 @@ void DensityPlot::arrange()
 {
     const Tints tints = Tints::current();
     const QColor bar = tints.color(Tint::Series1);
-    const std::array colors{faded(bar, 0.62F), faded(bar, 0.22F), tints.foreground(Look::Wrong)};
+    const std::array colors{faded(bar, 0.62F), faded(bar, 0.22F),
+                            tints.foreground(Look::Wrong)}; // read, estimated, wrong
     for (std::size_t i = 0; i < series_.size(); ++i) {
         series_.at(i)->setBrush(colors.at(i / kStrips));
     }
+
     const double top = scaled(kTitleHeight);
     const QRectF plot(content_.left, top, content_.right - content_.left,
                       viewport()->height() - top - scaled(kLaneHeight) * (hasTxnLane_ ? 2 : 1) - 2);
     if (std::exchange(plot_, plot) != plot && plot.width() > 1 && plot.height() > 1) {
         chart()->setPlotArea(plot);
+        // The bars' x values are pixels of this widget, and their heights are shares of the plot.
         setRanges({plot.left(), 0, plot.width(), 1});
     }
     setAccessibleName(tr("Bytes a fetch must scan"));
@@ -107,12 +123,25 @@ double DensityPlot::yOf(std::int64_t bytes) const
     return std::round(plot_.bottom() - picture().heightOf(bytes) * plot_.height());
 }
 
+/// The y of the pins of this kind of index file.
 double DensityPlot::middleOf(IndexFile file) const
 {
-    return file == IndexFile::OffsetIndex ? std::round(plot_.top() + plot_.height() * 0.48)
-                                          : plot_.bottom() + scaled(kLaneHeight) * (static_cast<int>(file) - 0.5) + 1;
+    if (file == IndexFile::OffsetIndex) {
+        return std::round(plot_.top() + plot_.height() * 0.48);
+    }
+    const double lanesBelowPlot = file == IndexFile::TimeIndex ? 0.5 : 1.5;
+    return plot_.bottom() + scaled(kLaneHeight) * lanesBelowPlot + 1;
 }
 
+IndexFile DensityPlot::fileAt(double y) const
+{
+    if (hasTxnLane_ && y > plot_.bottom() + scaled(kLaneHeight)) {
+        return IndexFile::TxnIndex;
+    }
+    return y > plot_.bottom() ? IndexFile::TimeIndex : IndexFile::OffsetIndex;
+}
+
+/// If the pin has room for a label, the glyph moves left so that both together are centred.
 QRectF DensityPlot::placeOf(const Picture::Pin& pin) const
 {
     const double size = scaled(kPinSize);
@@ -132,6 +161,9 @@ QString DensityPlot::summary() const
     for (const Picture::Box& box : picture().boxes) {
         largest = std::max(largest, box.bytes);
         parts << localized(box.label);
+    }
+    for (const Picture::Hole& hole : picture().holes) {
+        parts << localized(hole.label);
     }
     for (const Picture::Pin& pin : picture().pins) {
         parts << localized(pin.label);
@@ -159,47 +191,86 @@ QString DensityPlot::tipAt(const QPointF& point) const
 
 void DensityPlot::drawBackground(QPainter* painter, const QRectF& rect)
 {
+    painter->fillRect(rect, Tints::current().color(Tint::Base));
+    drawTitle(*painter);
+    drawGrid(*painter);
+    drawLanes(*painter);
+}
+
+/// The legend of the dashed line is at the right, and the title and the subtitle take what is left.
+void DensityPlot::drawTitle(QPainter& painter) const
+{
     const Tints tints = Tints::current();
-    const QColor quiet = tints.color(Tint::Text2);
-    painter->fillRect(rect, tints.color(Tint::Base));
     const QString legend = QStringLiteral("index.interval.bytes ") + formatCount(content_.interval);
     const double legendWidth = QFontMetricsF(bold(smallFont())).horizontalAdvance(legend) + 1;
     QRectF line(kEdgeMargin, 0, viewport()->width() - kEdgeMargin - scaled(40), scaled(kTitleHeight) - 6);
-    drawElided(painter, line, legend, bold(smallFont()), tints.color(Tint::Series2), Qt::AlignRight);
+    drawElided(&painter, line, legend, bold(smallFont()), tints.color(Tint::Series2), Qt::AlignRight);
     line.setRight(line.right() - legendWidth - 36);
-    painter->setPen(intervalPen());
-    painter->drawLine(QLineF(line.right() + 4, line.center().y(), line.right() + 30, line.center().y()));
-    drawElided(painter, line, accessibleName(), bold(bodyFont()), tints.color(Tint::Text));
-    line.setLeft(line.left() + painter->fontMetrics().horizontalAdvance(accessibleName()) + 10);
-    drawElided(painter, line, tr("gap between index entries, logarithmic scale"), secondaryFont(), quiet);
+    painter.setPen(intervalPen());
+    painter.drawLine(QLineF(line.right() + 4, line.center().y(), line.right() + 30, line.center().y()));
 
+    drawElided(&painter, line, accessibleName(), bold(bodyFont()), tints.color(Tint::Text));
+    line.setLeft(line.left() + painter.fontMetrics().horizontalAdvance(accessibleName()) + 10);
+    drawElided(&painter, line, tr("gap between index entries, logarithmic scale"), secondaryFont(),
+               tints.color(Tint::Text2));
+}
+
+/// A line at each power of four, labelled where there is room, and the borders between segments.
+void DensityPlot::drawGrid(QPainter& painter) const
+{
+    const Tints tints = Tints::current();
     const double textHeight = QFontMetricsF(smallFont()).height();
-    double taken = -textHeight;
+    double lastLabel = -textHeight;
     for (std::int64_t bytes = picture().ceiling; bytes > picture().floor; bytes /= 4) {
         const double y = yOf(bytes);
-        painter->fillRect(QRectF(plot_.left(), y, plot_.width(), 1), faded(tints.color(Tint::Line), 0.6F));
-        if (y - taken >= textHeight - 2) {
-            drawElided(painter, {0, y - textHeight, plot_.left() - 8, 2 * textHeight}, gapText(bytes), smallFont(),
-                       quiet, Qt::AlignRight);
-            taken = y;
+        painter.fillRect(QRectF(plot_.left(), y, plot_.width(), 1), faded(tints.color(Tint::Line), 0.6F));
+        if (y - lastLabel >= textHeight - 2) {
+            drawElided(&painter, {0, y - textHeight, plot_.left() - 8, 2 * textHeight}, gapText(bytes), smallFont(),
+                       tints.color(Tint::Text2), Qt::AlignRight);
+            lastLabel = y;
         }
     }
+
     for (const double border : picture().borders) {
-        painter->fillRect(QRectF(std::round(border) - 1, plot_.top(), 1, viewport()->height() - plot_.top() - 4),
-                          faded(tints.color(Tint::Line), 0.6F));
+        painter.fillRect(QRectF(std::round(border) - 1, plot_.top(), 1, viewport()->height() - plot_.top() - 4),
+                         faded(tints.color(Tint::Line), 0.6F));
     }
-    painter->fillRect(QRectF(plot_.left(), plot_.bottom(), plot_.width(), 1), tints.color(Tint::LineStrong));
+    painter.fillRect(QRectF(plot_.left(), plot_.bottom(), plot_.width(), 1), tints.color(Tint::LineStrong));
+}
+
+/// The names of the lanes below the plot, and the entries of the time index.
+void DensityPlot::drawLanes(QPainter& painter) const
+{
+    const Tints tints = Tints::current();
+    const double textHeight = QFontMetricsF(smallFont()).height();
     const auto name = [&](IndexFile file, const QString& text) {
-        drawElided(painter, {kEdgeMargin, middleOf(file) - textHeight, plot_.left() - kEdgeMargin, 2 * textHeight},
-                   text, smallFont(), quiet);
+        drawElided(&painter, {kEdgeMargin, middleOf(file) - textHeight, plot_.left() - kEdgeMargin, 2 * textHeight},
+                   text, smallFont(), tints.color(Tint::Text2));
     };
     name(IndexFile::TimeIndex, tr("Time index"));
     name(IndexFile::TxnIndex, hasTxnLane_ ? QString::fromLatin1(core::suffixOf(IndexFile::TxnIndex)) : QString());
+
     for (const Picture::Bar& tick : picture().times) {
-        painter->fillRect(
+        painter.fillRect(
             QRectF(tick.left, middleOf(IndexFile::TimeIndex) - scaled(5), tick.right - tick.left, scaled(10)),
             tick.kind == Picture::Bar::Kind::Wrong ? tints.foreground(Look::Wrong)
                                                    : faded(tints.color(Tint::Series3), 0.55F));
+    }
+}
+
+void DensityPlot::drawHoles(QPainter& painter)
+{
+    const Tints tints = Tints::current();
+    for (const Picture::Hole& hole : picture().holes) {
+        const QColor ink = hole.isLoss ? tints.foreground(Look::Loss) : tints.color(Tint::Text2);
+        const QRectF area(QPointF(std::round(hole.left), plot_.top()),
+                          QPointF(std::round(hole.right) - 1, plot_.bottom()));
+        drawRounded(&painter, area.translated(0.5, 0.5), QPen(ink, 1, Qt::DashLine), tints.color(Tint::Base), 0);
+
+        const QString label = localized(hole.label);
+        if (QFontMetricsF(bold(smallFont())).horizontalAdvance(label) + scaled(6) <= area.width()) {
+            drawElided(&painter, area, label, bold(smallFont()), ink, Qt::AlignHCenter);
+        }
     }
 }
 
@@ -216,6 +287,7 @@ void DensityPlot::drawBoxes(QPainter& painter)
         if (box.label.empty()) {
             continue;
         }
+
         const QString title = localized(box.label);
         const QFontMetricsF metrics(bold(smallFont()));
         const double width = std::max(metrics.horizontalAdvance(title), metrics.horizontalAdvance(gapText(box.bytes)));
@@ -227,7 +299,7 @@ void DensityPlot::drawBoxes(QPainter& painter)
         drawElided(&painter, first, title, bold(smallFont()), ink, Qt::AlignHCenter);
         drawElided(&painter, first.translated(0, first.height()), gapText(box.bytes), smallFont(), ink,
                    Qt::AlignHCenter);
-        marks_.emplace_back(label, Chosen{box.row, IndexFile::OffsetIndex});
+        marks_.push_back({label, Chosen{box.row, IndexFile::OffsetIndex}});
     }
 }
 
@@ -236,8 +308,10 @@ void DensityPlot::drawPins(QPainter& painter)
 {
     const Tints tints = Tints::current();
     const auto isFree = [this](const QRectF& area) {
-        return std::ranges::none_of(marks_, [&area](const auto& mark) { return mark.first.intersects(area); });
+        return std::ranges::none_of(marks_, [&area](const Mark& mark) { return mark.area.intersects(area); });
     };
+
+    // Choose the glyphs; the pins come worst first. A pin at a single entry also gets a line down to the axis.
     std::vector<const Picture::Pin*> drawn;
     for (const Picture::Pin& pin : picture().pins) {
         if (pin.file == IndexFile::OffsetIndex && pin.exact) {
@@ -245,13 +319,16 @@ void DensityPlot::drawPins(QPainter& painter)
                                     QPointF(std::round(pin.x) + 1, plot_.bottom())),
                              tints.foreground(lookOf(pin.severity)));
         }
-        if (std::ranges::none_of(drawn, [&](const Picture::Pin* other) {
-                return other->file == pin.file && std::abs(other->x - pin.x) < scaled(kPinSize) * 0.6;
-            })) {
+        const auto collides = [&](const Picture::Pin* other) {
+            return other->file == pin.file && std::abs(other->x - pin.x) < scaled(kPinSize) * 0.6;
+        };
+        if (std::ranges::none_of(drawn, collides)) {
             drawn.push_back(&pin);
-            marks_.emplace_back(placeOf(pin), Chosen{pin.row, pin.file});
+            marks_.push_back({placeOf(pin), Chosen{pin.row, pin.file}});
         }
     }
+
+    // A label goes to the right of its glyph, or else to the left, or else nowhere.
     const QFontMetricsF metrics(bold(smallFont()));
     for (const Picture::Pin* const pin : drawn) {
         const QRectF place = placeOf(*pin);
@@ -263,11 +340,13 @@ void DensityPlot::drawPins(QPainter& painter)
                 painter.fillRect(label.united(place), faded(tints.color(Tint::Base), 0.92F));
                 drawElided(&painter, label, words, bold(smallFont()), tints.foreground(lookOf(pin->severity)),
                            Qt::AlignHCenter);
-                marks_.emplace_back(label, Chosen{pin->row, pin->file});
+                marks_.push_back({label, Chosen{pin->row, pin->file}});
                 break;
             }
         }
     }
+
+    // The glyphs are painted in reverse, so that the worst is on top.
     for (auto pin = drawn.rbegin(); pin != drawn.rend(); ++pin) {
         const QRectF place = placeOf(**pin);
         if (content_.chosen == Chosen{(*pin)->row, (*pin)->file}) {
@@ -281,12 +360,14 @@ void DensityPlot::drawPins(QPainter& painter)
 void DensityPlot::drawForeground(QPainter* painter, const QRectF&)
 {
     marks_.clear();
-    if (const std::optional<double> x = content_.cursor; x >= plot_.left() && x <= plot_.right()) {
-        painter->fillRect(QRectF(std::round(*x), plot_.top(), 1, plot_.height()), Tints::current().color(Tint::Accent));
-    }
     drawBoxes(*painter);
     painter->setPen(intervalPen());
     painter->drawLine(QLineF(plot_.left(), yOf(content_.interval), plot_.right(), yOf(content_.interval)));
+    drawHoles(*painter);
+    // Without a cursor, the first comparison is false.
+    if (const std::optional<double> x = content_.cursor; x >= plot_.left() && x <= plot_.right()) {
+        painter->fillRect(QRectF(std::round(*x), plot_.top(), 1, plot_.height()), Tints::current().color(Tint::Accent));
+    }
     drawPins(*painter);
     if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
         drawFocus(painter, viewport()->rect(), false);
@@ -302,6 +383,7 @@ void DensityPlot::mousePressEvent(QMouseEvent* event)
 void DensityPlot::mouseMoveEvent(QMouseEvent* event)
 {
     const double moved = pressedX_.value_or(event->position().x()) - event->position().x();
+    // A press stays a click until the pointer has moved 5 pixels.
     if (pressedX_ && (dragged_ || std::abs(moved) >= 5)) {
         dragged_ = true;
         pressedX_ = event->position().x();
@@ -315,15 +397,13 @@ void DensityPlot::mouseReleaseEvent(QMouseEvent* event)
     if (!std::exchange(pressedX_, {}) || dragged_) {
         return;
     }
-    const auto mark = std::ranges::find_if(marks_, [&point](const auto& each) { return each.first.contains(point); });
+
+    const auto mark = std::ranges::find_if(marks_, [&point](const Mark& each) { return each.area.contains(point); });
     if (mark != marks_.end()) {
-        const Chosen chosen = mark->second;
-        emit faultChosen(chosen.first, chosen.second);
+        const auto [row, file] = mark->file;
+        emit faultChosen(row, file);
     } else if (point.x() >= plot_.left() && point.y() >= plot_.top()) {
-        const bool inTxnLane = hasTxnLane_ && point.y() > plot_.bottom() + scaled(kLaneHeight);
-        emit placeChosen(point.x(), inTxnLane                    ? IndexFile::TxnIndex
-                                    : point.y() > plot_.bottom() ? IndexFile::TimeIndex
-                                                                 : IndexFile::OffsetIndex);
+        emit placeChosen(point.x(), fileAt(point.y()));
     }
 }
 
@@ -333,6 +413,7 @@ void DensityPlot::wheelEvent(QWheelEvent* event)
     if (std::abs(turn.x()) > std::abs(turn.y()) || event->modifiers().testFlag(Qt::ShiftModifier)) {
         emit panned(-(turn.x() + turn.y()));
     } else {
+        // One notch of the wheel is 120. A factor below 1 zooms in.
         emit zoomed(event->position().x(), std::pow(1.4, -turn.y() / 120.0));
     }
     event->accept();

@@ -1,3 +1,8 @@
+// The chart of a consumer group's committed offset. Each point (core::MinMax) is a span of time that starts at `x`,
+// with the lowest and the highest offset in it. The line shows the highest, and the table shows both.
+//
+// A TimelineScale maps a range of 64-bit values to pixels and back. A Tint is a colour of the theme.
+
 #include "ui/chart/history_chart.h"
 
 #include <QAccessible>
@@ -23,6 +28,8 @@
 
 namespace ui {
 
+/// Qt Charts draws only the line, in coordinates from 0 to 1, because its doubles cannot hold every 64-bit value. The
+/// grid, the labels and the crosshair are painted here.
 class HistoryChart::Plot : public ChartCanvas {
 public:
     explicit Plot(QWidget* parent)
@@ -42,11 +49,15 @@ public:
     {
         points_ = points;
         current_.reset();
+
+        // The time axis is 5 % longer than the data, so that the last step can be seen.
         times_ = {points.front().x, points.back().x};
-        times_.to += std::min(static_cast<std::int64_t>(times_.span() / 20),
-                              INT64_MAX - std::max<std::int64_t>(times_.to, 0)); // shows the last step
+        times_.to +=
+            std::min(static_cast<std::int64_t>(times_.span() / 20), INT64_MAX - std::max<std::int64_t>(times_.to, 0));
         values_ = {std::ranges::min(points, {}, &core::MinMax::min).min,
                    std::ranges::max(points, {}, &core::MinMax::max).max};
+
+        // Each step reaches to the right edge, until the next point shortens it.
         const TimelineScale across(times_, 0, 1);
         const TimelineScale up(values_, 0, 1);
         QList<QPointF> steps;
@@ -84,6 +95,7 @@ protected:
             drawElided(painter, {0, yOf(value) - 10, plot_.left() - 7, 20}, formatOffset(value), smallFont(), quiet,
                        Qt::AlignRight);
         }
+
         const double each = scaled(150);
         const std::vector<std::int64_t> ticks = roundValues(timeScale(), each, roundTimes());
         const std::int64_t distance = ticks.size() > 1 ? ticks[1] - ticks[0] : 0;
@@ -107,6 +119,7 @@ protected:
             drawRounded(painter, {at - QPointF(4, 4), QSizeF(9, 9)}, Qt::NoPen, tints.color(Tint::Accent), 5);
             QRectF box(at.x() + 10, plot_.top() + 4, QFontMetricsF(bold(smallFont())).horizontalAdvance(summary()) + 16,
                        scaled(22));
+            // Near the right edge, the label goes to the left of the crosshair.
             box.moveRight(box.right() > plot_.right() ? std::max(at.x() - 10, box.width()) : box.right());
             drawRounded(painter, box, tints.color(Tint::LineStrong), tints.color(Tint::Raised), 4);
             drawElided(painter, box, summary(), bold(smallFont()), tints.color(Tint::Text), Qt::AlignHCenter);
@@ -130,13 +143,18 @@ protected:
     void keyPressEvent(QKeyEvent* event) override
     {
         const std::size_t last = points_.size() - 1;
+        // Without points, no key but Copy does anything.
         const int key = points_.empty() ? 0 : event->key();
         if (event->matches(QKeySequence::Copy)) {
             copy();
-        } else if (key == Qt::Key_Home || key == Qt::Key_Right) {
-            setCurrent(key == Qt::Key_Home || !current_ ? 0 : std::min(last, *current_ + 1));
-        } else if (key == Qt::Key_End || key == Qt::Key_Left) {
-            setCurrent(key == Qt::Key_End || !current_ ? last : std::max<std::size_t>(1, *current_) - 1);
+        } else if (key == Qt::Key_Home) {
+            setCurrent(std::size_t{0});
+        } else if (key == Qt::Key_End) {
+            setCurrent(last);
+        } else if (key == Qt::Key_Right) {
+            setCurrent(current_ ? std::min(last, *current_ + 1) : 0);
+        } else if (key == Qt::Key_Left) {
+            setCurrent(current_ ? std::max<std::size_t>(1, *current_) - 1 : last);
         } else {
             event->ignore(); // arrows must not scroll the scene
         }
@@ -194,7 +212,7 @@ HistoryChart::HistoryChart(QWidget* parent)
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignRight | Qt::AlignVCenter);
     listed_->setCheckable(true);
     plot_->setHeading([this] {
-        return std::pair<QString, QWidget*>(title_->text() + QStringLiteral(" · ") + window()->windowTitle(), nullptr);
+        return ChartCanvas::Heading{.title = title_->text() + QStringLiteral(" · ") + window()->windowTitle()};
     });
     connect(plot_, &ChartCanvas::failed, subtitle_, &ElidedLabel::setText);
     afterRestyle(this, [this] { refresh(); });
@@ -217,8 +235,11 @@ void HistoryChart::refresh()
     listed_->setText(tr("Table"));
     listed_->setToolTip(tr("Show the data as a table"));
     setName(save_, tr("Save as PNG or SVG…"));
+
     plot_->setVisible(!listed_->isChecked());
     table_->setVisible(listed_->isChecked());
+
+    // The table is filled only while it is shown.
     model_->setRowCount(0);
     model_->setHorizontalHeaderLabels({tr("Time"), tr("Lowest"), tr("Highest")});
     for (const core::MinMax& point : listed_->isChecked() ? plot_->points() : std::vector<core::MinMax>()) {

@@ -28,7 +28,7 @@ private:
 
     QLabel* title_;
     ElidedLabel* subtitle_;
-    QPushButton* listed_;
+    QPushButton* listed_; // checked while the table replaces the plot
     QWidget* save_;
     Plot* plot_;
     RowTable* table_;

@@ -1,3 +1,8 @@
+// The panel only puts into words what the offset summary (core::Account) has found. Its three parts are:
+// - what became of the offsets: fateHeadline() and showStory()
+// - "How Seglens knows": a claim with its proof for each core::Witness, which is a file or setting that shows it
+// - "How to get them back": wayBack()
+
 #include "ui/details/absence_panel.h"
 
 #include <QAction>
@@ -37,8 +42,10 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
     const QString at = formatOffset(witness.offset.value);
     const QString file = shortenedName(decodedName(witness.fileName()));
     const QString reached = AbsenceText::tr("The log had reached offset %1.").arg(at);
-    const QString uncompacted = AbsenceText::tr("Compaction did not remove them.");
+    const QString uncompacted = AbsenceText::tr("Compaction did not remove the records.");
+
     switch (witness.kind) {
+    // These show that the offsets were written and are no longer here.
     case Kind::NextBatch:
         return {AbsenceText::tr("The log continues at %1.").arg(at),
                 AbsenceText::tr("Kafka assigns offsets without gaps.")};
@@ -46,8 +53,10 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
         return {AbsenceText::tr("The next segment begins at %1.").arg(at),
                 AbsenceText::tr("Kafka assigns offsets without gaps.")};
     case Kind::Snapshot:
+        // Kafka names a snapshot after the log end offset at the time of writing. Beyond the end of the log, it shows
+        // how far the log had come. Elsewhere it is a trace of a segment, because each roll writes one.
         if (range.location == RangeLocation::End) {
-            return {reached, AbsenceText::tr("%1 was written there.").arg(file)};
+            return {reached, AbsenceText::tr("%1 was written at that offset.").arg(file)};
         }
         [[fallthrough]];
     case Kind::OffsetIndex:
@@ -60,7 +69,7 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
                 AbsenceText::tr("Its .log file is empty, but its indexes are not.")};
     case Kind::CutSegment:
         return {AbsenceText::tr("Segment %1 was longer.").arg(at),
-                AbsenceText::tr("Its time index reaches beyond its .log file.")};
+                AbsenceText::tr("Its time index points past the end of its .log file.")};
     case Kind::HighWatermark:
         return {AbsenceText::tr("The high watermark is %1.").arg(at), QStringLiteral("replication-offset-checkpoint")};
     case Kind::RecoveryPoint:
@@ -69,12 +78,15 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
     case Kind::LeaderEpochs:
         return {AbsenceText::tr("A leader epoch begins at %1.").arg(at), QStringLiteral("leader-epoch-checkpoint")};
     case Kind::LastUpload:
-        return {AbsenceText::tr("They are not in tiered storage."),
+        return {AbsenceText::tr("The records are not in tiered storage."),
                 AbsenceText::tr("The last upload ends before offset %1.").arg(at)};
     case Kind::OtherReplica:
         return {AbsenceText::tr("The records were written."), AbsenceText::tr("Another replica has them.")};
     case Kind::Journal:
-        return {AbsenceText::tr("A repair gave them up."), AbsenceText::tr("Its journal names these offsets.")};
+        return {AbsenceText::tr("The records were accepted as lost during a repair."),
+                AbsenceText::tr("The repair's journal lists these offsets.")};
+
+    // Compaction also leaves gaps. These witnesses speak against that explanation, or show that records were there.
     case Kind::CleanupPolicy:
         return {uncompacted, AbsenceText::tr("cleanup.policy does not include compact.")};
     case Kind::NoOverride:
@@ -83,16 +95,20 @@ Testimony testimonyOf(const core::Witness& witness, const core::AccountRange& ra
         return {AbsenceText::tr("The records were written."),
                 AbsenceText::tr("A producer's sequence numbers jump here.")};
     case Kind::NullKey:
-        return {uncompacted, AbsenceText::tr("Offset %1 has no key, which a compacted topic would reject.").arg(at)};
+        return {uncompacted,
+                AbsenceText::tr("The record at offset %1 has no key, so a compacted topic would have rejected it.")
+                    .arg(at)};
     case Kind::RepeatedKey:
         return {uncompacted,
-                AbsenceText::tr("The key of offset %1 occurs again, and both records are still here.").arg(at)};
+                AbsenceText::tr("The key of the record at offset %1 occurs again, and both records are still here.")
+                    .arg(at)};
     case Kind::NotCleaned:
-        return {uncompacted, AbsenceText::tr("The cleaner has only come as far as offset %1.").arg(at)};
+        return {uncompacted, AbsenceText::tr("The log cleaner has only reached offset %1.").arg(at)};
     }
     return {};
 }
 
+/// Whether the range begins at a segment of which an index or a snapshot is left, but no .log file.
 bool lacksSegment(const core::AccountRange& range)
 {
     return range.location == RangeLocation::BetweenSegments &&
@@ -100,6 +116,8 @@ bool lacksSegment(const core::AccountRange& range)
                                [&](const auto& each) { return each.isOrphan() && each.offset == range.offsets.from; });
 }
 
+/// NotSent means that the broker has the .log file, and only this copy of its files leaves it out. `unless` names an
+/// unknown fact that would explain missing offsets: compaction, or that only the newest segments were copied.
 QString fateHeadline(const core::AccountRange& range, bool byRetention)
 {
     using State = core::OffsetState;
@@ -111,13 +129,14 @@ QString fateHeadline(const core::AccountRange& range, bool byRetention)
     case State::Compacted:
         return AbsenceText::tr("Removed by compaction.");
     case State::GivenUp:
-        return AbsenceText::tr("Given up in a repair.");
+        return AbsenceText::tr("Accepted as lost in a repair.");
     case State::NotSent:
         return AbsenceText::tr("Not included in this copy.");
     default:
-        return range.unless != core::AccountRange::Unless::Nothing ? AbsenceText::tr("Possibly missing.")
-               : lacksSegment(range)                               ? AbsenceText::tr("Missing, with the whole segment.")
-                                                                   : AbsenceText::tr("Missing.");
+        if (range.unless != core::AccountRange::Unless::Nothing) {
+            return AbsenceText::tr("Possibly missing.");
+        }
+        return lacksSegment(range) ? AbsenceText::tr("The whole segment is missing.") : AbsenceText::tr("Missing.");
     }
 }
 
@@ -125,25 +144,68 @@ QString wayBack(const core::AccountRange& range)
 {
     using State = core::OffsetState;
     if (range.state == State::Tiered || range.uploaded) {
-        return AbsenceText::tr("Tiered storage has them. The broker fetches them from there when a consumer asks.");
+        return AbsenceText::tr(
+            "The records are in tiered storage. The broker fetches them when a consumer requests them.");
     }
     if (range.state == State::NotSent || range.unless == core::AccountRange::Unless::NotCopied) {
         return AbsenceText::tr("Ask for the other .log files of this partition.");
     }
     if (range.state == State::Deleted || range.state == State::Compacted) {
-        return AbsenceText::tr("Kafka removed them on purpose. Only an older backup can still have them.");
+        return AbsenceText::tr("Kafka removed the records on purpose. Only an older backup can still have them.");
     }
     return range.onOtherReplica
-               ? AbsenceText::tr("Another replica has them intact, and the repair plan copies them from there.")
-               : AbsenceText::tr("Another replica may still have them. Replication never fills a gap, so they "
+               ? AbsenceText::tr(
+                     "The records are intact on another replica, and the repair plan copies them from there.")
+               : AbsenceText::tr("Another replica may still have the records. Replication never fills a gap, so they "
                                  "must be copied.");
+}
+
+/// If the check found a jump in a producer's sequence numbers at the end of the range, its numbers replace the general
+/// proof of the same claim.
+void addSequenceJumps(std::vector<Testimony>& all, const core::AccountRange& range,
+                      std::span<const core::Finding> findings)
+{
+    for (const core::Finding& finding : findings) {
+        const auto before = finding.evidence.find("sequenceBefore");
+        const auto after = finding.evidence.find("baseSequence");
+        const auto producer = finding.evidence.find("producerId");
+        if (before && after && producer && !finding.places.empty() &&
+            finding.places.front().offset == range.offsets.to) {
+            const QString claim = AbsenceText::tr("The records were written.");
+            std::erase_if(all, [&claim](const Testimony& each) { return each.claim == claim; });
+            all.push_back(
+                {claim, AbsenceText::tr("Producer %1 jumps from sequence %2 to %3 here.")
+                            .arg(localized(*producer), formatCount(before->number), formatCount(after->number))});
+        }
+    }
+}
+
+/// A claim that several witnesses make is shown once, with the first proof.
+QString testimonyHtml(const std::vector<Testimony>& all, int spacing)
+{
+    QString html;
+    for (auto each = all.begin(); each != all.end(); ++each) {
+        const bool isRepeated =
+            std::any_of(all.begin(), each, [&](const Testimony& other) { return other.claim == each->claim; });
+        if (!isRepeated) {
+            html += QStringLiteral("<p style='margin:0 0 %4px 0'><b>%1</b><br><span style='color:%2'>%3</span></p>")
+                        .arg(each->claim.toHtmlEscaped(), Tints::current().color(Tint::Text2).name(),
+                             each->proof.toHtmlEscaped(), QString::number(spacing));
+        }
+    }
+    return html;
 }
 
 } // namespace
 
 QFont explainingFont(QFont font, int height)
 {
-    const int percent = height >= scaled(400) ? 125 : height >= scaled(280) ? 110 : 100;
+    int percent = 100;
+    if (height >= scaled(400)) {
+        percent = 125;
+    } else if (height >= scaled(280)) {
+        percent = 110;
+    }
     font.setPixelSize(QFontInfo(font).pixelSize() * percent / 100);
     return font;
 }
@@ -159,7 +221,7 @@ void askForReplica(const ViewContext& context)
     }
 }
 
-AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent)
+AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orientation orientation)
     : QWidget(parent)
     , context_(context)
     , headline_(plainLabel({}, this))
@@ -173,6 +235,7 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent)
 {
     setObjectName(QStringLiteral("absence"));
     witnesses_->setTextFormat(Qt::RichText);
+
     const auto column = [this](const std::vector<BoxItem>& items, Qt::Edges line) {
         auto* const body = new QWidget;
         layColumn(body, items, {scaled(22), scaled(12), scaled(16), scaled(6)}, scaled(8))->addStretch();
@@ -182,9 +245,18 @@ AbsencePanel::AbsencePanel(const ViewContext& context, QWidget* parent)
         setGround(body, Tint::Base, line);
         return area;
     };
-    layRow(this, {{column({headline_, story_, times_}, {}), 30},
-                  {column({knowsTitle_, witnesses_}, Qt::LeftEdge), 38},
-                  {column({backTitle_, back_, {add_, 0, Qt::AlignLeading}}, Qt::LeftEdge), 32}});
+    const BoxItem addButton(add_, 0, Qt::AlignLeading);
+    if (orientation == Qt::Horizontal) {
+        layRow(this, {{column({headline_, story_, times_}, {}), 30},
+                      {column({knowsTitle_, witnesses_}, Qt::LeftEdge), 38},
+                      {column({backTitle_, back_, addButton}, Qt::LeftEdge), 32}});
+    } else {
+        const BoxItem gap = boxGap(scaled(6));
+        layRow(
+            this,
+            {column({headline_, story_, times_, gap, knowsTitle_, witnesses_, gap, backTitle_, back_, addButton}, {})});
+    }
+
     connect(&ShownAccount::of(context.document), &ShownAccount::changed, this, &AbsencePanel::refresh);
     onRestyle(this, [this] { refresh(); });
     onEvent(this, {QEvent::Resize}, [this] { refresh(); });
@@ -202,6 +274,13 @@ void AbsencePanel::setAdvice(const QString& advice)
     refresh();
 }
 
+QFont AbsencePanel::fontForRoom(const QFont& base) const
+{
+    // The vertical layout has all three parts in a single column.
+    const int partsBelowEachOther = layout()->count() == 1 ? 3 : 1;
+    return explainingFont(base, height() / partsBelowEachOther);
+}
+
 void AbsencePanel::refresh()
 {
     const std::shared_ptr<const core::Account> account = ShownAccount::of(context_.document).account();
@@ -209,41 +288,52 @@ void AbsencePanel::refresh()
     if (range == nullptr) {
         return;
     }
-    const QString first = formatOffset(range->offsets.from.value);
-    const QString last = formatOffset(range->offsets.to.value - 1);
-    const bool isLoss = Fate{range->state, range->unless}.isLoss();
-    const bool isDated = range->writtenAfter && range->writtenBefore && core::isLostOrNotSent(range->state);
-    QStringList story;
-    if (!isLoss) { // the times have their own lines
-        core::Account undated{{*range}, account->byRetention};
-        undated.ranges.front().writtenAfter.reset();
-        story << localized(core::fateSentence(undated, offset_));
-    } else {
-        story << (lacksSegment(*range) ? tr("The .log file of segment %1 was deleted or lost.").arg(first)
-                                       : tr("Nothing explains why offsets %1 to %2 are gone.").arg(first, last))
-              << (range->inferred ? tr("The files suggest this, but do not prove it.") : QString());
-    }
-    story << (isDated ? tr("The records were written:") : QString());
-    headline_->setFont(explainingFont(headlineFont(), height()));
+
+    headline_->setFont(fontForRoom(headlineFont()));
     for (QLabel* const label : {story_, witnesses_, back_}) {
-        label->setFont(explainingFont(bodyFont(), height()));
+        label->setFont(fontForRoom(bodyFont()));
     }
     headline_->setText(fateHeadline(*range, account->byRetention));
-    story_->setText(paragraphOf(story));
-    const auto time = [](core::TimestampMs at) { return formatTime(at.value) + u' ' + zoneName(); };
-    times_->setFacts(isDated ? FactList::Facts{{tr("after"), time(*range->writtenAfter)},
-                                               {tr("before"), time(*range->writtenBefore)}}
-                             : FactList::Facts());
+    showStory(*range, account->byRetention);
+
     for (const auto& [label, text] :
          {std::pair(knowsTitle_, tr("How Seglens knows")), std::pair(backTitle_, tr("How to get them back"))}) {
         label->setText(text);
         setQuiet(label, bold(secondaryFont()));
     }
     showWitnesses(*range);
+
+    const bool isLoss = Fate{range->state, range->unless}.isLoss();
     back_->setText(advice_.isEmpty() || isLoss ? wayBack(*range) : advice_);
     add_->setText(tr("Add a replica…"));
     add_->setIcon(icon(QStringLiteral("plus")));
     add_->setVisible(core::isLostOrNotSent(range->state) && !range->onOtherReplica && !range->uploaded);
+}
+
+void AbsencePanel::showStory(const core::AccountRange& range, bool byRetention)
+{
+    QStringList story;
+    if (Fate{range.state, range.unless}.isLoss()) {
+        const QString first = formatOffset(range.offsets.from.value);
+        const QString last = formatOffset(range.offsets.to.value - 1);
+        story << (lacksSegment(range) ? tr("The .log file of segment %1 was deleted or lost.").arg(first)
+                                      : tr("Offsets %1 to %2 are missing for an unknown reason.").arg(first, last));
+        story << (range.inferred ? tr("The files suggest this, but do not prove it.") : QString());
+    } else {
+        // The sentence leaves out the times, because they have their own lines below it.
+        core::Account undated{{range}, byRetention};
+        undated.ranges.front().writtenAfter.reset();
+        story << localized(core::fateSentence(undated, offset_));
+    }
+
+    const bool isDated = range.writtenAfter && range.writtenBefore && core::isLostOrNotSent(range.state);
+    story << (isDated ? tr("The records were written:") : QString());
+    story_->setText(paragraphOf(story));
+
+    const auto time = [](core::TimestampMs at) { return formatTime(at.value) + u' ' + zoneName(); };
+    times_->setFacts(
+        isDated ? FactList::Facts{{tr("after"), time(*range.writtenAfter)}, {tr("before"), time(*range.writtenBefore)}}
+                : FactList::Facts());
 }
 
 void AbsencePanel::showWitnesses(const core::AccountRange& range)
@@ -253,18 +343,9 @@ void AbsencePanel::showWitnesses(const core::AccountRange& range)
     for (const core::Witness& witness : range.witnesses) {
         all.push_back(testimonyOf(witness, range));
     }
-    for (const core::Finding& finding : context_.document.findings()) {
-        const auto before = finding.evidence.find("sequenceBefore");
-        const auto after = finding.evidence.find("baseSequence");
-        const auto producer = finding.evidence.find("producerId");
-        if (before && after && producer && !finding.places.empty() &&
-            finding.places.front().offset == range.offsets.to) {
-            std::erase_if(all, [](const Testimony& each) { return each.claim == tr("The records were written."); });
-            all.push_back({tr("The records were written."),
-                           tr("Producer %1 jumps from sequence %2 to %3 here.")
-                               .arg(localized(*producer), formatCount(before->number), formatCount(after->number))});
-        }
-    }
+    addSequenceJumps(all, range, context_.document.findings());
+
+    // Retention deletes segments from the start of the log, so it cannot explain a gap behind a segment that remains.
     const core::PartitionDir* const partition = context_.document.partition();
     const auto older = partition == nullptr ? 0 : std::ranges::count_if(partition->segments, [&](const auto& each) {
         return each.nextBase && each.base < range.offsets.from && each.log.size > 0;
@@ -273,21 +354,14 @@ void AbsencePanel::showWitnesses(const core::AccountRange& range)
         all.push_back({tr("The log starts at %1.").arg(formatOffset(range.offsets.to.value)),
                        tr("Kafka serves nothing below the log start offset.")});
     } else if (range.state == core::OffsetState::Missing && older > 0) {
-        all.push_back(
-            {tr("Retention did not remove them."),
-             tr("It deletes the oldest first, and %Ln older segment(s) remain.", nullptr, static_cast<int>(older))});
+        all.push_back({tr("Retention did not remove the records."),
+                       tr("Retention deletes the oldest segment first, and %Ln older segment(s) remain.", nullptr,
+                          static_cast<int>(older))});
     }
-    QString html;
-    for (auto each = all.begin(); each != all.end(); ++each) {
-        if (std::find_if(all.begin(), each, [&](const Testimony& other) { return other.claim == each->claim; }) ==
-            each) {
-            html += QStringLiteral("<p style='margin:0 0 %4px 0'><b>%1</b><br><span style='color:%2'>%3</span></p>")
-                        .arg(each->claim.toHtmlEscaped(), Tints::current().color(Tint::Text2).name(),
-                             each->proof.toHtmlEscaped(), QString::number(height() < scaled(240) ? 2 : 8));
-        }
-    }
-    witnesses_->setText(html.isEmpty() ? tr("The topic's settings and the files around this range agree with it.")
-                                       : html);
+
+    const QString html = testimonyHtml(all, height() < scaled(240) ? 2 : 8);
+    witnesses_->setText(
+        html.isEmpty() ? tr("This is consistent with the topic's settings and the files around this range.") : html);
 }
 
 } // namespace ui

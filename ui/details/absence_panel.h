@@ -17,16 +17,18 @@ namespace ui {
 
 class FactList;
 
-/// The few words of an explanation grow with the height that they have, as the picture beside them does.
+/// Enlarges the font of a short explanation in a high pane, because the picture beside it grows too.
 QFont explainingFont(QFont font, int height);
 
-/// Opens the plan page, which takes a replica. Files that cannot be repaired get one added to their case instead.
+/// Opens the plan page, where the user can add a replica. If the open files cannot be repaired, asks for a folder to
+/// add to the case instead.
 void askForReplica(const ViewContext& context);
 
 class AbsencePanel : public QWidget {
     Q_OBJECT
 public:
-    AbsencePanel(const ViewContext& context, QWidget* parent);
+    /// Its three parts stand beside each other, or below each other in a narrow pane.
+    AbsencePanel(const ViewContext& context, QWidget* parent, Qt::Orientation orientation = Qt::Horizontal);
 
     /// Shows the range of the open replica's account that has this offset.
     void setOffset(core::Offset offset);
@@ -35,6 +37,8 @@ public:
 
 private:
     void refresh();
+    QFont fontForRoom(const QFont& base) const;
+    void showStory(const core::AccountRange& range, bool byRetention);
     void showWitnesses(const core::AccountRange& range);
 
     ViewContext context_;

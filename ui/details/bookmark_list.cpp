@@ -1,3 +1,9 @@
+// Choosing a row selects the bookmarked place in the whole window. SelectedUnit then reads the batch or other data
+// there (a Unit) in the background, and signals changed(). Adding a bookmark and verifying one both wait for that.
+//
+// In a Selection, `batch` is the position of the batch in the file. `pos` is in the file too, unless `decompressed`
+// makes it count within that batch. Document::glanceReady means that the document shows another place, or has reloaded.
+
 #include "ui/details/bookmark_list.h"
 
 #include <QHeaderView>
@@ -35,6 +41,7 @@ BookmarkList::BookmarkList(const ViewContext& context, QWidget* parent)
     hint_->setMargin(10);
     layColumn(this, {{table_, 1}, hint_}, {}, kUsualSpacing);
     setFocusProxy(table_);
+
     connect(table_, &RowTable::rowChosen, this, &BookmarkList::goTo);
     connect(table_, &RowTable::clicked, this, &BookmarkList::goTo);
     connect(table_, &RowTable::rowEntered, this, &BookmarkList::editNote);
@@ -43,13 +50,20 @@ BookmarkList::BookmarkList(const ViewContext& context, QWidget* parent)
         menu->addAction(tr("Edit Note"), this, &BookmarkList::editNote);
         menu->addAction(tr("Remove Bookmark"), this, &BookmarkList::removeCurrent);
     });
+
     connect(model_, &QStandardItemModel::itemChanged, this, [this](const QStandardItem* item) {
         Bookmark& bookmark = bookmarks_[static_cast<std::size_t>(item->row())];
         bookmark.note = item->text();
         saveBookmark(context_.document, bookmark);
     });
     connect(&context.document, &Document::glanceReady, this, &BookmarkList::reload);
-    connect(&selected_, &SelectedUnit::changed, this, [this] { addPending_ ? addAndEdit() : verifyArrival(); });
+    connect(&selected_, &SelectedUnit::changed, this, [this] {
+        if (addPending_) {
+            addAndEdit();
+        } else {
+            verifyArrival();
+        }
+    });
 }
 
 void BookmarkList::reload()
@@ -60,6 +74,7 @@ void BookmarkList::reload()
     std::vector<Selection> places;
     std::ranges::transform(bookmarks_, std::back_inserter(places), &Bookmark::place);
     ShownBookmarks::of(context_.document).setPlaces(std::move(places));
+
     for (const auto& [place, note] : bookmarks_) {
         const QString position =
             tr("Position %1 in %2")
@@ -69,6 +84,7 @@ void BookmarkList::reload()
         where->setToolTip(literalToolTip(position));
         model_->appendRow({where, new QStandardItem(note)});
     }
+
     table_->setAccessibleName(tr("Bookmarks"));
     hint_->setText(tr("Ctrl+B bookmarks the selection. Enter edits a note, and Delete removes a bookmark. Reports "
                       "include bookmarks and notes."));
@@ -119,12 +135,16 @@ void BookmarkList::verifyArrival()
 {
     const Selection target = std::exchange(target_, {});
     const Unit& unit = selected_.unit();
+    // Nothing is verified if the user has moved on, or if the bookmark is not at a record in a batch.
     if (target != context_.selection.current() || !target.offset || !target.batch) {
         return;
     }
+
+    // A compressed wrapper of magic 0 or 1 has no count, and its header does not tell its base offset.
     const bool inBatch = unit.batch && unit.batch->lastOffset >= target.offset &&
                          (unit.batch->count < 0 || unit.batch->baseOffset <= target.offset);
     if (!inBatch || unit.place.batch != target.batch || unit.place.offset != target.offset) {
+        // A selection with only an offset is looked up anew.
         context_.selection.replace({.dir = target.dir, .offset = target.offset}, this);
         emit context_.pages.notified(
             tr("Offset %1 was moved or removed after it was bookmarked.").arg(formatOffset(target.offset->value)));

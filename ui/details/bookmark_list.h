@@ -37,8 +37,8 @@ private:
     QStandardItemModel* model_;
     QLabel* hint_;
     std::vector<Bookmark> bookmarks_;
-    Selection target_;
-    bool addPending_ = false;
+    Selection target_;        // where goTo() went, until verifyArrival() has checked it
+    bool addPending_ = false; // addAndEdit() waits for the selection to be read
 };
 
 } // namespace ui

@@ -1,3 +1,8 @@
+// A bookmark is a Selection with a note. In a Selection, `batch` is the position of the batch in the file, and `pos`
+// and `length` are a range in the file or, with `decompressed`, in that batch's decompressed records.
+//
+// The document's glance is the first, quick reading of what was opened, and `opened` in it tells where the files are.
+
 #include "ui/details/bookmarks.h"
 
 #include <QCryptographicHash>
@@ -15,9 +20,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// Each partition has one setting, named by a hash of its path. Its value maps bookmarkId() to the bookmark's fields.
 QString settingsKey(const Document& document, const std::string& dir)
 {
     const core::Opened& opened = document.glance().opened;
+    // Files in an archive or in a prediction (what a startup would leave) have no path on disk, so the document's path
+    // is put in front.
     const bool onDisk = opened.archive == nullptr && !document.isPrediction();
     const QString path = (onDisk ? QString() : document.path()) +
                          QDir::cleanPath(QString::fromStdString(opened.directory->displayPath(dir)));
@@ -44,13 +52,14 @@ std::vector<Bookmark> bookmarksOf(const Document& document, const std::string& d
         }
         all.push_back({place, map[u"note"_s].toString()});
     }
+    // Places without an offset come first.
     std::ranges::stable_sort(all, {}, [](const Bookmark& one) {
         return std::tuple(core::valueOf(one.place.offset).value_or(-1), one.place.pos);
     });
     return all;
 }
 
-/// Changes one entry, so that two windows do not overwrite each other's bookmarks.
+/// Changes one entry, so that two windows do not overwrite each other's bookmarks. An empty `entry` removes it.
 void storeBookmark(const Document& document, const Selection& place, const QVariantMap& entry)
 {
     const QString key = settingsKey(document, document.glance().opened.partitionDir);
@@ -59,7 +68,11 @@ void storeBookmark(const Document& document, const Selection& place, const QVari
     if (!entry.isEmpty()) {
         all.insert(bookmarkId(place), entry);
     }
-    all.isEmpty() ? storeSettings({}, {key}) : storeSettings({{key, all}});
+    if (all.isEmpty()) {
+        storeSettings({}, {key}); // removes the key
+    } else {
+        storeSettings({{key, all}});
+    }
 }
 
 } // namespace
@@ -104,14 +117,16 @@ std::vector<core::ReportBookmark> reportBookmarks(const Document& document, std:
         dirs =
             document.isLogDir() ? document.glance().partitionDirs : std::vector{document.glance().opened.partitionDir};
     }
+
     const QVariantMap settings = storedSettings();
     std::vector<core::ReportBookmark> all;
     for (const std::string& dir : dirs) {
         for (const auto& [place, note] : bookmarksOf(document, dir, settings)) {
-            all.push_back(
-                {place.dir.isEmpty() ? std::string() : dir, place.file.toStdString(), place.offset,
-                 core::FilePos{static_cast<std::int64_t>(place.decompressed ? place.batch.value_or(0) : place.pos)},
-                 note.toStdString()});
+            // Decompressed bytes have no position in the file, so the report names that of their batch.
+            const std::uint64_t filePos = place.decompressed ? place.batch.value_or(0) : place.pos;
+            // A place without a dir is in a file of the log dir's root.
+            all.push_back({place.dir.isEmpty() ? std::string() : dir, place.file.toStdString(), place.offset,
+                           core::FilePos{static_cast<std::int64_t>(filePos)}, note.toStdString()});
         }
     }
     return all;

@@ -17,7 +17,7 @@ struct Bookmark {
     QString note = {};
 };
 
-/// Of the open partition, in offset order.
+/// The bookmarks of the open partition, in offset order.
 std::vector<Bookmark> loadBookmarks(const Document& document);
 /// Replaces a bookmark at the same place.
 void saveBookmark(const Document& document, const Bookmark& bookmark);
@@ -25,7 +25,7 @@ void removeBookmark(const Document& document, const Selection& place);
 /// Equal for places that share a bookmark.
 QString bookmarkId(const Selection& place);
 
-/// Of the open partition or log directory; if `dirs` is not empty, only of these partitions.
+/// The bookmarks of the partitions in `dirs`. If that is empty, those of the open partition or log directory.
 std::vector<core::ReportBookmark> reportBookmarks(const Document& document, std::vector<std::string> dirs);
 
 } // namespace ui

@@ -1,5 +1,5 @@
 #pragma once
-// The side panel: the selected record, the data inspector or the bookmarks. It reads nothing while it is closed.
+// The side panel: the data inspector or the bookmarks. It reads nothing while it is closed.
 
 #include <QStandardItemModel>
 
@@ -13,21 +13,15 @@ class QStackedWidget;
 namespace ui {
 
 class BookmarkList;
-class RecordText;
 class RowTable;
 class SelectedUnit;
 
 inline constexpr auto kDetailsActions = std::to_array<ActionSpec>({
-    {.id = "view.record",
-     .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Whole Record"),
-     .shortcut = "Ctrl+R",
-     .needs = Needs::Document,
-     .separator = true,
-     .whileHidden = true},
     {.id = "view.inspector",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "D&ata Inspector"),
      .shortcut = "Ctrl+Shift+4",
      .needs = Needs::Partition,
+     .separator = true,
      .whileHidden = true},
     {.id = "view.bookmarks",
      .text = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Boo&kmarks"),
@@ -50,7 +44,7 @@ public:
     QWidget* titleBar() override { return header_; }
 
 private:
-    enum Tab { Record, Inspector, Bookmarks, TabCount };
+    enum Tab { Inspector, Bookmarks, TabCount }; // in the order of kDetailsActions
     void open(int tab);
     void refresh();
     void inspect();
@@ -61,7 +55,6 @@ private:
     ChoiceButtons* tabs_;
     QToolButton* close_;
     QStackedWidget* stack_;
-    RecordText* record_;
     RowTable* inspector_;
     QStandardItemModel* values_;
     BookmarkList* bookmarks_;

@@ -1,3 +1,12 @@
+// A case is everything that the user opened, often the log dirs of several brokers. Its assessment is the whole answer
+// of the check: findings, incidents (the findings that have one cause), steps for the user, and a verdict.
+//
+// readCase() first glances at each replica, which reads only names, sizes and the ends of files. Then it runs the check
+// and updates each replica's status as findings arrive. partOf() later cuts one replica's answer out of the result.
+//
+// A Look is the colour and glyph of a status. The coverage says how much was read, the outlook predicts the next
+// startup, and an account says what became of each offset of a replica.
+
 #include "ui/document/case_reading.h"
 
 #include <QHashFunctions>
@@ -12,6 +21,7 @@ namespace ui {
 
 namespace {
 
+/// Runs in a job, and puts each change of a replica's status into the inbox, from which the window takes it.
 class Reading {
 public:
     Reading(const CaseReading& work, const core::RunContext& context)
@@ -22,7 +32,7 @@ public:
         , inner_(context)
     {
         inner_.progress = [this](std::uint64_t bytes, std::uint64_t) {
-            // Predicting a start goes over the same bytes again.
+            // Predicting the startup reads the same bytes again, and the progress must not go backwards.
             reached_ = std::max(reached_, std::min(done_ + bytes, total_));
             context_.report(reached_, total_);
         };
@@ -31,10 +41,12 @@ public:
     core::Assessment run()
     {
         for (std::size_t i = 0; i < status_.size() && !context_.stopRequested(); ++i) {
+            // A foreign directory has no segments, so there is nothing to open.
             if (!map_.replicas[i].foreign) {
                 glanceAt(i);
             }
         }
+
         core::AssessEvents events;
         events.finding = [this](core::Finding finding) { take(std::move(finding)); };
         events.partition = [this](const core::PartitionChecked& one) {
@@ -61,9 +73,7 @@ private:
             status.look = Look::Info;
             status.note = partition.error().message();
         } else {
-            for (const core::NamedFile& file : partition.value().files) {
-                status.bytes += file.entry.size;
-            }
+            status.bytes = partition.value().logBytes();
             status.fingerprint = fingerprintOf(partition.value());
             status.end = core::glanceLogEnd(partition.value());
             total_ += partition.value().logBytes();
@@ -71,6 +81,7 @@ private:
         publish(i);
     }
 
+    /// A finding that is not settled keeps a replica from showing as healthy, but never hides a problem.
     void noteQuestion(std::size_t i, const core::Text& question)
     {
         if (!status_[i].hasProblem()) {
@@ -83,12 +94,15 @@ private:
     void take(core::Finding finding)
     {
         if (!core::isProblem(finding)) {
+            // An Unsettled note says that a fact is unknown, without which there is no all-clear.
             if (const CaseReplica* const asked =
                     finding.has(core::Trait::Unsettled) ? map_.replicaOf(finding) : nullptr) {
                 noteQuestion(static_cast<std::size_t>(asked - map_.replicas.data()), finding.sentence);
             }
             return;
         }
+
+        // A replica shows its worst problem. Looks and severities are both ordered with the worst first.
         if (const CaseReplica* const replica = map_.replicaOf(finding)) {
             const auto i = static_cast<std::size_t>(replica - map_.replicas.data());
             if (lookOf(finding.severity) < status_[i].look.value_or(Look::Ok) || !status_[i].hasProblem()) {
@@ -97,6 +111,8 @@ private:
                 publish(i);
             }
         }
+
+        // While the check runs, the window gets only the worst finding so far.
         if (finding.severity < worst_) {
             worst_ = finding.severity;
             const std::scoped_lock lock(work_.inbox->mutex);
@@ -112,13 +128,21 @@ private:
         if (place == map_.byDir.end()) { // it came after the list was made
             return;
         }
+
         ReplicaStatus& status = status_[place->second];
         if (!status.hasProblem()) {
-            status.look = one.coverage.isComplete() && status.look != Look::Info ? Look::Ok : Look::Info;
-            status.note = one.coverage.unreadable.empty() ? status.note : one.coverage.unreadable.front();
+            const bool hasOpenQuestion = status.look == Look::Info;
+            status.look = one.coverage.isComplete() && !hasOpenQuestion ? Look::Ok : Look::Info;
+            if (!one.coverage.unreadable.empty()) {
+                status.note = one.coverage.unreadable.front();
+            }
         }
+
+        // With its share, the replica can be opened without being checked again (partOf).
         if (one.coverage.isComplete() && one.coverage.depth == core::Depth::Decode) {
             ReplicaShare share{one.logDir, one.outlook, one.scanned};
+            // The outlook is the predicted startup. Add what retention and the coordinator do just after it, and count
+            // the one broker, as assess() does for the whole case.
             share.outlook.add(one.firstMinutes);
             share.outlook.brokers = share.outlook.known ? 1 : 0;
             status.share = std::make_shared<const ReplicaShare>(std::move(share));
@@ -137,6 +161,7 @@ private:
     std::uint64_t reached_ = 0; // as it was reported
 };
 
+/// From the index of a finding or an incident in the whole assessment to its index in the part.
 using Renumbering = std::map<std::size_t, std::size_t>;
 
 std::vector<std::size_t> renumbered(const std::vector<std::size_t>& numbers, const Renumbering& kept)
@@ -161,6 +186,7 @@ Renumbering keepIncidents(core::Assessment& part, const core::Assessment& whole,
         }
         core::CaseIncident& copy = part.incidents.emplace_back(incident);
         copy.index = kept[incident.index] = part.incidents.size() - 1;
+        // The cause and the fix may be findings about another replica. The first finding that is kept stands in.
         copy.first.cause = own.front();
         copy.first.fix = findings.contains(incident.first.fix) ? findings.at(incident.first.fix) : own.front();
         copy.first.related = renumbered(incident.first.related, findings);
@@ -204,24 +230,35 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
     part.coverage = whole.coverage;
     part.outlook = share.outlook;
     part.scanned = share.scanned;
+
+    // Keep the findings about the replica, and those about its log dir.
     const std::string prefix = dir.substr(0, dir.rfind('/') + 1);
     Renumbering findings;
     for (std::size_t i = 0; i < whole.findings.size(); ++i) {
         const core::Finding& finding = whole.findings[i];
         // A routine finding about the log dir itself sums up its partitions, and says nothing about this one.
+        // Routine means common in healthy log dirs, and Logged that the finding quotes a server log.
         const bool sumsUp = finding.has(core::Trait::Routine) && !finding.has(core::Trait::Logged) &&
                             (finding.file.empty() || finding.file + '/' == prefix);
-        if (finding.partition().empty() ? finding.logDir != share.logDir || sumsUp : finding.partition() != dir) {
+        const bool isAboutLogDir = finding.partition().empty();
+        const bool isKept = isAboutLogDir ? finding.logDir == share.logDir && !sumsUp : finding.partition() == dir;
+        if (!isKept) {
             continue;
         }
         findings[i] = part.findings.size();
         part.findings.push_back(finding);
-        if (finding.dir.empty() && finding.effect <= core::BrokerEffect::DirOffline && !part.outlook.failure) {
+
+        // If the log dir itself fails at startup, so does this replica.
+        const bool failsStartup =
+            finding.effect == core::BrokerEffect::WillNotStart || finding.effect == core::BrokerEffect::DirOffline;
+        if (finding.dir.empty() && failsStartup && !part.outlook.failure) {
             part.outlook.failure = whole.outlook.failure;
             part.outlook.retry = whole.outlook.retry;
         }
     }
     core::useNamesOfLogDirs(part.findings, subject);
+
+    // Incidents refer to findings by index, and steps to incidents.
     const Renumbering incidents = keepIncidents(part, whole, findings);
     for (core::Step step : whole.steps) {
         step.incidents = renumbered(step.incidents, incidents);
@@ -229,14 +266,23 @@ core::Assessment partOf(const core::Case& subject, const core::Assessment& whole
             part.steps.push_back(std::move(step));
         }
     }
+
     std::ranges::copy_if(whole.replicas, std::back_inserter(part.replicas),
                          [&dir](const auto& each) { return each.partition.name == core::lastName(dir); });
     std::ranges::copy_if(whole.accounts, std::back_inserter(part.accounts),
                          [&dir](const core::ReplicaAccount& each) { return each.name == dir; });
+
+    // The verdict is made anew, for this replica alone.
     part.coverage.partitions = 1;
     part.coverage.undecodedPartitions = 0;
     part.coverage.startKnown = part.outlook.known;
+    part.coverage.remoteSegments = std::ranges::any_of(part.accounts, [](const core::ReplicaAccount& each) {
+        return each.account.count(core::OffsetState::Tiered) > 0;
+    });
     part.verdict = core::verdictOf(part.findings, part.outlook, part.coverage);
+    if (const core::PartitionLoss* const loss = whole.verdict.loss.find(core::lastName(dir))) {
+        part.verdict.loss.partitions = {*loss};
+    }
     return part;
 }
 

@@ -186,21 +186,21 @@ QString wordInterrupted(const InterruptedChange& interrupted, const QString& nam
     const core::ChangeOutlook& outlook = interrupted.outlook;
     const bool undoing = interrupted.change.state == State::Undoing;
     if (outlook.undo && outlook.resume) {
-        return ChangeText::tr("The change to %1 from %2 was interrupted and can't be resumed or undone now. %3")
+        return ChangeText::tr("The change to %1, started on %2, was interrupted and can't be resumed or undone now. %3")
             .arg(name, when, localized(*outlook.undo));
     }
     if (undoing) {
-        return ChangeText::tr("Undoing the change to %1 from %2 was interrupted. Choose Undo again to continue.")
+        return ChangeText::tr("Undoing the change to %1 (made on %2) was interrupted. Choose Undo again to continue.")
             .arg(name, when);
     }
     if (outlook.resume) {
-        return ChangeText::tr("The change to %1 from %2 was interrupted. Undo reverts the completed steps.")
+        return ChangeText::tr("The change to %1, started on %2, was interrupted. Undo reverts the completed steps.")
             .arg(name, when);
     }
     if (outlook.undo) {
-        return ChangeText::tr("The change to %1 from %2 was interrupted. Resume completes it.").arg(name, when);
+        return ChangeText::tr("The change to %1, started on %2, was interrupted. Resume completes it.").arg(name, when);
     }
-    return ChangeText::tr("The change to %1 from %2 was interrupted. Resume completes it; Undo reverts it.")
+    return ChangeText::tr("The change to %1, started on %2, was interrupted. Resume completes it; Undo reverts it.")
         .arg(name, when);
 }
 
@@ -217,12 +217,14 @@ QString questionOf(ChangeEnd how, const core::ChangeRecord& change, const QStrin
 QString consequenceOf(ChangeEnd how, const core::ChangeRecord& change)
 {
     if (how == ChangeEnd::Undo && change.files.empty()) {
-        return ChangeText::tr("No file changes. Offsets that it gave up count as a problem again.");
+        return ChangeText::tr(
+            "No files are changed. The offsets that this change accepted as lost count as a problem again.");
     }
     return how == ChangeEnd::Undo
                ? ChangeText::tr("Content, file times, owner and permissions are restored to their state on %1.")
                      .arg(formatTime(change.startedMs))
-               : ChangeText::tr("The remaining steps run as planned on %1. The change can still be undone afterwards.")
+               : ChangeText::tr("The remaining steps of the plan made on %1 will be run. The change can still be "
+                                "undone afterwards.")
                      .arg(formatTime(change.startedMs));
 }
 

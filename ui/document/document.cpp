@@ -98,7 +98,7 @@ core::Result<std::shared_ptr<const Glance>> glanceAt(const std::vector<std::stri
                                                                    : std::nullopt);
     }
     if (glance->opened.what == core::Opened::What::LogDir) {
-        auto listing = core::listLogDir(directory);
+        auto listing = core::listLogDir(directory, context);
         if (!listing) {
             return listing.error();
         }
@@ -435,7 +435,7 @@ core::CaseInput Document::input() const
 
 core::StartOptions Document::given() const
 {
-    core::StartOptions given{.kind = starts_->kind(), .settings = given_, .now = now_};
+    core::StartOptions given{.kind = starts_->kind(), .settings = given_, .now = now_, .source = source_};
     const std::optional<core::Release> chosen = starts_->chosenRelease();
     given.settings.release = chosen.value_or(core::kNewestRelease);
     given.settings.releaseSource = chosen ? core::SettingSource::Given : core::SettingSource::Default;
@@ -536,6 +536,13 @@ void Document::setGivenSettings(core::Settings given)
 void Document::setNow(std::optional<core::TimestampMs> time)
 {
     if (std::exchange(now_, time) != time) {
+        setGivenSettings(given_);
+    }
+}
+
+void Document::setStatedSource(core::StartOptions::Source source)
+{
+    if (std::exchange(source_, source) != source) {
         setGivenSettings(given_);
     }
 }

@@ -114,6 +114,9 @@ public:
     /// The reference time of the check and the pages; nothing: the latest time in the files.
     std::optional<core::TimestampMs> now() const { return now_; }
     void setNow(std::optional<core::TimestampMs> time);
+    /// The user's word on whether files without a clean shutdown are a live copy or those of a crashed broker.
+    core::StartOptions::Source statedSource() const { return source_; }
+    void setStatedSource(core::StartOptions::Source source);
     bool isPrediction() const { return after_.directory != nullptr; }
     /// The broker in mind and what its next start does here.
     Starts& starts() const { return *starts_; }
@@ -301,6 +304,7 @@ private:
     core::Settings given_;
     std::shared_ptr<core::CheckCache> checkCache_;
     std::optional<core::TimestampMs> now_;
+    core::StartOptions::Source source_ = core::StartOptions::Source::Auto;
     std::shared_ptr<const core::Case> case_;
     std::vector<core::Finding> findings_;
     core::Verdict verdict_;

@@ -142,7 +142,7 @@ void Document::advise(Check& check, const JobSlot& slot)
 {
     check.state = Check::Advising;
     run<SharedAssessment>(
-        this, slot, check.assessment->verdict.problem.severity ? tr("Rehearsing the repairs") : QString(),
+        this, slot, check.assessment->verdict.problem.severity ? tr("Simulating the repairs") : QString(),
         [check](const core::RunContext& context) {
             core::Assessment advised = *check.assessment;
             core::advise(*check.subject, check.options, advised, context);
@@ -188,7 +188,7 @@ bool Document::isCaseCheckCurrent() const
 {
     const auto key = [](const core::StartOptions& options) {
         return std::tuple(options.settings.release, options.settings.isReleaseGiven(), options.settings.given,
-                          options.settings.topics, options.kind, options.now);
+                          options.settings.topics, options.kind, options.now, options.source);
     };
     return whole_.state != Check::None && key(wholeGiven_) == key(given());
 }

@@ -30,12 +30,14 @@ void Document::extendActiveSegment(const core::BatchHeader& last, std::shared_pt
             file.entry = active.log;
         }
     }
+
     auto next = std::make_shared<Glance>(*glance_);
     next->partition = grown;
     next->logEnd = std::max(next->logEnd, std::optional(last.nextOffset()));
     next->segments.back().lastTimestamp =
         std::max(next->segments.back().lastTimestamp, std::optional(last.maxTimestamp));
     glance_ = std::move(next);
+
     keepBatchIndex(active.base.value, std::move(index));
     emit logGrew();
 }

@@ -1,4 +1,12 @@
 // Where the document is within its case: a replica, a topic, a broker or all of it.
+//
+// A Document is what one window has opened, and its case is all of that: brokers, replicas and evidence. The window
+// shows either one open replica (partition() is set), one file, or an overview (isLogDir()) that scope_ narrows to a
+// broker or a topic. The functions here name that place and move to another.
+//
+// glance_ is the first, quick reading of the place. startGlance() makes a new one in the background for place_, which
+// is a partition dir, "" for the overview, or unset until the user moves. A prediction is a document that shows, in
+// memory, what a startup would leave.
 
 #include <QDir>
 #include <QFileInfo>
@@ -51,8 +59,12 @@ QString Document::caseTitle() const
 {
     const QString first = hasGlance() && !glance_->dataPaths.empty() ? decodedName(glance_->dataPaths[0]) : path_;
     const QString logDir = hasGlance() ? decodedName(glance_->opened.directory->diskPath().value_or("")) : QString();
-    const QString path = QDir::cleanPath(!logDir.isEmpty() && first.startsWith(logDir + u'/') ? logDir : first);
+
+    // If a partition or a file of a log dir was given, the case is still named after the log dir.
+    const bool isInLogDir = !logDir.isEmpty() && first.startsWith(logDir + u'/');
+    const QString path = QDir::cleanPath(isInLogDir ? logDir : first);
     const QString name = shownName(path.endsWith(u'/') ? path : QFileInfo(path).fileName());
+
     const auto others = static_cast<qint64>(hasGlance() ? glance_->dataPaths.size() : 0) - 1;
     return others > 0 ? tr("%1 and %2 more").arg(name, formatCount(others)) : name;
 }
@@ -69,11 +81,11 @@ QString Document::scopeTitle() const
                                                        : what;
 }
 
+/// The argument of openPartition() that leads here. Empty for the whole case.
 QString Document::place() const
 {
-    if (isLogDir() && scope_ != Scope{}) { // no partition dir begins with a slash
-        return QStringLiteral("/%1/%2").arg(scope_.broker ? QString::number(*scope_.broker) : QString(),
-                                            decodedName(scope_.topic));
+    if (isLogDir() && scope_ != Scope{}) {
+        return placeOfScope(scope_);
     }
     return hasGlance() ? decodedName(core::selectedPartition(glance_->opened)) : QString();
 }
@@ -85,6 +97,8 @@ void Document::openPartition(const QString& dir)
         startGlance(openedArchive());
         return;
     }
+
+    // Otherwise it is a scope, written by placeOfScope() as "/BROKER/TOPIC".
     const QString broker = dir.section(u'/', 1, 1);
     setScope({broker.isEmpty() ? std::nullopt : std::optional<std::size_t>(broker.toULongLong()),
               encodedName(dir.section(u'/', 2))});
@@ -94,6 +108,7 @@ void Document::setScope(Scope scope)
 {
     scope_ = std::move(scope);
     place_ = QString();
+    // The files are opened anew when leaving a replica, before the check has ended, and if they have changed on disk.
     if (!isLogDir() || stage_ != Stage::Ready || case_ == nullptr || isStale()) {
         startGlance(openedArchive());
         return;
@@ -104,6 +119,7 @@ void Document::setScope(Scope scope)
     emit settingsReady();
 }
 
+/// Drops a broker or topic from the scope if the case does not have it, or if the open replica is not in it.
 void Document::fitScope()
 {
     const CaseReplica* const open = openReplica();
@@ -121,17 +137,27 @@ bool Document::canGoUp() const
     if (isLogDir()) {
         return scope_ != Scope{};
     }
+    // There is something above a partition if it was chosen from a case (`place_` is set), or if it lies in a log dir
+    // with root files. A predicted result of a startup exists only in memory.
     return hasGlance() && !isPrediction() && !glance_->opened.partitionDir.empty() &&
            (place_.has_value() || glance_->opened.directory->hasRootFiles());
 }
 
 void Document::goUp()
 {
-    if (canGoUp()) {
-        setScope(!isLogDir() ? scope_ : scope_.topic.empty() ? Scope{} : Scope{scope_.broker});
+    if (!canGoUp()) {
+        return;
+    }
+    if (!isLogDir()) {
+        setScope(scope_); // from a replica to the scope in which it was opened
+    } else if (!scope_.topic.empty()) {
+        setScope({.broker = scope_.broker});
+    } else {
+        setScope({});
     }
 }
 
+/// Whether the place shown is the one that the user's paths name.
 bool Document::isAsGiven() const
 {
     return hasGlance() && givenPartition_ == core::selectedPartition(glance_->opened);

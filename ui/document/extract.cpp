@@ -13,16 +13,37 @@ namespace ui {
 
 namespace {
 
+core::Error cannotExtractTo(const std::string& path)
+{
+    return core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 cannot be written"), {core::arg::path(path)});
+}
+
+bool writeWithTime(const std::string& path, core::Bytes bytes, std::int64_t mtimeMs)
+{
+    QFile file(decodedName(path));
+    if (!file.open(QIODevice::WriteOnly)) {
+        return false;
+    }
+    if (!bytes.empty() &&
+        file.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)) != std::ssize(bytes)) {
+        return false;
+    }
+    // Flush first, or the buffered bytes would change the time again.
+    return file.flush() && file.setFileTime(QDateTime::fromMSecsSinceEpoch(mtimeMs), QFile::FileModificationTime);
+}
+
+/// `dir` is empty for the log dir itself. Directories below its partitions are left out.
 core::Status extractDir(const core::Directory& logDir, const std::string& dir, const std::string& to,
                         const core::RunContext& context)
 {
-    const auto cannotWrite = [](const std::string& path) {
-        return core::makeError(core::Errc::Io, CORE_TEXT("core", "%1 cannot be written"), {core::arg::path(path)});
-    };
     const core::Result<std::vector<core::DirEntry>> entries = logDir.list(dir);
-    if (!entries || !QDir().mkpath(decodedName(core::joinPath(to, dir)))) {
-        return entries ? cannotWrite(core::joinPath(to, dir)) : entries.error();
+    if (!entries) {
+        return entries.error();
     }
+    if (!QDir().mkpath(decodedName(core::joinPath(to, dir)))) {
+        return cannotExtractTo(core::joinPath(to, dir));
+    }
+
     for (const core::DirEntry& entry : entries.value()) {
         const std::string name = core::joinPath(dir, entry.name);
         if (context.stopRequested()) {
@@ -37,14 +58,8 @@ core::Status extractDir(const core::Directory& logDir, const std::string& dir, c
             if (!content) {
                 return content.error();
             }
-            const core::Bytes bytes = content.value().bytes();
-            QFile file(decodedName(core::joinPath(to, name)));
-            if (!file.open(QIODevice::WriteOnly) ||
-                (!bytes.empty() &&
-                 file.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)) != std::ssize(bytes)) ||
-                !file.flush() ||
-                !file.setFileTime(QDateTime::fromMSecsSinceEpoch(entry.mtimeMs), QFile::FileModificationTime)) {
-                return cannotWrite(core::joinPath(to, name));
+            if (!writeWithTime(core::joinPath(to, name), content.value().bytes(), entry.mtimeMs)) {
+                return cannotExtractTo(core::joinPath(to, name));
             }
         }
     }
@@ -57,7 +72,9 @@ core::Status extractLogDirs(const core::Opened& opened, const std::string& to, c
 {
     core::Status done = core::mayWriteDirectory(to);
     for (const core::LogDirSet::Member& member : core::logDirsIn(core::selectPartition(opened, {}).directory)) {
-        done = done ? extractDir(*member.directory, {}, core::joinPath(to, member.path), context) : done;
+        if (done) {
+            done = extractDir(*member.directory, {}, core::joinPath(to, member.path), context);
+        }
     }
     return done;
 }

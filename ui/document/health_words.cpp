@@ -33,7 +33,7 @@ HarmGroup harmGroupOf(const core::Finding& finding)
 QString titleOf(HarmGroup group)
 {
     return std::array{HealthText::tr("Prevents startup"),
-                      HealthText::tr("Takes the log dir offline"),
+                      HealthText::tr("Takes the log directory offline"),
                       HealthText::tr("Data loss"),
                       HealthText::tr("Wrong results"),
                       HealthText::tr("Degraded"),

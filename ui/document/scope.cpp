@@ -1,3 +1,12 @@
+// mapOf() lists the brokers and replicas of a case, which is everything that the user opened. The other functions look
+// up in that map what the check has found, and ScopeReader chooses the replica of each partition whose records are
+// shown.
+//
+// The assessment is the result of the check, and an incident in it is the findings that have one cause. A survey is the
+// comparison of a partition's replicas, and their history is the sequence of leader epochs from which the partition
+// continues. A fill is a range that one replica lacks and another has. A glance reads only names, sizes and the ends of
+// files.
+
 #include "ui/document/scope.h"
 
 #include <QCoreApplication>
@@ -22,10 +31,13 @@ std::vector<CaseBroker> brokersOf(const std::vector<core::LogDirSet::Member>& me
     const std::vector<core::BrokerDirs> groups = core::groupByBroker(directories, origin);
     std::vector<CaseBroker> brokers;
     for (const core::BrokerDirs& group : groups) {
+        // A broker is shown by its node ID, or by its path if that ID is unknown or another has it too.
         const bool named =
             !group.nodeId.empty() && std::ranges::count(groups, group.nodeId, &core::BrokerDirs::nodeId) == 1;
         brokers.push_back({group.nodeId, named ? "" : members[group.logDirs.front()].path, group.logDirs});
     }
+
+    // The IDs are text. With the shorter ones first, they are in numerical order.
     std::ranges::stable_sort(brokers, {},
                              [](const CaseBroker& each) { return std::pair(each.nodeId.size(), each.nodeId); });
     return brokers;
@@ -36,6 +48,7 @@ std::pair<const core::SurveyedPartition*, std::size_t> surveyOf(const core::Asse
                                                                 const CaseReplica& replica)
 {
     for (const core::SurveyedPartition& survey : assessment.replicas) {
+        // `needs` has an entry for each compared replica, in the order of `partition.replicas`.
         for (std::size_t i = 0; survey.partition.name == replica.name && i < survey.comparison.needs.size(); ++i) {
             if (std::ranges::count(map.brokers[replica.broker].logDirs, survey.partition.replicas[i].logDir) > 0) {
                 return {&survey, i};
@@ -45,11 +58,31 @@ std::pair<const core::SurveyedPartition*, std::size_t> surveyOf(const core::Asse
     return {};
 }
 
+CaseReplica replicaInDir(const std::string& dir, std::size_t broker, bool foreign)
+{
+    const std::string name = dir.substr(dir.rfind('/') + 1);
+    CaseReplica replica{.dir = dir, .name = name, .topic = name, .broker = broker, .foreign = foreign};
+    if (const std::optional<core::PartitionDirName> parsed = core::parsePartitionDirName(name)) {
+        replica.topic = parsed->topic;
+        replica.partition = parsed->partition;
+    }
+    return replica;
+}
+
 } // namespace
+
+QString placeOfScope(const Scope& scope)
+{
+    // No partition dir begins with a slash.
+    return QStringLiteral("/%1/%2").arg(scope.broker ? QString::number(*scope.broker) : QString(),
+                                        decodedName(scope.topic));
+}
 
 CaseMap mapOf(const std::shared_ptr<const core::Directory>& directory, const core::LogDirListing& listing)
 {
     const std::vector<core::LogDirSet::Member> members = core::logDirsIn(directory);
+    // The origin says whether the user listed the log dirs or they were found in a folder. It affects which of them
+    // count as one broker.
     const auto* const set = dynamic_cast<const core::LogDirSet*>(directory.get());
     CaseMap map;
     map.brokers = brokersOf(members, set != nullptr ? set->origin() : core::LogDirOrigin::Listed);
@@ -59,19 +92,21 @@ CaseMap mapOf(const std::shared_ptr<const core::Directory>& directory, const cor
             brokerByPath[members[logDir].path] = broker;
         }
     }
-    for (const auto* const dirs : {&listing.partitionDirs, &listing.foreignDirs}) {
-        for (const std::string& dir : *dirs) {
+
+    // Until the replicas are sorted, byDir only serves to skip a directory that is listed twice.
+    const auto addReplicas = [&](const std::vector<std::string>& dirs, bool foreign) {
+        for (const std::string& dir : dirs) {
             if (!map.byDir.emplace(dir, 0).second) {
                 continue;
             }
             const std::size_t slash = dir.rfind('/');
-            const std::string name = dir.substr(slash + 1);
-            const std::optional<core::PartitionDirName> parsed = core::parsePartitionDirName(name);
-            map.replicas.push_back({dir, name, parsed ? parsed->topic : name, parsed ? parsed->partition : -1,
-                                    brokerByPath[slash == std::string::npos ? "" : dir.substr(0, slash)],
-                                    dirs == &listing.foreignDirs});
+            const std::string logDirPath = slash == std::string::npos ? "" : dir.substr(0, slash);
+            map.replicas.push_back(replicaInDir(dir, brokerByPath[logDirPath], foreign));
         }
-    }
+    };
+    addReplicas(listing.partitionDirs, /*foreign=*/false);
+    addReplicas(listing.foreignDirs, /*foreign=*/true);
+
     std::ranges::sort(map.replicas, {}, [](const CaseReplica& each) {
         return std::tuple(each.topic.starts_with("__"), std::string_view(each.topic), each.partition,
                           std::string_view(each.name), each.broker, std::string_view(each.dir));
@@ -90,7 +125,7 @@ const CaseReplica* CaseMap::find(const std::string& dir) const
 
 const CaseReplica* CaseMap::replicaOf(const core::Finding& finding) const
 {
-    // To its check, a directory with an invalid name is a file of the root.
+    // A finding about a directory with an invalid name has no partition, and gives that directory as its file.
     return find(finding.partition().empty() ? finding.file : finding.partition());
 }
 
@@ -119,6 +154,7 @@ std::int64_t CaseMap::lackOf(const core::Assessment& assessment, const CaseRepli
         return 0;
     }
     const core::ReplicaNeeds& needs = survey->comparison.needs[i];
+    // Another history is another topic ID, a divergence, or a log that ends before the others start (`outdated`).
     std::int64_t lack = needs.otherTopic || needs.divergedAt || needs.outdated ? INT64_MAX : 0;
     for (const core::ReplicaFill& fill : needs.fills) {
         lack += std::min(fill.offsets.size(), INT64_MAX - lack);
@@ -134,9 +170,12 @@ const CaseReplica* CaseMap::intactCopy(const core::Assessment& assessment, const
         return nullptr;
     }
     const auto [survey, i] = surveyOf(assessment, *this, *own);
+    // From the divergence on, the other replicas have different records at the same offsets.
     if (survey == nullptr || offset >= survey->comparison.needs[i].divergedAt.value_or(core::Offset{INT64_MAX})) {
         return nullptr;
     }
+
+    // A fill names the offsets that this replica lacks, and the replica that has them.
     for (const core::ReplicaFill& fill : survey->comparison.needs[i].fills) {
         const auto isDonor = [&, place = survey->partition.replicas[fill.source].logDir](const CaseReplica& each) {
             return each.name == own->name && std::ranges::count(brokers[each.broker].logDirs, place) > 0;
@@ -157,10 +196,18 @@ std::vector<const core::CaseIncident*> CaseMap::incidentsIn(const core::Assessme
         if (const CaseReplica* const replica = replicaOf(finding); replica != nullptr && !replica->foreign) {
             return replica->isIn(scope);
         }
-        const auto name = core::parsePartitionDirName(core::lastName(finding.partition())); // of an absent replica
-        return (!scope.broker || std::ranges::count(brokers.at(*scope.broker).logDirs, finding.logDir) > 0) &&
-               (scope.topic.empty() || (name ? name->topic == scope.topic : core::isProblem(finding)));
+
+        // The finding is about a broker or an absent replica. A broker's problem concerns all its topics.
+        if (scope.broker && std::ranges::count(brokers.at(*scope.broker).logDirs, finding.logDir) == 0) {
+            return false;
+        }
+        if (scope.topic.empty()) {
+            return true;
+        }
+        const auto name = core::parsePartitionDirName(core::lastName(finding.partition()));
+        return name ? name->topic == scope.topic : core::isProblem(finding);
     };
+
     std::vector<const core::CaseIncident*> shown;
     for (const core::CaseIncident& incident : assessment.incidents) {
         if (scope == Scope{} || std::ranges::any_of(incident.findings, isInScope)) {
@@ -175,6 +222,8 @@ core::Result<ScopedPartitions> ScopeReader::read(const core::RunContext& context
     if (open) {
         return ScopedPartitions{{*open}};
     }
+
+    // The replicas of a partition are neighbours in the map, so the best one so far is always the last of the list.
     ScopedPartitions all;
     std::pair<std::int64_t, std::optional<core::Offset>> bestRank;
     std::map<const core::Directory*, std::shared_ptr<const core::RootState>> roots;
@@ -188,6 +237,8 @@ core::Result<ScopedPartitions> ScopeReader::read(const core::RunContext& context
         if (all.list.empty() || all.list.back().name != replica.name) {
             all.list.push_back({replica.dir, replica.name, nullptr});
         }
+
+        // The root files of each log dir are read only once.
         const core::Opened one = core::selectPartition(opened, replica.dir);
         std::shared_ptr<const core::RootState>& root = roots[one.directory.get()];
         if (root == nullptr) {
@@ -198,6 +249,8 @@ core::Result<ScopedPartitions> ScopeReader::read(const core::RunContext& context
         if (!files) {
             continue;
         }
+
+        // The greater rank wins, so the lack is negated. Before the check has ended, only the log end counts.
         const std::pair rank{assessment != nullptr ? -map->lackOf(*assessment, replica) : 0,
                              core::glanceLogEnd(files.value())};
         if (ScopedPartition& best = all.list.back(); best.files == nullptr || rank > bestRank) {
@@ -205,6 +258,7 @@ core::Result<ScopedPartitions> ScopeReader::read(const core::RunContext& context
             best = {replica.dir, replica.name, std::make_shared<const core::PartitionDir>(std::move(files).value())};
         }
     }
+
     all.unreadable = std::erase_if(all.list, [](const ScopedPartition& each) { return each.files == nullptr; });
     return all;
 }

@@ -19,6 +19,9 @@ struct Scope {
     friend bool operator==(const Scope&, const Scope&) = default;
 };
 
+/// As Document::place() names it, and Document::openPartition() takes it.
+QString placeOfScope(const Scope& scope);
+
 struct CaseBroker {
     std::string nodeId = {};               // empty: unknown
     std::string path = {};                 // of its first log dir; empty unless it is needed to tell brokers apart

@@ -1,3 +1,14 @@
+// The scope is the broker, topic or open replica to which the user has narrowed the case (all that was opened). list()
+// is made anew whenever the place, the schemas or the document's glance (its quick listing of the files) has changed.
+// The list opens a partition only when it is read, through PartitionOpener.
+//
+// Only one replica of each partition is read. The assessment, which is the result of the check, can show later that
+// another one lacks fewer offsets. compareChoices() then has the list replaced.
+//
+// The document shows an overview of partitions (isLogDir()), one open replica (ScopeReader::open), or a top-level file
+// such as a checkpoint, for which the list is empty. Its place() is a string that names the scope. Narrowing the
+// overview to a broker or topic changes the place but can keep the glance, so list() compares both.
+
 #include "ui/document/scope_records.h"
 
 #include <algorithm>
@@ -12,7 +23,8 @@ namespace ui {
 
 namespace {
 
-/// Lists the files of one topic at a time, since a case can have tens of thousands of partitions.
+/// Opens the partitions of a RecordList by their numbers. It lists the files of one topic at a time, since a case can
+/// have tens of thousands of partitions.
 class PartitionOpener {
 public:
     PartitionOpener(const Document& document, std::shared_ptr<const core::CaseSchemas> schemas)
@@ -25,6 +37,8 @@ public:
             return;
         }
         for (const CaseReplica& replica : reader_.map->replicas) {
+            // The replicas of a partition are neighbours in the map, so comparing with the last name lists each once.
+            // A foreign directory has no segments, and so no records.
             if (document.isLogDir() && !replica.foreign && replica.isIn(reader_.scope) &&
                 (names_.empty() || names_.back() != replica.name)) {
                 names_.push_back(replica.name);
@@ -40,17 +54,18 @@ public:
         if (reader_.open) {
             return listed(names_.front(), *reader_.open->files, context);
         }
-        if (topic_.empty() || reader_.scope.topic != topics_[number]) {
-            topic_.clear();
+
+        if (listedTopic_.empty() || reader_.scope.topic != topics_[number]) {
+            listedTopic_.clear();
             reader_.scope.topic = topics_[number];
             core::Result<ScopedPartitions> read = reader_.read(context);
             if (!read) {
                 return read.error();
             }
-            topic_ = std::move(read).value().list;
+            listedTopic_ = std::move(read).value().list;
         }
-        const auto found = std::ranges::find(topic_, names_[number], &ScopedPartition::name);
-        if (found == topic_.end()) {
+        const auto found = std::ranges::find(listedTopic_, names_[number], &ScopedPartition::name);
+        if (found == listedTopic_.end()) {
             return core::makeError(core::Errc::Io, CORE_TEXT("core", "no replica of %1 can be read"),
                                    {core::arg::path(names_[number])});
         }
@@ -62,6 +77,7 @@ private:
                                                   const core::RunContext& context) const
     {
         const auto topic = files.name ? std::optional<std::string_view>(files.name->topic) : std::nullopt;
+        // The cluster metadata and the schemas are unknown until the case has been recognised.
         const auto cluster = case_ != nullptr ? case_->brokerOf(files).cluster : nullptr;
         const auto schemas = schemas_ != nullptr ? schemas_->loadedDecoderFor(files, context) : core::SchemaDecoder();
         if (!schemas) {
@@ -75,8 +91,8 @@ private:
     std::shared_ptr<const core::Case> case_;
     std::shared_ptr<const core::CaseSchemas> schemas_;
     std::vector<std::string> names_;
-    std::vector<std::string> topics_; // as names_
-    std::vector<ScopedPartition> topic_;
+    std::vector<std::string> topics_; // the topic of each of names_
+    std::vector<ScopedPartition> listedTopic_;
 };
 
 /// Whether the reader's assessment makes it read other replicas than it would without one.
@@ -111,12 +127,21 @@ ScopeRecords::ScopeRecords(Document& document)
     : QObject(&document)
     , document_(document)
 {
+    // settingsReady() also announces that the case is known, and with it the cluster metadata and the schemas. Records
+    // that were decoded without them must be decoded again.
     connect(&document, &Document::settingsReady, this, &ScopeRecords::decodingChanged);
     compared_ = document.caseAssessment();
+
+    // The list was made before the check knew which replicas differ, so it may read the worse one of a partition.
     connect(&document, &Document::verdictChanged, this, [this] {
         const auto checked = document_.caseAssessment();
-        if (checked != nullptr && !checked->replicas.empty() && document_.isLogDir() &&
-            std::exchange(compared_, checked).lock() != checked && list_ != nullptr) {
+        // `replicas` has only the partitions whose replicas differ. Outside the overview (isLogDir()), there is no
+        // choice.
+        if (checked == nullptr || checked->replicas.empty() || !document_.isLogDir()) {
+            return;
+        }
+        const bool isNewAssessment = std::exchange(compared_, checked).lock() != checked;
+        if (isNewAssessment && list_ != nullptr) {
             compareChoices();
         }
     });
@@ -128,7 +153,7 @@ void ScopeRecords::compareChoices()
                         std::bind_front(choosesOthers, document_.scopeReader()),
                         [this](const core::Result<bool>& others) {
                             if (others && others.value()) {
-                                glance_.reset();
+                                glance_.reset(); // list() then makes a new one
                                 emit replicasChanged();
                             }
                         });
@@ -167,6 +192,7 @@ void ScopeRecords::setSchemaFiles(std::shared_ptr<const core::SchemaFiles> files
 
 std::optional<std::size_t> ScopeRecords::partitionOf(const QString& dir)
 {
+    // An open replica is the only partition in the list.
     return document_.partition() != nullptr ? 0 : list()->indexOf(encodedName(dir.section(u'/', -1)));
 }
 

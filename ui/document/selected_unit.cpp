@@ -4,6 +4,7 @@
 
 #include "core/segment/lookup.h"
 #include "ui/document/names.h"
+#include "ui/document/record_content.h"
 #include "ui/document/scope_records.h"
 
 namespace ui {
@@ -18,6 +19,7 @@ struct Request {
     std::shared_ptr<const core::RecordStream> stream;
     std::shared_ptr<const core::Field> stored; // trees that are at hand
     std::shared_ptr<const core::Field> records;
+    std::shared_ptr<const RecordContent> content;
     std::shared_ptr<const BatchIndex> index;
     std::shared_ptr<const core::RecordList> list;
     std::optional<std::size_t> listed = {};      // the number of the partition in `list`
@@ -44,15 +46,21 @@ bool takesApart(const std::shared_ptr<const core::Field>& tree, std::uint64_t po
     return field->spec->kind != core::FieldKind::Unparsed || field->length == tree->length;
 }
 
-std::shared_ptr<const core::Field> withDecodedFields(core::Field tree, core::Bytes bytes, const Request& request,
+std::shared_ptr<const RecordContent> contentOfRecord(const Unit& unit, const Request& request,
                                                      const core::RunContext& context)
 {
+    if (!unit.place.record) {
+        return nullptr;
+    }
+    if (unit.stream == request.stream && request.content != nullptr && request.content->number == *unit.place.record) {
+        return request.content;
+    }
     if (request.listed) {
         if (const auto partition = request.list->open(*request.listed, context)) {
-            partition.value()->decoder.schemas().addFields(tree, bytes);
+            return readRecordContent(*unit.stream, *unit.place.record, partition.value()->decoder);
         }
     }
-    return std::make_shared<const core::Field>(std::move(tree));
+    return readRecordContent(*unit.stream, *unit.place.record, core::InternalDecoder(std::nullopt));
 }
 
 bool hasGrown(const Request& request)
@@ -127,6 +135,7 @@ void findOffset(Request& request, const core::RunContext& context)
     }
     request.stored.reset(); // the trees belong to the previous file and batch
     request.records.reset();
+    request.content.reset();
     request.file = std::move(file).value();
     request.stream = stream.value();
     stream.value()->forEach(0, [&place](std::uint64_t number, const core::Record& record) {
@@ -226,6 +235,7 @@ core::Status completeBatch(Unit& unit, const Request& request, const core::Field
         unit.stream = std::move(stream).value();
     }
     completeRecord(unit);
+    unit.content = contentOfRecord(unit, request, context);
     findFlip(unit);
     if (!place.offset) {
         place.offset = header.baseOffset;
@@ -241,8 +251,8 @@ core::Status completeBatch(Unit& unit, const Request& request, const core::Field
         const std::uint64_t at = place.decompressed ? place.pos : 0;
         const bool known = unit.stream == request.stream && takesApart(request.records, at);
         unit.records = known ? request.records
-                             : withDecodedFields(core::recordsAround(*unit.stream, at, core::FieldLimits{}.records),
-                                                 unit.stream->bytes(), request, context);
+                             : std::make_shared<const core::Field>(
+                                   core::recordsAround(*unit.stream, at, core::FieldLimits{}.records));
     }
     return core::Done{};
 }
@@ -282,7 +292,7 @@ core::Result<Unit> loadUnit(Request request, const core::RunContext& context)
     if (!tree) {
         return tree.error();
     }
-    unit.stored = withDecodedFields(std::move(tree).value(), of.file.bytes(), request, context);
+    unit.stored = std::make_shared<const core::Field>(std::move(tree).value());
     return unit;
 }
 
@@ -375,9 +385,10 @@ void SelectedUnit::load()
     ScopeRecords& records = ScopeRecords::of(document_);
     request.list = records.list();
     request.listed = records.partitionOf(request.place.dir);
+    request.stored = unit_.stored;
+    request.records = unit_.records;
     if (schemas_ == records.schemas()) {
-        request.stored = unit_.stored;
-        request.records = unit_.records;
+        request.content = unit_.content;
     }
     const core::FileName name = core::parseFileName(encodedName(request.place.file));
     if (name.kind == core::FileKind::Log && name.state == core::FileState::Live && name.base) {

@@ -15,6 +15,8 @@
 
 namespace ui {
 
+struct RecordContent;
+
 /// A file of the partition or of the log dir's root, opened.
 struct OpenedFile {
     QString dir;
@@ -35,6 +37,7 @@ struct Unit {
     std::optional<core::DamagedRange> damage = {};
     std::shared_ptr<const core::RecordStream> stream; // of the batch
     std::shared_ptr<const core::Field> records;       // of a compressed batch: tree of the stream around the place
+    std::shared_ptr<const RecordContent> content;     // of the selected record
     std::optional<core::Error> error = {};            // what kept the file from being read
     bool isDirectory = false;                         // which is then the error
     std::optional<core::BitFlip> flip = {};           // that explains the batch's CRC mismatch
@@ -78,7 +81,7 @@ private:
     Document& document_;
     SelectionModel& selection_;
     Unit unit_;
-    std::shared_ptr<const void> schemas_; // by which its trees were decoded
+    std::shared_ptr<const void> schemas_; // by which its content was decoded
     bool loading_ = false;
     std::uint64_t mostDecompressed_ = kMostDecompressed;
     struct Raised { // the batch that may be decompressed whole

@@ -1,3 +1,11 @@
+// An account (core::Account) divides the offsets of a replica into ranges, each with a state such as Readable, Deleted
+// or Missing. Users see it as the offset summary. GivenUp offsets were lost in a repair that announced it, and NotSent
+// ones are in a file that the broker has but this copy lacks. `unless` names an unknown fact that would explain a
+// missing range, and `inferred` means likely but not proven.
+//
+// The document signals, in this order: glanceReady when it shows another place, settingsReady when the case (`subject`,
+// all that was opened) is known, and verdictChanged when the check has a result.
+
 #include "ui/document/shown_account.h"
 
 #include <algorithm>
@@ -13,11 +21,12 @@ std::vector<AbsentRange> absentRanges(const core::Account& account, std::int64_t
     using enum core::OffsetState;
     std::vector<AbsentRange> absent;
     for (const core::AccountRange& range : account.ranges) {
-        const bool drawn =
-            range.state == Tiered || range.state == GivenUp || range.state == NotSent || range.state == Missing;
-        const std::int64_t to = drawn                    ? range.offsets.to.value
-                                : range.state == Deleted ? std::min(range.offsets.to.value, firstBase)
-                                                         : 0;
+        std::int64_t to = 0; // the end of the part that has no bytes
+        if (range.state == Tiered || range.state == GivenUp || range.state == NotSent || range.state == Missing) {
+            to = range.offsets.to.value;
+        } else if (range.state == Deleted) {
+            to = std::min(range.offsets.to.value, firstBase);
+        }
         if (to > range.offsets.from.value) {
             absent.push_back({range.offsets.from.value, to, {range.state, range.unless}});
         }
@@ -42,6 +51,7 @@ std::optional<std::int64_t> nextRangeOf(const core::Account& account, const Fate
 {
     std::optional<std::int64_t> first;
     for (const core::AccountRange& range : account.ranges) {
+        // A readable range can contain gaps that are too many to list (`holes`), mostly after compaction.
         if (Fate{range.state, range.unless} == fate || (range.holes > 0 && Fate{range.holeState} == fate)) {
             if (range.offsets.from.value > offset) {
                 return range.offsets.from.value;
@@ -62,7 +72,7 @@ ShownAccount::ShownAccount(Document& document)
     : QObject(&document)
     , document_(document)
 {
-    // Without a signal: whoever shows the account starts anew with a glance anyway.
+    // This reset emits no signal, because the views of the account start anew at glanceReady anyway.
     connect(&document, &Document::glanceReady, this, [this] {
         account_ = checked_ = nullptr;
         absent_.clear();
@@ -75,14 +85,17 @@ ShownAccount::ShownAccount(Document& document)
     glance();
 }
 
-/// The check of a large partition takes long, and a missing segment shows without it.
+/// Makes a first account from the ends of the files. The check of a large partition takes long, and a missing segment
+/// shows without it.
 void ShownAccount::glance()
 {
     const std::shared_ptr<const core::PartitionDir> partition = document_.sharedPartition();
     const std::shared_ptr<const core::Case> subject = document_.subject();
+    // A file that was opened by itself has no account, and the account of the check is better than this one.
     if (partition == nullptr || subject == nullptr || checked_ != nullptr || !document_.glance().opened.file.empty()) {
         return;
     }
+
     glancing_ = true;
     document_.run<core::Account>(
         this, QStringLiteral("account"), QString(),
@@ -107,11 +120,14 @@ void ShownAccount::takeChecked()
     if (checked == nullptr) {
         return;
     }
-    glancing_ = false;
+
+    glancing_ = false; // a glance that ends later must not replace this account
     std::shared_ptr<const core::Account> own;
     if (checked->accounts.size() == 1) { // only the open replica is in view
         own = {checked, &checked->accounts.front().account};
     }
+    // The same account is not set again, which would drop what grow() has added. Null is always set, to clear the
+    // account of the glance.
     if (own != checked_ || own == nullptr) {
         checked_ = own;
         set(own);
@@ -119,7 +135,7 @@ void ShownAccount::takeChecked()
     }
 }
 
-/// What a broker has appended since was not checked.
+/// While the log is followed, adds the offsets that the broker has appended. They are only present, not checked.
 void ShownAccount::grow()
 {
     const std::optional<core::Offset> end = document_.glance().logEnd;
@@ -143,9 +159,9 @@ void ShownAccount::set(std::shared_ptr<const core::Account> account)
         ranges =
             absentRanges(*account_, partition->segments.empty() ? INT64_MAX : partition->segments.front().base.value);
     }
-    const bool other = std::exchange(absent_, ranges) != ranges;
+    const bool absentDiffers = std::exchange(absent_, ranges) != ranges;
     emit changed();
-    if (other) {
+    if (absentDiffers) {
         emit absentChanged();
     }
 }

@@ -15,7 +15,7 @@ namespace ui {
 
 class Document;
 
-/// Offsets with the same fate: one part of the sum.
+/// What became of some offsets. Those with the same fate form one part of the offset summary.
 struct Fate {
     core::OffsetState state = core::OffsetState::Missing;
     core::AccountRange::Unless unless = core::AccountRange::Unless::Nothing;

@@ -11,6 +11,8 @@ namespace ui {
 
 namespace {
 
+/// Keeps a copy of all settings. A change goes into that copy at once, and into a queue that one writer at a time
+/// empties. While that writer runs, the copy is newer than the file, so the file is not read.
 class SettingsStore {
 public:
     static SettingsStore& instance()
@@ -36,6 +38,7 @@ public:
             });
         }
         values_.insert(values);
+
         waiting_.push_back({values, removed});
         if (!std::exchange(writing_, true)) {
             QThreadPool::globalInstance()->start([this] { writeAll(); });

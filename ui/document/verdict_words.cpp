@@ -2,6 +2,7 @@
 
 #include <QRegularExpression>
 
+#include "core/health/loss_words.h"
 #include "ui/look/words.h"
 
 namespace ui {
@@ -15,6 +16,33 @@ std::pair<QString, QString> splitSentence(const QString& text)
     return {text.left(at), at < 0 ? QString() : text.mid(at + 1).trimmed()};
 }
 
+QString withGivenUp(const QString& allClear, const VerdictWords& words)
+{
+    if (words.givenUp.isEmpty()) {
+        return allClear;
+    }
+    const core::Text ended = core::sentence(CORE_TEXT("core", "%1."), {core::arg::words(allClear.toStdString())});
+    return localized(core::sentence(CORE_TEXT("core", "%1 %2"),
+                                    {core::arg::text(ended), core::arg::words(words.givenUp.toStdString())}));
+}
+
+/// What stands beside an all-clear. As in the terminal, that is the note that may explain what the user saw, or what
+/// the check does not cover. "Nothing to do" is left for an answer without any of these.
+static QString besideAllClear(const core::Verdict& verdict, const core::Coverage& coverage, const VerdictWords& words)
+{
+    if (coverage.remoteSegments && !verdict.scope.empty()) {
+        return localized(verdict.scope.back());
+    }
+    if (!verdict.incidents.empty() && verdict.incidents.front().kind == core::Incident::Kind::Notice &&
+        words.givenUp.isEmpty()) {
+        return words.details.value(0);
+    }
+    if (!verdict.scope.empty()) {
+        return localized(verdict.scope.front());
+    }
+    return words.givenUp.isEmpty() ? localized(core::sentence(CORE_TEXT("core", "Nothing to do"))) : QString();
+}
+
 VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& coverage,
                          std::span<const core::Step> steps)
 {
@@ -23,6 +51,11 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     VerdictWords words;
     words.look = lookOf(verdict.problem.rating);
     words.headline = wordProblem(verdict.problem);
+    words.loss = localizedAll(core::lossSentences(verdict.loss));
+    if (const core::Text givenUp = core::givenUpSentence(verdict.loss); !givenUp.empty() && !verdict.problem.severity) {
+        words.givenUp = localized(givenUp);
+        words.headline = withGivenUp(words.headline, words);
+    }
     words.details = localizedAll(verdict.problem.details);
     words.hasFinding = verdict.problem.severity || !verdict.problem.id.empty();
     words.notChecked = localizedAll(verdict.notChecked);
@@ -39,8 +72,9 @@ VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& cov
     words.adviceText = coverage.live ? say(CORE_TEXT("core", "Broker is running: do not modify files"))
                        : reading     ? say(CORE_TEXT("core", "Wait for the check to finish"))
                        : first != steps.end() && !first->repair          ? splitSentence(localized(first->text)).first
-                       : verdict.problem.rating == core::Rating::Healthy ? say(CORE_TEXT("core", "Nothing to do"))
+                       : verdict.problem.rating == core::Rating::Healthy ? besideAllClear(verdict, coverage, words)
                                                                          : QString();
+    words.keepsAdvice = verdict.problem.rating == core::Rating::Healthy && coverage.remoteSegments;
     const bool repairs = std::ranges::any_of(steps, [](const core::Step& step) { return step.repair != nullptr; });
     words.button = coverage.live || reading                                                 ? Button::None
                    : repairs                                                                ? Button::Plan

@@ -25,7 +25,13 @@ struct VerdictWords {
     bool namesSettings = false; // the verdict depends on topic settings
     Button button = Button::None;
     int partitionsToPlan = 0; // where it is a log dir that is looked at
+    QStringList loss = {};    // one sentence for each figure
+    QString givenUp = {};     // an all-clear goes on with it
+    bool keepsAdvice = false; // it limits the all-clear, so it is shown even where room is short
 };
+
+/// "No problems found" and the loss that a repair has recorded, if there is one.
+QString withGivenUp(const QString& allClear, const VerdictWords& words);
 
 VerdictWords wordVerdict(const core::Verdict& verdict, const core::Coverage& coverage = {},
                          std::span<const core::Step> steps = {});

@@ -57,6 +57,32 @@ void Pages::filterLog(const QString& filter)
     emit filterRequested(filter);
 }
 
+void Pages::useAsFilter(const core::RecordField& field, const std::string& content)
+{
+    filterLog(QString::fromStdString(
+        core::extendedSearch(appliedFilter_, core::fieldEqualsFilter(field, content), /*exclude=*/false)));
+}
+
+void Pages::exclude(const core::RecordField& field, const std::string& content)
+{
+    filterLog(QString::fromStdString(
+        core::extendedSearch(appliedFilter_, core::fieldEqualsFilter(field, content), /*exclude=*/true)));
+}
+
+void Pages::showAsColumn(const core::RecordField& field)
+{
+    show(QStringLiteral("log"));
+    emit columnRequested(field);
+}
+
+void Pages::setAppliedFilter(const std::string& filter)
+{
+    if (appliedFilter_ != filter) {
+        appliedFilter_ = filter;
+        emit appliedFilterChanged();
+    }
+}
+
 void Pages::toggleFollow()
 {
     show(QStringLiteral("log"));
@@ -73,14 +99,47 @@ void exportText(const ViewContext& context, const QString& file, const QString& 
     exportFile(context, file, title, source, caveat);
 }
 
-const ViewSpec* findView(const QString& id)
+namespace {
+
+const ViewSpec* findViewAmong(const QString& id, const std::function<bool(const ViewSpec&)>& isCandidate)
 {
+    const auto isWanted = [&id](const char* name) { return !id.isEmpty() && id == QLatin1String(name); };
+    const ViewSpec* successor = nullptr;
     for (const ViewSpec& spec : allViews()) {
-        if (id == QLatin1String(spec.id) || (!id.isEmpty() && id == QLatin1String(spec.formerId))) {
+        if (isWanted(spec.id) && isCandidate(spec)) {
             return &spec;
         }
+        const bool replacesIt = isWanted(spec.formerId) || std::ranges::any_of(spec.aliases, isWanted);
+        if (successor == nullptr && replacesIt && isCandidate(spec)) {
+            successor = &spec;
+        }
     }
-    return nullptr;
+    return successor;
+}
+
+bool isPageFor(const ViewSpec& spec, const Document& document)
+{
+    const bool isPage = spec.place == ViewPlace::Page || spec.place == ViewPlace::Closable;
+    if (!isPage || !document.hasGlance() || (spec.appliesTo && !spec.appliesTo(document))) {
+        return false;
+    }
+    if (!document.isLogDir()) {
+        return !spec.forLogDir && document.partition() != nullptr;
+    }
+    const bool hasData = !document.glance().dataPaths.empty() && !document.caseMap().brokers.empty();
+    return spec.forLogDir || (spec.ofSeveral && hasData);
+}
+
+} // namespace
+
+const ViewSpec* findView(const QString& id)
+{
+    return findViewAmong(id, [](const ViewSpec&) { return true; });
+}
+
+const ViewSpec* findPage(const QString& id, const Document& document)
+{
+    return findViewAmong(id, [&document](const ViewSpec& spec) { return isPageFor(spec, document); });
 }
 
 } // namespace ui

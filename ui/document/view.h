@@ -11,6 +11,7 @@
 #include <span>
 #include <vector>
 
+#include "core/query/record_field.h"
 #include "ui/document/actions.h"
 #include "ui/document/go_parse.h"
 #include "ui/document/repair_request.h"
@@ -64,12 +65,21 @@ public:
     void find(const QString& query);
     /// Opens the Records page with this filter.
     void filterLog(const QString& filter);
+    /// Narrows the filter of the Records page to the records whose field has this content, or to all others.
+    void useAsFilter(const core::RecordField& field, const std::string& content);
+    void exclude(const core::RecordField& field, const std::string& content);
+    /// Adds a column to the Records page. It is remembered for the topic.
+    void showAsColumn(const core::RecordField& field);
+    /// What the Records page is filtered by, for core::parseSearch(). Only that page sets it.
+    const std::string& appliedFilter() const { return appliedFilter_; }
+    void setAppliedFilter(const std::string& filter);
     void toggleFollow();
 
 signals:
     void findRequested(const QString& query);
-    void hitsChanged(const std::vector<std::int64_t>& offsets, const ui::HitPositions& positions);
     void filterRequested(const QString& filter);
+    void columnRequested(const core::RecordField& field);
+    void appliedFilterChanged();
     void followToggled();
     void recordRequested(); // the selected record in full
     void hideRequested(const QString& panelId);
@@ -86,6 +96,7 @@ private:
     std::optional<RepairRequest> request_;
     std::string aim_;
     std::vector<std::string> dirs_;
+    std::string appliedFilter_;
 };
 
 /// Outlives every view that it is given to. The document stays the same object while the window opens another
@@ -146,7 +157,9 @@ enum class ViewDocks { None, Bytes };
 struct ViewSpec {
     const char* id = "";       // "log", as in --view
     const char* formerId = ""; // of a page that was merged into this one; it leads here
-    const char* title = "";    // QT_TRANSLATE_NOOP("ui::View", ...)
+    /// Released ids of pages that this one has replaced. Several pages can have the same: see findView().
+    std::vector<const char*> aliases = {};
+    const char* title = ""; // QT_TRANSLATE_NOOP("ui::View", ...)
     /// Of the action "view.ID", which shows the page: QT_TRANSLATE_NOOP("ui::ActionRegistry", ...). Empty: no action.
     /// Only a Closable page has it in the View menu.
     const char* menuText = "";
@@ -162,10 +175,15 @@ struct ViewSpec {
     std::function<Badge(const Document&)> badge = {};
     std::function<const char*(const Document&)> ownTitle = {}; // replaces `title` on the tab
     std::function<bool(const Document&)> hasTab = {};          // overrules `place` for this document
+    std::function<bool(const Document&)> appliesTo = {};       // false: this document has no such page
 };
 
 /// All views that this build has, in the order of their tabs.
 std::span<const ViewSpec> allViews();
+/// The view with this id, or else the first that has it as its former id or as an alias.
 const ViewSpec* findView(const QString& id);
+/// The same among the pages that can show `document`. So one id can lead to one page for a log dir and to another for
+/// a partition.
+const ViewSpec* findPage(const QString& id, const Document& document);
 
 } // namespace ui

@@ -16,6 +16,7 @@ namespace ui {
 
 namespace {
 
+constexpr int kLineSpacing = 14;
 constexpr int kRowHeight = 32;
 constexpr int kCaptionsHeight = 26;
 constexpr int kTextLeft = 44;
@@ -40,23 +41,23 @@ std::array<QRect, 4> columnsOf(const QRect& row, int width)
     return columns;
 }
 
-/// What does not fit takes two lines of a smaller font, because half a number or sentence is useless.
+/// What does not fit takes two lines, because half a number or sentence is useless.
 void paintCell(QPainter* painter, const QRect& cell, const QString& text, const QColor& ink)
 {
     if (cell.width() <= 0 || QFontMetrics(bodyFont()).horizontalAdvance(text) <= cell.width()) {
         drawElided(painter, cell, text, bodyFont(), ink);
         return;
     }
-    QTextLayout layout(text, smallFont());
+    QTextLayout layout(text, bodyFont());
     layout.beginLayout();
     QTextLine line = layout.createLine();
     line.setLineWidth(cell.width());
     const QString rest = text.mid(line.textLength());
     const QString first = text.left(line.textLength()).trimmed();
     layout.endLayout();
-    const int half = rest.isEmpty() ? 0 : QFontMetrics(smallFont()).height() / 2;
-    drawElided(painter, cell.translated(0, -half), first, smallFont(), ink);
-    drawElided(painter, cell.translated(0, half), rest, smallFont(), ink);
+    const int half = rest.isEmpty() ? 0 : scaled(kLineSpacing) / 2;
+    drawElided(painter, cell.translated(0, -half), first, bodyFont(), ink);
+    drawElided(painter, cell.translated(0, half), rest, bodyFont(), ink);
 }
 
 } // namespace

@@ -62,11 +62,12 @@ QString lengthStory(const core::MarkedPlace& place)
     const std::int64_t surplus = *mark.stored - *mark.right;
     const QString seems =
         *mark.stored < 0 ? FindingDetail::tr("The length is negative.")
-        : surplus > 0    ? FindingDetail::tr("The batch seems %1 bytes longer than it is.").arg(formatCount(surplus))
-                         : FindingDetail::tr("The batch seems %1 bytes shorter than it is.").arg(formatCount(-surplus));
-    return paragraphOf({seems, FindingDetail::tr("With %1 the CRC matches, so all %Ln record(s) are intact.", nullptr,
-                                                 pluralCount(static_cast<std::uint64_t>(*records)))
-                                   .arg(formatCount(*mark.right))});
+        : surplus > 0    ? FindingDetail::tr("The stored batch length is %1 bytes too large.").arg(formatCount(surplus))
+                      : FindingDetail::tr("The stored batch length is %1 bytes too small.").arg(formatCount(-surplus));
+    return paragraphOf(
+        {seems, FindingDetail::tr("With a length of %1, the CRC matches, so all %Ln record(s) are intact.", nullptr,
+                                  pluralCount(static_cast<std::uint64_t>(*records)))
+                    .arg(formatCount(*mark.right))});
 }
 
 } // namespace
@@ -256,7 +257,8 @@ void FindingDetail::showButtons(const core::Finding& finding, const core::Accoun
     const bool hasRecords = place_ < finding.places.size() && finding.places[place_].offset;
     offerButton(rebuild_, offers_.rebuild ? tr("Rebuild now") : QString());
     rebuild_->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
-    rebuild_->setToolTip(tr("Rebuilds the indexes that have this problem. Nothing is lost, and it can be undone."));
+    rebuild_->setToolTip(
+        tr("Rebuilds the indexes that have this problem. Nothing is lost, and the rebuild can be undone."));
     offerButton(plan_, offers_.plan ? tr("Show plan") : QString());
     offerButton(command_, commandOf(finding).isEmpty() ? QString() : tr("Copy command"));
     const bool isLoss = needsReplica(finding) || (incident_.fix != nullptr && needsReplica(*incident_.fix));

@@ -68,7 +68,8 @@ void FindingList::openGroups()
     const QSignalBlocker notByTheUser(this);
     for (int group = 0; group < model_.rowCount(); ++group) {
         const QModelIndex at = model_.index(group, 0);
-        const bool atFirst = !model_.isNotes(at) && model_.finding(at) == nullptr;
+        // The notes are folded only to leave room for the picture of a problem.
+        const bool atFirst = model_.isNotes(at) ? !model_.hasProblem() : model_.finding(at) == nullptr;
         setExpanded(at, open_.value(at.data(FindingModel::kKey).toString(), atFirst));
     }
 }
@@ -215,7 +216,7 @@ void FindingList::mouseDoubleClickEvent(QMouseEvent* event)
 {
     mousePressEvent(event);
     if (event->button() == Qt::LeftButton && !pressed_.isValid() && indexAt(event->pos()).isValid()) {
-        emit flightWanted();
+        emit placeWanted();
     }
 }
 

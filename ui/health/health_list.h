@@ -32,6 +32,7 @@ signals:
     void planWanted();
     void bytesWanted();
     void flightWanted(); // to the place of the current finding, on the timeline
+    void placeWanted();  // wherever that is best seen
     void heightChanged();
     void chosen(const QModelIndex& current);
 

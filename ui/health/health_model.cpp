@@ -207,6 +207,11 @@ std::vector<core::Finding> FindingModel::shownFindings() const
     return shown;
 }
 
+bool FindingModel::hasProblem() const
+{
+    return std::ranges::any_of(*all_, [](const core::Finding& finding) { return core::isProblem(finding); });
+}
+
 int FindingModel::shownCount() const
 {
     std::size_t count = 0;

@@ -48,6 +48,8 @@ public:
     std::vector<core::Finding> shownFindings() const;
     int allCount() const { return static_cast<int>(all_->size()); }
 
+    bool hasProblem() const;
+
     /// The cause of its incident, and the finding whose fix comes first there. Null for a normal state.
     struct Explanation {
         std::shared_ptr<const core::Finding> cause = {};

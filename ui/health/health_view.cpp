@@ -8,6 +8,7 @@
 #include <QStackedWidget>
 
 #include "core/health/catalogue/marks.h"
+#include "core/report/indexes/index_health.h"
 #include "core/report/ticket/finding_list.h"
 #include "ui/document/actions.h"
 #include "ui/document/change_work.h"
@@ -17,6 +18,7 @@
 #include "ui/document/preferences.h"
 #include "ui/document/shown_account.h"
 #include "ui/document/start_words.h"
+#include "ui/health/format_line.h"
 #include "ui/health/health_delegate.h"
 #include "ui/health/health_detail.h"
 #include "ui/health/health_filter.h"
@@ -72,6 +74,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     , rows_(new QWidget(this))
     , stack_(new QStackedWidget(this))
     , split_(new QSplitter(Qt::Vertical, this))
+    , formats_(new FormatLine(context, this))
 {
     setObjectName(QStringLiteral("health"));
     layColumn(rows_, {new FindingCaptions(rows_), {list_, 1}});
@@ -83,7 +86,8 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
     split_->addWidget(stack_);
     split_->setChildrenCollapsible(false);
     split_->setStretchFactor(1, 1);
-    layColumn(this, {changed_, strip_, filter_, {split_, 1}});
+    layColumn(this, {changed_, strip_, filter_, {split_, 1}, formats_});
+    connect(formats_, &FormatLine::loadedChanged, this, &View::loadedChanged);
     connect(split_, &QSplitter::splitterMoved, this, [this] { splitByUser_ = true; });
     connect(list_, &FindingList::heightChanged, this, &HealthView::fitList);
     onEvent(split_, {QEvent::Resize, QEvent::Show}, [this] { QTimer::singleShot(0, this, &HealthView::fitList); });
@@ -136,6 +140,7 @@ HealthView::HealthView(const ViewContext& context, QWidget* parent)
                            .warning = rebuild_->hasFailed()});
     });
     connect(list_, &FindingList::flightWanted, this, &HealthView::fly);
+    connect(list_, &FindingList::placeWanted, this, &HealthView::goToPlace);
     connect(detail_, &FindingDetail::loadedChanged, this, &View::loadedChanged);
     connect(detail_, &FindingDetail::recordsWanted, this, [this] {
         choose(list_->currentIndex());
@@ -174,7 +179,8 @@ void HealthView::connectActions()
 bool HealthView::isLoaded() const
 {
     const Document::Stage stage = context_.document.stage();
-    return (stage == Document::Stage::Ready && detail_->isLoaded()) || stage == Document::Stage::Failed;
+    return (stage == Document::Stage::Ready && detail_->isLoaded() && formats_->isLoaded()) ||
+           stage == Document::Stage::Failed;
 }
 
 void HealthView::applyFilter()
@@ -270,15 +276,45 @@ void HealthView::fly()
     context_.actions.action(QStringLiteral("view.showPlace"))->trigger();
 }
 
+/// A finding can name bytes, an index file, offsets, another file, or nothing that is on the disk.
+void HealthView::goToPlace()
+{
+    const QModelIndex current = list_->currentIndex();
+    const auto finding = model_->finding(current);
+    if (finding == nullptr) {
+        return;
+    }
+    choose(current);
+    fly();
+
+    const Selection selected = context_.selection.current();
+    const bool namesBytes = selected.length > 0;
+    if (core::indexFileOf(finding->file) && !namesBytes && !finding->has(core::Trait::MissingRecords)) {
+        context_.pages.show(QStringLiteral("indexes"));
+    } else if (selected.offset && !namesBytes) {
+        context_.pages.show(QStringLiteral("log"));
+    } else if (!finding->file.empty()) {
+        context_.pages.show(QStringLiteral("bytes"));
+    } else {
+        showHelp(this, QString::fromStdString(finding->id));
+    }
+}
+
 /// The list takes the rows that it has, as long as the place keeps enough room.
 void HealthView::fitList()
 {
     constexpr int kPlaceHeight = 300;
+    constexpr int kNoteHeight = 230;
     constexpr int kLeastRows = 2;
     const auto* const above = rows_->findChild<FindingCaptions*>();
     const int captions = above->isHidden() ? 0 : above->height();
-    const int most = std::max(kLeastRows * FindingDelegate::rowHeight(),
-                              std::min(split_->height() / 2, split_->height() - scaled(kPlaceHeight)) - captions);
+    int room = split_->height() - stack_->minimumHeight();
+    if (model_->hasProblem()) {
+        room = std::min(split_->height() / 2, split_->height() - scaled(kPlaceHeight));
+    } else if (stack_->currentWidget() == detail_) {
+        room = split_->height() - scaled(kNoteHeight);
+    }
+    const int most = std::max(kLeastRows * FindingDelegate::rowHeight(), room - captions);
     const int height = captions + std::min(most, list_->contentHeight(most));
     if (!splitByUser_) {
         split_->setSizes({height, std::max(1, split_->height() - height - split_->handleWidth())});
@@ -289,7 +325,7 @@ QString HealthView::reasonAgainstPlan() const
 {
     if (!context_.document.glance().opened.directory->diskPath()) {
         return context_.document.glance().opened.archive != nullptr
-                   ? tr("These files are in an archive: extract it first.")
+                   ? tr("These files are in an archive. Extract it first.")
                    : tr("Open the partition directory to repair it.");
     }
     return {};
@@ -353,7 +389,11 @@ void HealthView::refreshDetail()
     detail_->setFinding(*model_, current,
                         finding != nullptr && checked != nullptr ? wordSteps(*checked, *finding) : QString(), offers);
     setHelpTopic(this, finding == nullptr ? QString() : QString::fromStdString(finding->id));
-    stack_->setCurrentWidget(finding != nullptr ? static_cast<QWidget*>(detail_) : state_);
+    QWidget* const below = finding != nullptr ? static_cast<QWidget*>(detail_) : state_;
+    if (stack_->currentWidget() != below) {
+        stack_->setCurrentWidget(below);
+        fitList();
+    }
 }
 
 QString HealthView::checkingSentence() const

@@ -17,6 +17,7 @@ class Banner;
 class FindingDetail;
 class FindingList;
 class FindingModel;
+class FormatLine;
 class HealthFilter;
 class StatePage;
 
@@ -42,6 +43,7 @@ private:
     void refreshDetail();
     void fitList();
     void fly();
+    void goToPlace();
     void applyFilter();
     void relist(const std::function<void()>& change);
     void followSelection(const Selection& current, QObject* origin);
@@ -64,6 +66,7 @@ private:
     QWidget* rows_;         // the list with its captions
     QStackedWidget* stack_; // the detail, or why there is none
     QSplitter* split_;
+    FormatLine* formats_;
     QuickRebuild* rebuild_ = nullptr;
     QTimer progress_;   // while the document is checked
     bool late_ = false; // the check takes long enough to tell how far it is

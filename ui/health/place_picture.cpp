@@ -1,3 +1,10 @@
+// A finding is one result of the check, and a place is one spot in a file where it occurs. The place's core::Mark is
+// the range of bytes at fault. Where known, the mark also has the `field` of Kafka's format, its `stored` value and its
+// `right` (correct) value, or the `flippedBit`. An exact mark covers at most one field or entry, not whole batches.
+//
+// The form of a place says what its cells are: Fields of a batch, Entries of an index, Lines of a text file, or
+// Stretches (regions) of a log. A cell of a long field has only a few of its bytes, which begin at `from`.
+
 #include "ui/health/place_picture.h"
 
 #include <QMouseEvent>
@@ -28,6 +35,8 @@ constexpr int kCharacterWidth = 11;
 constexpr int kByteHeight = 32;
 constexpr int kCaptionHeight = 26;
 constexpr int kCellGap = 3;
+constexpr int kCaptionGap = 8;
+constexpr int kAbsenceLineHeight = 20;
 constexpr int kPictureMargin = 10;
 constexpr int kReadingHeight = 25;
 constexpr int kCalloutTitle = 26;
@@ -83,10 +92,11 @@ bool isCutAfter(const core::PlaceCell& cell)
     return cell.from + cell.bytes.size() < cell.field.end();
 }
 
-/// Its bytes, and an ellipsis for those that are left out.
+/// The width of a cell in bytes. An ellipsis for those that are left out counts as one.
 double slotsOf(const core::PlaceCell& cell)
 {
-    return static_cast<double>(cell.bytes.size()) + (isCutBefore(cell) ? 1 : 0) + (isCutAfter(cell) ? 1 : 0);
+    const int ellipses = static_cast<int>(isCutBefore(cell)) + static_cast<int>(isCutAfter(cell));
+    return static_cast<double>(cell.bytes.size()) + ellipses;
 }
 
 std::ptrdiff_t rowsOfCells(const core::MarkedPlace& place)
@@ -117,6 +127,19 @@ void paintBits(QPainter& painter, QRectF box, unsigned value, unsigned differing
     }
 }
 
+/// The frame of the callout, with a pointer that is `reach` wide on each side and ends at `tip`.
+void paintBalloon(QPainter& painter, const QRectF& frame, const QPointF& tip, double reach, Look look)
+{
+    const Tints tints = Tints::current();
+    QPainterPath outline;
+    outline.addRoundedRect(frame, 5, 5);
+    QPainterPath pointer;
+    pointer.addPolygon(QPolygonF({{tip.x() - reach, frame.bottom() - 1}, tip, {tip.x() + reach, frame.bottom() - 1}}));
+    painter.setPen(QPen(tints.foreground(look), 1.2));
+    painter.setBrush(tints.background(look));
+    painter.drawPath(outline.united(pointer));
+}
+
 } // namespace
 
 PlacePicture::PlacePicture(QWidget* parent)
@@ -127,12 +150,13 @@ PlacePicture::PlacePicture(QWidget* parent)
         for (const Reading& each : readings()) {
             said << each.label << hexOf(each.bytes) << each.value;
         }
-        return said.join(u' ');
+        return (said + absenceLines()).join(u' ');
     });
     setObjectName(QStringLiteral("health.place"));
     setGround(this, Tint::Base);
     onToolTip(this, [this](const QPoint& point) {
         const core::PlaceCell* const cell = cellAt(point);
+        // Stretches are whole regions of a log, not fields that could be explained.
         return cell == nullptr || place_.form == PlaceForm::Stretches
                    ? QString()
                    : fieldNameText(cell->field) + u' ' + fieldValueText(cell->field) + u'\n' +
@@ -143,13 +167,18 @@ PlacePicture::PlacePicture(QWidget* parent)
 void PlacePicture::setPlace(core::MarkedPlace place, const core::Finding* finding)
 {
     place_ = std::move(place);
+
+    // A finding has the computed CRC of its first place only.
     const bool isFirst = finding != nullptr && core::placeAt(*finding, place_.mark.pos) == 0;
+    // An exact mark is a field or a flipped bit, which explains the mismatch better than two CRCs.
     const auto computed = isFirst && !place_.mark.isExact() ? finding->evidence.find("computedCrc") : std::nullopt;
     computedCrc_ = computed ? std::optional(computed->number) : std::nullopt;
+
     setAccessibleName(tr("Close-up of the bytes"));
     update();
 }
 
+/// With a computed CRC this is the CRC field. Otherwise it is the marked cell, if the mark names a field or a bit.
 const core::PlaceCell* PlacePicture::calloutCell() const
 {
     if (!computedCrc_) {
@@ -167,9 +196,12 @@ std::vector<PlacePicture::Reading> PlacePicture::readings() const
     if (cell == nullptr) {
         return {};
     }
+
+    // There are three kinds of callout: for a CRC mismatch, for a flipped bit, and for a field with a wrong value.
     if (computedCrc_) {
         return {{tr("stored"), cell->bytes}, {tr("computed"), bigEndian(*computedCrc_, cell->bytes.size())}};
     }
+
     if (mark.flippedBit) {
         const std::byte stored = cell->bytes.at(mark.pos - cell->from);
         const auto reading = [cell](const QString& label, std::byte value, bool right) {
@@ -180,6 +212,7 @@ std::vector<PlacePicture::Reading> PlacePicture::readings() const
         return {reading(tr("is"), stored, false),
                 reading(tr("should be"), stored ^ (std::byte{1} << *mark.flippedBit), true)};
     }
+
     const core::Mark wrong = mark.wrongBytes();
     const auto reading = [&](const QString& label, std::int64_t value, bool right) {
         const std::vector<std::byte> all = bigEndian(value, mark.length);
@@ -194,8 +227,8 @@ std::vector<PlacePicture::Reading> PlacePicture::readings() const
 bool PlacePicture::isMarked(const core::PlaceCell& cell) const
 {
     const core::Mark& mark = place_.mark;
-    const bool touches = cell.field.pos < mark.end() && mark.pos < cell.field.end();
-    // A frame around every field would say nothing.
+    const bool touches = mark.length > 0 && cell.field.pos < mark.end() && mark.pos < cell.field.end();
+    // If the mark is a whole batch, a frame around every field would say nothing, so only the damaged ones get one.
     const bool coversAll = (place_.form == PlaceForm::Fields && !mark.isExact()) || computedCrc_;
     return coversAll ? cell.field.damaged : touches;
 }
@@ -218,48 +251,72 @@ QString PlacePicture::labelOf(const core::PlaceCell& cell) const
     return name;
 }
 
+double PlacePicture::unzoomedByteWidth() const
+{
+    if (place_.form == PlaceForm::Lines) {
+        return scaled(kCharacterWidth);
+    }
+    // An entry of a .txnindex has more than two fields, and needs narrower bytes to fit in a row.
+    const bool isCrowded = place_.form == PlaceForm::Entries && std::ssize(place_.cells) > 2 * rowsOfCells(place_);
+    return scaled(isCrowded ? kNarrowByteWidth : kByteWidth);
+}
+
 PlacePicture::Layout PlacePicture::arrangedAt(double zoom) const
 {
+    Layout layout{.zoom = zoom, .byteWidth = unzoomedByteWidth() * zoom};
     const bool isText = place_.form == PlaceForm::Lines;
-    const bool isCrowded = place_.form == PlaceForm::Entries &&
-                           std::ssize(place_.cells) > 2 * rowsOfCells(place_); // with the long entries of a .txnindex
-    Layout layout{zoom, scaled(isText ? kCharacterWidth : isCrowded ? kNarrowByteWidth : kByteWidth) * zoom};
+
+    // The rows begin after a margin for their positions in the file.
     const double left =
         advanceOf(formatCount(place_.cells.back().from), captionFont(zoom)) + scaled(3 * kPictureMargin);
     const double room = width() - scaled(kPictureMargin);
     const double right =
         place_.form == PlaceForm::Fields ? std::min(room, left + kBytesPerRow * layout.byteWidth) : room;
     const double pitch = scaled(kByteHeight) * zoom + scaled(isText ? 20 : kCaptionHeight) * std::max(zoom, 0.85);
+
+    // Flow the cells into rows. `calledRow` is the top of the row to which the callout points.
     const core::PlaceCell* const called = readings().empty() ? nullptr : calloutCell();
     std::optional<double> calledRow;
+    const double absence = absenceHeight();
     QPointF at(left, 0);
     for (const core::PlaceCell& cell : place_.cells) {
-        // The caption of a short field may reach a little under its neighbours, which are long in a header.
-        const bool reaches = place_.form == PlaceForm::Fields && cell.bytes.size() > 1;
         const double caption = advanceOf(labelOf(cell), isMarked(cell) ? bold(captionFont(zoom)) : captionFont(zoom));
-        const double wide =
-            std::max(slotsOf(cell) * layout.byteWidth + (isText ? scaled(16) : 0), caption + scaled(reaches ? -12 : 3));
+        const double padding = isText ? scaled(16) : 0;
+        const double wide = std::max(slotsOf(cell) * layout.byteWidth + padding, caption + scaled(kCaptionGap));
         if (at.x() > left && (cell.startsRow || at.x() + wide > right)) {
             at = {left, at.y() + pitch};
         }
+        if (&cell == cellAfterAbsence()) {
+            layout.absenceTop = at.y();
+            at.ry() += absence;
+        }
         layout.boxes.push_back({&cell, {at, QSizeF(wide, scaled(kByteHeight) * zoom)}, at.x() == left});
-        calledRow = &cell == called ? at.y() : calledRow;
+        if (&cell == called) {
+            calledRow = at.y();
+        }
         layout.size = layout.size.expandedTo({at.x() + wide + scaled(kPictureMargin), at.y() + pitch});
         at.rx() += wide + scaled(kCellGap);
     }
+    if (cellAfterAbsence() == nullptr) {
+        layout.absenceTop = layout.size.height();
+        layout.size.rheight() += absence;
+    }
+
+    // Centre the picture, and move the rows from the marked one on down to make room for the callout.
     const double callout = calledRow ? calloutHeight(2, zoom) : 0;
     layout.size.rheight() += callout + scaled(kPictureMargin);
     const QPointF shift(std::floor(std::max(0.0, (width() - layout.size.width()) / 2)),
                         std::floor(scaled(kPictureMargin) + std::max(0.0, (height() - layout.size.height()) / 2)));
     // Without room for all rows, the marked one stays in sight.
     const double hidden = std::max(0.0, shift.y() + calledRow.value_or(0) + callout + pitch - height());
+    layout.absenceTop += shift.y() - hidden;
     for (Box& box : layout.boxes) {
         box.rect.translate(shift + QPointF(0, (calledRow && box.rect.top() >= *calledRow ? callout : 0) - hidden));
     }
     return layout;
 }
 
-/// As large as the room allows.
+/// Takes the largest zoom at which the picture fits. Down to 85 %, it also shrinks to avoid wrapping a row.
 PlacePicture::Layout PlacePicture::arranged() const
 {
     Layout layout;
@@ -283,16 +340,21 @@ QRectF PlacePicture::byteRect(const Layout& layout, const Box& box, std::uint64_
     return {left + slot * layout.byteWidth, box.rect.top(), layout.byteWidth, box.rect.height()};
 }
 
-void PlacePicture::paintCell(QPainter& painter, const Layout& layout, const Box& box) const
+QColor PlacePicture::groundOf(const core::PlaceCell& cell) const
+{
+    const Tints tints = Tints::current();
+    if (place_.form != PlaceForm::Stretches) {
+        return tints.field(cell.field.spec->kind);
+    }
+    return isMarked(cell) ? tints.background(lookOf(core::Harm::Corrupt)) : tints.color(Tint::Segment);
+}
+
+/// The wrong bytes are picked out, but only if their correct value is known.
+void PlacePicture::paintBytes(QPainter& painter, const Layout& layout, const Box& box) const
 {
     const Tints tints = Tints::current();
     const core::PlaceCell& cell = *box.cell;
     const QColor ink = tints.foreground(lookOf(core::Harm::Corrupt));
-    const bool marked = isMarked(cell);
-    const QColor ground = place_.form != PlaceForm::Stretches ? tints.field(cell.field.spec->kind)
-                          : marked                            ? tints.background(lookOf(core::Harm::Corrupt))
-                                                              : tints.color(Tint::Segment);
-    drawRounded(&painter, box.rect, Qt::NoPen, ground, 3);
     const core::Mark wrong = place_.mark.wrongBytes();
     const bool isKnown = place_.mark.flippedBit || (place_.mark.stored && place_.mark.right);
     const auto write = [&](std::uint64_t pos, const QString& text, bool picked) {
@@ -304,6 +366,7 @@ void PlacePicture::paintCell(QPainter& painter, const Layout& layout, const Box&
         painter.setPen(tints.color(picked ? Tint::Base : Tint::Text));
         painter.drawText(rect, Qt::AlignCenter | Qt::TextDontClip, text);
     };
+
     for (std::uint64_t pos = cell.from; const std::byte value : cell.bytes) {
         const auto code = std::to_integer<char16_t>(value);
         const QChar character = code >= u' ' && code <= u'~' ? code : u'·';
@@ -317,14 +380,26 @@ void PlacePicture::paintCell(QPainter& painter, const Layout& layout, const Box&
     if (isCutAfter(cell)) {
         write(cell.from + cell.bytes.size(), QStringLiteral("…"), false);
     }
+}
+
+void PlacePicture::paintCell(QPainter& painter, const Layout& layout, const Box& box) const
+{
+    const Tints tints = Tints::current();
+    const core::PlaceCell& cell = *box.cell;
+    const QColor ink = tints.foreground(lookOf(core::Harm::Corrupt));
+    const bool marked = isMarked(cell);
+    drawRounded(&painter, box.rect, Qt::NoPen, groundOf(cell), 3);
+    paintBytes(painter, layout, box);
     if (marked) {
         drawRounded(&painter, box.rect.adjusted(1, 1, -1, -1), QPen(ink, 2), Qt::NoBrush, 3);
     }
+
+    // The caption is below the cell, and the position in the file is before the first cell of a row.
     const QFont font = captionFont(layout.zoom);
-    drawElided(&painter,
-               QRectF(box.rect.left() - scaled(10), box.rect.bottom() + 2, box.rect.width() + scaled(20),
-                      QFontMetricsF(font).height() + scaled(4)),
-               labelOf(cell), marked ? bold(font) : font, marked ? ink : tints.color(Tint::Text2), Qt::AlignHCenter);
+    const QRectF caption(box.rect.left() - scaled(10), box.rect.bottom() + 2, box.rect.width() + scaled(20),
+                         QFontMetricsF(font).height() + scaled(4));
+    const QColor captionInk = marked ? ink : tints.color(Tint::Text2);
+    drawElided(&painter, caption, labelOf(cell), marked ? bold(font) : font, captionInk, Qt::AlignHCenter);
     if (box.first) {
         drawElided(&painter, QRectF(0, box.rect.top(), box.rect.left() - scaled(12), box.rect.height()),
                    formatCount(cell.field.pos), font, tints.color(Tint::Text2), Qt::AlignRight);
@@ -343,6 +418,8 @@ void PlacePicture::paintCallout(QPainter& painter, const Layout& layout, const B
     const QFont bits = zoomed(fixedFont(), layout.zoom);
     const double gap = scaled(28) * layout.zoom;
     const double inset = scaled(16) * layout.zoom;
+
+    // Measure the four columns of a line: its label, the bytes in hex, the bits of a single byte, and the value.
     const auto valueOf = [](const Reading& each) {
         return each.value.isEmpty() ? QString() : QStringLiteral("→ ") + each.value;
     };
@@ -354,6 +431,8 @@ void PlacePicture::paintCallout(QPainter& painter, const Layout& layout, const B
     }
     const double hex = advanceOf(hexOf(lines.front().bytes), digits);
     const double binary = wrong.length == 1 ? 9 * advanceOf(QStringLiteral("0"), bits) + gap : 0;
+
+    // The frame is centred above the wrong bytes, as far as the widget allows.
     const QString title = wrong.length == 1 ? tr("Byte at position %1").arg(formatCount(wrong.pos))
                                             : tr("Bytes from position %1").arg(formatCount(wrong.pos));
     const double tip = (byteRect(layout, box, wrong.pos).left() + byteRect(layout, box, wrong.end()).left()) / 2;
@@ -362,14 +441,8 @@ void PlacePicture::paintCallout(QPainter& painter, const Layout& layout, const B
                  calloutHeight(lines.size(), layout.zoom) - reach - 2);
     frame.moveBottom(box.rect.top() - reach - 1);
     frame.moveLeft(std::max(4.0, std::min(tip - frame.width() / 2, width() - frame.width() - 4)));
-    QPainterPath outline;
-    outline.addRoundedRect(frame, 5, 5);
-    QPainterPath pointer;
-    pointer.addPolygon(
-        QPolygonF({{tip - reach, frame.bottom() - 1}, {tip, box.rect.top() - 2}, {tip + reach, frame.bottom() - 1}}));
-    painter.setPen(QPen(tints.foreground(look), 1.2));
-    painter.setBrush(tints.background(look));
-    painter.drawPath(outline.united(pointer));
+    paintBalloon(painter, frame, {tip, box.rect.top() - 2}, reach, look);
+
     QRectF line(frame.left() + inset, frame.top() + 3, frame.width() - inset, scaled(kCalloutTitle) * layout.zoom);
     drawElided(&painter, line, title, captionFont(layout.zoom), tints.color(Tint::Text2));
     for (const Reading& each : lines) {
@@ -386,16 +459,59 @@ void PlacePicture::paintCallout(QPainter& painter, const Layout& layout, const B
     }
 }
 
-/// A dashed line where an entry should be.
-void PlacePicture::paintAbsence(QPainter& painter, const Layout& layout) const
+QStringList PlacePicture::absenceLines() const
+{
+    // In an index, a mark without a length stands for entries that are absent there.
+    if (place_.form != PlaceForm::Entries || place_.mark.length > 0) {
+        return {};
+    }
+    // The number of absent entries is known only for a time index that is cut off.
+    if (place_.missingCount == 0) {
+        return {tr("Missing here")};
+    }
+    QStringList lines = {tr("%Ln entry(s) missing here", nullptr, pluralCount(place_.missingCount))};
+    for (const core::TimeEntry& entry : place_.missingEntries) {
+        lines << tr("%1 at offset %2").arg(formatTime(entry.timestamp.value), formatOffset(entry.offset.value));
+    }
+    if (place_.missingCount > place_.missingEntries.size()) {
+        lines.back() += QStringLiteral(" …");
+    }
+    return lines;
+}
+
+double PlacePicture::absenceHeight() const
+{
+    const auto lines = static_cast<int>(absenceLines().size());
+    return lines == 0 ? 0 : lines * scaled(kAbsenceLineHeight) + scaled(2 * kPictureMargin);
+}
+
+/// Null if the absent entries belong at the end. They do in a time index that is cut off (`missingCount` is set), even
+/// if the mark is at its incomplete last entry.
+const core::PlaceCell* PlacePicture::cellAfterAbsence() const
 {
     const auto next =
-        std::ranges::find(layout.boxes, place_.mark.pos, [](const Box& box) { return box.cell->field.pos; });
-    const double y = next != layout.boxes.end() ? next->rect.top() - scaled(4)
-                                                : layout.boxes.back().rect.bottom() + scaled(kCaptionHeight + 4);
-    const QColor ink = Tints::current().foreground(lookOf(core::Harm::Corrupt));
-    painter.setPen(QPen(ink, 2, Qt::DashLine));
-    painter.drawLine(QPointF(layout.boxes.front().rect.left(), y), QPointF(layout.boxes.back().rect.right(), y));
+        std::ranges::find(place_.cells, place_.mark.pos, [](const core::PlaceCell& cell) { return cell.field.pos; });
+    return next == place_.cells.end() || place_.missingCount > 0 ? nullptr : &*next;
+}
+
+/// A dashed box where entries should be.
+void PlacePicture::paintAbsence(QPainter& painter, const Layout& layout) const
+{
+    const Tints tints = Tints::current();
+    const QColor ink = tints.foreground(lookOf(core::Harm::Missing));
+    const double right =
+        std::ranges::max(layout.boxes, {}, [](const Box& box) { return box.rect.right(); }).rect.right();
+    const QRectF frame(QPointF(layout.boxes.front().rect.left(), layout.absenceTop),
+                       QPointF(right, layout.absenceTop + absenceHeight() - scaled(kPictureMargin)));
+    drawRounded(&painter, frame, QPen(ink, 1.5, Qt::DashLine), Qt::NoBrush, 3);
+
+    const QStringList lines = absenceLines();
+    QRectF line(frame.left(), frame.top() + scaled(kPictureMargin / 2), frame.width(), scaled(kAbsenceLineHeight));
+    drawElided(&painter, line, lines.front(), bold(bodyFont()), ink, Qt::AlignHCenter);
+    for (const QString& entry : lines.mid(1)) {
+        line.translate(0, line.height());
+        drawElided(&painter, line, entry, bodyFont(), tints.color(Tint::Text2), Qt::AlignHCenter);
+    }
 }
 
 void PlacePicture::paintEvent(QPaintEvent*)

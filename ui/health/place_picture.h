@@ -1,5 +1,11 @@
 #pragma once
 // Draws the close-up of a finding: its bytes field by field, and above the marked one what it is and should be.
+//
+// core::MarkedPlace supplies the cells: the fields of a batch, the entries of an index, the lines of a checkpoint, or
+// regions of a log. They flow into rows like words, each with its bytes and a caption below. arranged() tries this at
+// ever smaller zooms until it fits. Room is made between the rows for one of two additions:
+// - the callout, above the row of the wrong field, with the lines "is" and "should be" (the "readings")
+// - the "absence", a dashed box where an index lacks entries
 
 #include <QWidget>
 
@@ -15,7 +21,7 @@ public:
         QString label = {};
         std::vector<std::byte> bytes = {};
         QString value = {};
-        bool right = false;
+        bool right = false; // it is the correct value
     };
 
     explicit PlacePicture(QWidget* parent);
@@ -24,6 +30,8 @@ public:
     const core::MarkedPlace& place() const { return place_; }
     /// "is" and "should be", as far as they are known.
     std::vector<Reading> readings() const;
+    /// What stands in the place of entries that the file lacks. Empty for any other mark.
+    QStringList absenceLines() const;
 
 signals:
     void bytesChosen(quint64 pos, quint64 length);
@@ -36,22 +44,29 @@ private:
     struct Box {
         const core::PlaceCell* cell = nullptr;
         QRectF rect = {};
-        bool first = false; // in its row
+        bool first = false; // it begins a row
     };
     struct Layout {
         double zoom = 1;
         double byteWidth = 0;
         std::vector<Box> boxes = {};
         QSizeF size = {};
+        double absenceTop = 0;
     };
 
     Layout arranged() const;
     Layout arrangedAt(double zoom) const;
+    double unzoomedByteWidth() const;
+    /// The cell to which the callout points. Null if there is none.
     const core::PlaceCell* calloutCell() const;
+    double absenceHeight() const;
+    const core::PlaceCell* cellAfterAbsence() const;
     const core::PlaceCell* cellAt(const QPointF& point) const;
     bool isMarked(const core::PlaceCell& cell) const;
     QString labelOf(const core::PlaceCell& cell) const;
     QRectF byteRect(const Layout& layout, const Box& box, std::uint64_t pos) const;
+    QColor groundOf(const core::PlaceCell& cell) const;
+    void paintBytes(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintCell(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintCallout(QPainter& painter, const Layout& layout, const Box& box) const;
     void paintAbsence(QPainter& painter, const Layout& layout) const;

@@ -1,3 +1,11 @@
+// problemRow() words each column with one function: problemText(), effectText() and fixText(). Each tries the specific
+// cases first, and falls back on the finding's own text.
+//
+// A finding is one result of the check, and `place` is the number of one of its occurrences in the file. Its `evidence`
+// is its values by name, its traits (has()) say what kind it is, `cost` is what the next startup discards, and `broker`
+// is the sentence on what the broker does about it. A problem is a finding above the severity Info. The account says
+// what became of each offset of the replica, in ranges such as readable, corrupt or missing.
+
 #include "ui/health/problem_row.h"
 
 #include <QCoreApplication>
@@ -19,21 +27,36 @@ class RowText {
     Q_DECLARE_TR_FUNCTIONS(ui::ProblemRow)
 };
 
+/// `field` is null if the bit is not in the header.
+QString flippedBitText(const core::FieldSpec* field)
+{
+    if (field == nullptr) {
+        return RowText::tr("Flipped bit in a batch");
+    }
+    if (field == &core::specOf(core::kBatchV2, "batchLength")) {
+        return RowText::tr("Flipped bit in a batch length");
+    }
+    if (field == &core::specOf(core::kBatchV2, "baseOffset")) {
+        return RowText::tr("Flipped bit in a base offset");
+    }
+    return RowText::tr("Flipped bit in a batch header");
+}
+
+/// Names the cause if the evidence tells it. Otherwise it is the finding's title.
 QString problemText(const core::Finding& finding, std::size_t place, const core::AccountRange* range)
 {
     const core::Mark mark = place < finding.places.size() ? core::markOf(finding, place) : core::Mark();
     if (mark.isOneBit()) {
-        const auto is = [&mark](const core::FieldSpec& field) { return mark.field == &field; };
-        return is(core::specOf(core::kBatchV2, "batchLength"))  ? RowText::tr("Flipped bit in a batch length")
-               : is(core::specOf(core::kBatchV2, "baseOffset")) ? RowText::tr("Flipped bit in a base offset")
-               : mark.field != nullptr                          ? RowText::tr("Flipped bit in a batch header")
-                                                                : RowText::tr("Flipped bit in a batch");
+        return flippedBitText(mark.field);
     }
+
     const QString segment = formatOffset(finding.segment.value_or(core::Offset{}).value);
+    // The size is that of the first run of zeros, so it is named only if there is no other.
     if (const auto zeros = finding.evidence.find("zeroBytes"); zeros && finding.count == 1) {
         return RowText::tr("%1 of zeros in segment %2")
             .arg(formatBytes(static_cast<std::uint64_t>(zeros->number)), segment);
     }
+    // The traces are index or snapshot files that are left of a segment without its .log file.
     if (range != nullptr && finding.evidence.find("traces") && finding.segment) {
         return RowText::tr("Segment %1 is missing").arg(segment);
     }
@@ -58,13 +81,14 @@ constexpr auto kFamilyEffects = std::to_array<FamilyEffect>({
      QT_TRANSLATE_NOOP("ui::ProblemRow", "The broker serves the wrong value.")},
 });
 
+/// The gravest consequence that applies: those at startup come first, and then those for consumers.
 QString effectText(const core::Finding& finding, const core::AccountRange* range)
 {
     if (finding.effect == core::BrokerEffect::WillNotStart) {
         return RowText::tr("The broker will not start.");
     }
     if (finding.effect == core::BrokerEffect::DirOffline) {
-        return RowText::tr("The log dir will go offline.");
+        return RowText::tr("The log directory will go offline.");
     }
     if (!core::isProblem(finding)) {
         return localized(finding.sentence);
@@ -72,42 +96,59 @@ QString effectText(const core::Finding& finding, const core::AccountRange* range
     if (finding.cost.records > 0) {
         return RowText::tr("The next startup discards %Ln record(s).", nullptr, pluralCount(finding.cost.records));
     }
+
+    // The next startup does not truncate the log here, so the corrupt data stays in the consumers' way.
     if (finding.has(core::Trait::CorruptLog) && !finding.cost.truncates) {
         return RowText::tr("Consumers stop here.");
     }
     for (const FamilyEffect& row : kFamilyEffects) {
+        // What the broker repairs by itself is described below, in the finding's own words.
         if (finding.has(row.family) && finding.severity == row.severity &&
             finding.effect != core::BrokerEffect::Repairs) {
             return RowText::tr(row.effect);
         }
     }
+
     const bool isGap = range != nullptr && range->location == core::AccountRange::Location::BetweenSegments &&
                        range->state == core::OffsetState::Missing;
     return isGap || finding.has(core::Trait::OffsetGap) ? RowText::tr("Consumers skip these offsets without an error.")
                                                         : localized(finding.broker);
 }
 
-std::pair<QString, bool> fixText(const core::Finding& finding, const core::AccountRange* range, bool onlyRecords)
+struct FixWords {
+    QString text;
+    bool lossless = false;
+};
+
+/// The finding's own advice, unless it has lost records: then the text says where they can be found. `onlyRecords`
+/// means that each offset is a record, so that their number is exact.
+FixWords fixText(const core::Finding& finding, const core::AccountRange* range, bool onlyRecords)
 {
-    const bool lossless = finding.repair.automatic && finding.repair.loses.empty();
-    if (range == nullptr || !core::isProblem(finding) || finding.repair.automatic || !range->isUnexplained() ||
-        range->unless != core::AccountRange::Unless::Nothing) {
-        return {localized(finding.repair.how), lossless && core::isProblem(finding)};
+    // The offsets are corrupt or missing, no automatic repair helps, and `unless` names nothing that might still
+    // explain them, such as compaction.
+    const bool needsRecords = range != nullptr && core::isProblem(finding) && !finding.repair.automatic &&
+                              range->isUnexplained() && range->unless == core::AccountRange::Unless::Nothing;
+    if (!needsRecords) {
+        const bool lossless = finding.repair.automatic && finding.repair.loses.empty() && core::isProblem(finding);
+        return {.text = localized(finding.repair.how), .lossless = lossless};
     }
+
     const int count = pluralCount(static_cast<std::uint64_t>(range->offsets.size()));
+    // A header field or a single bit is wrong, and the correct value is known.
     if (range->correctable) {
-        return {onlyRecords ? RowText::tr("%Ln record(s) can be recovered without a replica.", nullptr, count)
-                            : RowText::tr("The records can be recovered without a replica."),
-                true};
+        return {.text = onlyRecords ? RowText::tr("%Ln record(s) can be recovered without a replica.", nullptr, count)
+                                    : RowText::tr("The records can be recovered without a replica."),
+                .lossless = true};
     }
     if (range->hasCopy()) {
-        return {range->uploaded ? RowText::tr("Tiered storage has these records.")
-                                : RowText::tr("The records can be copied from another replica."),
-                true};
+        return {.text = range->uploaded ? RowText::tr("Tiered storage has these records.")
+                                        : RowText::tr("The records can be copied from another replica."),
+                .lossless = true};
     }
-    return {onlyRecords ? RowText::tr("%Ln record(s) need another replica.", nullptr, count)
-                        : RowText::tr("Up to %Ln record(s) need another replica.", nullptr, count),
-            false};
+    return {.text = onlyRecords
+                        ? RowText::tr("%Ln record(s) must be recovered from another replica.", nullptr, count)
+                        : RowText::tr("Up to %Ln record(s) must be recovered from another replica.", nullptr, count),
+            .lossless = false};
 }
 
 } // namespace
@@ -115,6 +156,7 @@ std::pair<QString, bool> fixText(const core::Finding& finding, const core::Accou
 const core::AccountRange* harmedRange(const core::Finding& finding, std::size_t place, const core::Account* account)
 {
     std::optional<core::Offset> offset;
+    // The fact belongs to the finding as a whole. Its later places have only their own offsets.
     if (const auto first = core::factOf(finding, "firstMissing"); first && place == 0) {
         offset = core::Offset{first->number};
     } else if (place < finding.places.size() && finding.file.ends_with(".log")) {
@@ -138,9 +180,12 @@ ProblemRow problemRow(const core::Finding& finding, std::size_t place, const cor
     } else if (finding.segment) {
         row.offsets = RowText::tr("segment %1").arg(formatOffset(finding.segment->value));
     }
+
+    // If this finding harms no offsets itself, the advice is about those of the finding whose fix comes first.
     const core::AccountRange* const toFix = range == nullptr && fix != nullptr ? harmedRange(*fix, 0, account) : range;
-    std::tie(row.fix, row.lossless) =
-        fixText(fix != nullptr ? *fix : finding, toFix, account != nullptr && account->onlyRecords);
+    const FixWords words = fixText(fix != nullptr ? *fix : finding, toFix, account != nullptr && account->onlyRecords);
+    row.fix = words.text;
+    row.lossless = words.lossless;
     return row;
 }
 

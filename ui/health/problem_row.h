@@ -13,7 +13,7 @@ struct ProblemRow {
     QString offsets = {};
     QString effect = {};
     QString fix = {};
-    bool lossless = false; // the fix
+    bool lossless = false; // the fix loses no records
 };
 
 /// `account` may be null. `fix` is the finding whose fix comes first, if that is another one.

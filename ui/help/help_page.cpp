@@ -1,3 +1,9 @@
+// The page shows one text, the last of history_. load() decides what that text is:
+//  - pasted log lines, or the path of a server log: the known messages in it become matches_, and check() compares
+//    them with the open files to fill in diagnoses_;
+//  - anything else is a topic of the manual or a search, which topicMarkdown() looks up.
+// refresh() renders either as Markdown. Its links are topics, or "go:N" and "plan:N" for the diagnosis N.
+
 #include "ui/help/help_page.h"
 
 #include <QFile>
@@ -66,6 +72,7 @@ void applyManualStyle(QTextDocument& document)
         }
         QTextCursor(block).setBlockFormat(format);
     }
+
     for (QTextFrame* frame : document.rootFrame()->childFrames()) {
         if (auto* table = qobject_cast<QTextTable*>(frame)) {
             QTextTableFormat format = table->format();
@@ -178,6 +185,8 @@ void HelpPage::load()
     if (!matches_.empty() || !what.starts_with('/') || !manual_.find(what).empty()) {
         return;
     }
+
+    // Only an absolute path that names nothing in the manual is left.
     status_ = tr("Reading the log file…");
     scan_ = std::make_unique<Job<std::vector<core::LogMatch>>>(
         status_, QThreadPool::globalInstance(),
@@ -217,6 +226,7 @@ void HelpPage::check()
         input.opened.what = core::Opened::What::LogDir;
         input.opened.partitionDir.clear();
     }
+
     status_ = tr("Checking the files…");
     document.run<std::vector<core::Diagnosis>>(
         this, QStringLiteral("diagnosis"), status_,
@@ -242,6 +252,7 @@ void HelpPage::check()
 
 std::optional<RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosis) const
 {
+    // A prediction shows simulated files, which cannot be repaired.
     if (context_ == nullptr || context_->document.isPrediction() || diagnosis.findings.empty()) {
         return {};
     }
@@ -254,6 +265,7 @@ std::optional<RepairRequest> HelpPage::repairFor(const core::Diagnosis& diagnosi
         request.rebuild.segments = {*diagnosis.place.segment};
         return request;
     }
+
     const bool inPartition = core::parsePartitionDirName(finding.dir) || context_->document.partition() != nullptr;
     if (diagnosis.state != State::Confirmed || !inPartition || !canPlan(finding)) {
         return {};
@@ -267,12 +279,13 @@ void HelpPage::goTo(std::size_t diagnosis, bool plan)
     if (!place || context_ == nullptr || !context_->document.hasGlance()) {
         return;
     }
+
     destination_ = Destination{*place, plan ? repairFor(diagnoses_[diagnosis]) : std::nullopt};
     Document& document = context_->document;
     if (place->dir.isEmpty() || place->dir == QFile::decodeName(document.glance().opened.partitionDir.c_str())) {
         arrive();
     } else {
-        document.openPartition(place->dir);
+        document.openPartition(place->dir); // arrive() follows when its settings are ready
     }
 }
 
@@ -283,7 +296,11 @@ void HelpPage::arrive()
     context_->selection.select(destination.place, this);
     if (const std::optional<RepairRequest>& repair = destination.repair) {
         hide(); // the plan needs the width
-        repair->ids.empty() ? context_->pages.planRepair(*repair) : context_->pages.planFix(*repair->ids.begin());
+        if (repair->ids.empty()) {
+            context_->pages.planRepair(*repair);
+        } else {
+            context_->pages.planFix(*repair->ids.begin());
+        }
     }
 }
 
@@ -305,6 +322,8 @@ std::string HelpPage::topicMarkdown() const
     for (const core::ManualEntry& entry : entries) {
         markdown += entry.markdown + "\n";
     }
+
+    // The entry of a Kafka setting also says which value applies to the open partition.
     const auto partition =
         context_ != nullptr && context_->document.hasSettings() ? context_->document.partition() : nullptr;
     if (const auto names = core::settingNamesOf(entries); !names.empty() && partition != nullptr) {
@@ -312,9 +331,13 @@ std::string HelpPage::topicMarkdown() const
             core::lookUpSetting(names, partition->dir, context_->document.settings());
         markdown += core::markdownEscaped(inWindowLanguage(core::sentenceOf(setting))) + "\n\n";
     }
+
+    // A single section gets a link to its page above it.
     if (entries.size() == 1 && entries[0].link.find('#') != std::string::npos) {
-        markdown.insert(0, linkTo(manual_.find(entries[0].link.substr(0, entries[0].link.find('#'))).at(0)) + "\n\n");
+        const std::string page = entries[0].link.substr(0, entries[0].link.find('#'));
+        markdown.insert(0, linkTo(manual_.find(page).at(0)) + "\n\n");
     }
+
     if (entries.empty() || !search_->text().isEmpty()) {
         std::string hits;
         for (const core::ManualEntry& hit : manual_.search(what)) {
@@ -322,9 +345,12 @@ std::string HelpPage::topicMarkdown() const
         }
         markdown += hits.empty() ? hits : "## " + tr("Search results").toStdString() + "\n\n" + hits;
     }
+    // While the user types a search, its results are answer enough. Text that explain() got is called unrecognised even
+    // if a search finds some of its words.
     if (markdown.empty() || (entries.empty() && search_->text().isEmpty())) {
-        markdown.insert(0, tr("Not recognised: no known storage error or entry of the manual matches.").toStdString() +
-                               "\n\n");
+        markdown.insert(
+            0, tr("Not recognised. This matches no known storage error and no entry in the manual.").toStdString() +
+                   "\n\n");
     }
     return markdown;
 }
@@ -336,6 +362,7 @@ void HelpPage::refresh()
         if (destinationOf(diagnoses_[index])) {
             links = QStringLiteral("[%1](go:%2)").arg(tr("Go to the file")).arg(index);
         }
+        // The repair of the worst diagnosis has the button below the text.
         if (index != worst_ && repairFor(diagnoses_[index])) {
             links += QStringLiteral(" · [%1](plan:%2)").arg(tr("Plan repair…")).arg(index);
         }
@@ -347,9 +374,11 @@ void HelpPage::refresh()
     } else if (context_ == nullptr && !matches_.empty()) {
         markdown += tr("Open the log directory to check its files.").toStdString();
     }
+
     browser_->setMarkdown(QString::fromStdString(narrow_ ? core::withStackedTables(markdown) : markdown));
     applyManualStyle(*browser_->document());
     back_->setEnabled(history_.size() > 1);
+
     const auto repair = diagnoses_.empty() ? std::nullopt : repairFor(diagnoses_[worst_]);
     const bool rebuild = repair && repair->verb == RepairRequest::Verb::Rebuild;
     plan_->setText(rebuild ? tr("Plan rebuild…") : tr("Plan repair…"));

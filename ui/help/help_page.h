@@ -34,17 +34,20 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    /// Shows the last entry of history_.
     void load();
     void setMatches(std::vector<core::LogMatch> matches, bool navigate);
+    /// Checks the matched log messages against the open files, in a job.
     void check();
     void refresh();
     std::string topicMarkdown() const;
     void follow(const QUrl& link);
     void goTo(std::size_t diagnosis, bool plan);
+    /// Selects destination_ in its partition, which is open now.
     void arrive();
     void retranslate();
     void toggleFloating();
-    /// With an id, it stands for the steps of that finding.
+    /// The repair to offer, if any. A request with a finding id stands for the steps of that finding.
     std::optional<RepairRequest> repairFor(const core::Diagnosis& diagnosis) const;
 
     QLineEdit* search_;
@@ -64,7 +67,7 @@ private:
     std::vector<core::Diagnosis> diagnoses_;
     int generation_ = 0;    // results of older checks are dropped
     bool navigate_ = false; // go to the file when the check ends
-    std::size_t worst_ = 0; // in diagnoses_
+    std::size_t worst_ = 0; // in diagnoses_: the first that the files confirm
 
     struct Destination {
         Selection place;

@@ -1,6 +1,9 @@
 #pragma once
 // The density chart under the timeline. It begins with averages from the file sizes, reads the index files in the
 // background, and reads those in sight again when zooming needs more detail.
+//
+// What is read of a segment is a profile: its index entries, summed up in buckets of offsets. There are two sets of
+// them: a coarse one for every segment (whole_), and fine ones for the offsets around the view (detail_).
 
 #include <QWidget>
 
@@ -39,14 +42,14 @@ protected:
 private:
     using Profiles = std::map<core::Offset, core::IndexProfile>;
     struct Request {
-        core::Offset base;
+        core::Offset base; // of the segment
         core::Offset end;
-        core::Offset from;
+        core::Offset from; // the offsets to read
         core::Offset to;
         std::size_t buckets = 1;
     };
 
-    /// The timeline's, in pixels of this widget; the whole partition where there is no timeline.
+    /// What the timeline shows, in pixels of this widget. Without a timeline, it is the whole partition.
     TimelineSight sight() const;
     void draw();
     void drawNow();
@@ -63,7 +66,7 @@ private:
     bool drawing_ = false;
     bool readingAll_ = false;
     bool readingDetail_ = false;
-    int epoch_ = 0; // results of an earlier one are dropped
+    int epoch_ = 0; // forget() counts it up, so that the results of earlier reads are dropped
 };
 
 } // namespace ui

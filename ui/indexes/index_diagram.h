@@ -1,5 +1,14 @@
 #pragma once
 // A few entries of an index above the batches that they point to, and a lookup's way through both.
+//
+//   Search    [#46] [#70] [#82]               the comparisons of the binary search, during a lookup
+//   Index     [#91 24,566]   [#92 24,596]     a chip for each entry, with an arrow to where it points
+//   Log       [...][batch][batch][batch][...] a cell for each batch, and a break for those that are left out
+//   Position       473,451                    what the entries say
+//
+// Nothing is to scale. arranged() computes the layout anew for each paint and click: first the cells, then the chips
+// above them. A wrong entry has a second, dashed arrow to the batch that it should point to. A lookup adds three
+// numbered steps: (1) the entry that the search finds, (2) the scan from there, (3) the record that was asked for.
 
 #include <QWidget>
 
@@ -56,14 +65,21 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    /// The binary search that the current frame shows. Null if there is none.
     const core::LookupStep* search() const;
     const core::LookupStep* scan() const;
     std::optional<core::RecordPlace> wanted() const;
+    QString scanNote(const core::LookupStep& scanned) const;
+    QString recordNote(const core::RecordPlace& place) const;
+    /// Null unless the entry gives wrong results.
     const core::IndexFault* faultOf(const core::IndexRow& row) const;
+
     std::vector<Cell> cells(const QRectF& lane) const;
     std::vector<Chip> entries(const std::vector<Cell>& cells, const QRectF& lane) const;
     std::vector<Chip> comparisons(const QRectF& lane) const;
+
     void drawCells(QPainter& painter, const Layout& layout) const;
+    void drawBatchLabel(QPainter& painter, const QRectF& box, const core::BatchHeader& batch) const;
     void drawEntries(QPainter& painter, const Layout& layout) const;
     void drawSearch(QPainter& painter, const Layout& layout) const;
     void drawNotes(QPainter& painter, const Layout& layout) const;

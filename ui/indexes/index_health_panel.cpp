@@ -1,3 +1,10 @@
+// The table has a row for each segment and a column for each kind of index file. A file's faults are its findings from
+// the check. A problem is a finding above the severity Info, and a note is one that is not. A segment's `logFault` is
+// set if its .log file is corrupt. The document's coverage says whether the check has read everything.
+//
+// There are two ways to repair. A quick rebuild (QuickRebuild) writes the indexes at once and can be undone. A plan
+// opens the page on which the user reviews a repair first.
+
 #include "ui/indexes/index_health_panel.h"
 
 #include <QHeaderView>
@@ -8,6 +15,7 @@
 
 #include "ui/document/change_work.h"
 #include "ui/document/document.h"
+#include "ui/indexes/index_advice.h"
 #include "ui/indexes/indexes_table.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -21,11 +29,31 @@
 
 namespace ui {
 
+namespace {
+
+/// The order of the segments in a long list.
+enum class SegmentRank { IndexProblem, CorruptLog, NoteOnly, NoFinding };
+
+SegmentRank rankOfSegment(const core::SegmentIndexHealth& segment)
+{
+    const core::IndexFileHealth& worst = segment.of(segment.worstFile());
+    if (worst.hasProblem()) {
+        return SegmentRank::IndexProblem;
+    }
+    if (segment.logFault) {
+        return SegmentRank::CorruptLog;
+    }
+    return worst.faults.empty() ? SegmentRank::NoFinding : SegmentRank::NoteOnly;
+}
+
+} // namespace
+
 core::RebuildRequest rebuildOfFaulty(std::span<const core::Finding> findings)
 {
     core::RebuildRequest request{.kinds = {}};
     for (const core::Finding& finding : findings) {
         const std::optional<core::IndexFile> file = core::indexFileOf(finding.file);
+        // An automatic repair is one that is deterministic and loses nothing.
         if (file && finding.segment && core::isProblem(finding) && finding.repair.automatic &&
             finding.repair.verb == core::RepairVerb::RebuildIndexes) {
             request.segments.insert(*finding.segment);
@@ -45,11 +73,7 @@ void IndexHealthModel::setHealth(std::shared_ptr<const core::IndexHealth> health
     order_.resize(health_->segments.size());
     std::iota(order_.begin(), order_.end(), 0);
     if (order_.size() > kShortList) {
-        std::ranges::stable_sort(order_, {}, [this](std::size_t row) {
-            const core::SegmentIndexHealth& segment = health_->segments[row];
-            const core::IndexFileHealth& worst = segment.of(segment.worstFile());
-            return worst.hasProblem() ? 0 : segment.logFault ? 1 : worst.faults.empty() ? 3 : 2;
-        });
+        std::ranges::stable_sort(order_, {}, [this](std::size_t row) { return rankOfSegment(health_->segments[row]); });
     }
     endResetModel();
 }
@@ -58,16 +82,22 @@ QVariant IndexHealthModel::fileData(const core::SegmentIndexHealth& segment, cor
 {
     const core::IndexFileHealth& file = segment.of(which);
     const core::IndexFault* const fault = file.worst();
+    // A harmless finding is a healthy state that only looks odd.
     const bool marked = fault != nullptr && !fault->finding.harmless;
+    // Entries that point into a corrupt log cannot be verified.
     const bool judged = checked_ && !segment.logFault;
+
     if (role == RemarkDelegate::kGlyphRole && (marked || (file.exists && judged))) {
         return static_cast<int>(marked ? lookOf(fault->finding.severity) : Look::Ok);
     }
     if (role == Qt::DisplayRole) {
-        return fault != nullptr && (marked || judged) ? localized(file.headline)
-               : !file.exists                         ? QStringLiteral("–")
-               : judged                               ? tr("Valid")
-                                                      : QStringLiteral("?");
+        if (fault != nullptr && (marked || judged)) {
+            return localized(file.headline);
+        }
+        if (!file.exists) {
+            return QStringLiteral("–");
+        }
+        return judged ? tr("Valid") : QStringLiteral("?");
     }
     if (role == Qt::ToolTipRole && (fault != nullptr || (file.exists && !judged))) {
         return literalToolTip(fault != nullptr ? localized(fault->finding.sentence)
@@ -84,26 +114,31 @@ QVariant IndexHealthModel::data(const QModelIndex& index, int role) const
     const core::SegmentIndexHealth& segment = health_->segments[order_[static_cast<std::size_t>(index.row())]];
     const core::IndexFileHealth& worst = segment.of(segment.worstFile());
     const bool ofLog = segment.logFault && !worst.hasProblem();
+
     if (role == Qt::TextAlignmentRole) {
         return (head(index.column()).alignment | Qt::AlignVCenter).toInt();
     }
     if (index.column() == kSegment) {
-        return role == Qt::DisplayRole                      ? formatOffset(segment.base.value)
-               : role == Qt::FontRole && worst.hasProblem() ? bold(bodyFont())
-                                                            : QVariant();
+        if (role == Qt::DisplayRole) {
+            return formatOffset(segment.base.value);
+        }
+        return role == Qt::FontRole && worst.hasProblem() ? bold(bodyFont()) : QVariant();
     }
     if (index.column() < kState) {
         return fileData(segment, core::kIndexFiles.at(static_cast<std::size_t>(index.column() - kFirstFile)), role);
     }
+
+    // The state column describes the worst index file, or the corrupt log if no index has a problem of its own.
     switch (role) {
     case Qt::DisplayRole:
         return ofLog ? tr("Corrupt log") : localized(worst.headline);
     case RemarkDelegate::kRemarkRole:
         return ofLog ? tr("see Health") : localized(worst.detail);
     case RemarkDelegate::kLookRole:
-        return ofLog                ? static_cast<int>(lookOf(*segment.logFault))
-               : worst.hasProblem() ? static_cast<int>(lookOf(worst.worst()->finding.severity))
-                                    : QVariant();
+        if (ofLog) {
+            return static_cast<int>(lookOf(*segment.logFault));
+        }
+        return worst.hasProblem() ? static_cast<int>(lookOf(worst.worst()->finding.severity)) : QVariant();
     case Qt::FontRole:
         return secondaryFont();
     default:
@@ -132,27 +167,34 @@ IndexHealthPanel::IndexHealthPanel(const ViewContext& context, QWidget* parent)
     , plan_(new LinkButton(this))
     , undo_(new LinkButton(this))
     , note_(new ElidedLabel(this))
+    , advice_(new IndexAdvice(context, this))
 {
     count_->setObjectName(QStringLiteral("indexes.count"));
     table_->setObjectName(QStringLiteral("indexes.health"));
     plan_->setObjectName(QStringLiteral("indexes.plan"));
     note_->setObjectName(QStringLiteral("indexes.note"));
+
     header_->add(count_, 1);
     table_->setModel(model_);
     table_->setItemDelegate(new RemarkDelegate(table_));
     table_->setMinimumHeight(1);
     note_->setWrapping(3);
     QBoxLayout* const actions = layRow(nullptr, {button_, plan_, undo_, boxStretch()}, {}, 16);
-    layColumn(this, {header_, {table_, 1}, layColumn(nullptr, {actions, note_}, {12, 6, 12, 6}, 4)}, {1, 0, 0, 0});
+    layColumn(this, {header_, {table_, 1}, layColumn(nullptr, {advice_, actions, note_}, {12, 6, 12, 6}, 4)},
+              {1, 0, 0, 0});
     setGround(this, Tint::Base, Qt::LeftEdge);
+
+    // A cell of an index file chooses that file. Any other cell chooses the segment's worst file.
     const auto choose = [this](const QModelIndex& index) {
         const std::size_t row = model_->order().at(static_cast<std::size_t>(index.row()));
+        // For the segment's column this wraps around, and so is out of range like the state column.
         const auto file = static_cast<std::size_t>(index.column() - IndexHealthModel::kFirstFile);
         emit chosen(row,
                     file < core::kIndexFiles.size() ? core::kIndexFiles.at(file) : health_->segments[row].worstFile());
     };
     connect(table_, &RowTable::rowChosen, this, choose);
     connect(table_, &RowTable::clicked, this, choose);
+    connect(advice_, &IndexAdvice::loadedChanged, this, &IndexHealthPanel::loadedChanged);
     connect(plan_, &LinkButton::clicked, this, &IndexHealthPanel::plan);
     connect(undo_, &LinkButton::clicked, rebuild_, &QuickRebuild::undo);
     connect(rebuild_, &QuickRebuild::changed, this, &IndexHealthPanel::refresh);
@@ -177,19 +219,24 @@ void IndexHealthPanel::setCompact(bool compact)
     }
 }
 
+bool IndexHealthPanel::isLoaded() const
+{
+    return advice_->isLoaded();
+}
+
 void IndexHealthPanel::showSegment(std::size_t row)
 {
     table_->showRow(static_cast<int>(std::ranges::find(model_->order(), row) - model_->order().begin()));
 }
 
-std::vector<const core::Finding*> IndexHealthPanel::problems(bool quick) const
+std::vector<const core::Finding*> IndexHealthPanel::quickProblems() const
 {
     std::vector<const core::Finding*> found;
-    std::set<std::string> barred; // a repair takes all findings of an id
+    std::set<std::string> barred; // a repair takes all findings of an id, so one that needs a plan bars the others
     for (const core::Finding& finding : context_.document.findings()) {
         if (core::indexFileOf(finding.file) && core::isProblem(finding)) {
             found.push_back(&finding);
-            if (quick && !barred.contains(finding.id) && !rebuild_->allows(finding)) {
+            if (!barred.contains(finding.id) && !rebuild_->allows(finding)) {
                 barred.insert(finding.id);
             }
         }
@@ -201,7 +248,7 @@ std::vector<const core::Finding*> IndexHealthPanel::problems(bool quick) const
 void IndexHealthPanel::press()
 {
     std::set<std::string> ids;
-    for (const core::Finding* const finding : problems(true)) {
+    for (const core::Finding* const finding : quickProblems()) {
         ids.insert(finding->id);
     }
     if (!ids.empty()) {
@@ -216,10 +263,15 @@ void IndexHealthPanel::press()
 void IndexHealthPanel::plan()
 {
     RepairRequest request{.verb = RepairRequest::Verb::Findings, .lossless = true};
-    for (const core::Finding* const finding : problems(true)) {
+    for (const core::Finding* const finding : quickProblems()) {
         request.ids.insert(finding->id);
     }
-    request.ids.empty() ? context_.pages.planFix() : context_.pages.planRepair(request);
+    if (request.ids.empty()) {
+        // No quick rebuild applies, so the plan page opens on the steps for all findings.
+        context_.pages.planFix();
+    } else {
+        context_.pages.planRepair(request);
+    }
 }
 
 void IndexHealthPanel::refresh()
@@ -227,58 +279,120 @@ void IndexHealthPanel::refresh()
     if (health_ == nullptr) {
         return;
     }
-    const Document& document = context_.document;
-    const bool ready = document.stage() == Document::Stage::Ready;
-    const bool checked =
-        document.coverage().isComplete() &&
-        std::ranges::none_of(health_->segments, [](const auto& each) { return each.logFault.has_value(); });
-    std::set<std::string_view> quick;
-    for (const core::Finding* const finding : problems(true)) {
-        quick.insert(finding->file);
+    std::set<std::string_view> quickFiles;
+    for (const core::Finding* const finding : quickProblems()) {
+        quickFiles.insert(finding->file);
     }
-    const QString files = formatCount(health_->files);
+
     header_->setTitle(tr("Index health"));
+    count_->setText(countText(quickFiles.size()));
+    setQuiet(count_, secondaryFont());
+    refreshTable();
+    refreshButtons(quickFiles.size());
+    refreshNote(quickFiles.size());
+}
+
+QString IndexHealthPanel::countText(std::size_t quickFiles) const
+{
+    const QString files = formatCount(health_->files);
+    if (health_->faulty > 0) {
+        const QString text =
+            quickFiles == health_->faulty ? tr("%1 of %2 need a rebuild") : tr("%1 of %2 have a problem");
+        return text.arg(formatCount(health_->faulty), files);
+    }
+
+    const Document& document = context_.document;
+    const auto hasCorruptLog = [](const core::SegmentIndexHealth& each) { return each.logFault.has_value(); };
+    if (document.coverage().isComplete() && std::ranges::none_of(health_->segments, hasCorruptLog)) {
+        return tr("all %1 are valid").arg(files);
+    }
+    return document.stage() == Document::Stage::Ready ? tr("not all could be checked") : tr("checking…");
+}
+
+void IndexHealthPanel::refreshTable()
+{
+    // Kafka writes a transaction index only for a segment with aborted transactions, so most partitions have none.
+    const auto hasTxnIndex = [](const core::SegmentIndexHealth& each) {
+        const core::IndexFileHealth& file = each.of(core::IndexFile::TxnIndex);
+        return file.exists || !file.faults.empty();
+    };
     table_->setAccessibleName(tr("Index health"));
-    count_->setText(health_->faulty > 0 ? (quick.size() == health_->faulty ? tr("%1 of %2 need a rebuild")
-                                                                           : tr("%1 of %2 have a problem"))
-                                              .arg(formatCount(health_->faulty), files)
-                    : checked ? tr("all %1 are valid").arg(files)
-                    : ready   ? tr("not all could be checked")
-                              : tr("checking…"));
     table_->horizontalHeader()->setFixedHeight(scaled(27));
-    table_->setColumnHidden(IndexHealthModel::kState - 1, std::ranges::none_of(health_->segments, [](const auto& each) {
-                                return each.files.back().exists || !each.files.back().faults.empty();
-                            }));
+    table_->setColumnHidden(IndexHealthModel::kTxnIndex, std::ranges::none_of(health_->segments, hasTxnIndex));
     table_->setWidths({static_cast<int>(formatOffset(health_->segments.back().base.value).size()) + 1, 2, 2, 2, 0});
     table_->verticalHeader()->setDefaultSectionSize(scaled(32));
+}
 
-    const bool undoes = quick.empty() && rebuild_->canUndo();
-    const bool plans = health_->faulty > 0 && ready && !pathOnDisk(document).empty();
-    const bool busy = document.isWriting() || (!ready && !rebuild_->outcome().isEmpty());
-    if (!document.isWriting()) { // the button keeps its place and the focus
-        button_->setText(undoes           ? tr("Undo rebuild")
-                         : !quick.empty() ? tr("Rebuild %Ln index(es)", nullptr, pluralCount(quick.size()))
-                                          : tr("Plan repair…"));
-        button_->setProperty("primary", !quick.empty());
-        button_->setIcon(icon(undoes ? QStringLiteral("undo") : QStringLiteral("wrench"),
-                              quick.empty() ? Tint::Text : Tint::OnAccent));
+bool IndexHealthPanel::canPlan() const
+{
+    const Document& document = context_.document;
+    return health_->faulty > 0 && document.stage() == Document::Stage::Ready && !pathOnDisk(document).empty();
+}
+
+bool IndexHealthPanel::isBusy() const
+{
+    const Document& document = context_.document;
+    return document.isWriting() || (document.stage() != Document::Stage::Ready && !rebuild_->outcome().isEmpty());
+}
+
+/// The main button rebuilds, or else undoes the last rebuild, or else opens a plan, as press() does. The links offer
+/// what the button does not.
+void IndexHealthPanel::refreshButtons(std::size_t quickFiles)
+{
+    const bool rebuilds = quickFiles > 0;
+    const bool undoes = !rebuilds && rebuild_->canUndo();
+    const bool plans = canPlan();
+
+    if (!context_.document.isWriting()) { // meanwhile, the button keeps its place and the focus
+        if (rebuilds) {
+            button_->setText(tr("Rebuild %Ln index(es)", nullptr, pluralCount(quickFiles)));
+        } else {
+            button_->setText(undoes ? tr("Undo rebuild") : tr("Plan repair…"));
+        }
+        button_->setProperty("primary", rebuilds);
+        const Tint iconTint = rebuilds ? Tint::OnAccent : Tint::Text;
+        button_->setIcon(icon(undoes ? QStringLiteral("undo") : QStringLiteral("wrench"), iconTint));
     }
-    button_->setVisible(undoes || plans || busy || !quick.empty());
+    button_->setVisible(rebuilds || undoes || plans || isBusy());
     button_->setFont(bold(bodyFont()));
     button_->setFixedHeight(scaled(32));
-    offerButton(plan_, quick.empty() || !plans ? QString() : tr("Show plan"));
+
+    offerButton(plan_, rebuilds && plans ? tr("Show plan") : QString());
     offerButton(undo_, rebuild_->canUndo() && !undoes ? tr("Undo") : QString());
-    const QString advice = document.isWriting() ? tr("Writing…")
-                           : !quick.empty()     ? tr("No records change. Can be undone.")
-                           : document.isLive()  ? tr("Stop the broker before rebuilding.")
-                           : plans              ? tr("A rebuild alone does not fix this.")
-                           : ready && health_->faulty > 0
-                               ? tr("These files are not on disk, so they cannot be rebuilt.")
-                               : QString();
-    note_->setText(rebuild_->outcome().isEmpty() ? advice : rebuild_->outcome());
-    const bool advises = !advice.isEmpty() && (health_->faulty > 0 || busy) && (quick.empty() || !header_->isHidden());
-    note_->setVisible(advises || !rebuild_->outcome().isEmpty());
-    setQuiet(count_, secondaryFont());
+}
+
+/// What a rebuild does, or why there is none.
+QString IndexHealthPanel::rebuildHint(std::size_t quickFiles) const
+{
+    const Document& document = context_.document;
+    if (document.isWriting()) {
+        return tr("Writing…");
+    }
+    if (quickFiles > 0) {
+        return tr("No records are changed. This can be undone.");
+    }
+    if (document.isLive()) {
+        return tr("Stop the broker before rebuilding.");
+    }
+    if (canPlan()) {
+        return tr("A rebuild alone does not fix this.");
+    }
+    if (document.stage() == Document::Stage::Ready && health_->faulty > 0) {
+        return tr("These files are not on disk, so they cannot be rebuilt.");
+    }
+    return {};
+}
+
+/// The note is the outcome of the last rebuild, or else the hint. A compact panel has no hint beside a rebuild button.
+void IndexHealthPanel::refreshNote(std::size_t quickFiles)
+{
+    const QString hint = rebuildHint(quickFiles);
+    const bool hasOutcome = !rebuild_->outcome().isEmpty();
+    const bool isCompact = header_->isHidden();
+    const bool showsHint = !hint.isEmpty() && (health_->faulty > 0 || isBusy()) && (quickFiles == 0 || !isCompact);
+
+    note_->setText(hasOutcome ? rebuild_->outcome() : hint);
+    note_->setVisible(showsHint || hasOutcome);
     setQuiet(note_, secondaryFont());
     if (rebuild_->hasFailed()) {
         setInk(note_, Tints::current().foreground(Look::Loss));

@@ -14,18 +14,19 @@ class QPushButton;
 namespace ui {
 
 class ElidedLabel;
+class IndexAdvice;
 class LinkButton;
 class PanelHeader;
 class QuickRebuild;
 class RowTable;
 
-/// The offset and time indexes that have a problem; without any, all.
+/// A request for the offset and time indexes that have a problem. If none has, it asks for all indexes.
 core::RebuildRequest rebuildOfFaulty(std::span<const core::Finding> findings);
 
 class IndexHealthModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { kSegment, kFirstFile, kState = 4, kColumns };
+    enum Column { kSegment, kFirstFile, kTxnIndex = 3, kState, kColumns };
 
     using TableModel::TableModel;
 
@@ -55,16 +56,28 @@ public:
     void showSegment(std::size_t row);
     /// Leaves out the title and the advice.
     void setCompact(bool compact);
+    bool isLoaded() const;
 
 signals:
+    void loadedChanged();
     void chosen(std::size_t row, core::IndexFile file);
 
 private:
-    /// Of the index problems: all, or those that can be rebuilt at once.
-    std::vector<const core::Finding*> problems(bool quick) const;
+    /// The index problems that the button can rebuild at once, without a plan.
+    std::vector<const core::Finding*> quickProblems() const;
     void press();
     void plan();
+
+    // `quickFiles` is the number of files that have such a problem.
     void refresh();
+    QString countText(std::size_t quickFiles) const;
+    void refreshTable();
+    void refreshButtons(std::size_t quickFiles);
+    void refreshNote(std::size_t quickFiles);
+    QString rebuildHint(std::size_t quickFiles) const;
+    bool canPlan() const;
+    /// A rebuild is being written, or its result is being checked.
+    bool isBusy() const;
 
     ViewContext context_;
     std::shared_ptr<const core::IndexHealth> health_;
@@ -77,6 +90,7 @@ private:
     LinkButton* plan_;
     LinkButton* undo_;
     ElidedLabel* note_;
+    IndexAdvice* advice_;
 };
 
 } // namespace ui

@@ -1,3 +1,8 @@
+// ask() has core::replayLookup() record, in the background, how the broker would find the offset or time. The result is
+// a replay: a list of frames, each one moment of the lookup, of which the last is the answer. This widget only chooses
+// the frame, by the timer or the stepper. The page draws it when changed() is emitted. An empty GoTarget means no
+// lookup.
+
 #include "ui/indexes/index_lookup.h"
 
 #include <QLineEdit>
@@ -18,13 +23,7 @@ IndexLookup::IndexLookup(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
     , label_(new ElidedLabel(this))
-    , play_(newIconButton(this, "play", "indexes.play",
-                          [this] {
-                              const bool starts = !player_.isActive();
-                              showFrame(starts ? 0 : frame_);
-                              starts ? player_.start() : player_.stop();
-                              refresh();
-                          }))
+    , play_(newIconButton(this, "play", "indexes.play", [this] { togglePlayer(); }))
     , stepper_(new Stepper(this))
     , field_(new QLineEdit(this))
 {
@@ -32,20 +31,16 @@ IndexLookup::IndexLookup(const ViewContext& context, QWidget* parent)
     field_->setClearButtonEnabled(true);
     field_->addAction(icon(QStringLiteral("find")), QLineEdit::LeadingPosition);
     layRow(this, {label_, play_, stepper_, field_}, {}, 6);
+
     player_.setInterval(1200);
     player_.callOnTimeout(this, [this] { showFrame(frame_ + 1); });
     connect(stepper_, &Stepper::stepped, this, [this](int direction) {
         player_.stop();
+        // A step back from the first frame wraps around, and showFrame() ignores it.
         showFrame(frame_ + static_cast<std::size_t>(direction));
     });
-    connect(field_, &QLineEdit::returnPressed, this, [this] {
-        const GoTarget typed = parseGo(field_->text(), context_.preferences.zone() == ZoneChoice::Local);
-        if (typed.kind == GoTarget::Kind::Offset || typed.kind == GoTarget::Kind::Time) {
-            ask(typed);
-        } else {
-            emit failed(tr("Enter an offset such as 1500, or a time such as 2025-11-28 09:00."));
-        }
-    });
+
+    connect(field_, &QLineEdit::returnPressed, this, &IndexLookup::askForTyped);
     connect(field_, &QLineEdit::textChanged, this, [this](const QString& text) {
         if (text.isEmpty() && target_ != GoTarget{}) {
             clear();
@@ -59,8 +54,31 @@ IndexLookup::IndexLookup(const ViewContext& context, QWidget* parent)
         }
         return steps;
     });
+
     onRestyle(this, [this] { refresh(); });
     refresh();
+}
+
+void IndexLookup::togglePlayer()
+{
+    if (player_.isActive()) {
+        showFrame(frame_);
+        player_.stop();
+    } else {
+        showFrame(0);
+        player_.start();
+    }
+    refresh();
+}
+
+void IndexLookup::askForTyped()
+{
+    const GoTarget typed = parseGo(field_->text(), context_.preferences.zone() == ZoneChoice::Local);
+    if (typed.kind == GoTarget::Kind::Offset || typed.kind == GoTarget::Kind::Time) {
+        ask(typed);
+    } else {
+        emit failed(tr("Enter an offset such as 1500, or a time such as 2025-11-28 09:00."));
+    }
 }
 
 void IndexLookup::focus()
@@ -90,7 +108,10 @@ void IndexLookup::ask(const GoTarget& target)
     player_.stop();
     field_->setText(target.kind == GoTarget::Kind::Time ? formatTime(target.number) : formatOffset(target.number));
     refresh();
-    read(false); // the broker's steps take milliseconds, whereas the scan that verifies them may read the whole log
+
+    // The broker's steps take milliseconds and are shown at once. The scan that verifies them may read the whole log,
+    // so it follows in a second run.
+    read(/*verify=*/false);
 }
 
 void IndexLookup::read(bool verify)
@@ -101,21 +122,27 @@ void IndexLookup::read(bool verify)
     } else {
         query.offset = core::Offset{target_.number};
     }
+
     context_.document.run<core::LookupReplay>(
         this, QStringLiteral("lookup"), tr("Looking up"), std::bind_front(core::replayLookup, query, verify),
         [this, verify, asked = target_](const core::Result<core::LookupReplay>& result) {
+            // The user has cleared the field or asked for something else meanwhile.
             if (asked != target_) {
                 return;
             }
+            // After a successful first run, the verifying one is still to come.
             reading_ = result && !verify;
             if (!result) {
                 emit failed(tr("Lookup failed: %1.").arg(localized(result.error().message())));
                 return;
             }
+
+            // A new lookup shows its answer. If the user has stepped back since, the verified replay stays at that
+            // step.
             const bool atEnd = replay_ == nullptr || frame_ + 1 == replay_->frames.size();
             replay_ = std::make_shared<const core::LookupReplay>(result.value());
             if (!verify) {
-                read(true);
+                read(/*verify=*/true);
             }
             showFrame(atEnd ? replay_->frames.size() - 1 : frame_);
         });

@@ -38,6 +38,9 @@ signals:
     void failed(const QString& sentence);
 
 private:
+    void togglePlayer();
+    void askForTyped();
+    /// `verify` also scans the log without its indexes, to learn whether the broker's answer is right.
     void read(bool verify);
     void refresh();
 

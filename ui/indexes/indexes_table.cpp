@@ -155,7 +155,7 @@ TableModel::Head IndexEntriesModel::head(int column) const
         return {column == 0 ? QString() : QStringLiteral("#"), Qt::AlignRight, column == 0 ? tr("State") : tr("Entry")};
     }
     return column == columns() - 1
-               ? Head{tr("The log has there")}
+               ? Head{tr("Found in the log")}
                : Head{localizedSource(titles_.at(static_cast<std::size_t>(column - 2))), Qt::AlignRight};
 }
 

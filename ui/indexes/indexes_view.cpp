@@ -12,6 +12,7 @@
 #include "ui/document/navigator.h"
 #include "ui/document/preferences.h"
 #include "ui/document/selection.h"
+#include "ui/document/shown_account.h"
 #include "ui/indexes/index_chart.h"
 #include "ui/indexes/index_diagram.h"
 #include "ui/indexes/index_health_panel.h"
@@ -92,6 +93,7 @@ IndexesView::IndexesView(const ViewContext& context, QWidget* parent)
     connectParts();
 
     Document* const document = &context.document;
+    connect(&ShownAccount::of(*document), &ShownAccount::absentChanged, this, &IndexesView::judge);
     connect(document, &Document::glanceReady, this, [this] { restart(core::Offset{INT64_MIN}); });
     connect(document, &Document::logGrew, this,
             [this, document] { restart(document->partition()->segments.back().base); });
@@ -167,6 +169,7 @@ void IndexesView::connectParts()
         emit loadedChanged();
     });
     connect(chart_, &IndexChart::loadedChanged, this, &View::loadedChanged);
+    connect(panel_, &IndexHealthPanel::loadedChanged, this, &View::loadedChanged);
     connect(model_, &IndexEntriesModel::loadedChanged, this, &View::loadedChanged);
     for (const int direction : {1, -1}) {
         new QShortcut(
@@ -177,7 +180,8 @@ void IndexesView::connectParts()
 
 bool IndexesView::isLoaded() const
 {
-    return !reading_ && !naming_ && !lookup_->isReading() && chart_->isLoaded() && model_->isLoaded();
+    return !reading_ && !naming_ && !lookup_->isReading() && chart_->isLoaded() && model_->isLoaded() &&
+           panel_->isLoaded();
 }
 
 void IndexesView::showEvent(QShowEvent*)
@@ -246,6 +250,12 @@ void IndexesView::judge()
     }
     core::IndexHealth health = core::indexHealth(*document.partition(), document.glance().segments,
                                                  document.glance().logEnd, document.findings());
+    if (const ShownAccount& shown = ShownAccount::of(document); shown.account() != nullptr) {
+        health.holes.clear(); // the account also has those that are explained, and the timeline's words for them
+        for (const AbsentRange& range : shown.absent()) {
+            health.holes.push_back({{range.from}, {range.to}, countPhrase(*shown.account(), range), range.fate.isLoss()});
+        }
+    }
     const bool alone = document.partition()->segments.empty();
     if (alone) {
         core::listIndexesWithoutLog(health, *document.partition());
@@ -379,6 +389,9 @@ void IndexesView::followLookup()
 core::IndexFocus IndexesView::focusOnFault(std::size_t segment, IndexFile file) const
 {
     const core::IndexFileHealth& state = health_->segments.at(segment).of(file);
+    if (state.worst() != nullptr && state.worst()->isCutOff() && state.entries > 0) {
+        return {file, state.entries - 1};
+    }
     const std::optional<std::size_t> slot = state.worst() == nullptr ? std::nullopt : state.worst()->firstFrom(0);
     return {file, slot || state.entries == 0 ? slot : std::optional<std::size_t>(0)};
 }
@@ -551,8 +564,8 @@ void IndexesView::refresh()
     for (QWidget* const aside : {subtitle_, count_}) {
         aside->setMaximumWidth(width() - panel_->minimumWidth() < scaled(kTightWidth) ? 0 : QWIDGETSIZE_MAX);
     }
-    header_->setTitle(tr("The index against the log"));
-    diagram_->setAccessibleName(tr("The index against the log"));
+    header_->setTitle(tr("Index compared with the log"));
+    diagram_->setAccessibleName(tr("Index compared with the log"));
     table_->setAccessibleName(tr("Index entries"));
     files_->setTexts({QStringLiteral(".index"), QStringLiteral(".timeindex"), QStringLiteral(".txnindex")});
     bytes_->setText(tr("Show bytes"));

@@ -1,3 +1,9 @@
+// The diagram is a flat list of items with rectangles. placeItems() sets them from top to bottom like text, with
+// cursor_ as the pen: for each replica a heading, then for each segment its name, its flags, a strip of batches on the
+// scale of their bytes, and its index files. Painting and hit testing only walk that list.
+//
+// The zoom changes where lines wrap, so arrange() places the items again for each zoom that it tries.
+
 #include "ui/lesson/file_diagram.h"
 
 #include <QKeyEvent>
@@ -36,9 +42,8 @@ QString sizeText(const core::DiagramFile& file)
 
 QString fileText(const core::DiagramFile& file, bool shortName)
 {
-    return localized(
-               core::arg::path(file.name.substr(shortName ? std::min(file.name.find('.'), file.name.size()) : 0))) +
-           QStringLiteral("  ") + sizeText(file);
+    const std::size_t from = shortName ? std::min(file.name.find('.'), file.name.size()) : 0; // only the extension
+    return localized(core::arg::path(file.name.substr(from))) + QStringLiteral("  ") + sizeText(file);
 }
 
 /// What does not fit beside the detail takes another line, except for the time, which is then left out.
@@ -49,6 +54,7 @@ QStringList detailLines(const core::DiagramCell& cell, int width)
     };
     const std::vector<core::TextArg> args = cell.detail.args.list();
     QStringList lines = {localized(cell.detail)};
+    // A detail with two arguments that is too wide is reduced to these, one on each line.
     if (args.size() == 2 && !fits(lines.front())) {
         lines = {localized(args[0]), localized(args[1])};
     }
@@ -66,15 +72,17 @@ struct CellColours {
     QColor fill;
     QColor outline;
     QColor text;
-    bool strong = true;
+    bool strong = true; // a thick outline
 };
 
+/// `pointed`: the step is about the bytes of this cell.
 CellColours cellColours(const core::DiagramCell& cell, bool batch, bool pointed)
 {
     using Mark = core::DiagramCell::Mark;
     const Tints tints = Tints::current();
     const QColor text = tints.color(Tint::Text);
     const auto of = [&](Look look) { return CellColours{tints.background(look), tints.foreground(look), text}; };
+
     if (cell.mark == Mark::Removed || cell.mark == Mark::Missed) {
         return {tints.background(Look::Loss), tints.foreground(Look::Loss), tints.foreground(Look::Loss)};
     }
@@ -93,9 +101,10 @@ CellColours cellColours(const core::DiagramCell& cell, bool batch, bool pointed)
     if (cell.mark == Mark::Aborted || cell.mark == Mark::Expired) {
         return {tints.color(Tint::Base), tints.color(Tint::LineStrong), tints.color(Tint::Text2), false};
     }
-    return cell.changed ? of(kChangedLook)
-                        : CellColours{tints.color(batch ? Tint::Segment : Tint::Alternate),
-                                      tints.color(Tint::SegmentOutline), text, false};
+    if (cell.changed) {
+        return of(kChangedLook);
+    }
+    return {tints.color(batch ? Tint::Segment : Tint::Alternate), tints.color(Tint::SegmentOutline), text, false};
 }
 
 QColor groupColour(std::size_t group)
@@ -159,6 +168,8 @@ void FileDiagram::flow(std::vector<Item> group)
             {QFontMetrics(fontOf(item)).horizontalAdvance(item.text) + scaled(8), scaled(kDiagramLine - 3)});
         needed += item.rect.width() + scaled(2);
     }
+
+    // The first item starts a new line unless the whole group fits. The others only need room for themselves.
     for (Item& item : group) {
         if (cursor_.x() > scaled(kDiagramMargin) &&
             cursor_.x() + std::max(needed, item.rect.width()) > lineWidth() - scaled(kDiagramMargin)) {
@@ -207,6 +218,8 @@ void FileDiagram::addStrip(const core::DiagramFile& log,
     const auto widthOf = [&](const core::DiagramCell& cell) {
         return std::max(2, xOf(cell.pos + cell.length) - xOf(cell.pos) - 2);
     };
+
+    // The strip is as high as the batch with the most lines of text needs.
     qsizetype lines = 1;
     for (const auto part : parts) {
         for (const core::DiagramCell& cell : part) {
@@ -216,6 +229,7 @@ void FileDiagram::addStrip(const core::DiagramFile& log,
     const QRect room(cursor_, QSize(lineWidth() - 2 * cursor_.x(),
                                     scaled(kStripHeight) + growth_ +
                                         static_cast<int>(lines - 1) * QFontMetrics(smallFont()).height()));
+
     items_.push_back({.shape = Item::Shape::Room, .rect = room});
     for (const auto part : parts) {
         for (const core::DiagramCell& cell : part) {
@@ -245,14 +259,17 @@ void FileDiagram::addSegment(const core::DiagramSegment& segment)
           {Item::Shape::Note, localized(segment.state)}});
     newLine(0);
     addFlags(segment);
+
+    // Removed batches are drawn where they were, or in a strip of their own if other batches are there now.
     if (segment.removedOverlap()) {
         addStrip(segment.log, {segment.removed});
         addStrip(segment.log, {segment.log.cells});
     } else if (segment.live || !segment.log.cells.empty() || !segment.removed.empty()) {
         addStrip(segment.log, {segment.log.cells, segment.removed});
     }
+
     for (const core::DiagramFile& file : segment.companions) {
-        addFile(file, true);
+        addFile(file, /*shortName=*/true);
     }
     if (!segment.companions.empty()) {
         newLine(6);
@@ -272,7 +289,9 @@ QRect FileDiagram::addReplica(const core::DiagramReplica& replica)
             newLine(0);
         }
     };
-    if (replica.role.empty()) {
+
+    const bool isOnlyBroker = replica.role.empty();
+    if (isOnlyBroker) {
         addHeading(dir);
     } else {
         flow({{Item::Shape::Title, localized(replica.role)}});
@@ -282,27 +301,30 @@ QRect FileDiagram::addReplica(const core::DiagramReplica& replica)
         flow({{Item::Shape::Note, tr("Earlier segments not shown: %1").arg(replica.omittedSegments)}});
         newLine(4);
     }
+
     QRect focused;
     for (const core::DiagramSegment& segment : replica.segments) {
         const QPoint top = cursor_;
         addSegment(segment);
-        // What a step removed is its point, wherever the change ends.
-        const bool telling = !segment.removed.empty();
-        if (focused.isNull() &&
-            (telling || frame_->focus.file.starts_with(segment.log.path.substr(0, segment.log.path.rfind('.'))))) {
+        // A segment that lost batches is the point of its step, even if the focus is on another file.
+        const std::string pathWithoutExtension = segment.log.path.substr(0, segment.log.path.rfind('.'));
+        if (focused.isNull() && (!segment.removed.empty() || frame_->focus.file.starts_with(pathWithoutExtension))) {
             focused = QRect(top, cursor_);
         }
     }
-    if (replica.role.empty()) {
+
+    if (isOnlyBroker) {
         addFiles(tr("Also in %1").arg(dir), replica.otherFiles);
         addFiles(tr("In the log directory:"), replica.rootFiles);
     }
     cursor_.ry() += scaled(10);
+
+    // The real views show only the focused broker. A puzzle shows excerpts instead, which any broker has.
+    const bool showsBytes = frame_->isPuzzle || replica.node == frame_->lab.broker().node();
     for (Item& item : std::span(items_).subspan(firstItem)) {
-        const bool opens = (frame_->isPuzzle || replica.node == frame_->lab.broker().node()) && item.file != nullptr &&
-                           item.file->size &&
-                           (item.cell == nullptr || item.cell->mark != core::DiagramCell::Mark::Removed);
-        item.opensOn = opens ? replica.node : 0;
+        const bool fileExists = item.file != nullptr && item.file->size;
+        const bool wasRemoved = item.cell != nullptr && item.cell->mark == core::DiagramCell::Mark::Removed;
+        item.opensOn = showsBytes && fileExists && !wasRemoved ? replica.node : 0;
     }
     return focused;
 }
@@ -326,8 +348,11 @@ void FileDiagram::arrange()
     zoom_ = leastTenths_ / 10.0;
     growth_ = 0;
     QRect focused = placeItems();
-    for (int tenths = std::min({20, 10 * room / cursor_.y(), 10 * width() / scaled(kNarrowestDiagram)});
-         tenths >= leastTenths_; --tenths) {
+
+    // Go down from the largest zoom that could fit, until the height fits and no text is cut. The zoom is at most 2,
+    // and leaves lines of at least kNarrowestDiagram.
+    const int mostTenths = std::min({20, 10 * room / cursor_.y(), 10 * width() / scaled(kNarrowestDiagram)});
+    for (int tenths = mostTenths; tenths >= leastTenths_; --tenths) {
         zoom_ = tenths / 10.0;
         focused = placeItems();
         if (cursor_.y() * zoom_ <= room &&
@@ -335,11 +360,14 @@ void FileDiagram::arrange()
             break;
         }
     }
+
+    // The strips share the height that is left.
     const auto strips = static_cast<int>(std::ranges::count(items_, Item::Shape::Room, &Item::shape));
     if (const int spare = static_cast<int>(room / zoom_) - cursor_.y(); strips > 0 && spare >= strips) {
         growth_ = std::min(spare / strips, scaled(kMostGrowth));
         focused = placeItems();
     }
+
     setMinimumHeight(static_cast<int>(cursor_.y() * zoom_));
     update();
     emit revealRequested(zoomed(focused));
@@ -365,26 +393,32 @@ void FileDiagram::paintCell(QPainter& painter, const Item& item) const
     const core::DiagramCell& cell = *item.cell;
     const bool batch = item.shape == Item::Shape::Batch;
     const core::LabFocus& focus = frame_->focus;
-    const CellColours colours = cellColours(cell, batch,
-                                            item.opensOn != 0 && focus.view == "bytes" && focus.length > 0 &&
-                                                focus.file == item.file->path && focus.pos - cell.pos < cell.length);
+    // The difference is unsigned, so a position before the cell is outside it as well.
+    const bool pointed = item.opensOn != 0 && focus.view == "bytes" && focus.length > 0 &&
+                         focus.file == item.file->path && focus.pos - cell.pos < cell.length;
+    const CellColours colours = cellColours(cell, batch, pointed);
+
     const bool solid =
         cell.kind == core::DiagramCell::Kind::Plain && cell.mark != Mark::Removed && cell.mark != Mark::Blocked;
-    painter.setPen(QPen(colours.outline, colours.strong ? scaled(2) : 1, solid ? Qt::SolidLine : Qt::DashLine));
+    const int outlineWidth = colours.strong ? scaled(2) : 1;
+    painter.setPen(QPen(colours.outline, outlineWidth, solid ? Qt::SolidLine : Qt::DashLine));
     painter.setBrush(colours.fill);
     painter.drawRoundedRect(QRectF(item.rect).adjusted(1, 1, -1, -1), kCornerRadius, kCornerRadius);
+
+    // A batch has its label in the upper half, on the colour of its group, and its details below.
     QRect title = item.rect;
     title.setHeight(batch ? scaled(kStripHeight / 2 + 1) + growth_ / 2 : title.height());
     if (cell.group) {
         drawRounded(&painter, QRectF(title).adjusted(2, 2, -2, 0), Qt::NoPen, groupColour(*cell.group),
                     kCornerRadius - 1);
     }
-    if (cell.mark == Mark::Removed || cell.mark == Mark::Aborted) {
+    if (cell.mark == Mark::Removed || cell.mark == Mark::Aborted) { // crossed out
         painter.setPen(QPen(colours.outline, 1));
         painter.setOpacity(0.5);
         painter.drawLine(item.rect.bottomLeft() + QPoint(3, -2), item.rect.topRight() + QPoint(-2, 3));
         painter.setOpacity(1);
     }
+
     painter.setPen(cell.group ? Tints::current().color(Tint::OnAccent) : colours.text);
     painter.drawText(title.adjusted(0, batch ? 2 : 0, 0, 0), Qt::AlignCenter,
                      painter.fontMetrics().elidedText(item.text, Qt::ElideLeft, item.rect.width() - 4));
@@ -403,12 +437,40 @@ void FileDiagram::paintFlag(QPainter& painter, const Item& item) const
 {
     const int x = item.rect.x();
     const int width = std::abs(item.rect.width());
+    // The pole reaches down through the next strip.
     const auto below = std::find_if(&item, items_.data() + items_.size() - 1,
                                     [](const Item& each) { return each.shape == Item::Shape::Room; });
     painter.setPen(QPen(Tints::current().color(Tint::Accent), scaled(2)));
     painter.drawLine(x, item.rect.top() + scaled(2), x, below->rect.bottom());
     painter.drawText(QRect(item.rect.width() < 0 ? x - width : x, item.rect.top(), width, item.rect.height()),
                      Qt::AlignCenter, item.text);
+}
+
+void FileDiagram::paintItem(QPainter& painter, const Item& item, const Tints& tints) const
+{
+    const bool namesFile = item.file != nullptr && item.cell == nullptr;
+    const bool fileExists = namesFile && item.file->size;
+    QFont type = fontOf(item);
+    type.setUnderline(fileExists && item.file->changed);
+    type.setStrikeOut(namesFile && !fileExists);
+    painter.setFont(type);
+
+    if (item.file != nullptr && item.cell != nullptr) {
+        paintCell(painter, item);
+    } else if (item.shape == Item::Shape::Group) {
+        drawRounded(&painter, item.rect, Qt::NoPen, groupColour(item.group), kCornerRadius);
+        painter.setPen(tints.color(Tint::OnAccent));
+        painter.drawText(item.rect, Qt::AlignCenter, item.text);
+    } else if (item.shape == Item::Shape::Room) {
+        drawPanel(&painter, item.rect, tints.color(Tint::Alternate), tints.color(Tint::Line), kCornerRadius);
+    } else {
+        if (namesFile && item.file->changed) {
+            painter.setPen(tints.foreground(fileExists ? kChangedLook : Look::Loss));
+        } else {
+            painter.setPen(tints.color(item.shape == Item::Shape::Title ? Tint::Text : Tint::Text2));
+        }
+        painter.drawText(item.rect, Qt::AlignLeft | Qt::AlignVCenter, item.text);
+    }
 }
 
 void FileDiagram::paintEvent(QPaintEvent* event)
@@ -421,29 +483,12 @@ void FileDiagram::paintEvent(QPaintEvent* event)
         painter.setPen(tints.color(Tint::Text2));
         painter.drawText(rect(), Qt::AlignCenter, tr("The broker has no topic yet."));
     }
+
+    // The flags come last, because their poles lie on the strips.
     painter.scale(zoom_, zoom_);
     for (const Item& item : items_) {
-        if (item.shape == Item::Shape::Flag || !zoomed(item.rect).intersects(event->rect())) {
-            continue;
-        }
-        const bool namesFile = item.file != nullptr && item.cell == nullptr;
-        QFont type = fontOf(item);
-        type.setUnderline(namesFile && item.file->size && item.file->changed);
-        type.setStrikeOut(namesFile && !item.file->size);
-        painter.setFont(type);
-        if (item.file != nullptr && item.cell != nullptr) {
-            paintCell(painter, item);
-        } else if (item.shape == Item::Shape::Group) {
-            drawRounded(&painter, item.rect, Qt::NoPen, groupColour(item.group), kCornerRadius);
-            painter.setPen(tints.color(Tint::OnAccent));
-            painter.drawText(item.rect, Qt::AlignCenter, item.text);
-        } else if (item.shape == Item::Shape::Room) {
-            drawPanel(&painter, item.rect, tints.color(Tint::Alternate), tints.color(Tint::Line), kCornerRadius);
-        } else {
-            painter.setPen(namesFile && item.file->changed
-                               ? tints.foreground(item.file->size ? kChangedLook : Look::Loss)
-                               : tints.color(item.shape == Item::Shape::Title ? Tint::Text : Tint::Text2));
-            painter.drawText(item.rect, Qt::AlignLeft | Qt::AlignVCenter, item.text);
+        if (item.shape != Item::Shape::Flag && zoomed(item.rect).intersects(event->rect())) {
+            paintItem(painter, item, tints);
         }
     }
     for (const Item& item : items_) {
@@ -452,6 +497,7 @@ void FileDiagram::paintEvent(QPaintEvent* event)
             paintFlag(painter, item);
         }
     }
+
     painter.resetTransform();
     if (hasFocus()) {
         drawFocus(&painter, current_ < 0 ? rect() : zoomed(items_[static_cast<std::size_t>(current_)].rect), false);
@@ -478,19 +524,27 @@ void FileDiagram::mouseReleaseEvent(QMouseEvent* event)
     }
 }
 
-void FileDiagram::keyPressEvent(QKeyEvent* event)
+bool FileDiagram::moveCurrent(int direction)
 {
-    const int step = event->key() == Qt::Key_Down ? 1 : event->key() == Qt::Key_Up ? -1 : 0;
-    for (int next = current_ + step; step != 0 && next >= 0 && next < std::ssize(items_); next += step) {
+    for (int next = current_ + direction; next >= 0 && next < std::ssize(items_); next += direction) {
         if (const Item& item = items_[static_cast<std::size_t>(next)]; item.opensOn != 0) {
             current_ = next;
             setAccessibleName(describe(item));
             emit revealRequested(zoomed(item.rect));
             update();
-            return;
+            return true;
         }
     }
-    if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && current_ >= 0) {
+    return false;
+}
+
+void FileDiagram::keyPressEvent(QKeyEvent* event)
+{
+    const int key = event->key();
+    if ((key == Qt::Key_Down && moveCurrent(1)) || (key == Qt::Key_Up && moveCurrent(-1))) {
+        return;
+    }
+    if ((key == Qt::Key_Return || key == Qt::Key_Enter) && current_ >= 0) {
         openItem(items_[static_cast<std::size_t>(current_)]);
     } else {
         event->ignore();

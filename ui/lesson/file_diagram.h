@@ -9,6 +9,8 @@
 
 namespace ui {
 
+class Tints;
+
 using SharedFrame = std::shared_ptr<const core::LabFrame>;
 
 class FileDiagram : public QWidget {
@@ -31,8 +33,17 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    /// One thing that is drawn. Its rectangle is without the zoom.
     struct Item {
-        enum class Shape { Title, Note, Room, Batch, Entry, Flag, Group };
+        enum class Shape {
+            Title,
+            Note,
+            Room, // the whole strip, behind its batches
+            Batch,
+            Entry, // of an index or another small file
+            Flag,
+            Group // a colour in the legend
+        };
         Shape shape = Shape::Note;
         QString text = {};
         const core::DiagramFile* file = nullptr;
@@ -58,9 +69,12 @@ private:
     /// Keeps the items on one line if they fit.
     void flow(std::vector<Item> group);
     void newLine(int gap);
+    void paintItem(QPainter& painter, const Item& item, const Tints& tints) const;
     void paintFlag(QPainter& painter, const Item& item) const;
     void paintCell(QPainter& painter, const Item& item) const;
     const Item* itemAt(const QPoint& point) const;
+    /// Moves the keyboard's cursor to the next item that can be opened. False if there is none.
+    bool moveCurrent(int direction);
     void openItem(const Item& item);
     static QFont fontOf(const Item& item);
     static QString describe(const Item& item);

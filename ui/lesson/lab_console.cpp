@@ -1,3 +1,7 @@
+// The lab is a simulated Kafka broker in memory, which is driven by text commands such as `fill` or `kill`. In the free
+// lab the user enters them, instead of following a lesson. This widget only emits the commands. Its owner runs them and
+// calls setLab() with the new state. To add a button, add a row to kLabButtons, with one command on each line.
+
 #include "ui/lesson/lab_console.h"
 
 #include <QGridLayout>
@@ -16,26 +20,33 @@ namespace ui {
 
 namespace {
 
+enum class NeededBroker : std::uint8_t { Running, Stopped, Any };
+
 struct LabButton {
     const char* text;
-    const char* command;
-    std::optional<bool> running = true; // the state of the broker that it needs
+    const char* command; // TOPIC stands for the lab's topic
+    NeededBroker needs = NeededBroker::Running;
+
+    bool worksWith(const core::LabBroker& broker) const
+    {
+        return needs == NeededBroker::Any || (needs == NeededBroker::Running) == broker.isRunning();
+    }
 };
 
 constexpr LabButton kLabButtons[] = {
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Append a record"), "fill TOPIC 1"},
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Append ten"), "fill TOPIC 10 --keys 4"},
-    {QT_TRANSLATE_NOOP("ui::LabConsole", "Wait 8 days"), "wait 8d", {}},
+    {QT_TRANSLATE_NOOP("ui::LabConsole", "Wait 8 days"), "wait 8d", NeededBroker::Any},
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Run retention"), "retain TOPIC"},
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Compact the log"),
      "set TOPIC cleanup.policy=compact,delete\nclean TOPIC --force"},
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Flush to disk"), "flush"},
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Stop the broker"), "stop"},
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Crash mid-write"), "fill TOPIC 1\nkill --torn 50"},
-    {QT_TRANSLATE_NOOP("ui::LabConsole", "Start the broker"), "start", false},
+    {QT_TRANSLATE_NOOP("ui::LabConsole", "Start the broker"), "start", NeededBroker::Stopped},
     {QT_TRANSLATE_NOOP("ui::LabConsole", "Consume"), "read TOPIC"},
-    {QT_TRANSLATE_NOOP("ui::LabConsole", "Check the files"), "check", {}},
-    {QT_TRANSLATE_NOOP("ui::LabConsole", "Repair the files"), "repair", false},
+    {QT_TRANSLATE_NOOP("ui::LabConsole", "Check the files"), "check", NeededBroker::Any},
+    {QT_TRANSLATE_NOOP("ui::LabConsole", "Repair the files"), "repair", NeededBroker::Stopped},
 };
 
 } // namespace
@@ -51,6 +62,7 @@ LabConsole::LabConsole(QWidget* parent)
     int cell = 0;
     for (; cell < std::ssize(kLabButtons); ++cell) {
         QPushButton* button = buttons_.emplace_back(new QPushButton(this));
+        // The tool tip is the command; setLab() fills it in.
         connect(button, &QPushButton::clicked, this, [this, button] { emit commandEntered(button->toolTip()); });
         grid->addWidget(button, cell / 2, cell % 2);
     }
@@ -59,12 +71,14 @@ LabConsole::LabConsole(QWidget* parent)
     grid->setRowStretch(cell + 1, 1);
     grid->addWidget(saveLesson_, cell + 2, 0);
     grid->addWidget(saveFiles_, cell + 2, 1);
+
     usage_->setAlignment(Qt::AlignTop);
     field_->setMaxLength(static_cast<int>(core::kMaxLabTextBytes));
     setTabOrder(buttons_.back(), field_);
     setTabOrder(field_, saveLesson_);
     setTabOrder(saveLesson_, saveFiles_);
     setFocusProxy(field_);
+
     connect(field_, &QLineEdit::returnPressed, this, &LabConsole::submit);
     connect(field_, &QLineEdit::textChanged, this, &LabConsole::showUsage);
     connect(saveLesson_, &QPushButton::clicked, this, &LabConsole::saveLessonRequested);
@@ -78,8 +92,10 @@ void LabConsole::setLab(const core::Lab& lab, const QStringList& history)
         buttons_[i]->setText(tr(spec.text));
         buttons_[i]->setToolTip(QString::fromLatin1(spec.command)
                                     .replace(u"TOPIC"_s, QString::fromStdString(lab.focus().topic).toHtmlEscaped()));
-        buttons_[i]->setEnabled(lab.focusedLog() != nullptr && spec.running != !lab.broker().isRunning());
+        // The focused log is that of the topic that the lab shows. There is none until a topic exists.
+        buttons_[i]->setEnabled(lab.focusedLog() != nullptr && spec.worksWith(lab.broker()));
     }
+
     saveLesson_->setText(tr("Save as lesson…"));
     saveFiles_->setText(tr("Save the files…"));
     field_->setPlaceholderText(tr("A command, or a batch in hex"));
@@ -97,6 +113,7 @@ void LabConsole::restore(const QString& command)
     }
 }
 
+/// Lists the names of all commands, or the usage of those that begin with the typed word.
 void LabConsole::showUsage()
 {
     const QString name = field_->text().trimmed().section(u' ', 0, 0);
@@ -112,6 +129,7 @@ void LabConsole::showUsage()
 
 void LabConsole::submit()
 {
+    // Hex digits count as a pasted batch if they are enough for its base offset and length.
     constexpr std::size_t kFewestDigits = 2 * core::kLogOverhead;
     const QString text = field_->text().trimmed();
     const std::string digits = core::pastedHexDigits(text.toStdString());

@@ -41,7 +41,7 @@ private:
     QPushButton* saveLesson_;
     QPushButton* saveFiles_;
     QStringList history_;
-    qsizetype recalled_ = 0;
+    qsizetype recalled_ = 0; // in history_; its size while the field shows none of them
 };
 
 } // namespace ui

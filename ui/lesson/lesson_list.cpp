@@ -30,6 +30,17 @@ LessonList::LessonList(QWidget* parent)
     setFocusPolicy(Qt::NoFocus);
 }
 
+void LessonList::choose(const QString& name)
+{
+    const QString picked =
+        name.isEmpty() ? QFileDialog::getOpenFileName(this, tr("Open a lesson…"), {}, u"*.md *.lab;;*"_s) : name;
+    if (picked == kAnyExercise) { // the number is the seed that the exercise is made from
+        emit chosen(picked + QString::number(QRandomGenerator::global()->bounded(1, 1'000)));
+    } else if (!picked.isEmpty()) {
+        emit chosen(picked);
+    }
+}
+
 void LessonList::rebuild()
 {
     auto* content = new QWidget;
@@ -42,6 +53,8 @@ void LessonList::rebuild()
                                    "1 to 4 need no knowledge of Kafka. File > Close returns to the start page."),
                                 bodyFont()),
                     1, 0, 1, 2);
+
+    // The cards fill two columns below the two rows of text.
     int cards = 0;
     const auto addCard = [&](const QString& iconName, const QString& title, const QString& line, const QString& name) {
         auto* card = new Card(iconName, content);
@@ -49,17 +62,9 @@ void LessonList::rebuild()
         card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
         grid->addWidget(card, 2 + cards / 2, cards % 2);
         ++cards;
-        connect(card, &Card::clicked, this, [this, name] {
-            const QString picked =
-                name.isEmpty() ? QFileDialog::getOpenFileName(this, tr("Open a lesson…"), {}, u"*.md *.lab;;*"_s)
-                               : name;
-            if (!picked.isEmpty()) {
-                emit chosen(picked == kAnyExercise
-                                ? picked + QString::number(QRandomGenerator::global()->bounded(1, 1'000))
-                                : picked);
-            }
-        });
+        connect(card, &Card::clicked, this, [this, name] { choose(name); });
     };
+
     for (const core::Lesson& lesson : core::builtInLessons(currentLanguage().toStdString())) {
         const QString number = QString::number(cards + 1);
         addCard(u"play"_s, number + u". "_s + QString::fromStdString(lesson.title),
@@ -67,9 +72,10 @@ void LessonList::rebuild()
     }
     addCard(u"wrench"_s, tr("Free lab"), tr("Append, crash and repair as you like, or paste a batch in hex."),
             kFreeLab);
-    addCard(u"find"_s, tr("Exercise"), tr("Find the fault in a broken partition, its place and its effect."),
+    addCard(u"find"_s, tr("Exercise"), tr("Find the fault in a broken partition: where it is and what it causes."),
             kAnyExercise);
     addCard(u"open"_s, tr("Open a lesson…"), tr("Your own Markdown file. F1 explains the format."), {});
+
     grid->setRowStretch(grid->rowCount(), 1);
     setWidget(content);
 }

@@ -15,6 +15,10 @@ public:
 signals:
     /// As LessonRequest::name.
     void chosen(const QString& name);
+
+private:
+    /// `name` is that of a card: empty to ask for a file.
+    void choose(const QString& name);
 };
 
 } // namespace ui

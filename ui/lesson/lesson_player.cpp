@@ -1,3 +1,10 @@
+// All steps of a lesson are played in a job when it is opened, and each leaves a frame. Moving through the lesson then
+// only chooses a frame. The order is: the title, if the lesson has a summary; then for each step its question, if it
+// has one, and the step after it has run ("revealed").
+//
+// The free lab is a lesson too, whose steps are the commands that the user enters. Undo and redo are moves between
+// them. While the free lab branches from a lesson, that lesson waits in paused_.
+
 #include "ui/lesson/lesson_player.h"
 
 #include <QFile>
@@ -58,6 +65,7 @@ core::Result<LessonPlayer::Run> LessonPlayer::Run::completed(const core::RunCont
 core::Result<LessonPlayer::Run> LessonPlayer::load(const LessonRequest& request, const std::string& language,
                                                    const core::RunContext& context)
 {
+    // The first step of a free lab checks the copied partition, or creates a topic with tiny segments.
     const QString first =
         request.copyOf
             ? QStringLiteral("check")
@@ -70,6 +78,8 @@ core::Result<LessonPlayer::Run> LessonPlayer::load(const LessonRequest& request,
     if (!text || !lab) {
         return text ? lab.error() : text.error();
     }
+
+    // The player always needs a current step.
     text.value().steps.resize(std::max<std::size_t>(text.value().steps.size(), 1));
     return Run{text.value(), {std::make_shared<const core::LabFrame>(core::LabFrame{lab.value()})}}.completed(context);
 }
@@ -116,25 +126,31 @@ void LessonPlayer::open(const LessonRequest& request)
                   return;
               }
               free_ = request.name == kFreeLab;
+              // A file may be named like the number of a built-in lesson.
               number_ = run.lesson.file == request.name.toStdString() ? 0 : request.name.toInt();
               paused_ = {};
               request_ = request;
+
+              // A lesson from a file is reloaded whenever its author saves it.
               if (!watcher_->files().isEmpty()) {
                   watcher_->removePaths(watcher_->files());
               }
               if (!free_ && number_ == 0 && QFileInfo(request.name).isFile()) {
                   watcher_->addPath(request.name);
               }
-              adopt(run, request.step - 1, request.step > 0, request.step == 0);
+
+              // A request counts the steps from 1, and 0 asks for the title.
+              adopt(run, request.step - 1, /*revealed=*/request.step > 0, /*onTitle=*/request.step == 0);
           });
 }
 
 void LessonPlayer::reload()
 {
+    // Built-in lessons, which have a number, and the free lab have no file.
     if (number_ > 0 || request_.name == kFreeLab) {
         return;
     }
-    if (busy_ || free_ || !QFileInfo(request_.name).isFile()) {
+    if (busy_ || free_ || !QFileInfo(request_.name).isFile()) { // try again later
         reloadDelay_->start();
         return;
     }
@@ -181,19 +197,22 @@ void LessonPlayer::forward()
         goTo(0);
     } else if (leadsOn()) {
         open({QString::fromStdString(lesson().next)});
+    } else if (revealed_) {
+        goTo(position_ + 1);
     } else {
-        goTo(position_ + (revealed_ ? 1 : 0), !revealed_);
+        goTo(position_, /*revealed=*/true);
     }
 }
 
 void LessonPlayer::back()
 {
-    const bool toQuestion = revealed_ && asks();
-    if (position_ == 0 && !toQuestion && hasTitle()) {
+    if (revealed_ && asks()) { // back to the question of this step
+        goTo(position_);
+    } else if (position_ == 0 && hasTitle()) {
         onTitle_ = true;
         emit moved();
     } else {
-        goTo(position_ - (toQuestion ? 0 : 1), !toQuestion);
+        goTo(position_ - 1, /*revealed=*/true);
     }
 }
 
@@ -204,6 +223,8 @@ LessonPlayer::Run LessonPlayer::untilHere() const
     run.lesson.steps.resize(static_cast<std::size_t>(position_) + 1);
     run.frames.resize(run.lesson.steps.size() + 1);
     run.asked.resize(run.lesson.steps.size());
+
+    // While the question is open, only the commands that prepare it have run.
     if (!revealed_) {
         core::LessonStep& last = run.lesson.steps.back();
         last.commands.resize(last.prepared);
@@ -215,6 +236,7 @@ LessonPlayer::Run LessonPlayer::untilHere() const
 
 void LessonPlayer::setFree(bool free)
 {
+    // A puzzle cannot be left for the free lab, whose commands and views would give the answer away.
     if (free == free_ || busy_ || (free ? frame()->isPuzzle : !canReturn())) {
         return;
     }
@@ -223,7 +245,7 @@ void LessonPlayer::setFree(bool free)
         paused_ = run_;
         pausedAt_ = position_;
     }
-    adopt(free ? untilHere() : std::exchange(paused_, {}), pausedAt_, false);
+    adopt(free ? untilHere() : std::exchange(paused_, {}), pausedAt_, /*revealed=*/false);
 }
 
 void LessonPlayer::enter(const QString& commands)
@@ -236,19 +258,23 @@ void LessonPlayer::enter(const QString& commands)
         Run next = untilHere();
         next.lesson.steps.push_back(enteredStep(commands));
         start([next](const core::RunContext& context) { return next.completed(context); },
-              [this](const Run& run) { adopt(run, static_cast<int>(run.lesson.steps.size()), true); }, commands);
+              [this](const Run& run) { adopt(run, static_cast<int>(run.lesson.steps.size()), /*revealed=*/true); },
+              commands);
     }
 }
 
 void LessonPlayer::rebuild()
 {
     if (const int next = position_ + (revealed_ ? 1 : 0); !free_ && next < stepCount()) {
+        // The first `prepared` commands run before the step's question, so the step proper begins after them.
         const core::LessonStep& coming = lesson().steps[static_cast<std::size_t>(next)];
         if (coming.prepared < coming.commands.size() && coming.commands[coming.prepared].is("rebuild")) {
-            goTo(next, true);
+            goTo(next, /*revealed=*/true);
             return;
         }
     }
+
+    // Indexes are only rebuilt while the broker is stopped.
     const core::LabBroker& broker = frame()->lab.broker();
     const QString target =
         frame()->lab.brokers().size() > 1 ? QStringLiteral(" --broker %1").arg(broker.node()) : QString();

@@ -82,9 +82,12 @@ private:
     };
     static core::Result<Run> load(const LessonRequest& request, const std::string& language,
                                   const core::RunContext& context);
+    /// Runs `work` as the only job. If it fails, failed() carries `commands`.
     void start(Job<Run>::Work work, const std::function<void(const Run&)>& done, const QString& commands = {});
     void save(const QString& path, const std::function<core::Status()>& write);
+    /// Takes `run` as the open lesson, and goes to the step `index`.
     void adopt(Run run, int index, bool revealed, bool onTitle = false);
+    /// The run up to what is shown now, without the later steps.
     Run untilHere() const;
     /// Reads the lesson's file again, and stays at the same step.
     void reload();

@@ -1,3 +1,8 @@
+// The diagram is drawn from the frame alone. Every other tab is one of the program's own views, and needs a Document:
+//  1. showView() calls openFiles(), which opens the lab's files in memory, once for each frame;
+//  2. when the document has its settings, select() goes to the bytes that the step is about;
+//  3. buildViews() makes the widgets. They are thrown away with each change of tab, frame or text size.
+
 #include "ui/lesson/lesson_stage.h"
 
 #include <QCoreApplication>
@@ -12,6 +17,7 @@
 
 #include "core/lab/lab_excerpt.h"
 #include "ui/bytes/bytes_panel.h"
+#include "ui/bytes/fields_panel.h"
 #include "ui/document/document.h"
 #include "ui/document/selection.h"
 #include "ui/document/step_changes.h"
@@ -28,6 +34,7 @@ namespace ui {
 
 namespace {
 
+// The heights of the timeline: as a tab of its own, above another view, and above the bytes of a batch.
 constexpr int kFullTimeline = 196;
 constexpr int kSlimTimeline = 64;
 constexpr int kBatchTimeline = 124;
@@ -35,6 +42,22 @@ constexpr int kBatchTimeline = 124;
 QStringList labViewIds()
 {
     return QString::fromUtf8(core::kLabViews).split(u'|');
+}
+
+/// The views that analyse the log, such as retention and health, follow the timeline in core::kLabViews.
+bool isAnalysisView(const QString& id)
+{
+    return labViewIds().indexOf(id) > labViewIds().indexOf(u"timeline");
+}
+
+/// The parts of the Indexes page that a step is about, for presenter mode.
+IndexesView::Parts indexPartsFor(const core::LabFocus& focus, bool hasLookup)
+{
+    if (hasLookup) {
+        return IndexesView::Parts::Entries;
+    }
+    const bool isOnEntry = focus.file.ends_with("index") && focus.length > 0;
+    return isOnEntry ? IndexesView::Parts::EntriesAndFiles : IndexesView::Parts::ChartAndFiles;
 }
 
 } // namespace
@@ -67,10 +90,13 @@ LessonStage::LessonStage(Preferences& preferences, QWidget* parent)
         area->setWidgetResizable(true);
         area->setFrameShape(QFrame::NoFrame);
         area->setFocusPolicy(Qt::NoFocus);
+        // Both are visible only on the timeline's tab. The timeline then gets its maximum height, and the diagram the
+        // rest.
         column->addWidget(area, area == views_ ? 100 : 1);
     }
     diagramArea_->setWidget(diagram_);
     onEvent(diagramArea_->viewport(), {QEvent::Resize}, [this] { diagram_->arrange(); });
+
     column->addWidget(excerpt_);
     excerpt_->setReadOnly(true);
     excerpt_->setLineWrapMode(QPlainTextEdit::NoWrap);
@@ -79,14 +105,16 @@ LessonStage::LessonStage(Preferences& preferences, QWidget* parent)
     tabs_->setExpanding(false);
     connect(
         this, &LessonStage::restyled, this, [this] { showView(view_); }, Qt::QueuedConnection);
+
     // The window has no document, so its own actions with these shortcuts are disabled.
-    actions_->setState(true, true, false);
+    actions_->setState(/*document=*/true, /*partition=*/true, /*logDir=*/false);
     for (const ActionSpec& spec : allActions()) {
         if (QAction* action = actions_->action(QLatin1String(spec.id));
             action != nullptr && spec.needs != Needs::Nothing) {
             addAction(action);
         }
     }
+
     connect(
         tabs_, &QTabBar::currentChanged, this, [this](int tab) { showView(tabs_->tabData(tab).toString()); },
         Qt::QueuedConnection);
@@ -103,6 +131,7 @@ LessonStage::LessonStage(Preferences& preferences, QWidget* parent)
         diagram_, &FileDiagram::revealRequested, this,
         [this](const QRect& area) { diagramArea_->ensureVisible(0, area.center().y(), 0, area.height() / 2); },
         Qt::QueuedConnection);
+
     onEvent(this, {QEvent::LanguageChange}, [this] {
         actions_->retranslate();
         refreshTabs();
@@ -130,6 +159,7 @@ void LessonStage::refreshTabs()
     tabs_->setVisible(frame_ == nullptr || !frame_->isPuzzle);
     tabs_->setAccessibleName(tr("Views of the lab"));
     for (const QString& id : labViewIds()) {
+        // A lookup is shown in the tab of the indexes. The diagram is no view, so it has no ViewSpec.
         if (const ViewSpec* spec = findView(id); (offered_.contains(id) && id != u"lookup") || id == view_) {
             const int tab =
                 tabs_->addTab(spec != nullptr ? QCoreApplication::translate("ui::View", spec->title) : tr("On disk"));
@@ -157,9 +187,16 @@ void LessonStage::showView(const QString& id)
     if (frame_ == nullptr || !labViewIds().contains(id)) {
         return;
     }
+
+    // Without a segment the real views have nothing to show, and in a puzzle they would give the answer away.
     const bool empty = frame_->diagram.replicas.empty() || frame_->diagram.replicas.front().segments.empty();
-    view_ = empty || frame_->isPuzzle ? u"diagram"_s : id == u"lookup" ? u"indexes"_s : id;
+    if (empty || frame_->isPuzzle) {
+        view_ = u"diagram"_s;
+    } else {
+        view_ = id == u"lookup" ? u"indexes"_s : id;
+    }
     refreshTabs();
+
     delete views_->takeWidget();
     views_->setVisible(view_ != u"diagram");
     views_->setMaximumHeight(view_ == u"timeline" ? scaled(kFullTimeline) : QWIDGETSIZE_MAX);
@@ -180,8 +217,9 @@ void LessonStage::setPresenting(bool presenting)
 
 void LessonStage::showExcerpt(core::LabFocus place, int node)
 {
+    // The lab numbers its brokers from 1.
     const core::LabFiles& files = frame_->lab.brokers().at(static_cast<std::size_t>(node - 1))->files;
-    place.length = place.length > 0 ? place.length : files.size(place.file);
+    place.length = place.length > 0 ? place.length : files.size(place.file); // 0: the whole file
     QStringList lines;
     for (const core::LabExcerpt& excerpt : core::labExcerpts(files, place)) {
         lines << localized(excerpt.title);
@@ -189,6 +227,7 @@ void LessonStage::showExcerpt(core::LabFocus place, int node)
             lines << QString::fromStdString(line);
         }
     }
+
     excerpt_->setAccessibleName(lines.value(0));
     excerpt_->setFont(fixedFont());
     excerpt_->setPlainText(lines.join(u'\n'));
@@ -201,6 +240,7 @@ const core::DiagramCell* LessonStage::focusedBatch() const
     for (const core::DiagramReplica& replica : frame_->diagram.replicas) {
         for (const core::DiagramSegment& segment : replica.segments) {
             for (const core::DiagramCell& cell : segment.log.cells) {
+                // The difference is unsigned, so a position before the cell is outside it as well.
                 if (replica.node == frame_->lab.broker().node() && segment.live && segment.log.path == focus_.file &&
                     cell.batch && focus_.pos - cell.pos < cell.length) {
                     return &cell;
@@ -222,6 +262,7 @@ void LessonStage::openFiles()
     connect(
         &document, &Document::settingsReady, this,
         [this, release = broker.settings().release] {
+            // Predict the startup for the Kafka version of the lab's broker.
             for (std::size_t line = 0; line < kReleaseLines.size(); ++line) {
                 if (releaseOfLine(line).major == release.major && releaseOfLine(line).minor == release.minor) {
                     opened_->document.starts().setLine(line);
@@ -231,6 +272,7 @@ void LessonStage::openFiles()
             buildViews();
         },
         Qt::SingleShotConnection);
+
     connect(&opened_->pages, &Pages::afterRequested, this, &LessonStage::afterRequested);
     connect(&opened_->pages, &Pages::fileWritten, this, &LessonStage::fileWritten);
     // Queued, because the view that asks is replaced.
@@ -248,6 +290,7 @@ void LessonStage::select()
                     .pos = focus_.pos,
                     .length = focus_.length};
     place.segment = core::parseFileName(place.file.toStdString()).base;
+    // To show a compressed batch unpacked, select its first record.
     if (const core::DiagramCell* const cell = focusedBatch(); cell != nullptr && focus_.unpacks) {
         place = {.dir = place.dir, .file = place.file, .segment = place.segment, .batch = cell->pos, .record = 0};
     }
@@ -259,6 +302,7 @@ void LessonStage::buildViews()
     if (view_ == u"diagram" || !opened_->document.hasSettings()) {
         return;
     }
+
     auto* holder = new QWidget(this);
     setStepChanges(holder, &frame_->changes);
     auto* column = layColumn(holder, {});
@@ -273,49 +317,51 @@ void LessonStage::buildViews()
         column->addWidget(made, 1);
         return made;
     };
+
     // The timeline opens the batch whose bytes are shown. Above other views it marks the changed segments.
     const core::DiagramCell* const batch = view_ == u"bytes" ? focusedBatch() : nullptr;
     if (batch != nullptr) {
         add(u"timeline"_s)->setFixedHeight(scaled(kBatchTimeline));
-    } else if (const bool isAnalysis = labViewIds().indexOf(view_) > labViewIds().indexOf(u"timeline");
-               !presenting_ && (view_ == u"indexes" || (isAnalysis && !frame_->changes.files.empty()))) {
+    } else if (!presenting_ && (view_ == u"indexes" || (isAnalysisView(view_) && !frame_->changes.files.empty()))) {
         add(u"timeline"_s)->setFixedHeight(scaled(kSlimTimeline));
     }
+
+    // Below the stored bytes go the decompressed ones, or else the fields.
     View* const main = add(view_);
     if (batch != nullptr && focus_.unpacks) {
         qobject_cast<BytesPanel*>(main)->setPrefersDecompressed(false);
         add(u"bytes"_s);
     } else if (view_ == u"bytes") {
-        add(u"fields"_s);
+        qobject_cast<FieldsPanel*>(add(u"fields"_s))->openRecordHeader();
     }
     if (auto* const indexes = qobject_cast<IndexesView*>(main); indexes != nullptr && presenting_) {
-        using Parts = IndexesView::Parts;
-        const bool ofEntry = focus_.file.ends_with("index") && focus_.length > 0;
-        indexes->showOnly(frame_->focus.lookup ? Parts::Entries
-                          : ofEntry            ? Parts::EntriesAndFiles
-                                               : Parts::ChartAndFiles);
-    }
-    for (const QString& page : {u"disk"_s, u"advice"_s}) { // the lab has no such pages
-        if (auto* const button = main->findChild<QPushButton*>(page)) {
-            button->hide();
-        }
+        indexes->showOnly(indexPartsFor(focus_, frame_->focus.lookup.has_value()));
     }
     for (QuickRebuild* const rebuild : holder->findChildren<QuickRebuild*>()) {
         rebuild->redirect([this] { emit rebuildRequested(); });
     }
+
     views_->setWidget(holder);
     holder->show();
     if (batch != nullptr) {
         const std::int64_t last = std::min(batch->batch->lastOffset.value, INT64_MAX - 1);
         emit opened_->selection.sightRequested(batch->batch->baseOffset.value, last + 1);
     }
-    if (const core::LabFocus& asked = frame_->focus; view_ == u"indexes" && asked.lookup) {
-        QWidget* const focused = window()->focusWidget(); // the lookup's field would swallow the presenter's keys
-        emit opened_->pages.lookupRequested(
-            {asked.lookupByTime ? GoTarget::Kind::Time : GoTarget::Kind::Offset, *asked.lookup});
-        if (focused != nullptr) {
-            focused->setFocus();
-        }
+    runLookup();
+}
+
+/// Enters the step's lookup, if it has one, into the Indexes page.
+void LessonStage::runLookup()
+{
+    const core::LabFocus& asked = frame_->focus;
+    if (view_ != u"indexes" || !asked.lookup) {
+        return;
+    }
+    QWidget* const focused = window()->focusWidget(); // the lookup's field would swallow the presenter's keys
+    emit opened_->pages.lookupRequested(
+        {asked.lookupByTime ? GoTarget::Kind::Time : GoTarget::Kind::Offset, *asked.lookup});
+    if (focused != nullptr) {
+        focused->setFocus();
     }
 }
 

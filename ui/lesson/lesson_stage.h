@@ -41,8 +41,10 @@ private:
     struct Opened;
     void openFiles();
     void buildViews();
+    /// Selects focus_ in the real views.
     void select();
     void showExcerpt(core::LabFocus place, int node);
+    void runLookup();
     const core::DiagramCell* focusedBatch() const;
     void refreshTabs();
 
@@ -54,7 +56,7 @@ private:
     FileDiagram* diagram_;
     QPlainTextEdit* excerpt_; // in place of the views, which would solve an exercise
     SharedFrame frame_;
-    core::LabFocus focus_;
+    core::LabFocus focus_; // that of the frame, until the user clicks the diagram
     QStringList offered_;
     QString view_;
     bool presenting_ = false;

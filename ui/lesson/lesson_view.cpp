@@ -1,3 +1,9 @@
+// The view has three pages: the list of lessons, the body of an open lesson, and a black screen. From left to right the
+// body has the steps, the stage with the transcript below it, and the text of the step; the free lab has a console in
+// place of that text. A title or a summary is a slide that covers all but the steps.
+//
+// LessonPlayer holds where the class is. Controls only call the player, and its signals lead to the show…() functions.
+
 #include "ui/lesson/lesson_view.h"
 
 #include <QFileDialog>
@@ -11,7 +17,9 @@
 #include <QScrollBar>
 #include <QShortcut>
 #include <QStackedWidget>
+#include <QTextBlock>
 #include <QTextBrowser>
+#include <QTextLayout>
 #include <QTimer>
 
 #include "ui/document/preferences.h"
@@ -34,6 +42,14 @@ namespace {
 
 constexpr int kSlideWidth = 1'024; // presenter mode enlarges the text until the window is this wide at 100 %
 constexpr int kWidthForSteps = 1'150;
+
+constexpr QStringView kTranscriptPrompt = u"› ";
+
+/// Whether this reply quotes a warning of the broker, as server.log has it.
+bool isBrokerWarning(const QString& line)
+{
+    return line.startsWith(u"WARN ");
+}
 
 QString transcriptLine(const QString& text, const QColor& colour)
 {
@@ -83,6 +99,7 @@ LessonView::LessonView(Preferences& preferences, QWidget* parent)
 
 LessonView::~LessonView()
 {
+    // Presenter mode has enlarged the fonts of the whole application.
     if (presenting_) {
         applyFonts(preferences_.textPercent());
     }
@@ -97,11 +114,13 @@ void LessonView::buildLayout()
         layRow(nullptr, {all_, {title_, 1}, state_, free_, trainer_, present_, back_, next_}, {12, 8, 12, 8}, 10);
     layColumn(body_, {{columns, 1}, newRule(QFrame::HLine), bar});
     layColumn(this, {newRule(QFrame::HLine), banner_, {pages_, 1}});
+
     pages_->addWidget(list_);
     pages_->addWidget(body_);
     pages_->addWidget(blank_);
     blank_->setPalette(QPalette(Qt::black));
     blank_->setAutoFillBackground(true);
+
     title_->setWordWrap(false);
     title_->setMinimumWidth(1);
     next_->setProperty("primary", true);
@@ -129,6 +148,7 @@ void LessonView::connectPlayer()
         banner_->clear();
         showStep();
     });
+
     connect(&player_, &LessonPlayer::failed, this, [this](const QString& message, const QString& commands) {
         failure_ = message;
         banner_->show({.id = u"result"_s, .text = message, .button = {}});
@@ -137,6 +157,7 @@ void LessonView::connectPlayer()
     connect(&player_, &LessonPlayer::saved, this, [this](const QString& path) {
         banner_->show({.id = u"result"_s, .text = tr("Saved as %1.").arg(path), .button = {}, .warning = false});
     });
+
     slow_->setInterval(500);
     connect(slow_, &QTimer::timeout, this, &LessonView::showProgress);
     connect(&player_, &LessonPlayer::busyChanged, this, [this] {
@@ -163,9 +184,7 @@ void LessonView::connectControls()
     connect(list_, &LessonList::chosen, this, [this](const QString& name) { open({name}); });
     connect(steps_, &QListWidget::currentRowChanged, this, [this](int row) { player_.goTo(row); });
     connect(panel_, &StepPanel::chose, this, [this](int answer) { answers_[player_.position()] = answer; });
-    // The last reply is the result of the step, and a remote can't scroll to it.
-    connect(transcript_->verticalScrollBar(), &QScrollBar::rangeChanged, this,
-            [this](int, int end) { transcript_->verticalScrollBar()->setValue(end); });
+    connect(transcript_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &LessonView::scrollTranscript);
     // Queued, because the view with the button is replaced.
     connect(
         stage_, &LessonStage::rebuildRequested, this,
@@ -174,6 +193,7 @@ void LessonView::connectControls()
             player_.rebuild();
         },
         Qt::QueuedConnection);
+
     connect(console_, &LabConsole::commandEntered, &player_, &LessonPlayer::enter);
     connect(console_, &LabConsole::saveLessonRequested, this, [this] {
         if (const QString file = QFileDialog::getSaveFileName(this, {}, u"lesson.md"_s, u"*.md"_s); !file.isEmpty()) {
@@ -202,9 +222,12 @@ void LessonView::addShortcuts()
         extraPercent_ = std::clamp(extraPercent_ + percent, -50, 50);
         applyTextSize();
     };
+
     add(u"PgDown"_s, [this] { turn(1); });
     add(u"PgUp"_s, [this] { turn(-1); });
     add(u"F5; Shift+F5; Shift+F11"_s, [this] { setPresenting(!presenting_); });
+
+    // These keys work only in presenter mode. The period turns the screen black, and back.
     presenterKeys_ = {add(u"Right; Down; Space"_s, [this] { turn(1); }),
                       add(u"Left; Up"_s, [this] { turn(-1); }),
                       add(u"F1"_s, [this] { showHelp(this, helpTopicOf(this)); }), // the menu bar is hidden
@@ -251,7 +274,7 @@ void LessonView::toggleNotes()
         notes_->setAttribute(Qt::WA_ShowWithoutActivating);
         notes_->resize(scaled(640), scaled(480));
         for (const QScreen* const other : QGuiApplication::screens()) {
-            if (other != screen()) { // which the class does not see
+            if (other != screen()) { // the class sees the screen of the lesson
                 notes_->move(other->availableGeometry().center() - notes_->rect().center());
             }
         }
@@ -271,6 +294,7 @@ void LessonView::showNotes()
     if (notes_ == nullptr || !notes_->isVisible()) {
         return;
     }
+
     const core::Lesson& lesson = player_.lesson();
     const core::LessonStep& step = player_.step();
     const bool title = player_.isOnTitle();
@@ -281,6 +305,7 @@ void LessonView::showNotes()
     if (const int next = title ? 0 : player_.position() + 1; next < player_.stepCount()) {
         parts << tr("Next: %1").arg(QString::fromStdString(lesson.steps[static_cast<std::size_t>(next)].title));
     }
+
     notes_->raise();
     notes_->setWindowTitle(tr("Speaker Notes"));
     notes_->setTexts(title_->text(), QString::fromStdString(title ? lesson.title : step.title), parts.join(u"\n\n"));
@@ -332,7 +357,11 @@ void LessonView::turn(int direction)
         pages_->setCurrentWidget(body_);
     } else if (isPlaying()) {
         setFocus(); // the focused view or answer is about to be replaced
-        direction > 0 ? player_.forward() : player_.back();
+        if (direction > 0) {
+            player_.forward();
+        } else {
+            player_.back();
+        }
     }
 }
 
@@ -341,6 +370,7 @@ void LessonView::setPresenting(bool presenting)
     if (std::exchange(presenting_, presenting) == presenting) {
         return;
     }
+
     for (QShortcut* shortcut : presenterKeys_) {
         shortcut->setEnabled(presenting);
     }
@@ -352,6 +382,7 @@ void LessonView::setPresenting(bool presenting)
     if (pages_->currentWidget() == blank_) {
         pages_->setCurrentWidget(body_);
     }
+
     emit presentingChanged(presenting);
     applyTextSize();
     setFocus();
@@ -360,9 +391,11 @@ void LessonView::setPresenting(bool presenting)
 
 void LessonView::applyTextSize()
 {
+    // The size at which the largest 16:9 area of the window looks kSlideWidth wide.
     const int fitting = std::min(width(), height() * 16 / 9) * 100 / kSlideWidth;
     const int percent =
         std::max(Preferences::kLeastTextPercent, std::max(preferences_.textPercent(), fitting) + extraPercent_);
+    // scaled(100) is the text size in percent that applies now.
     if (presenting_ && percent != scaled(100)) {
         applyFonts(percent);
     }
@@ -377,6 +410,7 @@ void LessonView::showSteps()
             new QListWidgetItem(u"%1. %2"_s.arg(steps_->count() + 1).arg(QString::fromStdString(step.title)), steps_);
         item->setSizeHint({0, scaled(42)});
     }
+
     QStringList views;
     for (const SharedFrame& frame : player_.frames()) {
         views << QString::fromStdString(frame->focus.view);
@@ -391,11 +425,14 @@ void LessonView::showStep()
     const QSignalBlocker silent(steps_);
     steps_->setCurrentRow(player_.isOnTitle() ? -1 : player_.position());
     showSlide();
+
     const SharedFrame& frame = player_.frame();
     // In the free lab the user chooses the tab, unless a command asks for another one.
     const bool keepsTab = std::exchange(askedView_, frame->focus.view) == frame->focus.view && player_.isFree();
     stage_->setFrame(frame, keepsTab ? stage_->view() : QString::fromStdString(askedView_));
     panel_->setStep(player_.step(), player_.isRevealed(), answers_.value(player_.position(), -1));
+
+    // A command that was typed into the console has no line in a file.
     QStringList history;
     for (const core::LessonStep& step : player_.lesson().steps) {
         if (player_.isFree() && !step.commands.empty() && step.commands.back().line == 0) {
@@ -403,9 +440,11 @@ void LessonView::showStep()
         }
     }
     console_->setLab(frame->lab, history);
+
     const QString kafka = QString::fromStdString(player_.isRevealed() && !player_.isFree() ? player_.step().kafka : "");
     kafka_->setText(tr("With real Kafka:") + u' ' + kafka);
     kafka_->setVisible(!kafka.isEmpty());
+
     showControls();
     showNotes();
     showTranscript();
@@ -420,22 +459,60 @@ void LessonView::showTranscript()
     QStringList lines;
     for (const auto& [command, reply] : player_.frame()->transcript) {
         const QString typed = QString::fromStdString(command.text);
-        lines << transcriptLine(u"› "_s + typed.left(kShownChars) + (typed.size() > kShownChars ? u"…"_s : QString()),
+        lines << transcriptLine(kTranscriptPrompt.toString() + typed.left(kShownChars) +
+                                    (typed.size() > kShownChars ? u"…"_s : QString()),
                                 tints.color(Tint::Accent));
         for (auto line = reply.lines.begin(); line != reply.lines.end() && lines.size() < kMaxLines; ++line) {
             const QString text = localized(*line);
-            const bool routine = reply.outcome == Outcome::Done && !text.startsWith(u"WARN "); // as in server.log
+            const bool routine = reply.outcome == Outcome::Done && !isBrokerWarning(text);
             lines << transcriptLine(text, routine ? tints.color(Tint::Text) : tints.foreground(Look::Loss));
         }
+
+        // An `expect` of the lesson did not hold. Its author needs to know the line.
         if (reply.outcome == Outcome::Unexpected && !player_.isFree() && failure_.isEmpty()) {
             failure_ = u"%1:%2: %3"_s.arg(QString::fromStdString(player_.lesson().file), QString::number(command.line),
                                           localized(reply.lines.front()));
             banner_->show({.id = u"result"_s, .text = failure_, .button = {}});
         }
     }
+
     transcript_->document()->setDocumentMargin(scaled(8));
     transcript_->setHtml(lines.mid(0, kMaxLines).join(QString()));
     fitSizes();
+    scrollTranscript();
+}
+
+/// A remote can't scroll, so the result of the step has to come into view by itself. That is the last reply, unless the
+/// last command made the broker log a warning.
+void LessonView::scrollTranscript()
+{
+    QScrollBar* const bar = transcript_->verticalScrollBar();
+    int top = bar->maximum();
+    for (QTextBlock line = transcript_->document()->lastBlock();
+         line.isValid() && !line.text().startsWith(kTranscriptPrompt); line = line.previous()) {
+        if (isBrokerWarning(line.text())) {
+            top = static_cast<int>(line.layout()->position().y());
+        }
+    }
+    bar->setValue(top);
+}
+
+QString LessonView::nextButtonText() const
+{
+    if (player_.isFree()) {
+        return tr("Redo step");
+    }
+    if (player_.leadsOn()) {
+        if (player_.lesson().isExercise) {
+            return tr("Next exercise");
+        }
+        const bool isLastLesson = player_.number() == core::kBuiltInLessons;
+        return isLastLesson ? tr("First exercise") : tr("Next lesson");
+    }
+    if (player_.isRevealed() || player_.isOnTitle()) {
+        return tr("Next step");
+    }
+    return player_.frame()->isPuzzle ? tr("Check the answer") : tr("Run the step");
 }
 
 void LessonView::showControls()
@@ -444,11 +521,13 @@ void LessonView::showControls()
     const core::LabBroker& broker = player_.frame()->lab.broker();
     const QString name = (player_.number() > 0 ? u"%1. "_s.arg(player_.number()) : QString()) +
                          QString::fromStdString(player_.lesson().title);
-    title_->setText(u"%1  ·  %2/%3"_s.arg(free ? tr("Free lab") : name,
-                                          QString::number(player_.isOnTitle() ? 0 : player_.position() + 1),
+    const int stepNumber = player_.isOnTitle() ? 0 : player_.position() + 1;
+    title_->setText(u"%1  ·  %2/%3"_s.arg(free ? tr("Free lab") : name, QString::number(stepNumber),
                                           QString::number(player_.stepCount())));
+    constexpr qsizetype kUpToSeconds = 19; // characters of an ISO 8601 time
     state_->setText((broker.isRunning() ? tr("Broker running, %1 UTC") : tr("Broker stopped, %1 UTC"))
-                        .arg(QString::fromStdString(core::englishTime(broker.files.now().value)).left(19)));
+                        .arg(QString::fromStdString(core::englishTime(broker.files.now().value)).left(kUpToSeconds)));
+
     all_->setText(tr("All lessons"));
     free_->setText(free ? tr("Return to the lesson") : tr("Try it yourself"));
     free_->setVisible(free ? player_.canReturn() : !player_.frame()->isPuzzle);
@@ -458,15 +537,9 @@ void LessonView::showControls()
     present_->setToolTip(presenting_ ? u"Esc"_s : u"F5"_s);
     back_->setText(free ? tr("Undo step") : tr("Previous step"));
     back_->setEnabled(!player_.isAtStart());
-    const bool continues = player_.leadsOn();
-    next_->setText(free                                                     ? tr("Redo step")
-                   : continues && player_.lesson().isExercise               ? tr("Next exercise")
-                   : player_.number() == core::kBuiltInLessons && continues ? tr("First exercise")
-                   : continues                                              ? tr("Next lesson")
-                   : player_.isRevealed() || player_.isOnTitle()            ? tr("Next step")
-                   : player_.frame()->isPuzzle                              ? tr("Check the answer")
-                                                                            : tr("Run the step"));
-    next_->setEnabled(continues || !player_.isAtEnd());
+    next_->setText(nextButtonText());
+    next_->setEnabled(player_.leadsOn() || !player_.isAtEnd());
+
     steps_->setAccessibleName(tr("Steps of the lesson"));
     transcript_->setAccessibleName(tr("Commands and the broker's replies"));
 }
@@ -481,13 +554,15 @@ void LessonView::fitSizes()
     panel_->setFixedWidth(side);
     console_->setFixedWidth(std::max(side, console_->minimumSizeHint().width()));
     next_->setMinimumWidth(scaled(110));
-    // The real views need the room, and most of them say the same.
+
+    // The transcript gives way to the real views, which need the room and mostly say the same.
     const bool roomy =
         player_.isFree() || stage_->view() == u"diagram" || stage_->view() == u"timeline" || height() >= scaled(850);
     const std::unique_ptr<QTextDocument> text(transcript_->document()->clone()); // the view resets its own width
     text->setTextWidth(width() - side - (withSteps ? steps_->width() : 0) - scaled(20));
     const bool ofDiagram = stage_->view() == u"diagram";
     int wanted = player_.isFree() ? scaled(130) : static_cast<int>(text->size().height()) + 2;
+
     // A class watches the diagram change, so the text below it has the same room in every step.
     const bool reserved =
         presenting_ && ofDiagram && player_.isOpen() && !player_.isFree() && !player_.frame()->isPuzzle;
@@ -532,6 +607,7 @@ void LessonView::keyPressEvent(QKeyEvent* event)
     } else if (key == Qt::Key_N) {
         toggleNotes();
     } else if (key >= Qt::Key_A && key <= Qt::Key_I) {
+        // The answers of a question are labelled with letters.
         panel_->choose(key - Qt::Key_A);
     } else {
         event->ignore();

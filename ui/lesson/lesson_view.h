@@ -58,7 +58,9 @@ private:
     void showSlide();
     void showNotes();
     void showTranscript();
+    void scrollTranscript();
     void showControls();
+    QString nextButtonText() const;
     void showProgress();
     void fitSizes();
     void applyTextSize();
@@ -70,14 +72,14 @@ private:
     QStackedWidget* pages_;
     LessonList* list_;
     QWidget* body_;
-    QWidget* blank_;
+    QWidget* blank_; // the black screen of presenter mode
     QListWidget* steps_;
     QWidget* scene_; // hidden behind a slide
     LessonSlide* slide_;
     LessonSlide* notes_ = nullptr; // a window of its own, for the speaker's screen
     LessonStage* stage_;
     QTextBrowser* transcript_;
-    QLabel* kafka_;
+    QLabel* kafka_; // the command that does the same with Kafka's tools
     StepPanel* panel_;
     LabConsole* console_;
     QPushButton* all_;
@@ -88,13 +90,13 @@ private:
     QPushButton* present_;
     QPushButton* back_;
     QPushButton* next_;
-    QTimer* slow_;
+    QTimer* slow_; // shows the progress of a job that takes a while
     QList<QShortcut*> presenterKeys_;
     QHash<int, int> answers_; // by step
-    std::string askedView_;
+    std::string askedView_;   // by the frame that was shown last
     QString failure_;
     bool presenting_ = false;
-    int extraPercent_ = 0;
+    int extraPercent_ = 0; // of text size, by the keys + and - of presenter mode
 };
 
 } // namespace ui

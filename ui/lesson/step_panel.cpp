@@ -1,3 +1,8 @@
+// A lesson is a list of steps, each of which runs commands in the lab, a simulated broker. A step can first ask the
+// user to predict the result. setStep() builds all widgets anew, both before the step has run and after it
+// (`revealed`). An exercise is a generated lesson, whose steps also have an objection to each wrong answer. In
+// presenter mode the lesson is shown to an audience, and may be driven by a presentation remote.
+
 #include "ui/lesson/step_panel.h"
 
 #include <QAbstractButton>
@@ -19,13 +24,22 @@ namespace ui {
 
 namespace {
 
+/// The letter of an answer, or a tick or cross once it is judged.
+QString signOfAnswer(int number, std::optional<Look> verdict)
+{
+    if (!verdict) {
+        return {QChar(u'A' + number)};
+    }
+    return verdict == Look::Ok ? u"✓"_s : u"✗"_s;
+}
+
 class AnswerButton : public QAbstractButton {
 public:
     /// `verdict`: Ok for the right answer and Loss for a wrong choice, once the step has run.
     AnswerButton(int number, const QString& answer, std::optional<Look> verdict, const QFont& type)
         : verdict_(verdict)
     {
-        const QString sign = !verdict ? QString(QChar(u'A' + number)) : verdict == Look::Ok ? u"✓"_s : u"✗"_s;
+        const QString sign = signOfAnswer(number, verdict);
         setCheckable(true);
         setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred); // a long answer wraps
         setFocusPolicy(Qt::TabFocus);
@@ -33,8 +47,8 @@ public:
         auto* row = layRow(this, {}, {scaled(10), scaled(6), scaled(10), scaled(6)}, scaled(10));
         for (QLabel* label : {lessonLabel(sign, bold(type)), lessonLabel(answer, type)}) {
             setInk(label, Tints::current().color(Tint::Text)); // also when disabled
-
-            row->addWidget(label, row->count());
+            const int stretch = row->count();                  // 0 for the sign, 1 for the answer
+            row->addWidget(label, stretch);
         }
     }
 
@@ -43,9 +57,12 @@ protected:
     {
         const Tints tints = Tints::current();
         QPainter painter(this);
-        drawPanel(&painter, rect(),
-                  verdict_ ? tints.background(*verdict_) : tints.color(isChecked() ? Tint::Selected : Tint::Base),
-                  verdict_ ? tints.foreground(*verdict_) : tints.color(Tint::LineStrong), kCornerRadius);
+        if (verdict_) {
+            drawPanel(&painter, rect(), tints.background(*verdict_), tints.foreground(*verdict_), kCornerRadius);
+        } else {
+            drawPanel(&painter, rect(), tints.color(isChecked() ? Tint::Selected : Tint::Base),
+                      tints.color(Tint::LineStrong), kCornerRadius);
+        }
         if (hasFocus() || (isChecked() && !verdict_)) {
             drawFocus(&painter, rect(), false);
         }
@@ -64,11 +81,15 @@ QLabel* lessonLabel(const QString& text, const QFont& font, Qt::TextFormat forma
     label->setWordWrap(true);
     label->setTextInteractionFlags(Qt::NoTextInteraction);
     label->setTextFormat(format == Qt::PlainText ? Qt::PlainText : Qt::RichText);
+
     QTextDocument document;
     if (format != Qt::PlainText) {
         document.setDefaultFont(font);
+        // A zero-width space breaks the syntax of an image.
         document.setMarkdown(QString(text).replace(u"!["_s, u"!\u200B["_s),
                              {QTextDocument::MarkdownDialectGitHub, QTextDocument::MarkdownNoHTML});
+
+        // Each paragraph after the first gets some space above it.
         QTextCursor later(document.begin());
         if (later.movePosition(QTextCursor::NextBlock)) {
             QTextBlockFormat spaced;
@@ -100,6 +121,7 @@ void StepPanel::setStep(const core::LessonStep& step, bool revealed, int chosen)
     type.setPixelSize(scaled(presenting_ ? 14 : 15)); // presenter mode enlarges everything, and the text must still fit
     QFont heading = headlineFont();
     heading.setPixelSize(scaled(19));
+
     auto* content = new QWidget;
     auto* column = layColumn(content, {}, {scaled(16), scaled(12), scaled(16), scaled(12)}, scaled(6));
     const auto addText = [&](const std::string& text, const QFont& face, Qt::TextFormat format) {
@@ -111,26 +133,38 @@ void StepPanel::setStep(const core::LessonStep& step, bool revealed, int chosen)
     addText(step.title, heading, Qt::PlainText);
     addText(step.introduction, type, Qt::MarkdownText);
     addText(step.question, bold(type), Qt::MarkdownText);
+
     for (std::size_t i = 0; i < step.choices.size(); ++i) {
         const int number = static_cast<int>(i);
-        const bool judged = revealed && (step.answer == i || chosen == number);
-        auto* button =
-            new AnswerButton(number, QString::fromStdString(step.choices[i]),
-                             judged ? std::optional(step.answer == i ? Look::Ok : Look::Loss) : std::nullopt, type);
+        std::optional<Look> verdict;
+        if (revealed && step.answer == i) {
+            verdict = Look::Ok;
+        } else if (revealed && chosen == number) {
+            verdict = Look::Loss;
+        }
+        auto* button = new AnswerButton(number, QString::fromStdString(step.choices[i]), verdict, type);
         button->setChecked(chosen == number);
         button->setEnabled(!revealed);
         answers_->addButton(button, number);
         column->addWidget(button);
     }
     column->addSpacing(step.choices.empty() ? 0 : scaled(8));
-    const QString hint =
-        step.prepared == step.commands.size() ? tr("Choose an answer.") : tr("Choose an answer, then run the step.");
-    if (const auto choice = static_cast<std::size_t>(chosen);
-        revealed && choice < step.objections.size() && choice != step.answer) {
-        addText(step.objections[choice], type, Qt::PlainText);
+
+    if (revealed) {
+        // An exercise says why the chosen answer is wrong. No choice (-1) is beyond all objections.
+        if (const auto choice = static_cast<std::size_t>(chosen);
+            choice < step.objections.size() && choice != step.answer) {
+            addText(step.objections[choice], type, Qt::PlainText);
+        }
+        addText(step.explanation, type, Qt::MarkdownText);
+    } else {
+        // `prepared` commands have run before the question. If that is all of them, nothing is left to run.
+        const QString hint = step.prepared == step.commands.size() ? tr("Choose an answer.")
+                                                                   : tr("Choose an answer, then run the step.");
+        addText(hint.toStdString(), secondaryFont(), Qt::MarkdownText);
     }
-    addText(revealed ? step.explanation : hint.toStdString(), revealed ? type : secondaryFont(), Qt::MarkdownText);
     column->addStretch(1);
+
     followsEnd_ = revealed && !step.choices.empty();
     setAccessibleName(QString::fromStdString(step.title));
     setWidget(content);

@@ -29,7 +29,7 @@ signals:
 
 private:
     QButtonGroup* answers_;
-    bool followsEnd_ = false;
+    bool followsEnd_ = false; // it stays scrolled to the explanation
     bool presenting_ = false;
 };
 

@@ -1,3 +1,8 @@
+// A timer calls poll(), in which a copy of the core::LogFollower looks at the files. apply() takes the result:
+//  - batches that were appended to the active segment extend the document and its batch index in place;
+//  - any other event, such as a roll or a truncation, makes the next poll() reload the document.
+// After the reload, resumeAfterReload() restores the selection or goes to the end.
+
 #include "ui/log/follow_bar.h"
 
 #include <QAccessible>
@@ -29,10 +34,12 @@ constexpr std::size_t kMaxFollowEvents = 30;
 
 void appendBatch(FollowPoll& polled, const BatchIndex& known, const core::BatchHeader& batch)
 {
+    // The first new batch copies the index. What looked corrupt at its end was a batch that was still being written.
     if (polled.index == nullptr) {
         polled.index = std::make_shared<BatchIndex>(known);
         std::erase_if(polled.index->damage, [](const core::DamagedRange& range) { return range.atEnd; });
     }
+    // The index may already have the batch, and holds positions as 32 bits.
     std::vector<std::uint32_t>& positions = polled.index->positions;
     if ((positions.empty() || positions.back() < batch.pos.value) &&
         batch.pos.value <= std::numeric_limits<std::uint32_t>::max()) {
@@ -68,9 +75,11 @@ FollowBar::FollowBar(const ViewContext& context, QWidget* parent)
     : QWidget(parent)
     , context_(context)
     , line_(new AnswerLine(this))
+    , resume_(newButton(this, "log.resume", [this] { setPaused(false); }))
     , history_(newButton(this, "", [this] { showHistory(); }))
 {
     layRow(this, {line_});
+    line_->layout()->addWidget(resume_);
     line_->layout()->addWidget(history_);
     hide();
     timer_.setInterval(core::kFollowIntervalMs);
@@ -85,12 +94,14 @@ void FollowBar::setFollowing(bool on)
     Document& document = context_.document;
     follower_.reset();
     timer_.stop();
+    paused_ = false;
     if (on && document.canFollow()) {
         follower_.emplace(*document.partition(), document.glance().logEnd);
         path_ = document.placePath();
         events_.clear();
         warning_ = {};
         batches_ = 0;
+        // Stale: the files have changed since the document read them.
         reloadDue_ = startedStale_ = document.isStale();
         timer_.start();
         selectEnd();
@@ -100,24 +111,42 @@ void FollowBar::setFollowing(bool on)
     retranslate();
 }
 
+void FollowBar::setPaused(bool paused)
+{
+    if (!follower_ || std::exchange(paused_, paused) == paused) {
+        return;
+    }
+    retranslate();
+    if (!paused && context_.document.canFollow()) {
+        selectEnd();
+        emit resumed();
+    }
+}
+
 void FollowBar::poll()
 {
     Document& document = context_.document;
+    // If the document has gone to another partition, resumeAfterReload() ends the following.
     if (polling_ || document.stage() == Document::Stage::Opening || !document.canFollow() ||
         document.placePath() != path_) {
         return;
     }
+
     if (reloadDue_ && !document.isWriting()) {
         reloadDue_ = false;
-        kept_ = isAtEnd() ? std::nullopt : std::optional(context_.selection.current());
+        kept_ = paused_ ? std::optional(context_.selection.current()) : std::nullopt;
         document.reload();
         return;
     }
+
+    // New batches are added to the batch index of the active segment, so the poll waits for that.
     const core::Offset active = document.partition()->segments.back().base;
     const auto index = document.batchIndex(active);
-    if (index == nullptr ? !document.isUnreadable(active) : !index->complete) {
+    const bool isIndexing = index == nullptr ? !document.isUnreadable(active) : !index->complete;
+    if (isIndexing) {
         return;
     }
+
     polling_ = true;
     document.run<FollowPoll>(
         this, QStringLiteral("follow"), QString(),
@@ -125,6 +154,7 @@ void FollowBar::poll()
             const core::RunContext& context) { return pollOnce(follower, active, *known, context); },
         [this, glance = document.sharedGlance()](const core::Result<FollowPoll>& result) {
             polling_ = false;
+            // After a reload, the result is about files that the document no longer shows.
             if (result && follower_ && glance == context_.document.sharedGlance()) {
                 apply(result.value());
             } else if (!result && result.error().code != core::Errc::Cancelled) {
@@ -140,25 +170,26 @@ void FollowBar::apply(const FollowPoll& polled)
     follower_ = polled.follower;
     batches_ += polled.batches;
     for (const core::FollowEvent& event : polled.events) {
-        events_.emplace_front(QDateTime::currentMSecsSinceEpoch(), event.message);
-        if (event.kind != Kind::Roll && event.kind != Kind::Deleted) {
+        events_.push_front({.time = QDateTime::currentMSecsSinceEpoch(), .message = event.message});
+        const bool isRoutine = event.kind == Kind::Roll || event.kind == Kind::Deleted;
+        if (!isRoutine) {
             warning_ = event.message;
         }
     }
     events_.resize(std::min(events_.size(), kMaxFollowEvents));
     retranslate();
+
     if (polled.rolled || !polled.events.empty()) {
         QAccessibleEvent alert(this, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
         reloadDue_ = true;
         poll();
     } else if (polled.index != nullptr && !reloadDue_) {
-        const bool atEnd = isAtEnd();
-        // Records that the last check reported as missing are back.
+        // A log that ended below its high watermark was reported as missing records. Check again once they are back.
         const std::optional<core::Offset> watermark = context_.document.partition()->highWatermark;
         reloadDue_ = context_.document.glance().logEnd < watermark && polled.last.nextOffset() >= watermark;
         context_.document.extendActiveSegment(polled.last, polled.index);
-        if (atEnd) {
+        if (!paused_) {
             selectEnd();
         }
     }
@@ -171,40 +202,32 @@ void FollowBar::resumeAfterReload()
     if (!follower_) {
         return;
     }
+
     if (!document.canFollow() || document.placePath() != path_) {
         setFollowing(false);
     } else if (startedStale_) {
         setFollowing(true);
     } else if (kept && kept->segment && document.partition()->segment(*kept->segment) != nullptr &&
                kept->offset < document.glance().logEnd) {
+        // The selection from before the reload is still there: no deletion or truncation has taken it.
         context_.selection.replace(*kept, this);
     } else {
         selectEnd();
     }
 }
 
-bool FollowBar::isAtEnd() const
-{
-    const SelectedUnit& selected = SelectedUnit::of(context_.document, context_.selection);
-    const Unit& unit = selected.unit();
-    return context_.selection.current() == end_ ||
-           (!selected.isLoading() && unit.batch && unit.batch->nextOffset() >= context_.document.glance().logEnd &&
-            (!unit.place.record || unit.place.offset == unit.batch->lastOffset));
-}
-
 void FollowBar::selectEnd()
 {
-    Document& document = context_.document;
-    const core::Offset active = document.partition()->segments.back().base;
-    end_ = {.dir = QString::fromStdString(document.partition()->dir),
-            .segment = active,
-            .offset = std::max(active, document.glance().logEnd.value_or(active) + -1)};
-    end_.file = fileOf(end_, document);
-    if (const auto index = document.batchIndex(active);
-        index != nullptr && index->complete && !index->positions.empty()) {
-        end_.batch = index->positions.back();
+    if (!context_.pages.appliedFilter().empty()) { // the list selects its newest match
+        return;
     }
-    context_.selection.replace(end_, this);
+    const Document& document = context_.document;
+    const core::Offset active = document.partition()->segments.back().base;
+    Selection end{.dir = QString::fromStdString(document.partition()->dir),
+                  .segment = active,
+                  .offset = std::max(active, document.glance().logEnd.value_or(active) + -1)};
+    end.file = fileOf(end, document);
+    context_.selection.replace(end, this);
 }
 
 void FollowBar::showHistory()
@@ -218,12 +241,15 @@ void FollowBar::showHistory()
 
 void FollowBar::retranslate()
 {
-    QStringList sentences = {localized(warning_), events_.empty() ? QString() : localized(events_.front().second),
-                             tr("Following. New batches: %1. The findings cover only what was there at the last check.")
-                                 .arg(formatCount(batches_))};
+    const QString state =
+        paused_ ? tr("Scrolling is paused. New batches: %1.")
+                : tr("Following the log. New batches: %1. The findings cover only the data present at the last check.");
+    QStringList sentences = {localized(warning_), events_.empty() ? QString() : localized(events_.front().message),
+                             state.arg(formatCount(batches_))};
     sentences.removeDuplicates();
     line_->setAnswer(sentences.join(u' ').simplified(), warning_.empty() ? Look::Info : Look::Loss);
     setAccessibleName(line_->sentence());
+    offerButton(resume_, paused_ ? tr("Show newest") : QString());
     history_->setText(tr("Events…"));
     history_->setEnabled(!events_.empty());
 }

@@ -24,27 +24,38 @@ public:
     FollowBar(const ViewContext& context, QWidget* parent);
 
     void setFollowing(bool on);
+    /// While paused, new records are listed, but the list and the selection stay where they are.
+    void setPaused(bool paused);
+    bool keepsNewestInView() const { return follower_ && !paused_; }
     void retranslate();
 
+signals:
+    void resumed();
+
 private:
+    struct Event {
+        qint64 time = 0; // when it was noticed, in ms since 1970
+        core::Text message = {};
+    };
+
     void poll();
     void apply(const FollowPoll& polled);
     void resumeAfterReload();
     void selectEnd();
-    bool isAtEnd() const;
     void showHistory();
 
     ViewContext context_;
     AnswerLine* line_;
+    QPushButton* resume_;
     QPushButton* history_;
     QTimer timer_;
     QString path_;
-    std::optional<core::LogFollower> follower_;
-    std::deque<std::pair<qint64, core::Text>> events_; // with their times, newest first
-    core::Text warning_;                               // a later roll must not hide it
-    std::optional<Selection> kept_;                    // across a reload; nothing: go to the end
-    Selection end_;
+    std::optional<core::LogFollower> follower_; // nothing: not following
+    std::deque<Event> events_;                  // newest first
+    core::Text warning_;                        // the last event that is not routine; a later roll must not hide it
+    std::optional<Selection> kept_;             // across a reload; nothing: go to the end
     std::int64_t batches_ = 0;
+    bool paused_ = false;
     bool polling_ = false;
     bool reloadDue_ = false;
     bool startedStale_ = false; // following begins at the end that the reload finds

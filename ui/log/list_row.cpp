@@ -1,8 +1,17 @@
+// Turns an entry of core::RecordList, whose pointers live only while it is read, into a row that the table can keep:
+// first its place and offsets, then previews of key, value and headers, then the mark of a flipped bit.
+//
+// An entry is a record, a whole batch (with its first matching record, if any), the undecodable rest of a batch, bytes
+// that hold no batch (`damage`), an unreadable segment or partition, or the place where a read_committed consumer
+// stops. Its `problem` is a sentence, which is empty for a record or an intact batch. A MarkedText is text with ranges
+// to style: `names` of members or headers, and `matches` of the user's filter, which the `finder` locates.
+
 #include "ui/log/list_row.h"
 
 #include <QFile>
 
 #include <algorithm>
+#include <array>
 
 #include "core/payload/record_sentence.h"
 #include "core/segment/record_scan.h"
@@ -11,91 +20,149 @@ namespace ui {
 
 namespace {
 
-constexpr std::size_t kValuePreviewBytes = 400;
+using FieldPart = core::RecordField::Part;
+
 constexpr std::size_t kKeyPreviewBytes = 100;
 constexpr qsizetype kHeadersPreviewLength = 200;
 
-QString preview(core::Bytes bytes, PayloadForm form, std::size_t most)
+QString shortPreview(core::Bytes bytes, PayloadForm form)
 {
-    return payloadText(bytes.first(std::min(bytes.size(), most)), form, bytes.size() > most);
+    return payloadText(bytes.first(std::min(bytes.size(), kKeyPreviewBytes)), form, bytes.size() > kKeyPreviewBytes);
 }
 
-QString headersPreview(const core::Record& record, PayloadForm form)
+/// A header matches by a condition on its value, or by searched text in its name, its value or "name=value".
+bool matchesHeader(const core::MatchFinder& finder, const core::RecordHeader& header)
 {
-    QString text;
-    for (const core::RecordHeader& header : record.headers) {
-        if (text.size() > kHeadersPreviewLength) {
-            return text + QStringLiteral(", …");
-        }
-        text += (text.isEmpty() ? QStringLiteral("%1 = %2") : QStringLiteral(", %1 = %2"))
-                    .arg(preview(header.key, PayloadForm::Text, kKeyPreviewBytes),
-                         header.value ? preview(*header.value, form, kKeyPreviewBytes) : QStringLiteral("null"));
+    if (!finder.looksIn(FieldPart::Header)) {
+        return false;
     }
-    return text;
+    const std::string name(core::textOf(header.key));
+    const std::string content(header.value ? core::textOf(*header.value) : "null");
+    return finder.matchesField({.part = FieldPart::Header, .path = {name}}, content) ||
+           std::ranges::any_of(std::array{name, content, name + '=' + content}, [&finder](const std::string& text) {
+               return !finder.findText(FieldPart::Header, text).empty();
+           });
 }
 
-void addContent(ListRow& row, const core::Record& record, const core::InternalDecoder& decoder, PayloadForm form)
+MarkedText headersPreview(const core::Record& record, const RowContent& content)
+{
+    MarkedText shown;
+    for (const core::RecordHeader& header : record.headers) {
+        const bool isMatch = matchesHeader(content.finder, header);
+        // A full preview takes only one more header: the first that matches the filter.
+        if (shown.text.size() > kHeadersPreviewLength && (!isMatch || !shown.matches.empty())) {
+            shown.text += shown.text.endsWith(u", …") ? u"" : u", …";
+            continue;
+        }
+
+        shown.text += shown.text.isEmpty() ? u"" : u", ";
+        const qsizetype start = shown.text.size();
+        shown.text += shortPreview(header.key, PayloadForm::Text) + QStringLiteral(": ");
+        shown.names.emplace_back(start, shown.text.size());
+        shown.text += header.value ? shortPreview(*header.value, content.form) : QStringLiteral("null");
+        if (isMatch) {
+            shown.matches.emplace_back(start, shown.text.size());
+        }
+    }
+    return shown;
+}
+
+MarkedText fieldPreview(const core::RecordField& field, const core::Record& record, const core::SchemaDecoder& schemas,
+                        const core::MatchFinder& finder)
+{
+    const std::optional<std::string> text = core::contentOfField(field, schemas, record, kKeyPreviewBytes + 1);
+    if (!text) {
+        return {};
+    }
+    MarkedText shown{.text = shortPreview(std::as_bytes(std::span(*text)), PayloadForm::Text)};
+    if (finder.matchesField(field, *text)) {
+        shown.matches.emplace_back(0, shown.text.size());
+    } else {
+        markSearchedText(shown, finder, field.part);
+    }
+    return shown;
+}
+
+void addContent(ListRow& row, const core::Record& record, const core::InternalDecoder& decoder,
+                const RowContent& content)
 {
     row.hasRecord = true;
     row.valueBytes = record.value ? std::ssize(*record.value) : -1;
-    row.headers = headersPreview(record, form);
-    const bool decodes = form == PayloadForm::Json;
-    if (decodes && row.batch.header.isControl()) {
+    row.headers = headersPreview(record, content);
+    for (const core::RecordField& field : content.fields) {
+        row.fields.push_back(fieldPreview(field, record, decoder.schemas(), content.finder));
+    }
+
+    // Json is the form "Decoded Values". Text and Hex show the stored bytes.
+    const bool decodes = content.form == PayloadForm::Json;
+    if (decodes && row.batch.header.isControl()) { // the Value cell names the marker instead
         return;
     }
+    // A record of an internal topic shows its kind as the key, and a sentence as the value.
     if (const auto internal = decodes ? decoder.read(record.key, record.value) : std::nullopt) {
-        row.key = QString::fromLatin1(internal->kind != nullptr ? internal->kind->name : "");
+        row.key = MarkedText{.text = QString::fromLatin1(internal->kind != nullptr ? internal->kind->name : "")};
         row.value.emplace();
         row.meaning = core::recordSentence(*internal);
         return;
     }
-    const auto textOf = [&](core::RecordPart part, core::Bytes bytes, std::size_t most) {
-        std::string json;
+
+    std::string json; // of the part that was decoded last
+    const auto shownBytes = [&](core::RecordPart part, core::Bytes stored) -> core::Bytes {
+        json.clear();
         const core::Decoding decoding = decodes ? decoder.schemas().appendJson(json, record, part) : core::Decoding();
+        // `why` tells what went wrong with the schema. Only a Mismatch means that a deserializer would fail.
         if (!decoding.why.empty()) {
             row.meaning = decoding.why;
             row.mismatch = decoding.state == core::Decoding::State::Mismatch;
         }
-        return preview(decoding.hasValue() ? std::as_bytes(std::span(json)) : bytes, form, most);
+        return decoding.hasValue() ? std::as_bytes(std::span(json)) : stored;
     };
     if (record.key) {
-        row.key = textOf(core::RecordPart::Key, *record.key, kKeyPreviewBytes);
+        row.key = MarkedText{.text = shortPreview(shownBytes(core::RecordPart::Key, *record.key), content.form)};
+        markSearchedText(*row.key, content.finder, FieldPart::Key);
     }
     if (record.value) {
-        const QString text = textOf(core::RecordPart::Value, *record.value, kValuePreviewBytes);
-        row.value = decodes ? summaryOfJson(text) : MarkedText{text};
+        row.value = previewOfValue(shownBytes(core::RecordPart::Value, *record.value), content.form, content.finder);
     }
 }
 
 /// The mark is where the row would read differently with the bit restored, however the bytes are decoded.
-void markFlip(ListRow& row, const core::ListEntry& entry, PayloadForm form, const core::BitFlip& flip)
+void markFlip(ListRow& row, const core::ListEntry& entry, const RowContent& content, const core::BitFlip& flip)
 {
+    // The differences here are unsigned, so a byte before a range is out of it as well. In a compressed batch, a
+    // record's position is in the decompressed bytes and cannot be compared with that of the bit.
     row.hasFlip = !row.selection.decompressed && flip.byte - row.selection.pos < row.selection.length;
     if (!row.hasFlip) {
         return;
     }
+
+    // Restore the bit in a copy of the key or the value, whichever has it.
     core::Record record = *entry.record;
     std::vector<std::byte> copy;
     for (std::optional<core::Bytes>* const part : {&record.key, &record.value}) {
         const core::Bytes bytes = part->value_or(core::Bytes());
-        if (const std::uint64_t at =
-                bytes.empty() ? 0 : flip.byte - static_cast<std::uint64_t>(bytes.data() - entry.log.data());
-            at < bytes.size()) {
+        if (bytes.empty()) {
+            continue;
+        }
+        const std::uint64_t at = flip.byte - static_cast<std::uint64_t>(bytes.data() - entry.log.data());
+        if (at < bytes.size()) {
             copy.assign(bytes.begin(), bytes.end());
             copy[at] ^= std::byte{1} << flip.bit;
             *part = copy;
         }
     }
+
     ListRow restored{.batch = row.batch};
-    addContent(restored, record, entry.partition->decoder, form);
-    MarkedText key{row.key.value_or(QString())};
-    key.markAgainst(restored.key.value_or(QString()));
-    row.keyFlip = key.flipped;
+    addContent(restored, record, entry.partition->decoder, content);
+    if (row.key && restored.key) {
+        row.key->markAgainst(restored.key->text);
+    }
     if (row.value && restored.value) {
         row.value->markAgainst(restored.value->text);
     }
 }
 
+/// What the window selects when the user chooses the row.
 Selection selectionOfEntry(const core::ListEntry& entry)
 {
     const core::BatchHeader& batch = entry.batch.header;
@@ -106,13 +173,14 @@ Selection selectionOfEntry(const core::ListEntry& entry)
                     .length = batch.size};
     if (entry.kind == ListRow::Kind::Unreadable) {
         place.length = 0;
-    } else if (entry.damage != nullptr) {
+    } else if (entry.damage != nullptr) { // corrupt bytes have no offset, so take the one that was expected there
         place.offset = entry.place.pos == 0 ? entry.segment->base : entry.damage->expected;
     } else {
         place.batch = entry.place.pos;
         place.offset = batch.baseOffset;
         place.time = batch.maxTimestamp;
     }
+
     if (entry.kind == ListRow::Kind::Record) {
         const core::RecordPlace record = core::placeOf(*entry.segment, entry.log, batch, *entry.record);
         place.decompressed = batch.codec() != core::CodecId::None;
@@ -122,7 +190,8 @@ Selection selectionOfEntry(const core::ListEntry& entry)
         place.offset = record.offset;
         place.time = record.timestamp;
     }
-    if (place.time && place.time->value < 0) {
+
+    if (place.time && place.time->value < 0) { // Kafka's -1 for "no timestamp"
         place.time.reset();
     }
     return place;
@@ -130,60 +199,31 @@ Selection selectionOfEntry(const core::ListEntry& entry)
 
 } // namespace
 
-MarkedText summaryOfJson(const QString& json)
-{
-    if (!json.startsWith(u"{\"")) {
-        return {json};
-    }
-    MarkedText summary;
-    QString& text = summary.text;
-    int depth = 0; // below the members
-    bool inString = false;
-    bool escaped = false;
-    qsizetype member = 0;
-    for (const QChar c : QStringView(json).mid(1)) {
-        const bool quote = c == u'"' && !escaped;
-        escaped = inString && !escaped && c == u'\\';
-        inString = inString != quote;
-        if (!inString) {
-            depth += c == u'{' || c == u'[' ? 1 : c == u'}' || c == u']' ? -1 : 0;
-        }
-        const bool structure = depth == 0 && !inString;
-        if (structure && c == u':') {
-            text += u": ";
-            summary.names.emplace_back(member, text.size());
-        } else if (structure && c == u',') {
-            text += u"  ";
-            member = text.size();
-        } else if (structure && quote && !summary.names.empty() && summary.names.back().second == text.size()) {
-            text += u"\"\""; // an empty string
-        } else if (!(quote && depth == 0) && !(depth == -1 && c == u'}')) {
-            text += c;
-        }
-    }
-    return summary;
-}
-
-ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, PayloadForm form,
+ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, const RowContent& content,
                 const std::optional<core::BitFlip>& flip)
 {
     ListRow row{entry.kind, entry.place, list.shareOf(entry), entry.batch};
     row.partition = QString::fromStdString(list.names().at(entry.place.partition));
     row.problem = entry.problem;
+    // The partition could not be opened, so there is nothing to select.
     if (entry.segment == nullptr) {
         return row;
     }
+
     row.selection = selectionOfEntry(entry);
     if (entry.kind == ListRow::Kind::Batch) {
         row.lastOffset = entry.batch.header.lastOffset;
     } else if (entry.damage != nullptr) {
+        // Corrupt bytes stand for the offsets up to the next intact batch, or up to the next segment if no such batch
+        // follows in this file.
         const std::optional<core::Offset> next = entry.damage->atEnd ? entry.segment->nextBase : entry.damage->nextGood;
         row.lastOffset = next ? std::optional(*next + -1) : std::nullopt;
     }
+
     if (entry.record != nullptr && entry.problem.empty()) {
-        addContent(row, *entry.record, entry.partition->decoder, form);
+        addContent(row, *entry.record, entry.partition->decoder, content);
         if (flip && entry.kind == ListRow::Kind::Record) {
-            markFlip(row, entry, form, *flip);
+            markFlip(row, entry, content, *flip);
         }
     }
     return row;

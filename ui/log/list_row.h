@@ -9,13 +9,16 @@
 #include "core/query/record_list.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_account.h"
-#include "ui/look/marked_text.h"
-#include "ui/look/payload_text.h"
+#include "ui/log/value_summary.h"
 
 namespace ui {
 
-/// `json` is compact, and may end anywhere.
-MarkedText summaryOfJson(const QString& json);
+/// What a row shows of its record.
+struct RowContent {
+    PayloadForm form = PayloadForm::Json;
+    core::MatchFinder finder = {};
+    std::vector<core::RecordField> fields = {}; // that have a column
+};
 
 struct ListRow {
     using Kind = core::ListEntry::Kind;
@@ -27,13 +30,13 @@ struct ListRow {
     QString partition = {};
     Selection selection = {};
     std::optional<core::Offset> lastOffset = {}; // of a row that stands for several offsets
-    std::optional<QString> key = {};             // nothing: null
+    std::optional<MarkedText> key = {};          // nothing: null
     std::optional<MarkedText> value = {};
     std::int64_t valueBytes = -1;
-    QString headers = {};
+    MarkedText headers = {};
+    std::vector<MarkedText> fields = {}; // as RowContent::fields; empty without a record
     bool hasRecord = false;
-    bool hasFlip = false; // the flipped bit that explains a CRC mismatch is in this record
-    MarkedText::Stretch keyFlip = {};
+    bool hasFlip = false;  // the flipped bit that explains a CRC mismatch is in this record
     bool mismatch = false; // the value does not fit its schema
     core::Text problem = {};
     core::Text meaning = {}; // of a record of an internal topic, or why a value is not decoded
@@ -48,7 +51,7 @@ struct ListRow {
 };
 
 /// For jobs: it may read schemas.
-ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, PayloadForm form,
+ListRow listRow(const core::RecordList& list, const core::ListEntry& entry, const RowContent& content,
                 const std::optional<core::BitFlip>& flip = {});
 
 } // namespace ui

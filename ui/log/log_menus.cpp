@@ -1,4 +1,10 @@
-// The menus of the Records page.
+// The menus of the Records page (LogView): the context menu of a row, and those of the Columns and Export buttons. Also
+// copies the selected rows. RecordActions does the reading and exporting.
+//
+// A ListRow is a record, a whole batch, or a stand-in for corrupt bytes or for offsets that have no bytes (`absent`).
+// Its `place` identifies it by partition, segment, position and index in the batch. A filter is text in the language of
+// the page's filter field. The page lists either one open partition or, if Document::isLogDir(), all partitions in
+// scope.
 
 #include <QMenu>
 
@@ -11,29 +17,38 @@
 #include "ui/log/record_table.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/widgets.h"
+#include "ui/look/words.h"
 
 namespace ui {
 
 namespace {
 
-/// Empty for the columns that have an entry of their own.
+QString filterOfTransaction(const core::BatchRow& batch)
+{
+    if (batch.header.isControl()) {
+        return QStringLiteral("control");
+    }
+    if (!batch.header.isTransactional()) {
+        return QStringLiteral("not txn");
+    }
+    return QString::fromStdString(std::string(core::outcomeName(batch.transaction))).prepend(u"transaction = ");
+}
+
+/// The filter that the menu offers for a cell. Empty for the columns that have an entry of their own, such as Key.
 QString filterOfCell(const ListRow& row, int column)
 {
     const core::BatchHeader& batch = row.batch.header;
     if (!row.isBatch()) {
         return row.isCorrupt() ? QStringLiteral("corrupt") : QString();
     }
+
     switch (column) {
     case RecordListModel::LogOffset:
         return QStringLiteral("offset >= %1").arg(row.selection.offset.value_or(batch.baseOffset).value);
     case RecordListModel::Time:
         return QStringLiteral("time >= %1").arg(row.selection.time.value_or(batch.maxTimestamp).value);
     case RecordListModel::Transaction:
-        return batch.isControl() ? QStringLiteral("control")
-               : !batch.isTransactional()
-                   ? QStringLiteral("not txn")
-                   : QString::fromStdString(std::string(core::outcomeName(row.batch.transaction)))
-                         .prepend(u"transaction = ");
+        return filterOfTransaction(row.batch);
     case RecordListModel::Batch:
         return QStringLiteral("size >= %1").arg(batch.size);
     case RecordListModel::ValueSize:
@@ -51,6 +66,7 @@ QString filterOfCell(const ListRow& row, int column)
 
 RecordAddress addressOfRow(const ListRow& row)
 {
+    // The row of a whole batch can have the index -1 (kWholeBatch), and then addresses the first record.
     return {row.place.segment, row.batch.header, std::max<std::int64_t>(row.place.index, 0), row.selection.dir};
 }
 
@@ -70,6 +86,7 @@ void LogView::fillRowMenu(QMenu* menu, const QModelIndex& index)
     } else if (row.kind == ListRow::Kind::Batch) {
         addSaveEntries(*menu, context_, this, addressOfRow(row), false);
     }
+
     if (const QString filter = filterOfCell(row, index.column()); !filter.isEmpty()) {
         menu->addAction(tr("Filter by “%1”").arg(filter), this, [this, filter] { context_.pages.filterLog(filter); });
     }
@@ -95,8 +112,16 @@ void LogView::showColumnMenu()
         action->setChecked(form == form_);
     }
     context_.actions.addTo(*menu, {"file.loadSchemas"});
+
     menu->addSeparator();
     table_->fillColumnMenu(*menu);
+    menu->addSeparator();
+    for (std::size_t field = 0; field < fields_.size(); ++field) {
+        // A field is a part of the records that the user has added as a column. Qt takes a single & for a mnemonic.
+        QString title = shownName(QString::fromStdString(core::titleOfField(fields_[field])));
+        menu->addAction(tr("Remove the Column “%1”").arg(title.replace(u'&', QStringLiteral("&&"))), this,
+                        [this, field] { removeField(field); });
+    }
     popUpBelow(menu, columnsButton_);
 }
 
@@ -116,9 +141,10 @@ void LogView::addSelectionExport(QMenu& menu)
 
 void LogView::showExportMenu()
 {
-    if (typing_.isActive()) {
+    if (typing_.isActive()) { // the export must use the filter that was just typed
         applyListing(false);
     }
+
     QMenu* const menu = newPopupMenu(this);
     const core::ListQuery& query = model_->listing().query;
     const bool committed = query.rows == core::ListQuery::Rows::ReadCommitted;
@@ -126,11 +152,13 @@ void LogView::showExportMenu()
         *menu, query.filter.empty() && !committed ? tr("Export All Records…") : tr("Export All Listed Records…"),
         {.filter = query.filter, .readCommitted = committed}));
     addSelectionExport(*menu);
+
     if (const QModelIndex current = table_->currentIndex(); current.isValid() && model_->at(current.row()).isBatch()) {
         core::ListPlace batch = model_->at(current.row()).place;
         batch.index = core::ListPlace::kWholeBatch;
         recordActions_->addExport(*menu, tr("Export This Batch…"),
                                   {.places = std::make_shared<std::set<core::ListPlace>>(std::set{batch})});
+        // A segment is named by its base offset, which is unique only within one partition.
         if (!context_.document.isLogDir()) {
             recordActions_->addExport(*menu, tr("Export This Segment…"), {.segment = batch.segment});
         }
@@ -146,6 +174,8 @@ void LogView::copyRows()
         recordActions_->copyAsJson(addressOfRow(model_->at(rows.front().row())));
         return;
     }
+
+    // The text of each row begins with a line of column titles, which only the first row keeps.
     std::ranges::sort(rows, {}, &QModelIndex::row);
     QStringList lines;
     for (const QModelIndex& row : rows) {

@@ -2,6 +2,7 @@
 
 #include <QEvent>
 #include <QHeaderView>
+#include <QPainter>
 #include <QScrollBar>
 
 #include "core/query/find_query.h"
@@ -11,6 +12,8 @@
 #include "ui/document/navigator.h"
 #include "ui/document/scope_records.h"
 #include "ui/document/shown_bookmarks.h"
+#include "ui/document/shown_matches.h"
+#include "ui/log/field_columns.h"
 #include "ui/log/follow_bar.h"
 #include "ui/log/record_actions.h"
 #include "ui/log/record_delegate.h"
@@ -22,6 +25,7 @@
 #include "ui/look/icons.h"
 #include "ui/look/item_menu.h"
 #include "ui/look/panel_header.h"
+#include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 
@@ -32,48 +36,48 @@ namespace {
 using ListRows = core::ListQuery::Rows;
 
 constexpr int kTypingPauseMs = 250;
-constexpr std::uint64_t kAlwaysCountedBytes = std::uint64_t{64} << 20;
-constexpr std::size_t kMostMarkedMatches = 50'000;
+constexpr int kMostReadingLines = 3;
+constexpr int kWidthForOneRow = 1040; // of the filter and all buttons
 
-struct Tally {
-    std::int64_t rows = 0;
-    bool hasGaps = false;
-    std::vector<std::int64_t> offsets = {}; // of matches, for the timeline
-    HitPositions positions = {};            // and for the bytes
+QIcon switchIcon(bool on, const QSize& size, qreal dpr)
+{
+    QPixmap picture(size * dpr);
+    picture.setDevicePixelRatio(dpr);
+    picture.fill(Qt::transparent);
+    QPainter painter(&picture);
+    const Tints tints = Tints::current();
 
-    void add(const core::ListEntry& entry, ListRow::Kind counted, bool marked)
-    {
-        using Kind = ListRow::Kind;
-        rows += entry.kind == counted ? 1 : 0;
-        hasGaps =
-            hasGaps || entry.kind == Kind::Damage || entry.kind == Kind::Unreadable || entry.kind == Kind::Undecodable;
-        if (marked && entry.kind == counted && entry.record != nullptr && offsets.size() < kMostMarkedMatches) {
-            const core::RecordPlace place = core::placeOf(*entry.segment, entry.log, entry.batch.header, *entry.record);
-            offsets.push_back(place.offset.value);
-            positions[place.segment.value].push_back(place.batch.codec() == core::CodecId::None ? place.recordPos
-                                                                                                : entry.place.pos);
-        }
-    }
-};
+    const QRectF track = QRectF(QPointF(), size).adjusted(0.5, 0.5, -scaled(4), -0.5);
+    const double radius = track.height() / 2;
+    drawRounded(&painter, track, QPen(tints.color(on ? Tint::Accent : Tint::LineStrong)),
+                tints.color(on ? Tint::Accent : Tint::Base), radius);
+    const QRectF knob(on ? track.right() - track.height() : track.left(), track.top(), track.height(), track.height());
+    drawRounded(&painter, knob.adjusted(2, 2, -2, -2), Qt::NoPen, tints.color(on ? Tint::OnAccent : Tint::Text2),
+                radius);
+    painter.end();
+    return {picture};
+}
 
 } // namespace
 
 LogView::LogView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , unit_(SelectedUnit::of(context.document, context.selection))
+    , matches_(ShownMatches::of(context.document))
     , steps_(new LogSteps(context.document, context.selection, this))
     , model_(new RecordListModel(context.document, this))
     , table_(new RecordTable(*model_, this))
-    , filter_(new FilterField(this))
+    , bar_(new QWidget(this))
+    , filter_(new FilterField(bar_))
     , help_(filter_->addAction(icon(QStringLiteral("info")), QLineEdit::TrailingPosition))
-    , count_(new ElidedLabel(this))
-    , readingLine_(new QWidget(this))
-    , readingLabel_(new ElidedLabel(readingLine_))
-    , otherReadingButton_(newButton(readingLine_, "log.otherReading", [this] { useOtherReading(); }))
-    , rows_(new ChoiceButtons(3, this))
-    , columnsButton_(newButton(this, "log.columns", [this] { showColumnMenu(); }))
-    , followButton_(newButton(this, "log.follow", [this] { context_.pages.toggleFollow(); }))
-    , exportButton_(newButton(this, "log.export", [this] { showExportMenu(); }))
+    , count_(new ElidedLabel(bar_))
+    , readingLabel_(new ElidedLabel(bar_))
+    , adviceLabel_(new ElidedLabel(bar_))
+    , otherReadingButton_(newButton(bar_, "log.otherReading", [this] { useOtherReading(); }))
+    , rows_(new ChoiceButtons(3, bar_))
+    , followButton_(newButton(bar_, "log.follow", [this] { context_.pages.toggleFollow(); }))
+    , columnsButton_(newButton(bar_, "log.columns", [this] { showColumnMenu(); }))
+    , exportButton_(newButton(bar_, "log.export", [this] { showExportMenu(); }))
     , followBar_(new FollowBar(context, this))
     , recordActions_(new RecordActions(context, this))
 {
@@ -100,14 +104,11 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     connect(rows_, &ChoiceButtons::chose, this, [this] { applyListing(true); });
     connect(help_, &QAction::triggered, this, [this] { showHelp(this, helpTopicOf(filter_)); });
     connect(&context.document, &Document::glanceReady, this, &LogView::restart);
-    connect(&context.document, &Document::followingChanged, this, &LogView::retranslate);
-    connect(&context.document, &Document::logGrew, this, [this] {
-        model_->extend();
-        count();
-    });
+    connect(&context.pages, &Pages::columnRequested, this, &LogView::addField);
+    connect(&matches_, &ShownMatches::changed, this, &LogView::takeCount);
     connect(&ScopeRecords::of(context.document), &ScopeRecords::decodingChanged, this, [this] {
         model_->readAgain(0);
-        count();
+        matches_.countAgain();
     });
     connect(&ShownAccount::of(context.document), &ShownAccount::absentChanged, this, [this] {
         if (model_->listing().query.filter.empty() && model_->listing().sortColumn < 0) {
@@ -120,6 +121,7 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
         selectionMoved_ = origin != this;
         keeping_ = false;
         choosesFirst_ = choosesFirst_ && origin == nullptr;
+        choosesMatch_ = false;
         mustShow_ = qobject_cast<Navigator*>(origin) != nullptr && (place.length > 0 || selectedAbsent()) &&
                     place.finding.isEmpty();
     });
@@ -128,30 +130,46 @@ LogView::LogView(const ViewContext& context, QWidget* parent)
     onEvent(this, {QEvent::Show},
             [this] { later_.start(); }); // after the page that was left became a step of the history
     connectList();
+    connectFollowing();
     registerActions();
     restart();
-    onEvent(this, {QEvent::LanguageChange}, [this] { retranslate(); });
+    onRestyle(this, [this] { retranslate(); });
+    onEvent(this, {QEvent::Resize}, [this] { fitToWidth(); });
 }
 
 void LogView::layOut()
 {
     filter_->setObjectName(QStringLiteral("filter"));
+    filter_->addAction(icon(QStringLiteral("find"), Tint::Text2), QLineEdit::LeadingPosition);
     setHelpTopic(filter_, QStringLiteral("filters"));
-    auto* const bar = new PanelHeader(this);
-    bar->add(filter_, 3);
-    bar->add(count_, 2);
-    for (QWidget* const widget : std::initializer_list<QWidget*>{rows_, columnsButton_, followButton_, exportButton_}) {
-        bar->add(widget);
-        widget->setMaximumHeight(scaled(24));
+    followButton_->setCheckable(true);
+    readingLabel_->setWrapping(kMostReadingLines);
+    for (ElidedLabel* const label : {count_, readingLabel_, adviceLabel_}) {
+        label->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     }
 
-    otherReadingButton_->setMaximumHeight(scaled(24));
-    layRow(readingLine_, {readingLabel_, otherReadingButton_}, {scaled(8), scaled(3), scaled(8), scaled(3)}, scaled(8))
-        ->addStretch(1);
-    layColumn(this, {bar, readingLine_, followBar_, {layRow(nullptr, {{table_, 1}, table_->listScrollBar()}), 1}});
+    filterRow_ = layRow(nullptr, {{filter_, 1}, rows_, followButton_, columnsButton_, exportButton_}, {}, 8);
+    countRow_ = layRow(nullptr, {count_, readingLabel_, boxStretch(0)}, {2, 0, 0, 0}, 8);
+    QBoxLayout* const adviceRow = layRow(nullptr, {adviceLabel_, otherReadingButton_, boxStretch(0)}, {2, 0, 0, 0}, 8);
+    layColumn(bar_, {filterRow_, countRow_, adviceRow}, {10, 5, 10, 4}, 4);
+    setGround(bar_, Tint::Window, Qt::BottomEdge);
+    layColumn(this, {bar_, followBar_, {layRow(nullptr, {{table_, 1}, table_->listScrollBar()}), 1}});
     setTabOrder(exportButton_, otherReadingButton_);
     setTabOrder(otherReadingButton_, table_);
     setFocusProxy(table_);
+}
+
+/// In a narrow page, the choice of rows moves to the second line and leaves its room to the filter.
+void LogView::fitToWidth()
+{
+    const bool isNarrow = width() < scaled(kWidthForOneRow);
+    if (isNarrow && filterRow_->indexOf(rows_) >= 0) {
+        filterRow_->removeWidget(rows_);
+        countRow_->addWidget(rows_);
+    } else if (!isNarrow && countRow_->indexOf(rows_) >= 0) {
+        countRow_->removeWidget(rows_);
+        filterRow_->insertWidget(filterRow_->indexOf(followButton_), rows_);
+    }
 }
 
 void LogView::connectList()
@@ -178,9 +196,32 @@ void LogView::connectList()
     connect(table_, &RowTable::sortRequested, this, [this] { applyListing(table_->sortColumn() < 0); });
     connect(table_, &RecordTable::endRequested, this, &LogView::goToEnd);
     connect(table_, &RecordTable::scrolled, this, &LogView::showState);
+    connect(table_, &RecordTable::fieldRemovalRequested, this, &LogView::removeField);
     connect(ItemMenu::of(table_), &ItemMenu::aboutToShow, this, &LogView::fillRowMenu);
     connect(model_, &RecordListModel::arrived, this, &LogView::arrive);
     connect(model_, &RecordListModel::readFinished, this, &LogView::followSelection);
+}
+
+/// Going to any record but the newest pauses following, and scrolling back to the end resumes it.
+void LogView::connectFollowing()
+{
+    connect(&context_.document, &Document::followingChanged, this, [this] {
+        retranslate();
+        later_.start();
+    });
+    connect(&context_.document, &Document::logGrew, this, [this] {
+        model_->extend();
+        matches_.countAgain();
+    });
+    connect(followBar_, &FollowBar::resumed, &later_, qOverload<>(&QTimer::start));
+    connect(table_, &RecordTable::scrolledByUser, this, [this] { followBar_->setPaused(!table_->showsEnd()); });
+    connect(table_, &RecordTable::scrolled, this, &LogView::showNewest);
+    connect(&context_.selection, &SelectionModel::changed, this, [this](const Selection&, QObject* origin) {
+        const bool isFromOtherView = origin != this && qobject_cast<View*>(origin) != nullptr;
+        if (mustShow_ || isFromOtherView) {
+            followBar_->setPaused(true);
+        }
+    });
 }
 
 void LogView::registerActions()
@@ -235,7 +276,8 @@ void LogView::stepMatch(int direction)
 bool LogView::isLoaded() const
 {
     return context_.document.hasGlance() && !unit_.isLoading() && !selectionMoved_ && !typing_.isActive() &&
-           !later_.isActive() && !counting_ && !seeksOtherReading_ && !keeping_ && table_->isLoaded();
+           !later_.isActive() && matches_.state() != ShownMatches::State::Counting && !seeksOtherReading_ &&
+           !keeping_ && table_->isLoaded();
 }
 
 QString LogView::countText() const
@@ -245,12 +287,15 @@ QString LogView::countText() const
 
 QString LogView::readingText() const
 {
-    return readingLabel_->text();
+    return paragraphOf({readingLabel_->text(), adviceLabel_->text()});
 }
 
 /// Another partition or scope, or the same one read anew.
 void LogView::restart()
 {
+    if (const std::string topic = topicInView(context_.document); std::exchange(topic_, topic) != topic) {
+        setFields(storedFieldColumns(topic));
+    }
     table_->restart(context_.document.isLogDir());
     applyListing(true);
     retranslate();
@@ -292,54 +337,62 @@ void LogView::applyListing(bool keepSelection)
     const core::ParsedBatchFilter parsed = core::parseSearch(search_);
     reading_ = parsed.reading;
     fault_ = parsed.fault.value_or(core::Text());
-    filter_->setState(parsed.fault            ? FilterField::State::Faulty
-                      : parsed.filter.empty() ? FilterField::State::Empty
-                                              : FilterField::State::Used);
-    model_->reset(
-        {{parsed.filter, static_cast<ListRows>(rows_->chosen())}, form_, table_->sortColumn(), table_->isDescending()});
+    // A valid filter gets no colour: green would promise matches.
+    filter_->setState(parsed.fault ? FilterField::State::Faulty : FilterField::State::Empty);
+    context_.pages.setAppliedFilter(parsed.fault ? std::string() : search_);
+
+    const bool hasOtherFields = model_->listing().fields != fields_;
+    model_->reset({.query = {.filter = parsed.filter, .rows = static_cast<ListRows>(rows_->chosen())},
+                   .form = form_,
+                   .sortColumn = table_->sortColumn(),
+                   .descending = table_->isDescending(),
+                   .fields = fields_});
+    if (hasOtherFields) {
+        table_->arrangeFieldColumns();
+    }
     selectionMoved_ = keepSelection;
     mustShow_ = choosesFirst_ = false;
-    count();
+    choosesMatch_ = !parsed.filter.empty();
+    matches_.countRows(model_->listing().query);
     later_.start(); // after a move, the workspace has yet to set the selection
 }
 
-/// Counting reads everything, so a large log is counted only for a filter.
-void LogView::count()
+/// The list shows them after the next applyListing().
+void LogView::setFields(std::vector<core::RecordField> fields)
 {
-    const Document& document = context_.document;
-    const core::ListQuery& query = model_->listing().query;
-    const bool small = document.partition() != nullptr && document.partition()->logBytes() <= kAlwaysCountedBytes;
-    const bool wanted = small || (!query.filter.empty() && !document.isFollowing());
-    counted_.reset();
-    counting_ = true;
-    countStopped_ = false;
-    lookForOtherReading(false);
-    emit context_.pages.hitsChanged({}, {});
-    context_.document.run<Tally>(
-        this, QStringLiteral("count"), wanted && !small ? tr("Counting matches") : QString(),
-        [list = ScopeRecords::of(context_.document).list(), query, wanted,
-         marked = !query.filter.empty() &&
-                  document.partition() != nullptr](const core::RunContext& context) -> core::Result<Tally> {
-            Tally tally;
-            const auto add = [&](const core::ListEntry& entry) {
-                tally.add(entry, query.rows == ListRows::Batches ? ListRow::Kind::Batch : ListRow::Kind::Record,
-                          marked);
-                return true;
-            };
-            const auto read = wanted ? list->read(query, {}, list->end(), context, add) : core::ListEdge();
-            return read ? core::Result<Tally>(std::move(tally)) : read.error();
-        },
-        [this, wanted](const core::Result<Tally>& result) {
-            counting_ = false;
-            countStopped_ = !result;
-            if (result && wanted) {
-                counted_ = result.value().rows;
-                hasGaps_ = result.value().hasGaps;
-                emit context_.pages.hitsChanged(result.value().offsets, result.value().positions);
-                lookForOtherReading(counted_ == 0 && !reading_.empty());
-            }
-            showState();
-        });
+    if (table_->sortColumn() >= RecordListModel::ColumnCount) { // that column may be another one now
+        table_->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
+    }
+    fields_ = std::move(fields);
+}
+
+void LogView::addField(const core::RecordField& field)
+{
+    if (field.path.empty() || std::ranges::count(fields_, field) > 0) { // the whole key and value have their columns
+        return;
+    }
+    if (fields_.size() == kMostFieldColumns) {
+        emit context_.pages.notified(tr("The list has no room for another column. Remove one first."));
+        return;
+    }
+    fields_.push_back(field);
+    storeFieldColumns(topic_.value_or(std::string()), fields_);
+    applyListing(true);
+}
+
+void LogView::removeField(std::size_t field)
+{
+    std::vector<core::RecordField> kept = fields_;
+    kept.erase(kept.begin() + static_cast<std::ptrdiff_t>(field));
+    setFields(std::move(kept));
+    storeFieldColumns(topic_.value_or(std::string()), fields_);
+    applyListing(true);
+}
+
+void LogView::takeCount()
+{
+    const bool foundNothing = matches_.state() == ShownMatches::State::Counted && matches_.count().rows == 0;
+    lookForOtherReading(foundNothing && !reading_.empty());
     showState();
 }
 
@@ -376,42 +429,60 @@ void LogView::useOtherReading()
 
 void LogView::showReading()
 {
-    QStringList sentences = {localized(reading_)};
+    setInk(readingLabel_, Tints::current().color(Tint::Text2));
+    readingLabel_->setText(localized(reading_));
+    adviceLabel_->setText(otherReading_ ? localized(otherReading_->advice) : QString());
     if (otherReading_) {
-        sentences << localized(otherReading_->advice);
         otherReadingButton_->setText(tr("Use that filter"));
         otherReadingButton_->setToolTip(literalToolTip(QString::fromStdString(otherReading_->search)));
     }
-    setInk(readingLabel_, Tints::current().color(otherReading_ ? Tint::Text : Tint::Text2));
-    readingLabel_->setText(paragraphOf(sentences));
+    adviceLabel_->setVisible(otherReading_.has_value());
     otherReadingButton_->setVisible(otherReading_.has_value());
-    readingLine_->setVisible(!reading_.empty());
+}
+
+QString LogView::countSentence() const
+{
+    using State = ShownMatches::State;
+    const RecordListModel::Listing& listing = model_->listing();
+    const core::MatchCount& count = matches_.count();
+    const int number = pluralCount(static_cast<std::uint64_t>(count.rows));
+    if (!fault_.empty()) {
+        return localized(fault_);
+    }
+    if (model_->isStopped() || matches_.state() == State::Stopped) {
+        return tr("Stopped before all records were read");
+    }
+    if (listing.sortColumn >= 0 && std::cmp_equal(model_->rowCount(), RecordListModel::kMaxRows)) {
+        return tr("First %1 in this sort order").arg(formatCount(model_->rowCount()));
+    }
+
+    // While following, the last count stands until the next, or the line would flicker with each new batch.
+    const bool isCounting = matches_.state() == State::Counting && (number == 0 || !context_.document.isFollowing());
+    if (isCounting && matches_.isFiltered()) {
+        return number == 0 ? tr("Filtering…") : tr("%Ln match(es) so far…", nullptr, number);
+    }
+    if (isCounting || matches_.state() == State::NotCounted || !std::in_range<int>(count.rows)) {
+        return {};
+    }
+
+    if (matches_.countsBatches()) {
+        return tr("%Ln batch(es)", nullptr, number);
+    }
+    if (!matches_.isFiltered()) {
+        return tr("%Ln record(s)", nullptr, number);
+    }
+    return count.hasGaps ? tr("%Ln match(es); some data could not be read", nullptr, number)
+                         : tr("%Ln match(es)", nullptr, number);
 }
 
 void LogView::showState()
 {
     showReading();
-    const RecordListModel::Listing& listing = model_->listing();
-    const bool filtered = !listing.query.filter.empty();
+    const bool filtered = !model_->listing().query.filter.empty();
     const bool complete = !model_->isReading() && model_->hasStart() && model_->hasEnd();
-    QString words;
-    if (!fault_.empty()) {
-        words = localized(fault_);
-    } else if (model_->isStopped() || countStopped_) {
-        words = tr("Stopped before all records were read");
-    } else if (listing.sortColumn >= 0 && std::cmp_equal(model_->rowCount(), RecordListModel::kMaxRows)) {
-        words = tr("The first %1 in this order").arg(formatCount(model_->rowCount()));
-    } else if (counted_ && std::in_range<int>(*counted_)) {
-        const auto number = static_cast<int>(*counted_);
-        words = listing.query.rows == ListRows::Batches ? tr("%Ln batch(es)", nullptr, number)
-                : filtered && hasGaps_ ? tr("%Ln match(es); some data could not be read", nullptr, number)
-                : filtered             ? tr("%Ln match(es)", nullptr, number)
-                                       : tr("%Ln record(s)", nullptr, number);
-    } else if (filtered && counting_) {
-        words = tr("Filtering…");
-    }
-    setInk(count_, fault_.empty() ? Tints::current().color(Tint::Text2) : Tints::current().foreground(Look::Loss));
-    count_->setText(words);
+    setInk(count_, fault_.empty() ? Tints::current().color(Tint::Text) : Tints::current().foreground(Look::Loss));
+    count_->setText(countSentence());
+    count_->setMinimumWidth(reading_.empty() ? 0 : std::min(count_->sizeHint().width(), width() / 3));
     table_->setPlaceholder(model_->isStopped()
                                ? tr("Stopped before all records were read. Press Enter in the filter to start again.")
                            : !complete ? QString()
@@ -463,6 +534,18 @@ void LogView::followSelection()
     if (unit_.isLoading() || !context_.document.hasGlance()) {
         return;
     }
+    if (keepsNewestInView()) {
+        selectionMoved_ = false;
+        if (matches_.isFiltered() && model_->hasEnd() && model_->rowCount() > 0) {
+            table_->markRow(model_->rowCount() - 1);
+            context_.selection.replace(model_->at(model_->rowCount() - 1).selection, this);
+        } else {
+            table_->markRow(selectedRow());
+        }
+        showNewest();
+        showState();
+        return;
+    }
     const std::optional<core::ListPlace> place = selectedPlace();
     if (std::exchange(selectionMoved_, false)) {
         if (place && (!model_->covers(*place) || model_->isSeeking())) {
@@ -483,12 +566,43 @@ void LogView::followSelection()
         model_->seek(core::ListPlace());
     } else if (model_->rowCount() > 0 && std::exchange(choosesFirst_, false)) {
         goToEnd(-1);
+    } else if (model_->rowCount() > 0 && !model_->isSeeking() && !keeping_ && std::exchange(choosesMatch_, false)) {
+        chooseMatch();
     } else if (isVisible() && !keeping_ && context_.document.isLogDir() &&
                context_.selection.current() == Selection{} &&
                model_->rowCount() > 0) { // in a replica, the workspace chooses
         context_.selection.replace(model_->at(0).selection, this);
     }
     showState();
+}
+
+/// Otherwise the fields beside the list would be those of a record that the filter hides.
+void LogView::chooseMatch()
+{
+    const int row = std::min(table_->firstInView(), model_->rowCount() - 1);
+    if (isVisible() && !table_->currentIndex().isValid() && !context_.document.isFollowing()) {
+        table_->markRow(row);
+        choose(table_->currentIndex());
+    }
+}
+
+bool LogView::keepsNewestInView() const
+{
+    return followBar_->keepsNewestInView() && model_->listing().sortColumn < 0;
+}
+
+/// The newest record may not match the filter, so the list goes to its own end instead of to the selection.
+void LogView::showNewest()
+{
+    if (!keepsNewestInView() || model_->isReading() || model_->isStopped()) {
+        return;
+    }
+    if (model_->hasEnd()) {
+        table_->scrollToRow(model_->rowCount());
+    } else {
+        arrival_ = Arrival::Scroll;
+        model_->seekEnd();
+    }
 }
 
 void LogView::showSelection()
@@ -529,6 +643,8 @@ void LogView::choose(const QModelIndex& index)
 {
     const ListRow& row = model_->at(index.row());
     if (const Selection place = row.selection; !place.file.isEmpty() || row.absent) {
+        const bool isNewest = model_->hasEnd() && index.row() == model_->rowCount() - 1;
+        followBar_->setPaused(!isNewest);
         context_.selection.select(place, this);
     }
 }
@@ -572,6 +688,7 @@ void LogView::arrive(int row)
 
 void LogView::goToEnd(int direction)
 {
+    followBar_->setPaused(true); // choosing the last row resumes
     const bool there = direction < 0 ? model_->hasStart() : model_->hasEnd();
     if (!there) {
         arrival_ = direction < 0 ? Arrival::ChooseFirst : Arrival::ChooseLast;
@@ -592,9 +709,18 @@ void LogView::retranslate()
                     {tr("Everything in the log"), tr("Only what a read_committed consumer receives"),
                      tr("One row for each batch")});
     columnsButton_->setText(tr("Columns…"));
-    followButton_->setText(context_.document.isFollowing() ? tr("Stop following") : tr("Follow"));
-    followButton_->setVisible(context_.document.isFollowing() ||
-                              (context_.document.canFollow() && context_.document.isLive()));
+    const bool isFollowing = context_.document.isFollowing();
+    followButton_->setText(tr("Follow"));
+    followButton_->setToolTip(tr("Show new records as the broker writes them"));
+    followButton_->setChecked(isFollowing);
+    followButton_->setIconSize(QSize(scaled(28), scaled(14)));
+    followButton_->setIcon(switchIcon(isFollowing, followButton_->iconSize(), devicePixelRatioF()));
+    followButton_->setVisible(isFollowing || context_.document.canFollow());
+    for (QWidget* const button : {followButton_, columnsButton_, exportButton_, otherReadingButton_}) {
+        button->setFixedHeight(scaled(24));
+    }
+    count_->setFont(bold(secondaryFont()));
+    readingLabel_->setFont(secondaryFont());
     exportButton_->setText(tr("Export…"));
     table_->setAccessibleName(tr("Records"));
     table_->listScrollBar()->setAccessibleName(tr("Position in the list"));

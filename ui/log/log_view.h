@@ -11,6 +11,7 @@
 #include "ui/document/view.h"
 #include "ui/log/record_list_model.h"
 
+class QBoxLayout;
 class QMenu;
 class QPushButton;
 
@@ -23,6 +24,7 @@ class FollowBar;
 class LogSteps;
 class RecordActions;
 class RecordTable;
+class ShownMatches;
 
 inline constexpr auto kFindActions = std::to_array<ActionSpec>({
     {.id = "edit.find",
@@ -61,14 +63,20 @@ private:
     enum class Arrival : std::uint8_t { Scroll, ShowSelection, ShowSelectionOrStart, ChooseFirst, ChooseLast };
 
     void layOut();
+    void fitToWidth();
     void connectList();
+    void connectFollowing();
     void registerActions();
     void restart();
     void changeReplicas();
     void applyListing(bool keepSelection);
     void find(const QString& query);
     void stepMatch(int direction);
-    void count();
+    void setFields(std::vector<core::RecordField> fields);
+    void addField(const core::RecordField& field);
+    void removeField(std::size_t field);
+    void takeCount();
+    QString countSentence() const;
     void lookForOtherReading(bool wanted);
     void useOtherReading();
     void showState();
@@ -77,6 +85,9 @@ private:
     std::optional<core::Offset> selectedAbsent() const;
     int selectedRow();
     void followSelection();
+    void chooseMatch();
+    bool keepsNewestInView() const;
+    void showNewest();
     void showSelection();
     void leaveOtherFile();
     void choose(const QModelIndex& index);
@@ -93,34 +104,37 @@ private:
     void copyRows();
 
     SelectedUnit& unit_;
+    ShownMatches& matches_;
     LogSteps* steps_;
     RecordListModel* model_;
     RecordTable* table_;
+    QWidget* bar_;
+    QBoxLayout* filterRow_ = nullptr;
+    QBoxLayout* countRow_ = nullptr;
     FilterField* filter_;
     QAction* help_;
     ElidedLabel* count_;
-    QWidget* readingLine_;
     ElidedLabel* readingLabel_;
+    ElidedLabel* adviceLabel_;
     QPushButton* otherReadingButton_;
     ChoiceButtons* rows_;
-    QPushButton* columnsButton_;
     QPushButton* followButton_;
+    QPushButton* columnsButton_;
     QPushButton* exportButton_;
     FollowBar* followBar_;
     RecordActions* recordActions_;
     QTimer typing_;
     QTimer later_;
     PayloadForm form_ = PayloadForm::Json;
+    std::optional<std::string> topic_; // that fields_ belong to
+    std::vector<core::RecordField> fields_;
     std::string search_;                             // the text of the filter that the list shows
     core::Text fault_;                               // of the filter
     core::Text reading_;                             // how it was understood
     std::optional<core::OtherReading> otherReading_; // one with matches, if the filter has none
     bool seeksOtherReading_ = false;
-    std::optional<std::int64_t> counted_;
-    bool counting_ = false;
-    bool countStopped_ = false;
-    bool hasGaps_ = false;      // corrupt or unreadable parts may hide matches
     bool choosesFirst_ = false; // as soon as there is a match
+    bool choosesMatch_ = false; // unless the selected record is one
     bool keeping_ = false;      // the selected record is being looked up in another replica
     Arrival arrival_ = Arrival::Scroll;
     bool selectionMoved_ = true; // by someone else, and the list has not followed yet

@@ -1,3 +1,12 @@
+// Each action finds its partition in the core::RecordList that the window lists (ScopeRecords), reads in a job, and
+// then copies the text, sets the filter of the Records page, or reports the written file. To "follow" a key, a producer
+// or a transaction is to filter by it.
+//
+// Document::run() does its first function on a worker and the second on the GUI thread. A new job stops an older one of
+// the same receiver and slot name. "Above the partitions" (Document::isLogDir()) the list has the records of several
+// partitions. A Glance is the document's first, quick reading of what was opened. A ListPlace is {partition, segment,
+// batch position, record index, position to walk from}. A gap is a part of the log that could not be searched.
+
 #include "ui/log/record_actions.h"
 
 #include <QFileDialog>
@@ -24,6 +33,7 @@ namespace {
 
 constexpr std::uint64_t kMaxCopiedRecord = std::uint64_t{16} << 20;
 
+/// Text is copied as it is. Anything else is escaped as in the list.
 QString wholeText(const std::optional<core::Bytes>& payload)
 {
     const core::Bytes bytes = payload.value_or(core::Bytes());
@@ -32,6 +42,7 @@ QString wholeText(const std::optional<core::Bytes>& payload)
                                                                       : payloadText(bytes, PayloadForm::Text);
 }
 
+/// The filter that finds the records with the same key. A null key has the size -1.
 QString keyFilter(const core::SearchHit& hit, const core::ListedPartition&)
 {
     return QString::fromStdString(hit.record->key ? "key = " + core::filterLiteral(core::textOf(*hit.record->key))
@@ -56,6 +67,8 @@ core::Result<QString> formatRecord(const core::ListedPartition& listed, const Re
     if (!log) {
         return log.error();
     }
+
+    // This error stays if the batch no longer has the record that the table showed.
     core::Result<QString> text = core::makeError(core::Errc::Io, CORE_TEXT("core", "the segment has changed"), {});
     const core::Segment* const segment = partition.segment(address.segment);
     const core::Bytes bytes = log.value().bytes();
@@ -83,6 +96,7 @@ core::Result<QString> transactionFilter(const core::RecordList& list, const core
     const std::string producer = "producer = " + std::to_string(producerId);
     const core::ListQuery markers{core::parseBatchFilter(producer + " and control").filter};
     std::string filter = producer;
+    // Makes a sink that limits the filter by the offset of the first marker that it gets.
     const auto bound = [&](const char* relation) {
         return [&filter, relation](const core::ListEntry& marker) {
             if (marker.record != nullptr) {
@@ -91,11 +105,20 @@ core::Result<QString> transactionFilter(const core::RecordList& list, const core
             return false;
         };
     };
-    const auto before = list.findBack(markers, place, 1, context);
-    const auto first =
-        before ? list.read(markers, before.value().place, place, context, bound(" and offset > ")) : before;
-    const auto last = first ? list.read(markers, place, list.end(), context, bound(" and offset <= ")) : first;
-    return last ? core::Result<QString>(QString::fromStdString(filter)) : last.error();
+
+    const auto previousMarker = list.findBack(markers, place, 1, context);
+    if (!previousMarker) {
+        return previousMarker.error();
+    }
+    const auto readBefore = list.read(markers, previousMarker.value().place, place, context, bound(" and offset > "));
+    if (!readBefore) {
+        return readBefore.error();
+    }
+    const auto readAfter = list.read(markers, place, list.end(), context, bound(" and offset <= "));
+    if (!readAfter) {
+        return readAfter.error();
+    }
+    return QString::fromStdString(filter);
 }
 
 struct Exported {
@@ -109,12 +132,14 @@ std::optional<core::SearchScope> searchScopeOf(const ExportScope& scope, std::si
     if (scope.places == nullptr) {
         return core::SearchScope{scope.segment, scope.readCommitted};
     }
+    // The places are ordered by partition and segment. If all lie in one segment, only that one has to be read.
     const auto first = scope.places->lower_bound({partition});
     const auto end = scope.places->lower_bound({partition + 1});
     if (first == end) {
         return std::nullopt;
     }
-    return first->segment == std::prev(end)->segment ? core::SearchScope{first->segment} : core::SearchScope{};
+    const bool inOneSegment = first->segment == std::prev(end)->segment;
+    return inOneSegment ? core::SearchScope{first->segment} : core::SearchScope{};
 }
 
 bool isInScope(const ExportScope& scope, std::size_t partition, const core::SearchHit& hit)
@@ -132,21 +157,24 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
     if (core::liesIn(QFile::encodeName(path).toStdString(), glance.opened)) {
         return core::makeError(core::Errc::Refused, CORE_TEXT("core", "it is inside the opened directory"), {});
     }
+
     const bool csv = path.endsWith(u".csv", Qt::CaseInsensitive);
     const auto format = csv ? core::ExportFormat::Csv : core::ExportFormat::JsonLines;
-    const bool named = glance.partition == nullptr;
+    const bool named = glance.partition == nullptr; // each record names its partition
     QSaveFile file(path);
     const auto write = [&file](const std::string& text) { return file.write(text.data(), std::ssize(text)) >= 0; };
     // Without a byte order mark, Excel does not read CSV as UTF-8.
     if (!file.open(QIODevice::WriteOnly) || (csv && !write("\xEF\xBB\xBF" + core::exportHeading(format, named)))) {
         return core::Error{core::Errc::Io, file.errorString().toStdString()};
     }
+
     Exported done;
     for (std::size_t number = 0; number < list.names().size(); ++number) {
         const std::optional<core::SearchScope> searched = searchScopeOf(scope, number);
         if (!searched) {
             continue;
         }
+
         const auto opened = list.open(number, context);
         const auto take = [&](const core::SearchHit& hit) {
             if (hit.record == nullptr || !isInScope(scope, number, hit)) {
@@ -155,15 +183,23 @@ core::Result<Exported> writeRecords(const Glance& glance, const core::RecordList
             ++done.records;
             return write(core::exportRecord(format, hit, opened.value()->decoder, named ? opened.value()->path : ""));
         };
+        // A partition that cannot be opened leaves a gap, and the export goes on.
         const auto gaps = opened ? core::searchRecords(opened.value()->dir, opened.value()->adapted(scope.filter),
                                                        context, take, *searched)
                                  : core::SearchGaps{0, opened.error()};
+        // Without commit(), QSaveFile discards what was written.
         if (!gaps || context.stopRequested()) {
             return gaps ? core::Error{core::Errc::Cancelled, {}} : gaps.error();
         }
-        done.gaps.undecodable += scope.places ? 0 : gaps.value().undecodable;
-        done.gaps.unreadable = done.gaps.unreadable ? done.gaps.unreadable : gaps.value().unreadable;
+
+        if (scope.places == nullptr) { // undecodable parts elsewhere are no gap in an export of chosen rows
+            done.gaps.undecodable += gaps.value().undecodable;
+        }
+        if (!done.gaps.unreadable) {
+            done.gaps.unreadable = gaps.value().unreadable;
+        }
     }
+
     if (!file.commit()) {
         return core::Error{core::Errc::Io, file.errorString().toStdString()};
     }
@@ -193,8 +229,10 @@ void RecordActions::fillMenu(QMenu& menu, const RecordAddress& record)
             [](const core::SearchHit& hit, const auto&) { return QString::number(hit.place.offset.value); });
     addCopy(tr("Copy Record as JSON"), exportedAs(core::ExportFormat::JsonLines, context_.document));
     addCopy(tr("Copy Record as CSV"), exportedAs(core::ExportFormat::Csv, context_.document));
+
     menu.addSeparator();
     addSaveEntries(menu, context_, owner_, record, true);
+
     menu.addSeparator();
     menu.addAction(tr("Follow This &Key"), this,
                    [this, record] {
@@ -207,6 +245,7 @@ void RecordActions::fillMenu(QMenu& menu, const RecordAddress& record)
         ->setEnabled(record.batch.producerId >= 0);
     menu.addAction(tr("Follow This &Transaction"), this, [this, record] { followTransaction(record); })
         ->setEnabled(record.batch.isTransactional());
+
     menu.addSeparator();
     context_.actions.addTo(menu, {"view.record", "edit.bookmark"});
 }
@@ -218,11 +257,14 @@ void RecordActions::followTransaction(const RecordAddress& record)
     if (!partition) {
         return;
     }
+
     const auto pos = static_cast<std::uint64_t>(record.batch.pos.value);
     context_.document.run<QString>(
         this, QStringLiteral("record"), tr("Looking for the transaction markers"),
-        [list = records.list(), place = core::ListPlace{*partition, record.segment, pos, -1, pos},
+        [list = records.list(),
+         place = core::ListPlace{*partition, record.segment, pos, core::ListPlace::kWholeBatch, pos},
          id = record.batch.producerId](const core::RunContext& context) {
+            // The markers are searched in a list of this partition alone, where it has the number 0.
             const auto open = [&](std::size_t, const core::RunContext&) {
                 return list->open(place.partition, context);
             };

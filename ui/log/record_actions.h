@@ -18,8 +18,8 @@ namespace ui {
 struct RecordAddress {
     core::Offset segment = {};
     core::BatchHeader batch = {};
-    std::int64_t index = 0;
-    QString dir = {}; // as in Selection; needed only above the partitions
+    std::int64_t index = 0; // of the record in the batch
+    QString dir = {};       // as in Selection; needed only above the partitions
 };
 
 struct ExportScope {
@@ -43,6 +43,7 @@ private:
     /// Empty if everything was read.
     static QString describeGaps(const core::SearchGaps& gaps);
     using Format = std::function<QString(const core::SearchHit&, const core::ListedPartition&)>;
+    /// Reads and formats the record in a job, and passes the text to `use`.
     void read(const RecordAddress& record, const Format& format, const std::function<void(const QString&)>& use);
     void copy(const RecordAddress& record, const Format& format);
     void followTransaction(const RecordAddress& record);

@@ -1,5 +1,12 @@
-// What the cells of the record list show.
+// What the cells of the record list show: the text, font, colours and icon that RecordListModel::data() returns.
+//
+// A ListRow is a record, a whole batch, corrupt or unreadable bytes, the place where a read_committed consumer stops,
+// or offsets that have no bytes (`absent`). Its `problem` says what is wrong there. Its `meaning` puts a record of an
+// internal topic in words, or says why a value is not decoded. The account tells what became of every offset of the
+// replica, and a fate is that answer for one range. A finding is one result of the check, and the assessment is the
+// whole answer. A Look is the colour and icon of a severity, and a Harm is a kind of damage.
 
+#include <algorithm>
 #include <array>
 
 #include "core/offsets/account_text.h"
@@ -43,8 +50,28 @@ constexpr std::array<const char*, Columns::ColumnCount> kColumnTitles = {
 
 bool holdsNumbers(int column)
 {
-    return column == Columns::LogOffset || column == Columns::Producer ||
-           (column >= Columns::ValueSize && column != Columns::Codec && column != Columns::DeleteHorizon);
+    switch (column) {
+    case Columns::LogOffset:
+    case Columns::Producer:
+    case Columns::ValueSize:
+    case Columns::Segment:
+    case Columns::Position:
+    case Columns::Sequence:
+    case Columns::Epoch:
+    case Columns::Magic:
+    case Columns::Crc:
+        return true;
+    default:
+        return false;
+    }
+}
+
+bool mayBeShortened(int column)
+{
+    constexpr std::array kShortened = {Columns::Partition, Columns::Time,  Columns::Key,
+                                       Columns::Value,     Columns::Batch, Columns::Headers};
+    // The columns from ColumnCount on are the fields that the user has added.
+    return column >= Columns::ColumnCount || std::ranges::count(kShortened, column) > 0;
 }
 
 QString firstToLast(std::int64_t first, std::int64_t last)
@@ -52,9 +79,11 @@ QString firstToLast(std::int64_t first, std::int64_t last)
     return first >= last ? formatOffset(first) : formatOffset(first) + QStringLiteral(" – ") + formatOffset(last);
 }
 
+/// The text of a column that comes from the batch header. A field that the batch does not have stays empty.
 QString batchCell(const ListRow& row, int column)
 {
     const core::BatchHeader& batch = row.batch.header;
+
     switch (column) {
     case Columns::Transaction:
         return batch.isControl() ? RecordListModel::tr("control") : localized(core::outcomeText(row.batch.transaction));
@@ -81,6 +110,7 @@ QString batchCell(const ListRow& row, int column)
     }
 }
 
+/// Nothing for a healthy row, and for absent offsets that have an explanation such as retention.
 std::optional<Look> lookOfRow(const ListRow& row)
 {
     if (row.absent && !row.absent->fate.isLoss()) {
@@ -102,7 +132,10 @@ Look signOfRow(const ListRow& row, const Document& document)
     const std::vector<FileMark> marks =
         row.absent ? std::vector<FileMark>() : marksIn(document.findings(), row.selection.dir, row.selection.file);
     const FileMark* const marked = markAt(marks, row.place.pos, std::max<std::uint64_t>(row.batch.header.size, 1));
-    return marked != nullptr ? marked->look : lookOfRow(row).value_or(row.absent ? Look::Info : Look::Wrong);
+    if (marked != nullptr) {
+        return marked->look;
+    }
+    return lookOfRow(row).value_or(row.absent ? Look::Info : Look::Wrong);
 }
 
 bool isBookmarked(const ListRow& row, std::span<const Selection> bookmarks)
@@ -122,7 +155,7 @@ bool isAborted(const ListRow& row)
 /// The cell holds words of ours, not the record's content.
 bool isRemark(const ListRow& row, int column)
 {
-    return column == Columns::Key ? !row.key : column == Columns::Value && !row.value;
+    return (column == Columns::Key && !row.key) || (column == Columns::Value && !row.value);
 }
 
 QFont fontOfCell(const ListRow& row, int column)
@@ -142,20 +175,35 @@ QColor inkOfCell(const ListRow& row, int column)
 {
     const Tints tints = Tints::current();
     const std::optional<Look> look = lookOfRow(row);
-    if (look && (column == Columns::Value ? !row.problem.empty() : column == Columns::Batch && row.isCorrupt())) {
+    const bool tellsProblem =
+        (column == Columns::Value && !row.problem.empty()) || (column == Columns::Batch && row.isCorrupt());
+    if (look && tellsProblem) {
         return tints.foreground(*look);
     }
+
     if (column == Columns::Transaction && !row.batch.header.isControl()) {
-        return row.batch.transaction == core::TxnOutcome::Committed ? tints.foreground(Look::Ok)
-               : row.batch.transaction == core::TxnOutcome::Open    ? tints.foreground(lookOf(core::Harm::Blocked))
-                                                                    : tints.color(Tint::Text);
+        switch (row.batch.transaction) {
+        case core::TxnOutcome::Committed:
+            return tints.foreground(Look::Ok);
+        case core::TxnOutcome::Open:
+            return tints.foreground(lookOf(core::Harm::Blocked));
+        default:
+            return tints.color(Tint::Text);
+        }
     }
-    const bool quiet = column > Columns::Value || isRemark(row, column) || row.batch.header.isControl();
-    return tints.color(isAborted(row) ? Tint::Disabled : quiet ? Tint::Text2 : Tint::Text);
+
+    if (isAborted(row)) {
+        return tints.color(Tint::Disabled);
+    }
+    const bool isDetail = column > Columns::Value && column < Columns::ColumnCount;
+    const bool quiet = isDetail || isRemark(row, column) || row.batch.header.isControl();
+    return tints.color(quiet ? Tint::Text2 : Tint::Text);
 }
 
 } // namespace
 
+// A wrong header has a bad value in a field that the CRC does not cover, such as the base offset. The batch reads as
+// intact, so only the check's findings reveal it.
 void RecordListModel::takeWrongHeaders()
 {
     const bool hadAny = !std::exchange(wrongHeaders_, {}).empty();
@@ -163,7 +211,7 @@ void RecordListModel::takeWrongHeaders()
         return core::isProblem(each) && each.has(core::Trait::CorruptHeader);
     });
     if ((hadAny || !wrongHeaders_.empty()) && rowCount() > 0) {
-        emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+        emit dataChanged(index(0, 0), index(rowCount() - 1, columns() - 1));
     }
 }
 
@@ -175,20 +223,30 @@ const core::Finding* RecordListModel::wrongHeaderOf(const ListRow& row) const
     return found != wrongHeaders_.end() ? &*found : nullptr;
 }
 
+/// Says what became of the offsets of an absent range, or of the one that was asked about. Requires the account.
+QString RecordListModel::absentText(const ListRow& row, const AbsentRange& absent) const
+{
+    const core::Account& account = *account_.account();
+    const bool asked = absent.from <= asked_.value && asked_.value < absent.to;
+    if (!absent.fate.isLoss()) {
+        const core::Text fate = core::fateSentence(account, asked ? asked_ : core::Offset{absent.from});
+        return localized(row.problem) + QStringLiteral(" · ") + localized(fate);
+    }
+
+    // A loss is only stated here. The panel below the list has the proof.
+    const int count = pluralCount(static_cast<std::uint64_t>(absent.to - absent.from));
+    // The offsets count as records only if none of them can have been a transaction marker or compacted away.
+    const QString missing = account.onlyRecords ? tr("%Ln record(s) are missing.", nullptr, count)
+                                                : tr("%Ln offset(s) are missing.", nullptr, count);
+    const QString aboutAsked =
+        asked && count > 1 ? tr("Offset %1 is one of them.").arg(formatOffset(asked_.value)) : QString();
+    return paragraphOf({missing, aboutAsked});
+}
+
 QString RecordListModel::valueText(const ListRow& row) const
 {
     if (row.absent && account_.account() != nullptr) {
-        const bool asked = row.absent->from <= asked_.value && asked_.value < row.absent->to;
-        if (row.absent->fate.isLoss()) { // the panel below has the proof
-            const int count = pluralCount(static_cast<std::uint64_t>(row.absent->to - row.absent->from));
-            return paragraphOf(
-                {account_.account()->onlyRecords ? tr("%Ln record(s) are missing.", nullptr, count)
-                                                 : tr("%Ln offset(s) are missing.", nullptr, count),
-                 asked && count > 1 ? tr("Offset %1 is one of them.").arg(formatOffset(asked_.value)) : QString()});
-        }
-        const core::Text fate =
-            core::fateSentence(*account_.account(), asked ? asked_ : core::Offset{row.absent->from});
-        return localized(row.problem) + QStringLiteral(" · ") + localized(fate);
+        return absentText(row, *row.absent);
     }
     if (!row.problem.empty()) {
         return localized(row.problem);
@@ -197,43 +255,91 @@ QString RecordListModel::valueText(const ListRow& row) const
         return row.meaning.empty() ? row.value->text
                                    : (localized(row.meaning) + QStringLiteral("  ") + row.value->text).trimmed();
     }
+
+    // There is no value to show, so the cell says why.
     if (row.batch.control) {
         const QString name = QString::fromStdString(std::string(core::controlTypeName(*row.batch.control)));
         return row.batch.header.isTransactional() ? tr("%1 marker").arg(name) : tr("%1 control record").arg(name);
     }
-    return !row.hasRecord                 ? tr("Empty batch: compaction removed its records.")
-           : row.batch.header.isControl() ? tr("control")
-           : row.key                      ? tr("null (tombstone)")
-                                          : QStringLiteral("null");
+    if (!row.hasRecord) {
+        return tr("Empty batch: compaction removed its records.");
+    }
+    if (row.batch.header.isControl()) {
+        return tr("control");
+    }
+    return row.key ? tr("null (tombstone)") : QStringLiteral("null");
+}
+
+QString RecordListModel::offsetText(const ListRow& row) const
+{
+    const std::optional<core::Offset> offset = row.selection.offset;
+    if (!offset) {
+        return {};
+    }
+
+    // No batch follows corrupt bytes at the end of the log, so only the account knows how far they reach.
+    if (row.isCorrupt() && !row.lastOffset && row.kind != ListRow::Kind::Record && account_.account()) {
+        if (const auto* range = account_.account()->at(*offset);
+            range && range->offsets.from == *offset && range->state == core::OffsetState::Corrupt) {
+            return firstToLast(offset->value, range->offsets.to.value - 1);
+        }
+    }
+
+    const core::Offset last = row.lastOffset.value_or(*offset);
+    // Undecodable is the rest of a batch, whose records give no offsets. Corrupt bytes between consecutive batches
+    // stand for no offset at all.
+    if (row.kind == ListRow::Kind::Undecodable || last < *offset) {
+        return {};
+    }
+    return firstToLast(offset->value, last.value);
+}
+
+bool RecordListModel::hasBatchRemark(int number) const
+{
+    const ListRow& row = at(number);
+    return (row.kind == ListRow::Kind::Record && row.isCorrupt()) || wrongHeaderOf(row) != nullptr;
+}
+
+const MarkedText* RecordListModel::contentAt(int number, int column) const
+{
+    const ListRow& row = at(number);
+    if (column >= ColumnCount) {
+        const auto field = static_cast<std::size_t>(column - ColumnCount);
+        return field < row.fields.size() ? &row.fields[field] : nullptr;
+    }
+    if (column == Key && row.key) {
+        return &*row.key;
+    }
+    if (column == Value && row.value && row.meaning.empty()) {
+        return &*row.value;
+    }
+    return column == Headers ? &row.headers : nullptr;
 }
 
 QString RecordListModel::text(int number, int column) const
 {
+    if (column >= ColumnCount) {
+        const MarkedText* const field = contentAt(number, column);
+        return field != nullptr ? field->text : QString();
+    }
     const ListRow& row = at(number);
-    const std::optional<core::Offset> offset = row.selection.offset;
     switch (column) {
     case Partition:
         return row.selection.dir.isEmpty() ? shownName(row.partition)
                                            : document_.caseMap().nameOf(encodedName(row.selection.dir));
     case LogOffset:
-        // No batch follows corrupt bytes at the end of the log, so only the account knows how far they reach.
-        if (offset && row.isCorrupt() && !row.lastOffset && row.kind != ListRow::Kind::Record && account_.account()) {
-            if (const auto* range = account_.account()->at(*offset);
-                range && range->offsets.from == *offset && range->state == core::OffsetState::Corrupt) {
-                return firstToLast(offset->value, range->offsets.to.value - 1);
-            }
-        }
-        return !offset || row.kind == ListRow::Kind::Undecodable || row.lastOffset.value_or(*offset) < *offset
-                   ? QString()
-                   : firstToLast(offset->value, row.lastOffset.value_or(*offset).value);
+        return offsetText(row);
     case Time:
         return row.selection.time ? formatTime(row.selection.time->value) : QString();
     case Key:
-        return row.key.value_or(row.hasRecord && !row.batch.header.isControl() ? QStringLiteral("null") : QString());
+        if (row.key) {
+            return row.key->text;
+        }
+        return row.hasRecord && !row.batch.header.isControl() ? QStringLiteral("null") : QString();
     case Value:
         return valueText(row);
     case Headers:
-        return row.headers;
+        return row.headers.text;
     case ValueSize:
         return row.valueBytes < 0 ? QString() : formatCount(row.valueBytes);
     case Segment:
@@ -241,13 +347,14 @@ QString RecordListModel::text(int number, int column) const
     case Position:
         return row.absent ? QString() : formatCount(row.place.pos);
     case Batch:
+        // The record can be decoded, but the CRC of its batch does not match.
         if (row.kind == ListRow::Kind::Record && row.isCorrupt()) {
             return row.hasFlip ? tr("flipped bit here") : tr("unverified");
         }
         if (wrongHeaderOf(row) != nullptr) {
             return tr("wrong header");
         }
-        return row.isBatch() && !continues(number, -1) ? batchCell(row, column) : QString();
+        return row.isBatch() && !continues(number, -1) ? batchCell(row, column) : QString(); // once for each batch
     default:
         return row.isBatch() ? batchCell(row, column) : QString();
     }
@@ -271,13 +378,28 @@ QString RecordListModel::intactOffer(int number) const
 
 QVariant RecordListModel::background(const ListRow& row) const
 {
-    const QVariant changed =
-        changedBackground(this, row.selection.file.toStdString(), row.place.pos, row.batch.header.end());
-    const std::optional<Look> look = wrongHeaderOf(row) ? lookOf(core::Harm::Corrupt) : lookOfRow(row);
-    return changed.isValid()              ? changed
-           : look                         ? Tints::current().background(*look)
-           : isAborted(row) || row.absent ? Tints::current().color(Tint::Window)
-                                          : QVariant();
+    QVariant changed = changedBackground(this, row.selection.file.toStdString(), row.place.pos, row.batch.header.end());
+    if (changed.isValid()) { // a step of a lesson has changed these bytes
+        return changed;
+    }
+    if (const std::optional<Look> look = wrongHeaderOf(row) ? lookOf(core::Harm::Corrupt) : lookOfRow(row)) {
+        return Tints::current().background(*look);
+    }
+    return isAborted(row) || row.absent ? Tints::current().color(Tint::Window) : QVariant();
+}
+
+QVariant RecordListModel::decoration(const ListRow& row, int column) const
+{
+    if (column == Key && isBookmarked(row, ShownBookmarks::of(document_).places())) {
+        return icon(QStringLiteral("pin"), Tint::Accent);
+    }
+    if (const core::Finding* const wrong = column == Batch ? wrongHeaderOf(row) : nullptr) {
+        return glyphIcon(lookOf(wrong->severity));
+    }
+    if (column == Value && (row.mismatch || !row.problem.empty())) {
+        return glyphIcon(signOfRow(row, document_));
+    }
+    return {};
 }
 
 QVariant RecordListModel::data(const QModelIndex& index, int role) const
@@ -285,6 +407,7 @@ QVariant RecordListModel::data(const QModelIndex& index, int role) const
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
         return {};
     }
+
     const ListRow& row = at(index.row());
     const int column = index.column();
     switch (role) {
@@ -299,18 +422,9 @@ QVariant RecordListModel::data(const QModelIndex& index, int role) const
     case Qt::TextAlignmentRole:
         return {(holdsNumbers(column) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter};
     case Qt::DecorationRole:
-        if (column == Key && isBookmarked(row, ShownBookmarks::of(document_).places())) {
-            return icon(QStringLiteral("pin"), Tint::Accent);
-        }
-        if (const core::Finding* const wrong = column == Batch ? wrongHeaderOf(row) : nullptr) {
-            return glyphIcon(lookOf(wrong->severity));
-        }
-        return column == Value && (row.mismatch || !row.problem.empty()) ? glyphIcon(signOfRow(row, document_))
-                                                                         : QVariant();
+        return decoration(row, column);
     case Qt::ToolTipRole:
-        return column == Key || column == Value || column == Headers || column == Batch || column == Partition
-                   ? literalToolTip(text(index.row(), column))
-                   : QVariant();
+        return mayBeShortened(column) ? literalToolTip(text(index.row(), column)) : QVariant();
     default:
         return {};
     }
@@ -318,9 +432,14 @@ QVariant RecordListModel::data(const QModelIndex& index, int role) const
 
 TableModel::Head RecordListModel::head(int column) const
 {
-    return {tr(kColumnTitles.at(static_cast<std::size_t>(column))),
-            holdsNumbers(column) ? Qt::AlignRight : Qt::AlignLeft,
-            column == Bracket ? tr("Batch brackets") : QString()};
+    if (column >= ColumnCount) {
+        const core::RecordField& field = listing_.fields.at(static_cast<std::size_t>(column - ColumnCount));
+        return {.title = shownName(QString::fromStdString(core::titleOfField(field)))};
+    }
+    const Qt::Alignment alignment = holdsNumbers(column) ? Qt::AlignRight : Qt::AlignLeft;
+    return {.title = tr(kColumnTitles.at(static_cast<std::size_t>(column))),
+            .alignment = alignment,
+            .spoken = column == Bracket ? tr("Batch brackets") : QString()};
 }
 
 } // namespace ui

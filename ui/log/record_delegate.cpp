@@ -1,3 +1,8 @@
+// Paints a cell of the record list in two passes: the style draws the background and plain text, and the rest is drawn
+// on top. The bracket is a line in the first column that joins the rows of one batch. The content of a key, a value or
+// headers is a MarkedText, which paints its own highlights. The Value cell of a corrupt row ends in a link (the model's
+// intactOffer()) if another replica has those records intact.
+
 #include "ui/log/record_delegate.h"
 
 #include <QMouseEvent>
@@ -29,7 +34,7 @@ void paintBracket(QPainter& painter, const QRect& cell, bool opens, bool closes)
     }
 }
 
-/// The same signs as on the timeline.
+/// Draws a flag for a marker, a cross for an aborted transaction, a dot for a committed one and a ring for an open one.
 void paintOutcome(QPainter& painter, const QRect& cell, const core::BatchRow& batch, const QColor& ink)
 {
     const double radius = scaled(7) / 2.0;
@@ -41,6 +46,7 @@ void paintOutcome(QPainter& painter, const QRect& cell, const core::BatchRow& ba
         painter.drawPolyline(QPolygonF({{-1, 1.4}, {-1, -1.3}, {1.1, -1.3}, {0.5, -0.5}, {1.1, 0.3}, {-1, 0.3}}));
     } else if (batch.transaction == core::TxnOutcome::Aborted) {
         painter.drawLines({QLineF(-1, -1, 1, 1), QLineF(-1, 1, 1, -1)});
+        // An unknown outcome gets no sign.
     } else if (batch.transaction != core::TxnOutcome::Unknown) {
         painter.setBrush(batch.transaction == core::TxnOutcome::Committed ? QBrush(ink) : QBrush());
         painter.drawEllipse(QPointF(), 0.9, 0.9);
@@ -75,16 +81,23 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
     const ListRow& row = model_.at(index.row());
     const QColor ink = cell.palette.color(QPalette::Text);
     cell.palette.setColor(QPalette::HighlightedText, ink);
+
+    // The style draws the cell first. Text that is drawn below, with marks or a sign, is taken away from it.
     const bool outcome = index.column() == RecordListModel::Transaction && !cell.text.isEmpty();
-    const bool summary = index.column() == RecordListModel::Value && row.value && row.meaning.empty();
-    const bool key = index.column() == RecordListModel::Key && row.keyFlip.second > 0;
-    const QString text = outcome || summary || key ? std::exchange(cell.text, {}) : QString();
+    // The style draws the pin of a bookmark and the key after it.
+    const MarkedText* const content = cell.icon.isNull() ? model_.contentAt(index.row(), index.column()) : nullptr;
+    const QString text = outcome || content != nullptr ? std::exchange(cell.text, {}) : QString();
+    if (index.column() == RecordListModel::Time &&
+        QFontMetrics(cell.font).horizontalAdvance(cell.text) > cell.rect.width() - 2 * kTextMargin) {
+        cell.text = cell.text.section(u' ', -1); // the time of day; the tool tip has the date
+    }
     const QRect link = linkRect(index, cell.rect);
     if (!link.isEmpty()) {
         const int room = link.left() - cell.rect.left() - scaled(2 * kSignWidth);
         cell.text = QFontMetrics(cell.font).elidedText(cell.text, Qt::ElideRight, room);
     }
     cell.widget->style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
+
     painter->save();
     if (!link.isEmpty()) {
         painter->setFont(bodyFont());
@@ -93,14 +106,13 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
     }
     painter->setFont(cell.font);
     const QRect area = cell.rect.adjusted(kTextMargin, 0, -kTextMargin, 0);
-    if (summary) {
-        row.value->paint(*painter, area, ink);
-    } else if (key) {
-        MarkedText{text, {}, row.keyFlip}.paint(*painter, area, ink);
+    if (content != nullptr) {
+        content->paint(*painter, area, ink);
     } else if (outcome) {
         MarkedText{text}.paint(*painter, area.adjusted(scaled(kSignWidth), 0, 0, 0), ink);
         paintOutcome(*painter, cell.rect, row.batch, ink);
     } else if (index.column() == RecordListModel::Bracket && row.isBatch()) {
+        // continues() tells whether the row before (-1) or after (1) belongs to the same batch.
         paintBracket(*painter, cell.rect, !model_.continues(index.row(), -1), !model_.continues(index.row(), 1));
     }
     painter->restore();

@@ -1,5 +1,6 @@
 #pragma once
-// Draws what plain cells cannot: the bracket of a batch, the sign of a transaction's outcome, and quiet member names.
+// Draws what plain cells cannot: the bracket of a batch, the sign of a transaction's outcome, quiet member names and
+// highlighted matches.
 
 #include <QStyledItemDelegate>
 

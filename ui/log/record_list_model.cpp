@@ -1,8 +1,17 @@
 // Which rows the model holds. What they show is in record_cells.cpp.
+//
+// The rows are a window [front_, back_) on a core::RecordList. One job at a time reads, for one of these reasons:
+//  - seek() replaces the window with the rows around a place;
+//  - keepAround() adds a page at the end that the view comes near, or drops the rows above kMaxRows at the far end;
+//  - readAgain() and extend() overwrite the rows from some row on, when the decoding changes or the log grows.
+// The list knows only what is on disk, so withAbsent() then inserts a row for each range of offsets without bytes.
+// A sorted list is not a window: it is read completely, and its first kMaxRows rows are kept.
 
 #include "ui/log/record_list_model.h"
 
 #include <algorithm>
+#include <bit>
+#include <cmath>
 #include <map>
 
 #include "ui/document/names.h"
@@ -12,63 +21,102 @@ namespace ui {
 
 namespace {
 
+// One read adds at most kPageRows rows, and ends earlier after kBytesPerRead. The next one starts when fewer than
+// kRowsAhead rows are left beyond the view.
 constexpr std::size_t kPageRows = 400;
 constexpr int kRowsAhead = 200;
-constexpr std::uint64_t kBytesPerRead = std::uint64_t{32} << 20;
-constexpr std::size_t kSortedBytes = 100; // of a key or value
+constexpr std::uint64_t kBytesPerRead = std::uint64_t{8} << 20; // few enough to show rare matches at once
+constexpr std::size_t kSortedBytes = 100;                       // of a key or value
 
-using SortKey = std::pair<std::int64_t, std::string>;
+using SortKey = std::pair<std::int64_t, std::string>; // the text decides between equal numbers
+
+/// Numbers come before text, in their own order.
+SortKey sortKeyOfField(const core::ListEntry& entry, const core::RecordField& field)
+{
+    const auto content = entry.record != nullptr ? core::contentOfField(field, entry.partition->decoder.schemas(),
+                                                                        *entry.record, kSortedBytes)
+                                                 : std::nullopt;
+    if (!content) {
+        return {INT64_MIN, {}};
+    }
+    bool isNumber = false;
+    const double number = QByteArray::fromStdString(*content).toDouble(&isNumber);
+    if (!isNumber || !std::isfinite(number)) {
+        return {INT64_MAX, *content};
+    }
+    // The bits of a double without its sign rise with it.
+    const auto magnitude = std::bit_cast<std::int64_t>(std::abs(number));
+    return {number < 0 ? -magnitude : magnitude, *content};
+}
 
 SortKey sortKeyOf(const core::ListEntry& entry, int column)
 {
     const core::BatchHeader& batch = entry.batch.header;
     const core::Record none;
     const core::Record& record = entry.record != nullptr ? *entry.record : none;
-    const bool own = entry.kind == ListRow::Kind::Record;
-    const auto ofBytes = [](const std::optional<core::Bytes>& bytes) {
+    const bool isRecord = entry.kind == ListRow::Kind::Record; // any other row sorts by its batch
+    const auto ofNumber = [](std::int64_t number) { return SortKey(number, std::string()); };
+    const auto ofBytes = [](const std::optional<core::Bytes>& bytes) { // null comes before empty
         return bytes ? SortKey(1, core::textOf(*bytes).substr(0, kSortedBytes)) : SortKey();
     };
+
     using Model = RecordListModel;
-    const std::initializer_list<std::pair<int, std::int64_t>> numbers = {
-        {Model::LogOffset, (own ? record.offset : batch.baseOffset).value},
-        {Model::Time, (own ? record.timestamp : batch.maxTimestamp).value},
-        {Model::Transaction, static_cast<std::int64_t>(entry.batch.transaction)},
-        {Model::Producer, batch.producerId},
-        {Model::Batch, static_cast<std::int64_t>(batch.size)},
-        {Model::Headers, record.headersCount},
-        {Model::ValueSize, record.value ? std::ssize(*record.value) : -1},
-        {Model::Position, batch.pos.value},
-        {Model::Codec, static_cast<std::int64_t>(batch.codec())},
-        {Model::Sequence, own ? record.sequence : batch.baseSequence},
-        {Model::Epoch, batch.partitionLeaderEpoch},
-        {Model::Magic, batch.magic},
-        {Model::DeleteHorizon, batch.hasDeleteHorizon() ? batch.baseTimestamp.value : -1},
-        {Model::Crc, batch.crc}};
-    for (const auto& [which, number] : numbers) {
-        if (which == column) {
-            return {number, {}};
-        }
+    switch (column) {
+    case Model::LogOffset:
+        return ofNumber((isRecord ? record.offset : batch.baseOffset).value);
+    case Model::Time:
+        return ofNumber((isRecord ? record.timestamp : batch.maxTimestamp).value);
+    case Model::Key:
+        return ofBytes(record.key);
+    case Model::Value:
+        return ofBytes(record.value);
+    case Model::Transaction:
+        return ofNumber(static_cast<std::int64_t>(entry.batch.transaction));
+    case Model::Producer:
+        return ofNumber(batch.producerId);
+    case Model::Batch:
+        return ofNumber(static_cast<std::int64_t>(batch.size));
+    case Model::Headers:
+        return ofNumber(record.headersCount);
+    case Model::ValueSize:
+        return ofNumber(record.value ? std::ssize(*record.value) : -1);
+    case Model::Position:
+        return ofNumber(batch.pos.value);
+    case Model::Codec:
+        return ofNumber(static_cast<std::int64_t>(batch.codec()));
+    case Model::Sequence:
+        return ofNumber(isRecord ? record.sequence : batch.baseSequence);
+    case Model::Epoch:
+        return ofNumber(batch.partitionLeaderEpoch);
+    case Model::Magic:
+        return ofNumber(batch.magic);
+    case Model::DeleteHorizon:
+        return ofNumber(batch.hasDeleteHorizon() ? batch.baseTimestamp.value : -1);
+    case Model::Crc:
+        return ofNumber(batch.crc);
+    default: // the place in the list decides, which is also the order of partitions and segments
+        return {};
     }
-    return column == Model::Key ? ofBytes(record.key) : column == Model::Value ? ofBytes(record.value) : SortKey();
 }
 
-/// The offset at the end of the list, if the edge is there.
-std::optional<std::int64_t> beyond(const core::ListEdge& edge, std::int64_t offset)
+/// Returns `offset` if the list ends at `edge`. Otherwise unread rows lie beyond it, and their offsets are unknown.
+std::optional<std::int64_t> ifListEnds(const core::ListEdge& edge, std::int64_t offset)
 {
     return edge.last ? std::optional(offset) : std::nullopt;
 }
 
 } // namespace
 
-/// Works in a job. A read fails only when it is stopped, and then the result is not used.
+/// Collects rows in `found`, in a job. A read fails only when it is stopped, and then the result is not used.
 class RecordListModel::Reader {
 public:
     const core::RecordList& list;
     const Listing& listing;
     const core::RunContext& context;
-    Stretch found = {};
-    std::optional<core::ListPlace> searched = {}; // the last corrupt batch
-    std::optional<core::BitFlip> flip = {};
+    const RowContent& content;
+    ReadRows found = {};
+    std::optional<core::ListPlace> searched = {}; // the last corrupt batch that was searched for a flipped bit
+    std::optional<core::BitFlip> flip = {};       // what that search found
 
     void between(const core::ListPlace& from, const core::ListPlace& to) { read(from, to, kMaxRows, UINT64_MAX); }
 
@@ -82,13 +130,14 @@ public:
 
     void after(const core::ListPlace& from) { read(from, list.end(), kPageRows, kBytesPerRead); }
 
+    /// Reads the whole list, and keeps the kMaxRows rows that sort first.
     void sorted()
     {
         const bool descending = listing.descending;
         const auto precedes = [descending](const auto& a, const auto& b) { return descending ? b < a : a < b; };
         std::map<std::pair<SortKey, core::ListPlace>, ListRow, decltype(precedes)> first(precedes);
         std::ignore = list.read(listing.query, {}, list.end(), context, [&](const core::ListEntry& entry) {
-            const std::pair key(sortKeyOf(entry, listing.sortColumn), entry.place);
+            const std::pair key(sortKey(entry), entry.place);
             if (first.size() < kMaxRows || precedes(key, first.rbegin()->first)) {
                 first.emplace(key, rowOf(entry));
             }
@@ -97,13 +146,22 @@ public:
             }
             return true;
         });
-        found = {{{}, true}, {list.end(), true}};
+
+        found = {.front = {.last = true}, .back = {.place = list.end(), .last = true}};
         for (auto& [key, row] : first) {
             found.rows.push_back(std::move(row));
         }
     }
 
 private:
+    SortKey sortKey(const core::ListEntry& entry) const
+    {
+        if (listing.sortColumn < ColumnCount) {
+            return sortKeyOf(entry, listing.sortColumn);
+        }
+        return sortKeyOfField(entry, listing.fields.at(static_cast<std::size_t>(listing.sortColumn - ColumnCount)));
+    }
+
     ListRow rowOf(const core::ListEntry& entry)
     {
         const core::BatchHeader& header = entry.batch.header;
@@ -113,7 +171,7 @@ private:
             flip = core::findBitFlip(
                 {header, core::computeBatchCrc(entry.log.subspan(entry.place.pos, header.size), header.magic)});
         }
-        return listRow(list, entry, listing.form, corrupt ? flip : std::nullopt);
+        return listRow(list, entry, content, corrupt ? flip : std::nullopt);
     }
 
     void read(const core::ListPlace& from, const core::ListPlace& to, std::size_t rows, std::uint64_t bytes)
@@ -123,7 +181,9 @@ private:
             return --rows > 0;
         };
         if (const auto edge = list.read(listing.query, from, to, context, take, bytes)) {
-            found.back = {rows > 0 && to != list.end() ? to : edge.value().place, edge.value().last};
+            // A read that ends before the end of the list has no byte limit, so with rows to spare it has reached `to`.
+            const bool reachedTo = rows > 0 && to != list.end();
+            found.back = {.place = reachedTo ? to : edge.value().place, .last = edge.value().last};
         }
     }
 };
@@ -153,20 +213,22 @@ void RecordListModel::reset(Listing listing)
 }
 
 void RecordListModel::run(const QString& title, const std::function<void(Reader&)>& work,
-                          const std::function<void(const Stretch&)>& use)
+                          const std::function<void(const ReadRows&)>& use)
 {
     reading_ = true;
     list_ = ScopeRecords::of(document_).list();
-    document_.run<Stretch>(
+    document_.run<ReadRows>(
         this, QStringLiteral("rows"), title,
-        [list = list_, listing = listing_, work](const core::RunContext& context) -> core::Result<Stretch> {
-            Reader reader{*list, listing, context};
+        [list = list_, listing = listing_, work](const core::RunContext& context) -> core::Result<ReadRows> {
+            const RowContent content{
+                .form = listing.form, .finder = core::MatchFinder(listing.query.filter), .fields = listing.fields};
+            Reader reader{*list, listing, context, content};
             work(reader);
-            return context.stopRequested() ? core::Result<Stretch>(core::Error{core::Errc::Cancelled, {}})
+            return context.stopRequested() ? core::Result<ReadRows>(core::Error{core::Errc::Cancelled, {}})
                                            : std::move(reader.found);
         },
-        [this, use](const core::Result<Stretch>& result) {
-            if (!std::exchange(reading_, false)) {
+        [this, use](const core::Result<ReadRows>& result) {
+            if (!std::exchange(reading_, false)) { // reset() was called meanwhile
                 return;
             }
             target_ = nullptr;
@@ -180,11 +242,10 @@ void RecordListModel::run(const QString& title, const std::function<void(Reader&
         });
 }
 
-/// Where the row begins, or from where on an absent range can follow it. Nothing if its segment cannot have the offset.
-std::optional<std::int64_t> RecordListModel::offsetOf(const ListRow& row, bool after) const
+std::optional<std::int64_t> RecordListModel::firstOffsetOf(const ListRow& row) const
 {
     if (row.absent) {
-        return after ? row.absent->to : row.absent->from;
+        return row.absent->from;
     }
     const core::PartitionDir* const partition = document_.partition();
     const core::Segment* const segment = partition != nullptr ? partition->segment(row.place.segment) : nullptr;
@@ -196,15 +257,32 @@ std::optional<std::int64_t> RecordListModel::offsetOf(const ListRow& row, bool a
     return fits ? std::optional(offset.value) : std::nullopt;
 }
 
-std::vector<ListRow> RecordListModel::withAbsent(const Stretch& found, std::optional<std::int64_t> from,
+std::optional<std::int64_t> RecordListModel::lowestOffsetAfter(const ListRow& row) const
+{
+    return row.absent ? std::optional(row.absent->to) : firstOffsetOf(row);
+}
+
+/// The place from which reading yields this row. `row` may be the one after the last.
+core::ListPlace RecordListModel::placeOfRow(std::size_t row) const
+{
+    if (row == 0) {
+        return front_.place;
+    }
+    return row < rows_.size() ? rows_[row].place : back_.place;
+}
+
+std::vector<ListRow> RecordListModel::withAbsent(const ReadRows& found, std::optional<std::int64_t> from,
                                                  std::optional<std::int64_t> to) const
 {
     const std::vector<AbsentRange>& absent = account_.absent();
-    if (absent.empty() || document_.partition() == nullptr || !listing_.query.filter.empty() ||
-        listing_.sortColumn >= 0) {
+    const bool isWholeLogInOrder =
+        document_.partition() != nullptr && listing_.query.filter.empty() && listing_.sortColumn < 0;
+    if (absent.empty() || !isWholeLogInOrder) {
         return found.rows;
     }
+
     std::vector<ListRow> all;
+    // Adds the absent ranges between `from` and `end`; none if either is unknown.
     const auto addUpTo = [&](std::optional<std::int64_t> end, const core::ListPlace& place, double share) {
         for (auto range = from ? std::ranges::lower_bound(absent, *from, {}, &AbsentRange::from) : absent.end();
              range != absent.end() && range->to <= end; ++range) {
@@ -218,16 +296,19 @@ std::vector<ListRow> RecordListModel::withAbsent(const Stretch& found, std::opti
                  .absent = *range});
         }
     };
+
     for (const ListRow& row : found.rows) {
-        if (const std::optional<std::int64_t> offset = offsetOf(row, false)) {
+        if (const std::optional<std::int64_t> offset = firstOffsetOf(row)) {
             addUpTo(offset, row.place, row.share);
             from = std::max(from, offset);
         }
         all.push_back(row);
     }
+
     // A read_committed consumer may stop long before the end.
     const bool stops = !all.empty() && all.back().kind == ListRow::Kind::ConsumerStop;
-    addUpTo(stops ? std::nullopt : to, found.back.place, all.empty() ? 1 : all.back().share);
+    const double lastShare = all.empty() ? 1 : all.back().share;
+    addUpTo(stops ? std::nullopt : to, found.back.place, lastShare);
     return all;
 }
 
@@ -250,16 +331,21 @@ void RecordListModel::seek(const Target& target)
                 return;
             }
             const core::ListPlace place = target(reader.list, reader.context);
-            reader.before(place, kRowsAhead / 2, kBytesPerRead / 32);
+            // Only a little is read before the target, so that it appears soon. keepAround() adds the rest.
+            reader.before(place, kRowsAhead / 2, kBytesPerRead / 8);
             reader.found.anchor = static_cast<int>(reader.found.rows.size());
             reader.after(place);
         },
-        [this](const Stretch& found) {
-            const std::vector<ListRow> all = withAbsent(found, beyond(found.front, 0), beyond(found.back, INT64_MAX));
+        [this](const ReadRows& found) {
+            const std::vector<ListRow> all =
+                withAbsent(found, ifListEnds(found.front, 0), ifListEnds(found.back, INT64_MAX));
+
+            // The reader's anchor does not count the rows of absent ranges.
             int anchor = 0;
             for (int passed = 0; passed < found.anchor; ++anchor) {
                 passed += all[static_cast<std::size_t>(anchor)].absent ? 0 : 1;
             }
+
             beginResetModel();
             rows_.assign(all.begin(), all.end());
             front_ = found.front;
@@ -274,7 +360,10 @@ void RecordListModel::keepAround(int first, int last)
     if (reading_ || stopped_ || !positioned_) {
         return;
     }
-    if (rows_.size() > kMaxRows && first > rowCount() - last) {
+
+    const int rowsAbove = first;
+    const int rowsBelow = rowCount() - last;
+    if (rows_.size() > kMaxRows && rowsAbove > rowsBelow) {
         const std::size_t excess = rows_.size() - kMaxRows;
         front_ = {rows_[excess].place};
         drop(0, excess);
@@ -282,23 +371,24 @@ void RecordListModel::keepAround(int first, int last)
     } else if (rows_.size() > kMaxRows) {
         back_ = {rows_[kMaxRows].place};
         drop(kMaxRows, rows_.size());
-    } else if (!back_.last && rowCount() - last < kRowsAhead) {
+    } else if (!back_.last && rowsBelow < kRowsAhead) {
         readForward(rows_.size(), back_.place);
-    } else if (!front_.last && first < kRowsAhead) {
+    } else if (!front_.last && rowsAbove < kRowsAhead) {
         readBackward();
     }
 }
 
 void RecordListModel::readAgain(std::size_t first)
 {
+    // The new job replaces a running one, so it has to do that one's work too.
     first = std::min(first, stale_.value_or(first));
-    if (target_ != nullptr) {
+    if (isSeeking()) {
         seek(Target(target_));
     } else if (positioned_ && listing_.sortColumn >= 0) {
         seek(core::ListPlace());
     } else if (positioned_) {
         stale_ = first;
-        readForward(first, first == 0 ? front_.place : first < rows_.size() ? rows_[first].place : back_.place);
+        readForward(first, placeOfRow(first));
     }
 }
 
@@ -310,6 +400,8 @@ void RecordListModel::extend()
     if (first == rows_.end() && !rows_.empty() && (!rows_.back().problem.empty() || back_.place == list_->end())) {
         --first;
     }
+    // A window that ends before the end of the list gets the new rows when the view scrolls there. A running read still
+    // has the old list.
     if (first != rows_.end() || back_.last || reading_) {
         readAgain(static_cast<std::size_t>(first - rows_.begin()));
     }
@@ -321,15 +413,18 @@ void RecordListModel::readForward(std::size_t first, const core::ListPlace& from
     run(
         {},
         [from, known = back_.place](Reader& reader) {
+            // The rows that the model has are read again, and one more page follows.
             if (from < known) {
                 reader.between(from, known);
             }
             reader.after(from < known ? core::ListPlace(reader.found.back.place) : from);
         },
-        [this, first](Stretch found) {
-            found.rows = withAbsent(found, first > 0 ? offsetOf(rows_[first - 1], true) : beyond(front_, 0),
-                                    beyond(found.back, INT64_MAX));
+        [this, first](ReadRows found) {
+            const auto lowestAbsent = first > 0 ? lowestOffsetAfter(rows_[first - 1]) : ifListEnds(front_, 0);
+            found.rows = withAbsent(found, lowestAbsent, ifListEnds(found.back, INT64_MAX));
             back_ = found.back;
+
+            // Drop the old rows that have no successor, overwrite the others, and append the rest.
             drop(std::min(first + found.rows.size(), rows_.size()), rows_.size());
             const auto added = found.rows.begin() + static_cast<std::ptrdiff_t>(rows_.size() - first);
             std::copy(found.rows.begin(), added, rows_.begin() + static_cast<std::ptrdiff_t>(first));
@@ -339,7 +434,7 @@ void RecordListModel::readForward(std::size_t first, const core::ListPlace& from
                 endInsertRows();
             }
             if (added != found.rows.begin()) {
-                emit dataChanged(index(static_cast<int>(first), 0), index(rowCount() - 1, ColumnCount - 1));
+                emit dataChanged(index(static_cast<int>(first), 0), index(rowCount() - 1, columns() - 1));
             }
         });
 }
@@ -348,10 +443,10 @@ void RecordListModel::readBackward()
 {
     run(
         {}, [to = front_.place](Reader& reader) { reader.before(to, kPageRows, kBytesPerRead); },
-        [this](Stretch found) {
+        [this](ReadRows found) {
             found.back = front_;
-            found.rows = withAbsent(found, beyond(found.front, 0),
-                                    rows_.empty() ? beyond(back_, INT64_MAX) : offsetOf(rows_.front(), false));
+            found.rows = withAbsent(found, ifListEnds(found.front, 0),
+                                    rows_.empty() ? ifListEnds(back_, INT64_MAX) : firstOffsetOf(rows_.front()));
             front_ = found.front;
             if (const auto count = static_cast<int>(found.rows.size()); count > 0) {
                 beginInsertRows({}, 0, count - 1);
@@ -398,7 +493,10 @@ int RecordListModel::askAbout(core::Offset offset)
 
 bool RecordListModel::covers(const core::ListPlace& place) const
 {
-    return positioned_ && (front_.last || front_.place <= place) && ((back_.last && !stale_) || place < back_.place);
+    const bool isAfterFront = front_.last || front_.place <= place;
+    // While rows are read again (`stale_`), the list may have grown beyond its known end.
+    const bool isBeforeBack = (back_.last && !stale_) || place < back_.place;
+    return positioned_ && isAfterFront && isBeforeBack;
 }
 
 bool RecordListModel::continues(int row, int direction) const

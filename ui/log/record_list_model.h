@@ -33,7 +33,7 @@ public:
         Magic,
         DeleteHorizon,
         Crc,
-        ColumnCount
+        ColumnCount // the columns of Listing::fields follow
     };
     static constexpr std::size_t kMaxRows = 3000;
 
@@ -42,6 +42,7 @@ public:
         PayloadForm form = PayloadForm::Json; // Json: decoded where possible
         int sortColumn = -1;                  // a sorted list has only the first kMaxRows rows of that order
         bool descending = false;
+        std::vector<core::RecordField> fields = {};
     };
     /// Finds a place in a job.
     using Target = std::function<core::ListPlace(const core::RecordList&, const core::RunContext&)>;
@@ -63,6 +64,10 @@ public:
     void extend();
 
     const ListRow& at(int row) const { return rows_[static_cast<std::size_t>(row)]; }
+    /// Null for a column that does not show the content of a record, and for a cell that holds a remark.
+    const MarkedText* contentAt(int row, int column) const;
+    /// Its Batch cell tells of corruption.
+    bool hasBatchRemark(int row) const;
     /// Another replica that has the records of a corrupt row, and the link to it. Null and empty if there is none.
     const CaseReplica* intactCopy(int row) const;
     QString intactOffer(int row) const;
@@ -92,29 +97,38 @@ signals:
 
 private:
     std::size_t rows() const override { return rows_.size(); }
-    int columns() const override { return ColumnCount; }
+    int columns() const override { return ColumnCount + static_cast<int>(listing_.fields.size()); }
     Head head(int column) const override;
 
-    struct Stretch {
+    /// What one job has read: the rows in [front, back).
+    struct ReadRows {
         core::ListEdge front = {};
         core::ListEdge back = {};
         std::vector<ListRow> rows = {};
-        int anchor = 0;
+        int anchor = 0; // of a seek: how many of the rows lie before the target
     };
     class Reader;
+    /// Does `work` in a job, and passes what it read to `use` unless the job was stopped.
     void run(const QString& title, const std::function<void(Reader&)>& work,
-             const std::function<void(const Stretch&)>& use);
+             const std::function<void(const ReadRows&)>& use);
     void readForward(std::size_t first, const core::ListPlace& from);
     void readBackward();
     /// The rows with one for each absent range between them. `from` and `to` are the offsets up to which the
     /// neighbouring rows reach; nothing if they are not known yet.
-    std::vector<ListRow> withAbsent(const Stretch& found, std::optional<std::int64_t> from,
+    std::vector<ListRow> withAbsent(const ReadRows& found, std::optional<std::int64_t> from,
                                     std::optional<std::int64_t> to) const;
-    std::optional<std::int64_t> offsetOf(const ListRow& row, bool after) const;
+    /// The offset at which the row begins. Nothing if its segment cannot have that offset.
+    std::optional<std::int64_t> firstOffsetOf(const ListRow& row) const;
+    /// The lowest offset at which an absent range that follows the row can begin.
+    std::optional<std::int64_t> lowestOffsetAfter(const ListRow& row) const;
+    core::ListPlace placeOfRow(std::size_t row) const;
     void drop(std::size_t first, std::size_t end);
     QString text(int row, int column) const;
     QString valueText(const ListRow& row) const;
     QVariant background(const ListRow& row) const;
+    QString offsetText(const ListRow& row) const;
+    QString absentText(const ListRow& row, const AbsentRange& absent) const;
+    QVariant decoration(const ListRow& row, int column) const;
     void takeWrongHeaders();
     /// The finding about a header field of its batch that no checksum covers; null if there is none.
     const core::Finding* wrongHeaderOf(const ListRow& row) const;
@@ -122,14 +136,14 @@ private:
     Document& document_;
     const ShownAccount& account_;
     std::vector<core::Finding> wrongHeaders_; // each cell asks, and a partition can have many other findings
-    core::Offset asked_ = {-1};
+    core::Offset asked_ = {-1};               // see askAbout()
     std::shared_ptr<const core::RecordList> list_;
     Listing listing_;
     std::deque<ListRow> rows_; // those in [front_, back_)
     core::ListEdge front_;
     core::ListEdge back_;
-    Target target_; // while seeking
-    bool positioned_ = false;
+    Target target_;           // while seeking
+    bool positioned_ = false; // there was a seek() since the last reset()
     bool reading_ = false;
     bool stopped_ = false;
     std::optional<std::size_t> stale_; // the first row that is being read again

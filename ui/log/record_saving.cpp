@@ -18,6 +18,7 @@ core::Status savePart(core::Bytes log, const RecordAddress& address, SavedPart p
     if (part == nullptr) {
         return write(log.subspan(static_cast<std::uint64_t>(address.batch.pos.value), address.batch.size));
     }
+
     core::Status saved = core::makeError(core::Errc::Malformed, CORE_TEXT("core", "the record cannot be decoded"));
     std::int64_t index = 0;
     core::BatchDecoder().decode(log, address.batch, [&](const core::Record& record) {
@@ -37,6 +38,8 @@ core::Result<core::FileContent> openLogOf(const core::PartitionDir& partition, c
     const core::Error changed = core::makeError(core::Errc::Io, CORE_TEXT("core", "the segment has changed"), {});
     const core::Segment* const segment = partition.segment(address.segment);
     core::Result<core::FileContent> log = segment == nullptr ? changed : core::openFile(partition, segment->log.name);
+
+    // The file may have been truncated or rewritten since the batch was listed.
     const auto pos = static_cast<std::uint64_t>(address.batch.pos.value);
     if (log && (address.batch.end() > log.value().size() || core::batchAt(log.value().bytes(), pos) != address.batch)) {
         return changed;
@@ -52,6 +55,7 @@ void addSaveEntries(QMenu& menu, const ViewContext& context, QWidget* parent, co
     if (!partition) {
         return;
     }
+
     const auto add = [&](const QString& title, SavedPart part, const QString& name) {
         const FileSource source = [list = records.list(), partition, address, part](const FileWriter& write,
                                                                                     const core::RunContext& run) {
@@ -61,6 +65,7 @@ void addSaveEntries(QMenu& menu, const ViewContext& context, QWidget* parent, co
         };
         menu.addAction(title, parent, [=] { askToSaveBytes(context, parent, name, source); });
     };
+
     if (ofRecord) {
         add(RecordActions::tr("Save Value…"), &core::Record::value, QStringLiteral("value.bin"));
         add(RecordActions::tr("Save Key…"), &core::Record::key, QStringLiteral("key.bin"));

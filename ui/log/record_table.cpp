@@ -1,9 +1,14 @@
+// The shown scroll bar has two modes. If the model holds the whole list, the bar counts rows like the table's own.
+// Otherwise the number of rows is unknown: the bar then has kScrollSteps steps for the share of the list that lies
+// above the view, and dragging it makes the model seek.
+
 #include "ui/log/record_table.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollBar>
+#include <QWheelEvent>
 
 #include <algorithm>
 #include <cmath>
@@ -11,6 +16,7 @@
 #include "ui/log/record_delegate.h"
 #include "ui/look/fonts.h"
 #include "ui/look/tints.h"
+#include "ui/look/widgets.h"
 
 namespace ui {
 
@@ -20,6 +26,38 @@ constexpr int kScrollSteps = 1'000'000'000;
 constexpr int kMaxFittedCharacters = 28;
 constexpr int kHeaderRowHeight = 27;
 constexpr int kValueCharacters = 64;
+constexpr int kDateCharacters = 11; // "2026-12-27 "
+constexpr int kWidthForDates = 900;
+constexpr int kWidthForTimes = 640;
+constexpr int kCellPaddingCharacters = 2;
+constexpr int kRemoveButtonSize = 18;
+constexpr int kRemoveButtonCharacters = 4;
+
+/// The width in characters that each column starts with.
+std::vector<int> initialColumnWidths()
+{
+    return {
+        1,  // Bracket
+        8,  // Partition
+        5,  // LogOffset
+        23, // Time
+        4,  // Key
+        0,  // Value, which takes the rest
+        12, // Transaction
+        4,  // Producer
+        18, // Batch
+        8,  // Headers
+        8,  // ValueSize
+        8,  // Segment
+        10, // Position
+        6,  // Codec
+        12, // Sequence
+        4,  // Epoch
+        4,  // Magic
+        23, // DeleteHorizon
+        8,  // Crc
+    };
+}
 
 } // namespace
 
@@ -40,17 +78,22 @@ RecordTable::RecordTable(RecordListModel& model, QWidget* parent)
         setColumnHidden(column, true);
     }
     restart(false);
+
     // Deferred, because the model must not change while the table handles a key or a click.
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, [this] {
         model_.keepAround(firstInView(), firstInView() + rowsInView());
         syncScrollBar();
+        if (!model_.isSeeking() && std::exchange(userScrolled_, false)) {
+            emit scrolledByUser();
+        }
         emit scrolled();
     });
     const auto later = [this] { timer_.start(0); };
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, later);
     connect(&model, &RecordListModel::rowsRemoved, this, later);
     connect(&model, &RecordListModel::readFinished, this, later);
+
     connect(&model, &RecordListModel::readFinished, this, &RecordTable::fitColumns);
     connect(&model, &RecordListModel::aboutToDrop, this, [this](int first, int last) {
         if (currentIndex().row() >= first && currentIndex().row() <= last) {
@@ -59,6 +102,10 @@ RecordTable::RecordTable(RecordListModel& model, QWidget* parent)
     });
     connect(&model, &RecordListModel::shifted, this, [this](int rows) { scrollToRow(firstInView() + rows); });
     connect(bar_, &QScrollBar::actionTriggered, this, &RecordTable::moveBy);
+    connect(horizontalHeader(), &QHeaderView::sectionResized, this, &RecordTable::placeRemoveButtons);
+    connect(horizontalHeader(), &QHeaderView::sectionMoved, this, &RecordTable::placeRemoveButtons);
+    connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, &RecordTable::placeRemoveButtons);
+    onRestyle(this, [this] { placeRemoveButtons(); });
 }
 
 int RecordTable::firstInView() const
@@ -69,6 +116,11 @@ int RecordTable::firstInView() const
 int RecordTable::rowsInView() const
 {
     return viewport()->height() / verticalHeader()->defaultSectionSize();
+}
+
+bool RecordTable::showsEnd() const
+{
+    return model_.hasEnd() && verticalScrollBar()->value() == verticalScrollBar()->maximum();
 }
 
 void RecordTable::scrollToRow(int row)
@@ -96,9 +148,10 @@ void RecordTable::step(int direction, bool batches)
     if (row < 0 || row >= model_.rowCount()) {
         return;
     }
-    while (batches && model_.continues(row, -1)) {
+    while (batches && model_.continues(row, -1)) { // a step back arrives at the last row of a batch
         --row;
     }
+
     const QModelIndex index = model_.index(row, RecordListModel::LogOffset);
     selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
@@ -109,6 +162,7 @@ void RecordTable::syncScrollBar()
     if (bar_->isSliderDown() || model_.isSeeking()) {
         return;
     }
+
     const int rows = model_.rowCount();
     if (holdsAll() || rows == 0) {
         bar_->setRange(0, own->maximum());
@@ -117,24 +171,36 @@ void RecordTable::syncScrollBar()
         bar_->setValue(own->value());
         return;
     }
+
     const auto stepOf = [this](int row) {
         return static_cast<int>(std::lround(model_.at(std::clamp(row, 0, model_.rowCount() - 1)).share * kScrollSteps));
     };
+    // The rows that are held give an estimate of the steps for one row.
     const int perRow = std::max((stepOf(rows) - stepOf(0)) / rows, 1);
     bar_->setRange(0, kScrollSteps);
     bar_->setSingleStep(perRow);
     bar_->setPageStep(perRow * std::min(own->pageStep(), model_.rowCount()));
-    bar_->setValue(model_.hasEnd() && own->value() == own->maximum() ? kScrollSteps
-                   : model_.hasStart() && own->value() == 0          ? 0
-                                                                     : stepOf(own->value()));
+    if (model_.hasEnd() && own->value() == own->maximum()) {
+        bar_->setValue(kScrollSteps);
+    } else if (model_.hasStart() && own->value() == 0) {
+        bar_->setValue(0);
+    } else {
+        bar_->setValue(stepOf(own->value()));
+    }
 }
 
 void RecordTable::moveBy(int action)
 {
+    userScrolled_ = true;
+    timer_.start(0);
+
     const int position = bar_->sliderPosition();
-    if (action >= QAbstractSlider::SliderSingleStepAdd && action <= QAbstractSlider::SliderPageStepSub) {
+    const bool isLineOrPageStep =
+        action >= QAbstractSlider::SliderSingleStepAdd && action <= QAbstractSlider::SliderPageStepSub;
+    const bool barCountsRows = bar_->maximum() < kScrollSteps;
+    if (isLineOrPageStep) {
         verticalScrollBar()->triggerAction(static_cast<QAbstractSlider::SliderAction>(action));
-    } else if (bar_->maximum() < kScrollSteps) {
+    } else if (barCountsRows) {
         verticalScrollBar()->setValue(position);
     } else {
         model_.seek([position](const core::RecordList& list, const core::RunContext& context) {
@@ -146,18 +212,99 @@ void RecordTable::moveBy(int action)
 void RecordTable::restart(bool severalPartitions)
 {
     setColumnHidden(RecordListModel::Partition, !severalPartitions);
-    characters_ = {1, 8, 5, 23, 4, 0, 12, 4, 18, 24, 8, 8, 10, 6, 12, 4, 4, 23, 8};
-    setWidths(characters_);
+    characters_ = initialColumnWidths();
+    if (std::exchange(hasBatchRemarks_, false)) { // the times may have given way to them
+        setColumnHidden(RecordListModel::Time, false);
+    }
     for (const int column : std::exchange(filled_, {})) {
         setColumnHidden(column, true);
     }
-    showFilledColumns();
+    arrangeFieldColumns();
 }
 
+void RecordTable::arrangeFieldColumns()
+{
+    for (QToolButton* const button : std::exchange(removeButtons_, {})) {
+        button->hide();
+        button->deleteLater(); // it may be the one that was clicked
+    }
+
+    QHeaderView* const header = horizontalHeader();
+    characters_.resize(RecordListModel::ColumnCount);
+    for (int column = RecordListModel::ColumnCount; column < model_.columnCount(); ++column) {
+        const auto titleLength =
+            static_cast<int>(model_.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString().size());
+        characters_.push_back(std::min(titleLength, kMaxFittedCharacters) + kRemoveButtonCharacters);
+        setColumnHidden(column, false);
+        if (const int valuePlace = header->visualIndex(RecordListModel::Value);
+            header->visualIndex(column) > valuePlace) {
+            header->moveSection(header->visualIndex(column), valuePlace);
+        }
+
+        const auto remove = [this, field = removeButtons_.size()] { emit fieldRemovalRequested(field); };
+        removeButtons_.push_back(newIconButton(header->viewport(), "close", "log.removeColumn", remove));
+        removeButtons_.back()->setFocusPolicy(Qt::NoFocus); // the Columns menu does the same
+    }
+    applyWidths();
+    showFilledColumns();
+    placeRemoveButtons();
+}
+
+void RecordTable::placeRemoveButtons()
+{
+    const QHeaderView* const header = horizontalHeader();
+    const int size = scaled(kRemoveButtonSize);
+    int column = RecordListModel::ColumnCount;
+    for (QToolButton* const button : removeButtons_) {
+        const int sortArrow = column == sortColumn() ? size : 0;
+        const int right = header->sectionViewportPosition(column) + header->sectionSize(column) - sortArrow;
+        button->setGeometry(right - size - 2, (scaled(kHeaderRowHeight) - size) / 2, size, size);
+        button->setIconSize(QSize(size, size) * 2 / 3);
+        button->setVisible(!isColumnHidden(column));
+        setName(button, tr("Remove this column"));
+        ++column;
+    }
+}
+
+/// The Time column drops its dates before the Value column gets short.
+bool RecordTable::hasRoomForDates() const
+{
+    using Model = RecordListModel;
+    int needed = kValueCharacters;
+    for (int column = 0; column < std::ssize(characters_); ++column) {
+        const bool isOptional = column == Model::Batch || column == Model::Producer || column == Model::Headers;
+        if (column == Model::Time || (!isOptional && !isColumnHidden(column))) {
+            needed += characters_[static_cast<std::size_t>(column)] + kCellPaddingCharacters;
+        }
+    }
+    const qreal neededWidth = needed * QFontMetricsF(fixedFont()).horizontalAdvance(u'0');
+    return width() >= scaled(kWidthForDates) && width() >= neededWidth;
+}
+
+void RecordTable::applyWidths()
+{
+    std::vector<int> widths = characters_;
+    if (!hasRoomForDates()) {
+        widths[RecordListModel::Time] -= kDateCharacters;
+    }
+    if (widths != appliedCharacters_) { // otherwise a column keeps the width that the user gave it
+        appliedCharacters_ = widths;
+        setWidths(widths);
+    }
+}
+
+/// Decides which columns may be hidden for lack of room. A Batch column that reports corruption is hidden last.
 void RecordTable::showFilledColumns()
 {
     using Model = RecordListModel;
-    std::vector<int> optional = {Model::Headers, Model::Batch, Model::Producer, Model::Time};
+    // The first to give way comes first.
+    std::vector<int> optional = {Model::Batch, Model::Producer, Model::Headers};
+    if (isTiny_) {
+        optional.push_back(Model::Time);
+    }
+    if (hasBatchRemarks_) {
+        optional = {Model::Headers, Model::Producer, Model::Time, Model::Batch};
+    }
     std::erase_if(optional, [this](int column) {
         return (column == Model::Headers || column == Model::Producer) && !filled_.contains(column);
     });
@@ -168,36 +315,46 @@ void RecordTable::showFilledColumns()
 /// Columns only appear and grow, so that they stand still while the list scrolls.
 void RecordTable::fitColumns()
 {
-    std::vector<int> wanted = characters_;
+    using Model = RecordListModel;
     const std::size_t filled = filled_.size();
-    for (int row = 0; row < model_.rowCount(); ++row) {
-        const core::BatchHeader& batch = model_.at(row).batch.header;
-        for (const auto& [column, used] : {std::pair(RecordListModel::Transaction, batch.isTransactional()),
-                                           std::pair(RecordListModel::Producer, batch.producerId >= 0),
-                                           std::pair(RecordListModel::Headers, !model_.at(row).headers.isEmpty())}) {
+    const bool hadBatchRemarks = hasBatchRemarks_;
+    // In a list of batches, too, the Batch column is the last to be hidden.
+    hasBatchRemarks_ = hasBatchRemarks_ || model_.listing().query.rows == core::ListQuery::Rows::Batches;
+    const auto widen = [this](int column, qsizetype length) {
+        int& characters = characters_.at(static_cast<std::size_t>(column));
+        characters = std::max(characters, static_cast<int>(length) + 1);
+    };
+
+    for (int number = 0; number < model_.rowCount(); ++number) {
+        const ListRow& row = model_.at(number);
+        for (const auto& [column, used] : {std::pair(Model::Transaction, row.batch.header.isTransactional()),
+                                           std::pair(Model::Producer, row.batch.header.producerId >= 0),
+                                           std::pair(Model::Headers, !row.headers.text.isEmpty())}) {
             if (used) {
                 filled_.insert(column);
             }
         }
+        hasBatchRemarks_ = hasBatchRemarks_ || model_.hasBatchRemark(number);
+
+        for (int column = Model::Key; column < std::ssize(characters_); ++column) {
+            if (const MarkedText* const content = column != Model::Value ? model_.contentAt(number, column) : nullptr) {
+                widen(column, std::min<qsizetype>(content->text.size(), kMaxFittedCharacters - 1));
+            }
+        }
         // Formatting every row would take longer than a frame.
-        const bool sampled = row % 64 == 0 || row == model_.rowCount() - 1 || !model_.at(row).problem.empty();
-        for (const int column : {RecordListModel::Partition, RecordListModel::LogOffset, RecordListModel::Producer,
-                                 RecordListModel::Key}) {
-            const qsizetype length = column == RecordListModel::Key ? model_.at(row).key.value_or(QString()).size()
-                                     : sampled                      ? model_.index(row, column).data().toString().size()
-                                                                    : 0;
-            int& width = wanted[static_cast<std::size_t>(column)];
-            const qsizetype most = column == RecordListModel::LogOffset ? length + 1 : kMaxFittedCharacters;
-            width = std::max(width, static_cast<int>(std::min(length + 1, most)));
+        if (number % 64 == 0 || number == model_.rowCount() - 1 || !row.problem.empty()) {
+            const auto lengthIn = [&](int column) { return model_.index(number, column).data().toString().size(); };
+            widen(Model::Partition, std::min<qsizetype>(lengthIn(Model::Partition), kMaxFittedCharacters - 1));
+            for (const int column : {Model::LogOffset, Model::Producer, Model::Segment, Model::Position}) {
+                widen(column, lengthIn(column));
+            }
         }
     }
-    if (filled != filled_.size()) {
+
+    if (filled != filled_.size() || hadBatchRemarks != hasBatchRemarks_) {
         showFilledColumns();
     }
-    if (wanted != characters_) {
-        characters_ = wanted;
-        setWidths(characters_);
-    }
+    applyWidths();
 }
 
 void RecordTable::setPlaceholder(const QString& text)
@@ -209,10 +366,12 @@ void RecordTable::setPlaceholder(const QString& text)
 
 void RecordTable::keyPressEvent(QKeyEvent* event)
 {
+    // Home and End mean the ends of the whole list, which the model may not hold.
     const int key = event->key();
     if (key == Qt::Key_Home || key == Qt::Key_End) {
         emit endRequested(key == Qt::Key_Home ? -1 : 1);
-    } else if (!currentIndex().isValid() && key >= Qt::Key_Left && key <= Qt::Key_PageDown) {
+    } else if (const bool isArrowOrPage = key >= Qt::Key_Left && key <= Qt::Key_PageDown;
+               isArrowOrPage && !currentIndex().isValid()) {
         step(1, false); // Qt would start at the first row that is held, far from those in view
     } else if (event->text().isEmpty() || !event->text().front().isLetterOrNumber()) {
         RowTable::keyPressEvent(event);
@@ -235,7 +394,19 @@ void RecordTable::resizeEvent(QResizeEvent* event)
 {
     horizontalHeader()->setFixedHeight(scaled(kHeaderRowHeight));
     RowTable::resizeEvent(event);
+    applyWidths();
+    if (const bool isTiny = width() < scaled(kWidthForTimes); std::exchange(isTiny_, isTiny) != isTiny) {
+        setColumnHidden(RecordListModel::Time, false);
+        showFilledColumns();
+    }
     timer_.start(0);
+}
+
+void RecordTable::wheelEvent(QWheelEvent* event)
+{
+    userScrolled_ = true;
+    timer_.start(0);
+    RowTable::wheelEvent(event);
 }
 
 } // namespace ui

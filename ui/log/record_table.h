@@ -3,6 +3,7 @@
 // that is shown stands for the whole list.
 
 #include <QTimer>
+#include <QToolButton>
 
 #include <set>
 
@@ -28,16 +29,23 @@ public:
     void step(int direction, bool batches);
     /// Starts with narrow columns again.
     void restart(bool severalPartitions);
+    /// Places the model's field columns before the value.
+    void arrangeFieldColumns();
+    /// The last row of the whole list is in view.
+    bool showsEnd() const;
     void setPlaceholder(const QString& text);
 
 signals:
     void scrolled();
+    void scrolledByUser(); // with the wheel or the scroll bar; it comes before scrolled()
     void endRequested(int direction);
+    void fieldRemovalRequested(std::size_t field); // in Listing::fields
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
 
 private:
     bool holdsAll() const { return model_.hasStart() && model_.hasEnd(); }
@@ -45,13 +53,21 @@ private:
     void moveBy(int action);
     void fitColumns();
     void showFilledColumns();
+    bool hasRoomForDates() const;
+    void applyWidths();
+    void placeRemoveButtons();
 
     RecordListModel& model_;
     QScrollBar* bar_;
-    QTimer timer_;
-    std::vector<int> characters_; // by column
-    std::set<int> filled_;        // of the columns that are hidden while they are empty
+    QTimer timer_;                // tells the model which rows are in view, once the event loop is back
+    std::vector<int> characters_; // the width of each column
+    std::vector<int> appliedCharacters_;
+    std::set<int> filled_;                    // the columns that are hidden while empty, and have had content
+    std::vector<QToolButton*> removeButtons_; // in the titles of the field columns
     QString placeholder_;
+    bool hasBatchRemarks_ = false; // the Batch column tells of corruption
+    bool isTiny_ = false;          // even the times give way
+    bool userScrolled_ = false;
 };
 
 } // namespace ui

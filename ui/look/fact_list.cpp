@@ -18,6 +18,8 @@ FactList::FactList(QWidget* parent)
 void FactList::setFacts(Facts facts)
 {
     std::erase_if(facts, [](const auto& fact) { return fact.second.isEmpty(); });
+
+    // Rows are added as needed and never removed. Those that are left over get an empty fact, which hides them.
     for (auto row = static_cast<int>(rows_.size()); row < std::ssize(facts); ++row) {
         const auto [name, value] = rows_.emplace_back(new QLabel(this), plainLabel({}, this));
         value->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -26,14 +28,16 @@ void FactList::setFacts(Facts facts)
         grid_->addWidget(value, row, 1);
     }
     facts.resize(rows_.size());
+
     for (std::size_t i = 0; i < rows_.size(); ++i) {
         const auto& [name, value] = rows_[i];
-        name->setText(facts[i].first);
+        const auto& [nameText, valueText] = facts[i];
+        name->setText(nameText);
         setQuiet(name, secondaryFont());
-        name->setVisible(!facts[i].second.isEmpty());
-        value->setText(facts[i].second);
+        name->setVisible(!valueText.isEmpty());
+        value->setText(valueText);
         value->setFont(secondaryFont());
-        value->setVisible(!facts[i].second.isEmpty());
+        value->setVisible(!valueText.isEmpty());
         value->setAccessibleName(value->isHidden() ? QString() : name->text() + QStringLiteral(": ") + value->text());
     }
 }

@@ -7,7 +7,6 @@
 
 #include "core/format/field_builder.h"
 #include "core/format/layout.h"
-#include "core/schema/schema_decoder.h"
 #include "core/segment/batch_parts.h"
 #include "ui/look/payload_text.h"
 #include "ui/look/words.h"
@@ -133,14 +132,11 @@ QString fieldNameText(const std::string& name)
 
 QString fieldNameText(const core::Field& field)
 {
-    return core::isDecodedField(field) ? shownName(QString::fromStdString(field.name())) : fieldNameText(field.name());
+    return fieldNameText(field.name());
 }
 
 QString fieldValueText(const core::Field& field)
 {
-    if (const auto* json = std::get_if<std::string>(&field.value); json != nullptr && core::isDecodedField(field)) {
-        return QString::fromStdString(*json);
-    }
     if (field.payload && !field.children.empty()) { // its fields say what it holds
         return field.children.back().note == field.note ? QString() : localized(field.note);
     }
@@ -168,7 +164,7 @@ QString fieldRawText(const core::Field& field)
         const quint64 kept = size >= 8 ? raw : raw & ((quint64{1} << (8 * size)) - 1);
         return QStringLiteral("%1 = 0x%2").arg(*number).arg(formatHex(kept, static_cast<int>(2 * size)));
     }
-    if (const auto* text = std::get_if<std::string>(&field.value); text != nullptr && !core::isDecodedField(field)) {
+    if (const auto* text = std::get_if<std::string>(&field.value)) {
         return valueStart(*text, field, PayloadForm::Hex, kRawBytes);
     }
     return fieldValueText(field);

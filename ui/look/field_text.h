@@ -15,7 +15,7 @@ QString partName(const core::BatchPart& part); // "Batch header", "Record 3,200"
 QString byteText(unsigned value);              // "31 (“1”)"
 /// "entry 2" or "offset index" in the window's language.
 QString fieldNameText(const std::string& name);
-QString fieldNameText(const core::Field& field); // a name from a schema is not translated
+QString fieldNameText(const core::Field& field);
 /// "2,143,552", "9C1F04A2 ≠ 51E87D30", "none, CreateTime", "2025-11-28 09:00:00.000".
 QString fieldValueText(const core::Field& field);
 /// As stored: plain digits and hexadecimal ones, bytes as hexadecimal digits.

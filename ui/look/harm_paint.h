@@ -37,6 +37,14 @@ public:
     bool label(QPainter& painter, const QRectF& segment, const QString& text);
 
 private:
+    /// A range on the screen. The box may also cover its neighbours of the same kind.
+    struct ShownRange {
+        const core::HarmedRange* range = nullptr;
+        QRectF box;
+    };
+
+    std::vector<ShownRange> shownRanges(std::span<const core::HarmedRange> ranges) const;
+    void labelRange(QPainter& painter, const ShownRange& own, std::span<const ShownRange> all);
     bool isFree(const QRectF& box) const;
     QRectF labelBox(double left, double width, double middle) const;
 

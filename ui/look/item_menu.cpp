@@ -1,3 +1,7 @@
+// An ItemMenu is a child of its view and filters the events of both the view, which gets the menu key, and its
+// viewport, which gets the mouse. It copies what the cells display, so it works with any model. A RowTable, the
+// project's usual table, also adds entries for its columns.
+
 #include "ui/look/item_menu.h"
 
 #include <QAbstractItemView>
@@ -24,6 +28,7 @@ bool isNumberCell(const QModelIndex& cell)
     return (cell.data(Qt::TextAlignmentRole).toInt() & Qt::AlignRight) != 0;
 }
 
+/// The text of a cell, without the group separators of a number.
 QString copiedCell(const QModelIndex& cell)
 {
     const QRegularExpression separator(
@@ -77,19 +82,28 @@ QString ItemMenu::rowText(const QModelIndex& index, Format format)
     std::string object;
     core::JsonWriter json(object);
     const auto csv = [](const QString& text) { return QString::fromStdString(core::csvText(text.toStdString())); };
+
     for (int column = 0; index.isValid() && column < index.model()->columnCount(index.parent()); ++column) {
         const QString title = index.model()->headerData(column, Qt::Horizontal).toString();
+        // A column without a title, such as the batch brackets of the record list, is not copied.
         if (title.isEmpty()) {
             continue;
         }
         const QModelIndex cell = index.siblingAtColumn(column);
         const QString text = copiedCell(cell);
+        // Only a plain integer counts. A size with a unit or a range of offsets stays text.
         const bool number = isNumberCell(cell) && QString::number(text.toLongLong()) == text;
         titles.push_back(format == Format::Csv ? csv(title) : title);
+        // csvText() puts an apostrophe before what looks like a formula, which a negative number must not get.
         cells.push_back(format == Format::Csv && !number ? csv(text) : text);
         json.key(title.toStdString());
-        number ? json.raw(text.toStdString()) : json.value(text.toStdString());
+        if (number) {
+            json.raw(text.toStdString());
+        } else {
+            json.value(text.toStdString());
+        }
     }
+
     if (format == Format::Json) {
         return QString::fromStdString('{' + object + '}');
     }
@@ -119,6 +133,7 @@ QString ItemMenu::toolTipAt(const QModelIndex& index) const
 {
     const bool clipped =
         view_->sizeHintForIndex(index).width() > (view_->visualRect(index) & view_->viewport()->rect()).width();
+    // A cell with a tool tip of its own is left to Qt. literalToolTip() keeps the text from being read as markup.
     return clipped && index.data(Qt::ToolTipRole).toString().isEmpty() ? literalToolTip(index.data().toString())
                                                                        : QString();
 }
@@ -129,6 +144,7 @@ bool ItemMenu::eventFilter(QObject* watched, QEvent* event)
         const auto* const request = static_cast<QContextMenuEvent*>(event);
         const bool byMouse = request->reason() == QContextMenuEvent::Mouse;
         const QModelIndex index = byMouse ? view_->indexAt(request->pos()) : view_->currentIndex();
+        // The position of a mouse event names a cell only if the event is the viewport's.
         if (index.isValid() && (!byMouse || watched != view_)) {
             popUp(index,
                   view_->viewport()->mapToGlobal(byMouse ? request->pos() : view_->visualRect(index).bottomLeft()));

@@ -12,7 +12,6 @@ namespace ui {
 
 namespace {
 
-constexpr int kHeaderHeight = 34;
 constexpr int kHeaderMargin = 10;
 constexpr int kButtonHeight = 24;
 
@@ -25,16 +24,16 @@ void applySizes(QWidget* widget, const std::function<void()>& apply)
 
 } // namespace
 
-PanelHeader::PanelHeader(QWidget* parent)
+PanelHeader::PanelHeader(QWidget* parent, int barHeight)
     : QWidget(parent)
     , title_(new QLabel(this))
     , row_(layRow(this, {title_}, {kHeaderMargin, 0, kHeaderMargin, 1}, 8))
 {
     setGround(this, Tint::Window, Qt::BottomEdge);
-    applySizes(this, [this] {
+    applySizes(this, [this, barHeight] {
         title_->setFont(bold(secondaryFont()));
-        title_->setFixedHeight(scaled(kHeaderHeight) - 1); // a dock asks its title bar only for a size hint
-        setFixedHeight(scaled(kHeaderHeight));
+        title_->setFixedHeight(scaled(barHeight) - 1); // a dock asks its title bar only for a size hint
+        setFixedHeight(scaled(barHeight));
     });
 }
 

@@ -12,7 +12,10 @@ namespace ui {
 class PanelHeader : public QWidget {
     Q_OBJECT
 public:
-    explicit PanelHeader(QWidget* parent);
+    static constexpr int kUsualHeight = 34;
+    static constexpr int kSlimHeight = 29;
+
+    explicit PanelHeader(QWidget* parent, int barHeight = kUsualHeight);
 
     void setTitle(const QString& title);
     void add(QWidget* widget, int stretch = 0) { row_->addWidget(widget, stretch); }

@@ -64,7 +64,7 @@ void drawButtonPanel(QPainter* painter, const QStyleOption& option, const QWidge
     QColor fill = tints.color(hovered ? Tint::Hover : Tint::Raised);
     QColor border = tints.color(enabled ? Tint::LineStrong : Tint::Line);
     if (hasProperty(widget, "primary") && enabled) {
-        fill = tints.color(Tint::Accent);
+        fill = hasProperty(widget, "destructive") ? tints.foreground(Look::Loss) : tints.color(Tint::Accent);
         if (down || hovered) {
             fill = tints.isDark() ? fill.lighter(down ? 115 : 107) : fill.darker(down ? 125 : 112);
         }

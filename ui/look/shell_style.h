@@ -1,6 +1,7 @@
 #pragma once
 // The look of the window's controls: Fusion drawn flat, in the colours of Tints, with a focus ring of 2 px.
-// A QPushButton with the dynamic property "primary" is the one to press first.
+// A QPushButton with the dynamic property "primary" is the one to press first. With "destructive" as well, it has the
+// colour of a loss.
 
 #include <QProxyStyle>
 

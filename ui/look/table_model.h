@@ -16,11 +16,18 @@ public:
         if (orientation != Qt::Horizontal || section < 0 || section >= columns()) {
             return {};
         }
+
         const Head shown = head(section);
-        return role == Qt::TextAlignmentRole ? QVariant((shown.alignment | Qt::AlignVCenter).toInt())
-               : role == Qt::DisplayRole     ? shown.title
-               : role == Qt::AccessibleTextRole && !shown.spoken.isEmpty() ? shown.spoken
-                                                                           : QVariant();
+        switch (role) {
+        case Qt::TextAlignmentRole:
+            return (shown.alignment | Qt::AlignVCenter).toInt();
+        case Qt::DisplayRole:
+            return shown.title;
+        case Qt::AccessibleTextRole:
+            return shown.spoken.isEmpty() ? QVariant() : QVariant(shown.spoken);
+        default:
+            return {};
+        }
     }
     /// Any text may have changed.
     void retranslate()

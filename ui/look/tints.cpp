@@ -13,7 +13,7 @@ namespace {
 
 using Pair = core::ThemedColour;
 
-constexpr std::array<Pair, 22> kTints = {{
+constexpr std::array<Pair, 24> kTints = {{
     {0xF1F3F6, 0x1B1F26}, // Window
     {0xFFFFFF, 0x14171C}, // Base
     {0xF7F8FA, 0x191D23}, // Alternate
@@ -33,6 +33,8 @@ constexpr std::array<Pair, 22> kTints = {{
     {0xDDEBFA, 0x24384F}, // SegmentActive
     {0xE2DEF5, 0x2C2947}, // EpochA
     {0xCBC3EC, 0x3A355F}, // EpochB
+    {0xFCE9A4, 0x574611}, // Match
+    {0xE3B53B, 0xC9A034}, // MatchBar
     {0x1B5FB8, 0x7FB2F0}, // Series1
     {0xB5470C, 0xFF8A4C}, // Series2
     {0x0A6A5B, 0x7FE3D3}, // Series3

@@ -30,6 +30,8 @@ enum class Tint {
     SegmentActive,
     EpochA,
     EpochB,
+    Match,    // the ground of what a filter found
+    MatchBar, // matches on the timeline
     Series1,
     Series2,
     Series3

@@ -11,7 +11,8 @@ namespace ui {
 
 namespace {
 
-/// Hiding the buttons would move the focus and the layout. One that can be checked shows a state, and stays.
+/// While it exists, the buttons of a widget are not painted. Hiding them would move the focus and the layout. A button
+/// that can be checked shows a state, and stays.
 class ButtonEraser : public QObject {
 public:
     explicit ButtonEraser(const QWidget& part)

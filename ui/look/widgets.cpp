@@ -16,6 +16,7 @@
 namespace ui {
 namespace {
 
+/// An event filter made of a function. It is a child of the widget, which deletes it.
 class EventWatch : public QObject {
 public:
     /// `filter` returns whether it has dealt with the event.

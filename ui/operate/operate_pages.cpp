@@ -1,13 +1,18 @@
+// Plans moves of replicas between the log dirs of one broker, saves the plan as a reassignment file for Kafka's tool,
+// and later shows how far the broker has come. Nothing is moved here.
+//
+// The base class shows a core::Sheet, which is a page of text and tables. After invalidate() it calls work() and runs
+// the returned function on a worker. That function surveys what the log dirs hold (core::Storage), makes or verifies
+// the plan, and words it. The assignment file has the current replica lists, for a cluster without a metadata log. A
+// core::Case is all the files that the user opened, and the scope is the broker or topic that the window is narrowed
+// to.
+
 #include "ui/operate/operate_pages.h"
 
-#include <QElapsedTimer>
 #include <QStringList>
 #include <QStringLiteral>
-#include <QTimer>
 
 #include <algorithm>
-#include <chrono>
-#include <mutex>
 #include <optional>
 
 #include "core/input/log_dir_set.h"
@@ -33,116 +38,35 @@ auto storageSurvey(const Document& document)
         }
     }
     return [opened = document.subject(), dirs](const core::RunContext& context) {
+        // A running broker may have added to the cluster metadata since the document read it.
         const core::Case subject = caughtUp(*opened, context);
         return core::surveyStorage(dirs ? subject.narrowedTo(*dirs) : subject, context);
     };
 }
 
-/// The tables are wide, so their notes go below them instead of beside them.
-core::Sheet withNotesAsDetails(core::Sheet sheet)
-{
-    for (core::SheetTable& table : sheet.tables) {
-        table.caption = sheet.notes.front().paragraphs.front();
-    }
-    if (!sheet.notes.empty() && sheet.notes.front().paragraphs.size() <= 3) {
-        sheet.explanation.insert(sheet.explanation.end(), sheet.notes.front().paragraphs.begin() + 1,
-                                 sheet.notes.front().paragraphs.end());
-        sheet.notes.clear();
-    }
-    return sheet;
-}
-
+/// Makes a plan, or with a `planFile` verifies that one. `goal` is the index in the combo box: the first entry balances
+/// the log dirs, and each further one drains one of them.
 core::Result<core::MovePlan> planOrVerify(const core::Storage& storage, int goal, const std::string& assignmentFile,
                                           const std::string& planFile, const core::RunContext& context)
 {
+    // An empty path gives an empty reassignment, not an error.
     const core::Result<core::Reassignment> current = core::loadReassignment(assignmentFile);
-    const core::Result<core::Reassignment> planned = current ? core::loadReassignment(planFile) : current;
+    if (!current) {
+        return current.error();
+    }
+    const core::Result<core::Reassignment> planned = core::loadReassignment(planFile);
     if (!planned) {
         return planned.error();
     }
-    return planFile.empty()
-               ? core::planMoves(storage, {.drain = goal > 0 ? std::optional<std::size_t>(goal - 1) : std::nullopt,
-                                           .current = current.value()})
-               : core::verifyMoves(storage, planned.value(), current.value(), context);
+
+    if (!planFile.empty()) {
+        return core::verifyMoves(storage, planned.value(), current.value(), context);
+    }
+    const std::optional<std::size_t> drained = goal > 0 ? std::optional<std::size_t>(goal - 1) : std::nullopt;
+    return core::planMoves(storage, {.drain = drained, .current = current.value()});
 }
 
 } // namespace
-
-struct DiskUseView::LastSample {
-    std::mutex mutex;
-    core::Storage storage;
-    QElapsedTimer age;
-};
-
-DiskUseView::DiskUseView(const ViewContext& context, QWidget* parent)
-    : SheetView(context, parent)
-    , watch_(new QCheckBox(controls_))
-{
-    controlRow_->addWidget(watch_);
-    controls_->show();
-    auto* timer = new QTimer(this);
-    timer->setObjectName(QStringLiteral("sampler"));
-    timer->start(std::chrono::seconds(5));
-    connect(timer, &QTimer::timeout, this, [this] {
-        if (last_ != nullptr && isVisible() && isLoaded()) {
-            invalidate();
-        }
-    });
-    connect(watch_, &QCheckBox::toggled, this, [this](bool on) {
-        last_ = on ? std::make_shared<LastSample>() : nullptr;
-        invalidate();
-    });
-    connect(this, &SheetView::partitionChanged, this, [this] { watch_->setChecked(false); });
-}
-
-SheetView::Work DiskUseView::work(const core::SheetQuery& query)
-{
-    return [survey = storageSurvey(context_.document), last = last_,
-            single = query.partition != nullptr](const core::RunContext& context) -> core::Result<core::Sheet> {
-        core::Result<core::Storage> storage = survey(context);
-        if (!storage) {
-            return storage.error();
-        }
-        if (last != nullptr) {
-            const std::scoped_lock lock(last->mutex);
-            if (last->age.isValid()) {
-                core::addGrowth(storage.value(), last->storage, last->age.elapsed());
-            }
-            last->age.start();
-            last->storage = storage.value();
-        }
-        std::stable_partition(storage.value().partitions.begin(), storage.value().partitions.end(),
-                              [](const core::PartitionStorage& each) { return !each.dir.starts_with("__"); });
-        core::Sheet sheet = core::storageSheet(storage.value());
-        std::ranges::reverse(sheet.tables);
-        if (core::SheetTable& partitions = sheet.tables.front(); storage.value().logDirs.size() > 1) {
-            // Only the log dir tells the replicas apart, so it follows the name.
-            std::rotate(partitions.columns.begin() + 1, partitions.columns.end() - 1, partitions.columns.end());
-            for (core::SheetRow& row : partitions.rows) {
-                std::rotate(row.cells.begin() + 1, row.cells.end() - 1, row.cells.end());
-            }
-        }
-        sheet.tables.resize(single ? 1 : sheet.tables.size());
-        return withNotesAsDetails(std::move(sheet));
-    };
-}
-
-void DiskUseView::updateControls()
-{
-    watch_->setText(tr("Measure growth every 5 seconds"));
-}
-
-SheetView::Work AdviceView::work(const core::SheetQuery&)
-{
-    return [survey = storageSurvey(context_.document)](const core::RunContext& context) -> core::Result<core::Sheet> {
-        const core::Result<core::Storage> storage = survey(context);
-        const auto topics = storage ? core::adviseTopics(storage.value(), context) : storage.error();
-        if (!topics) {
-            return topics.error();
-        }
-        return withNotesAsDetails(core::adviceSheet(storage.value(), topics.value()));
-    };
-}
 
 MoveView::MoveView(const ViewContext& context, QWidget* parent)
     : SheetView(context, parent)
@@ -185,6 +109,7 @@ void MoveView::verify(const QString& file)
 
 void MoveView::save(const QString& file)
 {
+    // The button is disabled while a worker may still fill plan_, and if the plan moves nothing.
     if (!save_->isEnabled()) {
         return;
     }
@@ -219,7 +144,8 @@ SheetView::Work MoveView::work(const core::SheetQuery&)
 
 void MoveView::updateControls()
 {
-    QStringList goals = {tr("Balance the log dirs")};
+    QStringList goals = {tr("Balance the log directories")};
+    // The log dirs are known once the document has had its first, quick look at the files.
     if (context_.document.hasGlance()) {
         for (const core::LogDirSet::Member& member : core::logDirsIn(context_.document.glance().opened.directory)) {
             goals << tr("Drain %1").arg(escapedName(member.directory->displayPath("")));
@@ -230,6 +156,7 @@ void MoveView::updateControls()
     goal_->addItems(goals);
     goal_->setCurrentIndex(chosen);
     goal_->setAccessibleName(tr("Goal of the moves"));
+
     assignment_->setText(tr("Load assignment…"));
     assignment_->setToolTip(tr("The output of kafka-topics.sh --describe, if there is no metadata log"));
     save_->setText(tr("Save plan…"));

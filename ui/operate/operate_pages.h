@@ -1,7 +1,6 @@
 #pragma once
-// Disk use, tuning advice and partition moves: tabs that open on demand from the overview and the retention page.
+// Partition moves: a tab that opens on demand from the overview.
 
-#include <QCheckBox>
 #include <QComboBox>
 #include <QFileDialog>
 #include <QPushButton>
@@ -16,33 +15,6 @@
 
 namespace ui {
 
-class DiskUseView : public SheetView {
-    Q_OBJECT
-
-public:
-    DiskUseView(const ViewContext& context, QWidget* parent);
-
-private:
-    struct LastSample;
-
-    Work work(const core::SheetQuery& query) override;
-    void updateControls() override;
-
-    QCheckBox* watch_;
-    std::shared_ptr<LastSample> last_; // null unless watching
-};
-
-class AdviceView : public SheetView {
-    Q_OBJECT
-
-public:
-    using SheetView::SheetView;
-
-private:
-    Work work(const core::SheetQuery& query) override;
-    void updateControls() override {}
-};
-
 class MoveView : public SheetView {
     Q_OBJECT
 
@@ -52,6 +24,7 @@ public:
     void loadAssignment(const QString& file);
     /// Saves the plan that is shown, and from then on shows its progress.
     void save(const QString& file);
+    /// Shows how far the plan in this file has come. Empty: plans anew.
     void verify(const QString& file);
 
 private:

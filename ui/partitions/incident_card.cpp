@@ -1,3 +1,12 @@
+// A card in the Overview's list of incidents. The assessment is the whole answer of a check, a finding is one of its
+// results, and an incident is the findings that have one cause. The same incident can occur in several partitions:
+// `first` is the occurrence that the card shows, and `repeats` has the causes of the others. Like `first.cause` and
+// `findings`, these are indexes into the assessment's findings. `inferred` means that the files do not prove it.
+//
+// The body is built when the card is first unfolded: the proof (`why`), the other partitions, a row of links, a picture
+// of the replicas, and the steps for the user. `withSteps` is false if the list shows the steps of all problems
+// together. A link opens a page of a replica with SelectionModel::visit().
+
 #include "ui/partitions/incident_card.h"
 
 #include <QAbstractButton>
@@ -33,7 +42,25 @@ namespace ui {
 namespace {
 
 constexpr int kIncidentIndent = 56;
-constexpr std::size_t kMostListedFindings = 20;
+
+QString severityCaption(core::Severity severity)
+{
+    switch (severity) {
+    case core::Severity::Fatal:
+        return IncidentCard::tr("FATAL");
+    case core::Severity::Offline:
+        return IncidentCard::tr("OFFLINE");
+    case core::Severity::Loss:
+        return IncidentCard::tr("DATA LOSS");
+    case core::Severity::Wrong:
+        return IncidentCard::tr("WRONG RESULTS");
+    case core::Severity::Degraded:
+        return IncidentCard::tr("DEGRADED");
+    case core::Severity::Info:
+        return IncidentCard::tr("NOTE");
+    }
+    return {};
+}
 
 /// The part of a card that is always shown.
 class IncidentHeader : public QAbstractButton {
@@ -42,22 +69,21 @@ public:
         : QAbstractButton(parent)
         , look_(lookOf(incident.first.severity))
     {
-        const QStringList captions{IncidentCard::tr("FATAL"),     IncidentCard::tr("OFFLINE"),
-                                   IncidentCard::tr("DATA LOSS"), IncidentCard::tr("WRONG RESULTS"),
-                                   IncidentCard::tr("DEGRADED"),  IncidentCard::tr("NOTE")};
-        const QString severity = captions.value(static_cast<int>(incident.first.severity));
+        const QString severity = severityCaption(incident.first.severity);
         QLabel* const caption =
             plainLabel(incident.inferred ? IncidentCard::tr("%1 (inferred)").arg(severity) : severity, this);
         setInk(caption, Tints::current().foreground(look_));
         caption->setFont(bold(smallFont()));
         QLabel* const title = plainLabel(localized(incident.title), this);
         title->setFont(bold(bodyFont()));
+
         auto* const column = layColumn(this, {}, {scaled(kIncidentIndent), scaled(9), scaled(44), scaled(9)}, 1);
         for (QLabel* const label : {caption, title}) {
             label->setAttribute(Qt::WA_TransparentForMouseEvents);
             label->setFocusPolicy(Qt::NoFocus);
             column->addWidget(label);
         }
+
         setCheckable(true);
         setCursor(Qt::PointingHandCursor);
         setFocusPolicy(Qt::TabFocus);
@@ -86,6 +112,8 @@ protected:
 private:
     Look look_;
 };
+
+constexpr std::size_t kMostListedFindings = 20;
 
 } // namespace
 
@@ -118,10 +146,11 @@ void IncidentCard::setUnfolded(bool unfolded)
 
 QAbstractButton* IncidentCard::place() const
 {
+    if (!header_->isChecked()) {
+        return nullptr;
+    }
     auto* const file = findChild<QAbstractButton*>(QStringLiteral("incident.place"));
-    return !header_->isChecked() ? nullptr
-           : file != nullptr     ? file
-                                 : findChild<QAbstractButton*>(QStringLiteral("incident.replicas"));
+    return file != nullptr ? file : findChild<QAbstractButton*>(QStringLiteral("incident.replicas"));
 }
 
 void IncidentCard::makeBody()
@@ -132,7 +161,25 @@ void IncidentCard::makeBody()
     if (!incident_.why.empty()) {
         column->addWidget(plainLabel(joined(incident_.why), body_));
     }
+    addOtherPartitions(*column);
+    QBoxLayout* const links = addLinks(*column);
+    addReplicas(*column, *links);
+    if (withSteps_) {
+        column->addWidget(new StepList(context_, assessment_, incident_.steps, &incident_, body_));
+    }
+
+    // New widgets come last in the window's tab order, but these belong after the header.
+    QWidget* previous = header_;
+    for (QAbstractButton* const button : body_->findChildren<QAbstractButton*>()) {
+        setTabOrder(std::exchange(previous, button), button);
+    }
+}
+
+/// Names the other partitions in which the same incident occurs.
+void IncidentCard::addOtherPartitions(QBoxLayout& column)
+{
     const core::Finding& cause = finding(incident_.first.cause);
+    // The card's own partition is not named again, and the empty name is that of findings without a partition.
     std::unordered_set<std::string> seen{core::lastName(cause.partition()), {}};
     std::vector<core::Text> others;
     for (const std::size_t i : incident_.repeats) {
@@ -143,51 +190,53 @@ void IncidentCard::makeBody()
     }
     if (!others.empty()) {
         const core::Text list = core::listPhrase(others, kMostListedFindings);
-        column->addWidget(
+        column.addWidget(
             plainLabel(localized(core::sentence(CORE_TEXT("core", "Also in %1."), {core::arg::text(list)})), body_));
     }
+}
+
+/// Adds a row of links and returns it: to the file of the cause, to its explanation, and to the other findings.
+QBoxLayout* IncidentCard::addLinks(QBoxLayout& column)
+{
+    const core::Finding& cause = finding(incident_.first.cause);
     auto* const links = new QHBoxLayout;
-    column->addLayout(links);
+    column.addLayout(links);
     if (QWidget* const place = placeLink(cause)) {
         links->addWidget(place);
     }
+
     auto* const explain = new LinkButton(body_, QString::fromStdString(cause.id));
     explain->setToolTip(tr("Explain"));
     explain->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed); // only the path is shortened
     connect(explain, &LinkButton::clicked, this, [this] { showHelp(this, helpTopicOf(this)); });
     links->addWidget(explain);
+
     if (incident_.findings.size() > 1) {
         auto* const more =
             new LinkButton(body_, tr("%Ln finding(s)", nullptr, static_cast<int>(incident_.findings.size())));
         more->setObjectName(QStringLiteral("incident.findings"));
         more->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
         links->addWidget(more);
-        connect(more, &LinkButton::clicked, this, [this, column, more, position = column->count()] {
-            listFindings(*column, position);
+        connect(more, &LinkButton::clicked, this, [this, target = &column, more, position = column.count()] {
+            listFindings(*target, position);
             more->hide();
         });
     }
     links->addStretch(1);
-    addReplicas(*column, *links);
-    if (withSteps_) {
-        column->addWidget(new StepList(context_, assessment_, incident_.steps, &incident_, body_));
-    }
-    // They were made last, but follow the header.
-    QWidget* previous = header_;
-    for (QAbstractButton* const button : body_->findChildren<QAbstractButton*>()) {
-        setTabOrder(std::exchange(previous, button), button);
-    }
+    return links;
 }
 
 /// Null if the finding is about no file that can be shown.
 QWidget* IncidentCard::placeLink(const core::Finding& finding)
 {
     const CaseReplica* const replica = context_.document.caseMap().replicaOf(finding);
+    // There is no replica if the finding is about a broker. A foreign directory has no segments and cannot be opened.
     const bool opens = replica != nullptr && !replica->foreign;
     const bool ofRoot = finding.dir.empty() && core::isRootFile(core::parseFileName(core::lastName(finding.file)).kind);
     if (!opens && !ofRoot) {
         return nullptr;
     }
+
     QString text = escapedName(finding.file.empty() ? finding.dir : core::joinPath(finding.dir, finding.file));
     if (!finding.places.empty()) {
         text = tr("%1, position %2").arg(text, formatCount(finding.places.front().filePos));
@@ -195,6 +244,8 @@ QWidget* IncidentCard::placeLink(const core::Finding& finding)
     auto* const link = new LinkButton(body_, text);
     link->setObjectName(QStringLiteral("incident.place"));
     link->setToolTip(literalToolTip(text));
+
+    // A file in the root of the log directory is shown as bytes. Any other opens the Health page of its replica.
     Selection place = selectionOf(finding, 0, assessment_->findings);
     if (ofRoot) {
         connect(link, &LinkButton::clicked, this, [this, place] {
@@ -213,6 +264,7 @@ QWidget* IncidentCard::placeLink(const core::Finding& finding)
 
 void IncidentCard::listFindings(QBoxLayout& column, int position)
 {
+    // The first finding is the cause, which the card shows already.
     for (const std::size_t i :
          std::span(incident_.findings).subspan(1).first(std::min(incident_.findings.size() - 1, kMostListedFindings))) {
         QLabel* const sentence = plainLabel(localized(finding(i).sentence), body_);
@@ -224,18 +276,22 @@ void IncidentCard::listFindings(QBoxLayout& column, int position)
     }
 }
 
+/// Adds a picture of the replicas, if the check has compared those of this partition.
 void IncidentCard::addReplicas(QBoxLayout& column, QBoxLayout& links)
 {
     const core::Finding& cause = finding(incident_.first.cause);
     const std::string name = core::lastName(cause.partition());
+    // The assessment keeps a comparison only for partitions whose replicas lack offsets or have diverged.
     const auto survey = std::ranges::find(assessment_->replicas, name,
                                           [](const core::SurveyedPartition& each) { return each.partition.name; });
     const auto& all = context_.document.caseMap().replicas;
     const CaseReplica* const own = context_.document.caseMap().replicaOf(cause);
+    // The link opens the replica of the cause. If that has no directory, any other replica of the partition will do.
     const auto any = std::ranges::find(all, name, &CaseReplica::name);
     if (survey == assessment_->replicas.end() || any == all.end() || !core::isProblem(cause)) {
         return;
     }
+
     std::vector<RangeRows::Row> rows;
     for (core::TimelineRow& log : core::comparedRows(*survey, assessment_->accounts)) {
         rows.push_back({std::move(log)});
@@ -243,6 +299,7 @@ void IncidentCard::addReplicas(QBoxLayout& column, QBoxLayout& links)
     auto* const picture = new RangeRows(body_);
     picture->setRows(std::move(rows));
     column.addWidget(picture);
+
     auto* const open = new LinkButton(body_, tr("Open %1").arg(escapedName(name)));
     open->setObjectName(QStringLiteral("incident.replicas"));
     open->setFixedWidth(std::min(open->sizeHint().width(), scaled(170)));

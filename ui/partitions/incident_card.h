@@ -21,7 +21,7 @@ public:
                  const core::CaseIncident& incident, bool withSteps, QWidget* parent);
 
     QAbstractButton* header() const { return header_; }
-    /// Leads to the file of its cause, or else to the replicas. Null while it is folded, and if there is neither.
+    /// The link to the file of the cause, or else to the replicas. Null while the card is folded, or has neither.
     QAbstractButton* place() const;
     void setUnfolded(bool unfolded);
 
@@ -31,6 +31,8 @@ protected:
 private:
     const core::Finding& finding(std::size_t index) const { return assessment_->findings[index]; }
     void makeBody();
+    void addOtherPartitions(QBoxLayout& column);
+    QBoxLayout* addLinks(QBoxLayout& column);
     QWidget* placeLink(const core::Finding& finding);
     void addReplicas(QBoxLayout& column, QBoxLayout& links);
     void listFindings(QBoxLayout& column, int position);

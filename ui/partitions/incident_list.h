@@ -21,11 +21,14 @@ class IncidentList : public QScrollArea {
 public:
     IncidentList(const ViewContext& context, QWidget* parent);
 
-    /// From the document.
+    /// Builds the list anew from the document's assessment.
     void refresh();
     const QList<IncidentCard*>& cards() const { return cards_; }
 
 private:
+    void takeAssessment();
+    void replaceContent();
+    void chooseUnfolded(const std::vector<const core::CaseIncident*>& listed, bool areProblems);
     void addState(const core::Verdict& verdict, std::span<const core::CaseIncident* const> notes);
     void addCards(std::span<const core::CaseIncident* const> incidents, int position);
     void addMore(std::vector<const core::CaseIncident*> incidents, const QString& text);
@@ -38,7 +41,7 @@ private:
     QBoxLayout* column_ = nullptr;
     QList<IncidentCard*> cards_;
     const core::CaseIncident* unfolded_ = nullptr; // in assessment_
-    bool oneList_ = false;                         // the steps of the problems follow their cards
+    bool oneList_ = false;                         // the problems share one list of steps below all cards
 };
 
 } // namespace ui

@@ -1,3 +1,10 @@
+// The timeline of the server logs on the Overview. Each story becomes a lane, with a bar for each run and marks for
+// starts, ends and errors. A story is what all server logs of one broker say together, a run is one life of its
+// process, and a match is all occurrences of one message. A match is fatal if it explains why a run failed.
+//
+// A Look is the colour and icon of a severity, ordered from the worst: Block, Loss, Wrong, Slow, Ok, Info. Here Block
+// marks a failure, Loss a killed broker, Slow another error, Ok a start, and Info any other end.
+
 #include "ui/partitions/log_events.h"
 
 #include <QDateTime>
@@ -29,6 +36,15 @@ QString loggedTime(std::int64_t ms, const char* format)
     return QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::utc()).toString(QString::fromLatin1(format));
 }
 
+/// A tick at midnight shows the date.
+const char* eventTickFormat(std::int64_t ms, bool withSeconds)
+{
+    if (ms % kEventsDayMs == 0) {
+        return "MM-dd";
+    }
+    return withSeconds ? "HH:mm:ss" : "HH:mm";
+}
+
 } // namespace
 
 LogEvents::LogEvents(QWidget* parent)
@@ -40,31 +56,52 @@ LogEvents::LogEvents(QWidget* parent)
     onToolTip(this, [this](const QPoint& place) { return tipAt(place); });
 }
 
-LogEvents::Lane LogEvents::laneOf(const core::LogStory& story)
+QString LogEvents::laneName(const core::LogStory& story)
+{
+    if (story.nodeId) {
+        return tr("Broker %1").arg(*story.nodeId);
+    }
+    return story.ofBroker ? tr("Broker") : tr("Other log");
+}
+
+LogEvents::Mark LogEvents::endOf(const core::LoggedRun& run)
 {
     using End = core::LoggedRun::End;
-    Lane lane{story.nodeId     ? tr("Broker %1").arg(*story.nodeId)
-              : story.ofBroker ? tr("Broker")
-                               : tr("Other log"),
-              story.runs};
+    switch (run.end) {
+    case End::Failed:
+        return {run.to, Look::Block, tr("Failed")};
+    case End::Killed:
+        return {run.to, Look::Loss, tr("Did not shut down")};
+    case End::ShutDown:
+        return {run.to, Look::Info, tr("Shut down")};
+    case End::Unknown:
+        break;
+    }
+    return {run.to, Look::Info, tr("Log ends")};
+}
+
+LogEvents::Lane LogEvents::laneOf(const core::LogStory& story)
+{
+    Lane lane{.name = laneName(story), .runs = story.runs};
+
+    // A known error gets one mark, where it was logged last.
     for (const core::LogMatch& match : story.matches) {
         const bool fatal = core::explainsFailure(match.role);
+        // The time is 0 if it is unknown.
         if (match.last.at.time > 0 && (fatal || match.last.level >= core::LogLevel::Error)) {
             const QString title = localizedSource(match.message->title);
-            lane.marks.push_back({match.last.at.time, fatal ? Look::Block : Look::Slow,
-                                  match.count > 1 ? tr("%1 (%2 times)").arg(title, formatCount(match.count)) : title,
-                                  localized(core::sentenceOf(match.last))});
+            const QString label = match.count > 1 ? tr("%1 (%2 times)").arg(title, formatCount(match.count)) : title;
+            lane.marks.push_back({.time = match.last.at.time,
+                                  .look = fatal ? Look::Block : Look::Slow,
+                                  .label = label,
+                                  .quote = localized(core::sentenceOf(match.last))});
         }
     }
+
+    // The latest run comes first, so that its marks get the room where equal ones collide.
     for (auto run = story.runs.rbegin(); run != story.runs.rend(); ++run) {
-        lane.marks.push_back({run->to,
-                              run->end == End::Failed   ? Look::Block
-                              : run->end == End::Killed ? Look::Loss
-                                                        : Look::Info,
-                              run->end == End::Failed     ? tr("Failed")
-                              : run->end == End::Killed   ? tr("Did not shut down")
-                              : run->end == End::ShutDown ? tr("Shut down")
-                                                          : tr("Log ends")});
+        lane.marks.push_back(endOf(*run));
+        // Otherwise the log begins in the middle of the run.
         if (run->started) {
             lane.marks.push_back({run->from, Look::Ok, tr("Started")});
         }
@@ -89,13 +126,15 @@ void LogEvents::setStories(const std::vector<const core::LogStory*>& stories)
             std::vector<Mark> inOrder = lane.marks;
             std::ranges::stable_sort(inOrder, {}, &Mark::time);
             std::ranges::transform(inOrder, std::back_inserter(spoken), describe);
+            // The first run can begin before the first mark, because a run without a logged start has no mark there.
             const std::int64_t first =
                 std::min(inOrder.front().time, lane.runs.empty() ? INT64_MAX : lane.runs[0].from);
             range_ = {std::min(range_.from, first), std::max(range_.to, inOrder.back().time + 1)};
             lanes_.push_back(std::move(lane));
         }
     }
-    setAccessibleName(tr("Events in the brokers' logs"));
+
+    setAccessibleName(tr("Events in the server logs"));
     setAccessibleDescription(spoken.join(u'\n'));
     setFixedHeight(laneRect(lanes_.size()).top() + scaled(8));
     setVisible(!lanes_.empty());
@@ -122,15 +161,17 @@ void LogEvents::paintAxis(QPainter& painter) const
     painter.setPen(tints.color(Tint::Text));
     painter.drawText(QRect(scaled(16), 0, width(), scaled(kEventsAxis)), Qt::AlignVCenter,
                      loggedTime(range_.from, "yyyy-MM-dd"));
+
     painter.setFont(smallFont());
     painter.setPen(tints.color(Tint::Text2));
     for (const std::int64_t time : ticks) {
+        // The labels have no milliseconds, so ticks within one second would all read the same.
         if (time % 1000 != 0) {
             continue;
         }
         const int x = qRound(scale().pixelOf(time));
         painter.fillRect(x, scaled(kEventsAxis - 5), 1, height(), tints.color(Tint::Line));
-        const char* const format = time % kEventsDayMs == 0 ? "MM-dd" : seconds ? "HH:mm:ss" : "HH:mm";
+        const char* const format = eventTickFormat(time, seconds);
         painter.drawText(QRect(x - scaled(40), 0, scaled(80), scaled(kEventsAxis)), Qt::AlignCenter,
                          loggedTime(time, format));
     }
@@ -140,6 +181,8 @@ void LogEvents::paintMarks(QPainter& painter, const Lane& lane, const QRect& are
 {
     const Tints tints = Tints::current();
     const int side = scaled(14);
+
+    // All signs get their places first, and the labels take the room that is left.
     QRegion taken(0, 0, scaled(kEventsLeft) - side, height());
     std::vector<std::pair<const Mark*, QRect>> shown;
     for (const Mark& mark : lane.marks) {
@@ -149,8 +192,9 @@ void LogEvents::paintMarks(QPainter& painter, const Lane& lane, const QRect& are
             shown.emplace_back(&mark, sign);
         }
     }
+
     for (const auto& [mark, sign] : shown) {
-        if (mark->look == Look::Loss) { // its glyph would claim that data was lost
+        if (mark->look == Look::Loss) { // a killed broker: the glyph of this look would claim that data was lost
             icon(QStringLiteral("close"), Tint::Series2).paint(&painter, sign);
         } else if (mark->look < Look::Ok) {
             painter.drawPixmap(sign.topLeft(), glyph(mark->look, side, devicePixelRatioF()));
@@ -158,6 +202,7 @@ void LogEvents::paintMarks(QPainter& painter, const Lane& lane, const QRect& are
             icon(mark->look == Look::Ok ? QStringLiteral("play") : QStringLiteral("stop"), Tint::Text2)
                 .paint(&painter, sign);
         }
+
         const int length = painter.fontMetrics().horizontalAdvance(mark->label) + scaled(8);
         for (const int left : {sign.right() + 1, sign.left() - length}) { // what fits nowhere is in the tool tip
             if (const QRect label(left, area.top(), length, area.height());

@@ -16,7 +16,7 @@ class LogEvents : public QWidget {
 public:
     explicit LogEvents(QWidget* parent);
 
-    /// Hidden unless one of them has times.
+    /// The widget is hidden unless one of the logs has an event with a time.
     void setStories(const std::vector<const core::LogStory*>& stories);
 
 protected:
@@ -35,6 +35,8 @@ private:
         std::vector<Mark> marks = {}; // the worst first, because those get the room for their labels
     };
 
+    static QString laneName(const core::LogStory& story);
+    static Mark endOf(const core::LoggedRun& run);
     static Lane laneOf(const core::LogStory& story);
     static QString describe(const Mark& mark);
     TimelineScale scale() const;

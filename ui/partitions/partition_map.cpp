@@ -1,3 +1,9 @@
+// The table of partitions on the Overview: a row for each partition and a column for each broker. The model decides
+// what a cell says, and this file paints it and sets the widths. The name column takes the room that the tiles leave.
+//
+// A Look is the colour and icon of a replica's worst finding, and the looks before Ok are those of problems. An absent
+// replica is one that the broker should have but does not. A line separates the rows of different topics.
+
 #include "ui/partitions/partition_map.h"
 
 #include <QEvent>
@@ -17,9 +23,9 @@ namespace ui {
 namespace {
 
 constexpr int kMapNameWidth = 190;
-constexpr int kMapRowHeight = 29;
+constexpr int kMapRowHeight = 27;
 
-/// Drawn, because not every font has one.
+/// The sign of the leader. It is drawn, because not every font has a star.
 void drawStar(QPainter& painter, const QPointF& centre, const QColor& colour)
 {
     QPolygonF points;
@@ -32,6 +38,24 @@ void drawStar(QPainter& painter, const QPointF& centre, const QColor& colour)
     painter.drawPolygon(points);
 }
 
+/// A replica with a finding has that finding's colours. One that is absent is only a dashed outline.
+void drawTileGround(QPainter& painter, const QRect& tile, Look look, bool isAbsent, Tint plain)
+{
+    const Tints tints = Tints::current();
+    if (isAbsent) {
+        painter.setBrush(QBrush());
+    } else {
+        painter.setBrush(look == Look::Ok ? tints.color(plain) : tints.background(look));
+    }
+    if (look == Look::Ok) {
+        painter.setPen(QPen(Qt::NoPen));
+    } else {
+        painter.setPen(QPen(tints.foreground(look), 1.3, isAbsent ? Qt::DashLine : Qt::SolidLine));
+    }
+    painter.drawRoundedRect(QRectF(tile).adjusted(0.5, 0.5, -0.5, -0.5), kCornerRadius, kCornerRadius);
+}
+
+/// The first column has the name of the partition, and each other one a tile for a replica.
 class TileDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -39,9 +63,11 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
         const Tints tints = Tints::current();
+        // A replica has no look until it has been checked. Its tile is then plain, in another tint than a healthy one.
         const QVariant known = index.data(PartitionsModel::kLookRole);
         const Look look = known.isValid() ? static_cast<Look>(known.toInt()) : Look::Ok;
         const QVariant absent = index.data(PartitionsModel::kAbsentRole); // only a tile has this role
+
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
         if (option.state.testFlag(QStyle::State_Selected)) {
@@ -50,15 +76,11 @@ public:
         if (index.data(PartitionsModel::kNewTopicRole).toBool()) {
             painter->fillRect(QRect(option.rect.topLeft(), QSize(option.rect.width(), 1)), tints.color(Tint::Line));
         }
+
         const QRect tile = option.rect.adjusted(2, 3, -3, -2);
         QRect text = tile.adjusted(scaled(index.column() == 0 ? 12 : 6), 0, -scaled(6), 0);
         if (absent.isValid()) {
-            const QColor plain = tints.color(known.isValid() ? Tint::Hover : Tint::Alternate);
-            painter->setBrush(absent.toBool() ? QBrush() : look == Look::Ok ? plain : tints.background(look));
-            painter->setPen(look == Look::Ok
-                                ? QPen(Qt::NoPen)
-                                : QPen(tints.foreground(look), 1.3, absent.toBool() ? Qt::DashLine : Qt::SolidLine));
-            painter->drawRoundedRect(QRectF(tile).adjusted(0.5, 0.5, -0.5, -0.5), kCornerRadius, kCornerRadius);
+            drawTileGround(*painter, tile, look, absent.toBool(), known.isValid() ? Tint::Hover : Tint::Alternate);
             const int side = scaled(15);
             if (look != Look::Ok) {
                 painter->drawPixmap(text.left(), tile.top() + (tile.height() - side) / 2,
@@ -68,10 +90,14 @@ public:
                 drawStar(*painter, QPointF(text.right() - scaled(4), QRectF(tile).center().y()),
                          tints.color(Tint::Text2));
             }
+            // Followers leave room for the star too, so that the offsets line up. The role is unset if there is only
+            // one broker, or if the row sums up several partitions.
             text.setRight(text.right() - (index.data(PartitionsModel::kLeaderRole).isValid() ? scaled(14) : 0));
         }
-        painter->setFont(look < Look::Ok ? bold(secondaryFont()) : secondaryFont());
-        painter->setPen(tints.color(look < Look::Ok ? Tint::Text : Tint::Text2));
+
+        const bool hasProblem = look < Look::Ok;
+        painter->setFont(hasProblem ? bold(secondaryFont()) : secondaryFont());
+        painter->setPen(tints.color(hasProblem ? Tint::Text : Tint::Text2));
         painter->drawText(text, index.data(Qt::TextAlignmentRole).toInt() | Qt::TextDontClip,
                           painter->fontMetrics().elidedText(index.data().toString(), Qt::ElideMiddle, text.width()));
         painter->restore();
@@ -109,6 +135,7 @@ int PartitionMap::tileWidth(int column) const
     const auto* const partitions = static_cast<const PartitionsModel*>(model());
     const int header = metrics.horizontalAdvance(model()->headerData(column, Qt::Horizontal).toString());
     const int number = metrics.horizontalAdvance(QLocale().toString(partitions->highestEnd()));
+    // A tile has room for the title of its column, and for the highest log end offset beside the icon and the star.
     return std::max({scaled(window()->width() < scaled(1200) ? 98 : 116), header + scaled(24), number + scaled(52)});
 }
 
@@ -123,6 +150,7 @@ int PartitionMap::naturalWidth() const
 
 void PartitionMap::fit()
 {
+    verticalHeader()->setMinimumSectionSize(scaled(kMapRowHeight));
     verticalHeader()->setDefaultSectionSize(scaled(kMapRowHeight));
     int rest = viewport()->width();
     for (int column = 1; column < model()->columnCount(); ++column) {

@@ -1,3 +1,11 @@
+// A step is one thing for the user to do: a text, and perhaps a command. Each gets a row with its number, perhaps a
+// button that opens a repair plan, its text, perhaps a button for another page or a new check, and its command.
+//
+// The assessment is the whole answer of a check, and an incident is those of its findings that have one cause.
+// `first.cause` and `first.fix` index the finding that explains the others and the one whose fix comes first. A step
+// has `repair` if its command is `seglens repair`, and `loses` says what its command loses. It isShared() if it belongs
+// to the whole procedure, such as stopping a broker. A copy is another replica's directory, to restore batches from.
+
 #include "ui/partitions/step_list.h"
 
 #include <QBoxLayout>
@@ -61,6 +69,7 @@ void visitAnd(const ViewContext& context, const std::string& dir, const QString&
     QObject::connect(
         &document, &Document::glanceReady, &context.pages,
         [&document, dir, next = std::move(next)] {
+            // glanceReady() follows every move, and the user may have gone elsewhere meanwhile.
             if (document.place() == decodedName(dir)) {
                 next();
             }
@@ -94,9 +103,11 @@ StepList::StepList(const ViewContext& context, SharedAssessment assessment, std:
     , incident_(incident)
 {
     QBoxLayout* const column = layColumn(this, {}, {0, scaled(3), 0, 0}, scaled(8));
+    // No repair can be planned in an archive or in memory, or while a broker runs on the files.
     if (context.document.isOnDisk() && !context.document.isLive()) {
         needy_ = partitionsNeedingReplica(*assessment_);
     }
+
     int number = 0;
     for (auto step = steps.begin(); step != steps.end();) {
         // The same step in several places is worded once.
@@ -118,28 +129,16 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
     const core::Step& step = places.front();
     QBoxLayout* const row = layRow(nullptr, {}, {}, scaled(8));
     column.addLayout(row);
+
+    // In the list for several incidents, a step begins with its partition, unless its text names that already.
     QString text = localized(core::sentenceOf(step));
     if (const QString name = escapedName(core::lastName(step.partition));
         incident_ == nullptr && places.size() == 1 && !step.isShared() && !text.contains(name)) {
         text = localized(core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(core::lastName(step.partition)),
                                                                       core::arg::text(core::sentenceOf(step))}));
     }
-    const bool ofCopy = step.takesCopy && context_.document.isOnDisk() && !context_.document.isLive();
-    if (ofCopy || leadsToReplica(step)) {
-        needy_.erase(core::lastName(step.partition));
-        row->addWidget(planButton(step, tr("Add a replica…")), 0, Qt::AlignTop);
-        text = ofCopy ? tr("If another broker or a backup has %1, add a copy of it to the plan.")
-                            .arg(escapedName(core::lastName(step.partition)))
-                      : text;
-    } else if (step.repair != nullptr) {
-        const auto [first, rest] = splitSentence(text);
-        const bool fits = isRoomy(*this) && fontMetrics().horizontalAdvance(first) < scaled(330);
-        row->addWidget(planButton(step, fits                      ? first + u'…'
-                                        : step.repair->acceptLoss ? tr("Review the loss…")
-                                                                  : tr("Plan repair…")),
-                       0, Qt::AlignTop);
-        text = fits ? rest : text;
-    }
+
+    text = addPlanButton(*row, step, text);
     QLabel* const label = plainLabel(text, this);
     label->setContentsMargins(0, scaled(5), 0, scaled(4)); // its first line is beside the number
     label->setAlignment(Qt::AlignTop);
@@ -148,9 +147,11 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
     if (helper != nullptr) {
         row->addWidget(helper, 0, Qt::AlignTop);
     }
-    // The records are only shown here. The command exports them byte for byte.
-    if (step.repair != nullptr || (ofCopy && !step.command.empty()) ||
-        (helper != nullptr && helper->objectName() != u"step.records")) {
+
+    // If a button does what the command does, a copy button is enough. "Show records" does not count, because the
+    // command exports the records byte for byte.
+    const bool helperDoesIt = helper != nullptr && helper->objectName() != u"step.records";
+    if (step.repair != nullptr || (restoresFromCopy(step) && !step.command.empty()) || helperDoesIt) {
         row->addWidget(copyButton(step.command, this), 0, Qt::AlignTop);
         return;
     }
@@ -161,14 +162,50 @@ void StepList::addStep(QBoxLayout& column, std::span<const core::Step> places)
     }
 }
 
-/// It is advice in words about records that only another replica can bring back.
+/// Adds a button that opens a plan, if the step has one. Returns the text that belongs beside it.
+QString StepList::addPlanButton(QBoxLayout& row, const core::Step& step, const QString& text)
+{
+    const bool fromCopy = restoresFromCopy(step);
+    if (fromCopy || leadsToReplica(step)) {
+        // From here on, leadsToReplica() is false for this partition, so later advice does not repeat the button.
+        needy_.erase(core::lastName(step.partition));
+        row.addWidget(planButton(step, tr("Add a replica…")), 0, Qt::AlignTop);
+        return fromCopy ? tr("If another broker or a backup has %1, add a copy of it to the plan.")
+                              .arg(escapedName(core::lastName(step.partition)))
+                        : text;
+    }
+    if (step.repair == nullptr) {
+        return text;
+    }
+
+    // If there is room, the first sentence is the button's label.
+    const auto [first, rest] = splitSentence(text);
+    if (isRoomy(*this) && fontMetrics().horizontalAdvance(first) < scaled(330)) {
+        row.addWidget(planButton(step, first + u'…'), 0, Qt::AlignTop);
+        return rest;
+    }
+    row.addWidget(planButton(step, step.repair->acceptLoss ? tr("Review the loss…") : tr("Plan repair…")), 0,
+                  Qt::AlignTop);
+    return text;
+}
+
+/// Whether the step restores from a copy that the user names, and the open files can be repaired.
+bool StepList::restoresFromCopy(const core::Step& step) const
+{
+    return step.takesCopy && context_.document.isOnDisk() && !context_.document.isLive();
+}
+
+/// Whether the step is advice without a command, about records that only another replica can bring back.
 bool StepList::leadsToReplica(const core::Step& step) const
 {
+    // `Own` is plain advice, and `Hold` says that no broker may start yet. A step that `needsCluster` comes after the
+    // brokers have started.
     const auto isInWords = [](const core::Step& each) {
         const bool isAdvice = each.kind == core::StepSpec::Own || each.kind == core::StepSpec::Hold;
         return isAdvice && each.command.empty() && !each.needsCluster;
     };
     const auto showsLoss = [&](std::size_t incident) {
+        // An inferred cause is one that the files do not prove.
         const core::CaseIncident& own = assessment_->incidents.at(incident);
         // The advice for an inference begins with how to confirm it, which is no place for the button.
         const bool confirms = assessment_->findings[own.first.cause].inferred &&
@@ -180,15 +217,24 @@ bool StepList::leadsToReplica(const core::Step& step) const
            std::ranges::any_of(step.incidents, showsLoss);
 }
 
-/// Opens the plan of this step's command, or else of its partition. Only the user ticks the last stage.
+/// Opens the plan of this step's command, or else of its partition. The plan opens without the step's consent to lose
+/// records, which only the user can give.
 QPushButton* StepList::planButton(const core::Step& step, const QString& text)
 {
     const auto open = [this, request = step.repair, partition = step.partition] {
-        request != nullptr ? context_.pages.planRepair(withChoices(*request, {}, false))
-                           : context_.pages.planRepairOf(std::vector(partition.empty() ? 0U : 1U, partition));
+        if (request != nullptr) {
+            context_.pages.planRepair(withChoices(*request, {}, /*givesUp=*/false));
+        } else if (partition.empty()) {
+            // An empty list plans for everything that was opened.
+            context_.pages.planRepairOf(std::vector<std::string>());
+        } else {
+            context_.pages.planRepairOf(std::vector<std::string>{partition});
+        }
     };
     QPushButton* const button = newButton(this, step.repair != nullptr ? "step.plan" : "step.replica", open);
     button->setText(QString(text).replace(u'&', QStringLiteral("&&")));
+
+    // Only the first button of the list stands out.
     if (!std::exchange(hasPrimaryButton_, true)) {
         button->setIcon(icon(QStringLiteral("wrench"), Tint::OnAccent));
         button->setProperty("primary", true);
@@ -197,7 +243,7 @@ QPushButton* StepList::planButton(const core::Step& step, const QString& text)
     return button;
 }
 
-/// For a command that is no repair. Null unless the window can help with it.
+/// The button for a step that is no repair. Null unless the window can help with the step.
 QPushButton* StepList::helperButton(const core::Step& step)
 {
     const auto made = [this](const char* name, const QString& text, const std::function<void()>& pressed) {
@@ -208,15 +254,18 @@ QPushButton* StepList::helperButton(const core::Step& step)
     const auto trigger = [this](const char* id) {
         return [action = context_.actions.action(QString::fromLatin1(id))] { action->trigger(); };
     };
+
     if (step.kind == core::StepSpec::Check || step.kind == core::StepSpec::Recheck) {
         return made("step.check", tr("Check now"), trigger("file.reload"));
     }
     if (step.kind == core::StepSpec::Groups) {
         return made("step.groups", tr("Show groups"), trigger("view.groups"));
     }
-    const core::Finding& fix =
-        assessment_
-            ->findings[(incident_ != nullptr ? *incident_ : assessment_->incidents.at(step.incidents.at(0))).first.fix];
+
+    // The records that a step exports can be shown, if their replica is among the open files.
+    const core::CaseIncident& incident =
+        incident_ != nullptr ? *incident_ : assessment_->incidents.at(step.incidents.at(0));
+    const core::Finding& fix = assessment_->findings[incident.first.fix];
     const std::optional<core::TextArg> from = core::factOf(fix, "offset");
     if (step.kind != core::StepSpec::Export || !from || context_.document.caseMap().find(fix.partition()) == nullptr) {
         return nullptr;

@@ -1,5 +1,6 @@
 #pragma once
-// Numbered steps. One that Seglens can do is a button, and every command can be copied.
+// The numbered steps that resolve an incident. A step that Seglens can do gets a button, and every command can be
+// copied.
 
 #include <QWidget>
 
@@ -19,7 +20,10 @@ public:
              const core::CaseIncident* incident, QWidget* parent);
 
 private:
+    /// `places` is one step, repeated for each place where it is needed.
     void addStep(QBoxLayout& column, std::span<const core::Step> places);
+    QString addPlanButton(QBoxLayout& row, const core::Step& step, const QString& text);
+    bool restoresFromCopy(const core::Step& step) const;
     bool leadsToReplica(const core::Step& step) const;
     QPushButton* planButton(const core::Step& step, const QString& text);
     QPushButton* helperButton(const core::Step& step);
@@ -31,7 +35,7 @@ private:
     bool hasPrimaryButton_ = false;
 };
 
-/// Its window has room for a whole sentence on a button.
+/// Whether the widget's window has room for a whole sentence on a button.
 bool isRoomy(const QWidget& widget);
 /// A command that the user has to run, with a button that copies it.
 QWidget* commandLine(const std::string& command, QWidget* parent);

@@ -1,3 +1,9 @@
+// Shows what a repair does to a log. An account (core::Account) says what became of every offset of one replica, as
+// ranges with a state such as readable, corrupt or missing. Its sum is the number of offsets in each state, which the
+// legend below the bar lists. paintEvent() sets up the axis, and BarPainter draws the ranges on it.
+// A range's fate decides its colours. It is the state together with `unless`, which names what might still explain
+// missing offsets: compaction, or an incomplete copy. `inferred` means that the state is likely, but not proven.
+
 #include "ui/plan/account_bar.h"
 
 #include <QPainter>
@@ -21,6 +27,8 @@ constexpr int kBarHeight = 28;
 constexpr int kDeletedWidth = 110;
 constexpr int kNarrowestDamage = 7;
 
+/// Paints in three layers: the records that are kept, as boxes for their segments; the other ranges on top, each wide
+/// enough to be seen; and the labels, which go inside their range, or beside it if nothing else has taken that room.
 class BarPainter {
 public:
     BarPainter(QPainter& painter, const QRectF& band, std::function<double(std::int64_t)> pixelOf)
@@ -38,43 +46,36 @@ public:
                 paintKept(range, bases);
             }
         }
-        std::vector<std::pair<QRectF, const core::AccountRange*>> painted;
+
+        struct PaintedRange {
+            QRectF box;
+            const core::AccountRange* range = nullptr;
+        };
+        std::vector<PaintedRange> painted;
         for (const core::AccountRange& range : account.ranges) {
             const QRectF box = boxOf(range.offsets, scaled(kNarrowestDamage));
-            // Skipping those that another one covers keeps the work in proportion to the width.
-            const bool covered = !painted.empty() && box.right() < painted.back().first.right() + 2;
+            // Ranges that the previous box covers are skipped, which keeps the work in proportion to the width. Deleted
+            // offsets lie before the axis, where paintEvent() draws them.
+            const bool covered = !painted.empty() && box.right() < painted.back().box.right() + 2;
             if (!isKept(range) && range.state != core::OffsetState::Deleted && !box.isNull() && !covered) {
                 paintFate(painter_, box, {range.state, range.unless});
-                painted.emplace_back(box, &range);
+                painted.push_back({box, &range});
                 taken_.push_back(box);
             }
         }
-        for (const auto& [box, range] : painted) {
-            const std::int64_t size = range->offsets.size();
-            const QString text =
-                localized(range->state == core::OffsetState::GivenUp
-                              ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(size)})
-                              : core::partPhrase(account, {range->state, range->unless, size, range->inferred}));
-            const QColor ink = inkOf({range->state, range->unless});
-            if (const QString count = formatCount(size); widthOf(count) + 8 < box.width()) {
-                const QString& words = widthOf(text) + 8 < box.width() ? text : count;
-                QRectF ground(0, 0, widthOf(words) + 6, scaled(16));
-                ground.moveCenter(box.center());
-                if (range->state == core::OffsetState::Corrupt) { // no hatching runs through the text
-                    drawRounded(&painter_, ground, Qt::NoPen, Tints::current().color(Tint::Base), 3);
-                }
-                drawElided(&painter_, box, words, font_, ink, Qt::AlignHCenter);
-            } else if (const QRectF beside(box.right() + 5, box.top(), widthOf(text), box.height()); take(beside)) {
-                writeOnLog(beside, text, ink);
-            }
+
+        for (const PaintedRange& each : painted) {
+            paintLabel(account, *each.range, each.box);
         }
     }
 
+    /// Puts a tick on the offsets, with `text` if there is room.
     void markRecovered(core::OffsetSpan offsets, const QString& text)
     {
         const QRectF box = boxOf(offsets, 1);
         const double side = scaled(16);
         const double left = std::min(box.center().x() - side / 2, band_.right() - side - 2);
+        // `mark` is the tick alone, and `whole` the tick with its text. Both are kept inside the band.
         QRectF mark(std::max(band_.left() + 2, left), band_.top(), side, band_.height());
         QRectF whole = mark.adjusted(0, 0, widthOf(text) + 4, 0);
         whole.moveRight(std::min(whole.right(), band_.right() - 2));
@@ -83,6 +84,7 @@ public:
         if (box.isNull()) {
             return;
         }
+
         if (take(wanted)) {
             mark.moveLeft(wanted.left());
             writeOnLog(wanted.adjusted(side + 4, 0, 0, 0), text, Tints::current().foreground(Look::Ok));
@@ -94,6 +96,8 @@ public:
     }
 
 private:
+    // Present offsets are in a file that was not read. Compacted ones are no loss, so they are drawn as part of the
+    // log.
     static bool isKept(const core::AccountRange& range)
     {
         return range.state == core::OffsetState::Readable || range.state == core::OffsetState::Present ||
@@ -101,6 +105,30 @@ private:
     }
 
     double widthOf(const QString& text) const { return QFontMetricsF(font_).horizontalAdvance(text) + 2; }
+
+    /// Inside the box goes the whole label or only its number. If neither fits, the label goes to its right.
+    void paintLabel(const core::Account& account, const core::AccountRange& range, const QRectF& box)
+    {
+        const std::int64_t size = range.offsets.size();
+        // GivenUp: a repair announces the loss of these offsets.
+        const QString text =
+            localized(range.state == core::OffsetState::GivenUp
+                          ? core::sentence(CORE_TEXT("core", "%1 lost"), {core::arg::count(size)})
+                          : core::partPhrase(account, {range.state, range.unless, size, range.inferred}));
+        const QColor ink = inkOf({range.state, range.unless});
+
+        if (const QString count = formatCount(size); widthOf(count) + 8 < box.width()) {
+            const QString& words = widthOf(text) + 8 < box.width() ? text : count;
+            QRectF ground(0, 0, widthOf(words) + 6, scaled(16));
+            ground.moveCenter(box.center());
+            if (range.state == core::OffsetState::Corrupt) { // no hatching runs through the text
+                drawRounded(&painter_, ground, Qt::NoPen, Tints::current().color(Tint::Base), 3);
+            }
+            drawElided(&painter_, box, words, font_, ink, Qt::AlignHCenter);
+        } else if (const QRectF beside(box.right() + 5, box.top(), widthOf(text), box.height()); take(beside)) {
+            writeOnLog(beside, text, ink);
+        }
+    }
 
     /// No border of a segment runs through the text.
     void writeOnLog(const QRectF& box, const QString& text, const QColor& ink)
@@ -127,25 +155,34 @@ private:
         if (box.isNull()) {
             return;
         }
-        // What a correction or a copy has joined is one stretch.
-        stretch_ = !stretch_.isNull() && box.left() < stretch_.right() + 2 ? stretch_ : box;
+
+        // Neighbouring ranges, such as those that a correction or a copy has joined, continue one box.
+        const bool continuesBox = !openBox_.isNull() && box.left() < openBox_.right() + 2;
+        if (!continuesBox) {
+            openBox_ = box;
+        }
         const auto draw = [this](double right) {
-            stretch_.setRight(right);
-            paintFate(painter_, stretch_, {core::OffsetState::Readable});
+            openBox_.setRight(right);
+            paintFate(painter_, openBox_, {core::OffsetState::Readable});
         };
+
+        // A new box begins with each segment, unless the last one would be too narrow.
         for (auto base = std::ranges::lower_bound(bases, range.offsets.from.value);
              base != bases.end() && *base < range.offsets.to.value; ++base) {
-            if (const double at = pixelOf_(*base); at > stretch_.left() + scaled(12) && at < box.right()) {
+            if (const double at = pixelOf_(*base); at > openBox_.left() + scaled(12) && at < box.right()) {
                 draw(at - 1);
-                stretch_.setLeft(at);
+                openBox_.setLeft(at);
             }
         }
-        if (box.right() >= drawnTo_ + 1) {
-            draw(drawnTo_ = box.right());
+
+        if (box.right() >= drawnTo_ + 1) { // many ranges can share one pixel
+            drawnTo_ = box.right();
+            draw(drawnTo_);
         }
-        stretch_.setRight(box.right());
+        openBox_.setRight(box.right());
     }
 
+    /// Reserves the room for a label if it is free.
     bool take(const QRectF& box)
     {
         const bool free = box.right() <= band_.right() &&
@@ -160,7 +197,7 @@ private:
     QRectF band_;
     std::function<double(std::int64_t)> pixelOf_;
     QFont font_ = bold(smallFont());
-    QRectF stretch_;
+    QRectF openBox_; // the box of kept records that is being extended
     double drawnTo_ = 0;
     std::vector<QRectF> taken_;
 };
@@ -212,6 +249,8 @@ void AccountBar::paintEvent(QPaintEvent*)
     const double height = scaled(kBarHeight);
     drawElided(&painter, QRectF(scaled(12), top, gutter - scaled(14), height), content_.caption, bold(smallFont()),
                Tints::current().color(Tint::Text));
+
+    // Offsets below the log start offset get a box of fixed width before the axis.
     const bool deleted = content_.account.logStart() > core::Offset{};
     const double left = gutter + (deleted ? scaled(kDeletedWidth) : 0);
     TimelineScale scale(content_.offsets, left, std::max(1.0, width() - left - scaled(14)));
@@ -226,6 +265,8 @@ void AccountBar::paintEvent(QPaintEvent*)
             bases.push_back(segment.base);
         }
     }
+
+    // A timeline that is zoomed in on later offsets does not show the start of the log.
     if (deleted && atStart && scale.left() > gutter + 3) {
         paintFate(painter, QRectF(gutter, top, scale.left() - gutter - 3, height), {core::OffsetState::Deleted});
     }

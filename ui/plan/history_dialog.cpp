@@ -182,7 +182,7 @@ QString HistoryDialog::sentence() const
         return {};
     }
     if (known == nullptr) {
-        return tr("Checking whether it can be undone");
+        return tr("Checking whether the change can be undone");
     }
     if (change->state == State::Undone) {
         return known->undo ? localized(*known->undo) : tr("The files were restored to their state before the change.");

@@ -1,3 +1,10 @@
+// Plans a repair across brokers. A case (core::Case) is all that the user has opened: log dirs, their brokers and their
+// settings. The partitions in view are those to check and repair, and the rest is only context. makeCasePlan()
+// 1. reuses the window's check of the case (`source.found`), unless files have changed since;
+// 2. lets the core make one plan for each log dir, and collects in `notes` what it finds out on the way;
+// 3. returns these as `parts`, which are executed, and joined as `plan`, which is shown. `earlier` is the newest change
+// of these log dirs that can still be undone.
+
 #include "ui/plan/plan_case_work.h"
 
 #include <algorithm>
@@ -11,7 +18,8 @@ namespace ui {
 
 namespace {
 
-/// Where the batches of a donor lie is only known for the files as they were checked.
+/// Whether no replica has changed since the check. A repair copies batches from other replicas, by the positions that
+/// the check has found.
 bool isStillTrue(const core::Assessment& found)
 {
     return std::ranges::none_of(found.replicas, [](const core::SurveyedPartition& surveyed) {
@@ -21,11 +29,63 @@ bool isStillTrue(const core::Assessment& found)
     });
 }
 
+/// Adds the plan of one log dir to `all`. The log dir's `name` goes in front of its paths.
+void appendLogDirPlan(core::RepairPlan& all, const core::RepairPlan& plan, const std::string& name)
+{
+    // With --replica, each log dir has a command of its own.
+    if (!plan.isEmpty() && !all.command.ends_with(plan.command)) {
+        all.command += (all.command.empty() ? "" : " && ") + plan.command;
+    }
+
+    for (core::PlanStep step : plan.steps) {
+        step.dir = core::joinPath(name, step.dir);
+        all.steps.push_back(std::move(step));
+    }
+    // An omission says what the plan leaves out and why, or gives a warning.
+    for (core::PlanOmission omission : plan.omissions) {
+        omission.file = core::joinPath(name, omission.file);
+        all.omissions.push_back(std::move(omission));
+    }
+
+    // Each replica of a partition loses the same offsets, so they are listed once.
+    std::ranges::copy_if(plan.lost, std::back_inserter(all.lost), [&all](const core::LostRange& lost) {
+        return std::ranges::none_of(all.lost, [&lost](const core::LostRange& other) {
+            return lost.from < lost.to && other.dir == lost.dir && other.from == lost.from && other.to == lost.to;
+        });
+    });
+    std::ranges::copy(plan.transactions, std::back_inserter(all.transactions));
+}
+
+core::RepairPlan joinedPlan(const std::vector<core::RepairPlan>& plans, const core::Case& subject)
+{
+    core::RepairPlan all;
+    all.verb = "repair";
+    for (const core::RepairPlan& plan : plans) {
+        const auto logDir = std::ranges::find(subject.logDirs(), plan.rootPath, [](const core::CaseLogDir& each) {
+            return each.directory->diskPath().value_or("");
+        });
+        appendLogDirPlan(all, plan, logDir == subject.logDirs().end() ? plan.rootPath : logDir->path);
+    }
+    return all;
+}
+
+std::vector<std::string> logDirsOnDisk(const core::Case& subject)
+{
+    std::vector<std::string> logDirs;
+    for (const core::CaseLogDir& logDir : subject.logDirs()) {
+        logDirs.push_back(logDir.directory->diskPath().value_or(""));
+    }
+    // A log dir in an archive has no path on disk.
+    std::erase(logDirs, "");
+    return logDirs;
+}
+
 } // namespace
 
 core::Case replicasToRepair(const PlanSource& source)
 {
     const core::Case& whole = *source.subject;
+    // `ofCase` has the names of the partitions to plan. None stands for all.
     std::vector<std::string> replicas;
     for (const core::CaseLogDir& logDir : whole.logDirs()) {
         for (const std::string& name : source.ofCase.value_or(std::set<std::string>())) {
@@ -38,9 +98,12 @@ core::Case replicasToRepair(const PlanSource& source)
 core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest request, core::PlanNotes& notes,
                                          const core::RunContext& context)
 {
+    // The window's check is reused if it still holds. Otherwise the planner checks only the partitions in view.
     const core::Assessment* const found = source.found && isStillTrue(*source.found) ? source.found.get() : nullptr;
     const core::Case subject = found != nullptr ? *source.subject : replicasToRepair(source);
     request.start = subject.given();
+
+    // Plan the requested partitions among those in view, or all in view if none of them is requested.
     if (std::set<std::string> names = source.ofCase.value_or(std::set<std::string>()); !names.empty()) {
         const auto isExcluded = [&](const std::string& name) { return !request.partitions.contains(name); };
         if (!std::ranges::all_of(names, isExcluded)) {
@@ -48,7 +111,7 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
         }
         request.partitions = std::move(names);
     }
-    PlannedRepair planned;
+
     core::RepairEvents events;
     notes.listenTo(events, request, context);
     if (found != nullptr) {
@@ -59,43 +122,13 @@ core::Result<PlannedRepair> makeCasePlan(const PlanSource& source, RepairRequest
     if (!made) {
         return made.error();
     }
+
     std::vector<core::RepairPlan>& plans = made.value();
-    core::RepairPlan all;
-    all.verb = "repair";
-    for (const core::RepairPlan& plan : plans) {
-        // With --replica, each log dir has a command of its own.
-        if (!plan.isEmpty() && !all.command.ends_with(plan.command)) {
-            all.command += (all.command.empty() ? "" : " && ") + plan.command;
-        }
-        const auto logDir = std::ranges::find(subject.logDirs(), plan.rootPath, [](const core::CaseLogDir& each) {
-            return each.directory->diskPath().value_or("");
-        });
-        const std::string name = logDir == subject.logDirs().end() ? plan.rootPath : logDir->path;
-        for (core::PlanStep step : plan.steps) {
-            step.dir = core::joinPath(name, step.dir);
-            all.steps.push_back(std::move(step));
-        }
-        for (core::PlanOmission omission : plan.omissions) {
-            omission.file = core::joinPath(name, omission.file);
-            all.omissions.push_back(std::move(omission));
-        }
-        // Each replica of a partition loses the same offsets.
-        std::ranges::copy_if(plan.lost, std::back_inserter(all.lost), [&all](const core::LostRange& lost) {
-            return std::ranges::none_of(all.lost, [&lost](const core::LostRange& other) {
-                return lost.from < lost.to && other.dir == lost.dir && other.from == lost.from && other.to == lost.to;
-            });
-        });
-        std::ranges::copy(plan.transactions, std::back_inserter(all.transactions));
-    }
+    PlannedRepair planned;
+    planned.plan = std::make_shared<const core::RepairPlan>(joinedPlan(plans, subject));
     std::erase_if(plans, [](const core::RepairPlan& plan) { return plan.isEmpty(); });
-    planned.plan = std::make_shared<const core::RepairPlan>(std::move(all));
     planned.parts = std::make_shared<const std::vector<core::RepairPlan>>(std::move(plans));
-    std::vector<std::string> logDirs;
-    for (const core::CaseLogDir& logDir : subject.logDirs()) {
-        logDirs.push_back(logDir.directory->diskPath().value_or(""));
-    }
-    std::erase(logDirs, "");
-    planned.earlier = lastChangeIn(logDirs, source.backupRoot);
+    planned.earlier = lastChangeIn(logDirsOnDisk(subject), source.backupRoot);
     return planned;
 }
 

@@ -52,8 +52,7 @@ void PlanDecoded::setFields(std::shared_ptr<const core::Field> fields, std::opti
     if (fields == nullptr) {
         return;
     }
-    const core::Field* root = fields.get();
-    model_->setTree(std::move(fields), root, {}, {}, {});
+    model_->setTree(std::move(fields));
     tree_->expandToDepth(1);
     if (changed) {
         tree_->setCurrentIndex(model_->indexOf(*changed, 1));

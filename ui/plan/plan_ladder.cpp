@@ -1,3 +1,9 @@
+// The part of the plan page that shows how far a repair goes. Each rung of the ladder is one stage: correct what the
+// replica's own files allow, copy batches from another replica, and give up what is left, that is, accept its loss.
+// The core words the stages, and this file only lays them out. A stage's `use` is Included if the plan does it,
+// Possible if it could help but the plan does not do it, and otherwise NotNeeded. The ladder plans nothing itself: its
+// owner listens to drop() and giveUpBox(), plans again and calls setStages().
+
 #include "ui/plan/plan_ladder.h"
 
 #include <QCheckBox>
@@ -57,6 +63,7 @@ QLabel* rungLabel(const core::Text& text, QWidget* parent)
     return label;
 }
 
+/// A row for each range of offsets: its colour, how many they are, which ones, and when they were written.
 QLayout* rangeGrid(const std::vector<core::RangeWords>& ranges, QWidget* parent)
 {
     auto* const grid = new QGridLayout;
@@ -102,7 +109,8 @@ QWidget* commandBox(const QString& command, QWidget* parent)
 /// A title with its result, and below it what the stage concerns.
 class PlanLadder::Rung : public QWidget {
 public:
-    /// Each of the controls may be null. `box` takes the place of the title, and `beside` stands before the lines.
+    /// Each of the controls may be null. `box` takes the place of the title, `beside` stands to the left of the lines,
+    /// and `after` follows the first line.
     Rung(QWidget* parent, QCheckBox* box, QWidget* beside, QWidget* after)
         : QWidget(parent)
         , box_(box)
@@ -123,11 +131,13 @@ public:
         }
     }
 
+    // `included` is the colour of the result if the plan includes the stage.
     void setStage(const core::PlanStage& stage, Look included)
     {
         const Tints tints = Tints::current();
         isIncluded = stage.use == Use::Included;
         layout()->setContentsMargins(scaled(kRungIndent), scaled(kRungTop), 12, scaled(14));
+
         title_->setMinimumHeight(scaled(kRungNumber));
         title_->setText(localized(stage.title));
         title_->setFont(rungFont(true));
@@ -138,6 +148,7 @@ public:
             box_->setMinimumHeight(scaled(kRungNumber));
             title_->setVisible(box_->isHidden());
         }
+
         remark_->setText(localized(stage.remark));
         setQuiet(remark_, bodyFont());
         result_->setText(localized(stage.result));
@@ -167,7 +178,7 @@ private:
                 column->addWidget(label);
             }
         }
-        if (after_ != nullptr && stage.lines.empty()) {
+        if (after_ != nullptr && stage.lines.empty()) { // or it would be deleted with the old lines
             after_->setParent(this);
         }
         if (!stage.command.empty()) {
@@ -176,15 +187,17 @@ private:
         if (!stage.unlisted.empty()) {
             column->addWidget(rungLabel(stage.unlisted, lines_));
         }
+
         body_->addWidget(lines_, 5, Qt::AlignVCenter);
-        // Without them, a control before the lines would move to the middle.
+        // Even empty lines stay beside a control, which would otherwise move to the middle.
         const QWidget* const first = body_->itemAt(0)->widget();
-        lines_->setVisible(column->count() > 0 || (first != old && first != lines_ && !first->isHidden()));
+        const bool hasControlBeside = first != old && first != lines_ && !first->isHidden();
+        lines_->setVisible(column->count() > 0 || hasControlBeside);
         delete old;
     }
 
     QCheckBox* box_;
-    QWidget* after_; // the first line
+    QWidget* after_;
     QLabel* title_;
     ElidedLabel* remark_;
     QLabel* result_;
@@ -203,9 +216,11 @@ PlanLadder::PlanLadder(QWidget* parent)
     giveUp_->setObjectName(QStringLiteral("plan.giveUp"));
     bytes_->setObjectName(QStringLiteral("plan.showBytes"));
     connect(bytes_, &LinkButton::clicked, this, &PlanLadder::bytesWanted);
-    rungs_ = {new Rung(this, nullptr, nullptr, bytes_), new Rung(this, nullptr, drop_, nullptr),
-              new Rung(this, giveUp_, nullptr, nullptr)};
-    layColumn(this, {rungs_[0], rungs_[1], rungs_[2], boxStretch()}, {0, 2, 0, 0});
+
+    correctRung_ = new Rung(this, /*box=*/nullptr, /*beside=*/nullptr, /*after=*/bytes_);
+    copyRung_ = new Rung(this, /*box=*/nullptr, /*beside=*/drop_, /*after=*/nullptr);
+    giveUpRung_ = new Rung(this, /*box=*/giveUp_, /*beside=*/nullptr, /*after=*/nullptr);
+    layColumn(this, {correctRung_, copyRung_, giveUpRung_, boxStretch()}, {0, 2, 0, 0});
     setGround(this, Tint::Base);
     afterRestyle(this, [this] { refresh(); });
 }
@@ -219,19 +234,26 @@ void PlanLadder::setStages(core::PlanStages stages, Choices choices)
 
 void PlanLadder::refresh()
 {
+    // The stage has a remark when it asks for a replica or a backup, even if it already uses one.
     const bool wantsCopy = stages_.copy.use == Use::Possible || !stages_.copy.remark.empty();
     drop_->setPaths(choices_.replicas, wantsCopy ? choices_.offered : std::vector<std::string>());
     drop_->setVisible(wantsCopy || !choices_.replicas.empty());
+    // A ticked box stays visible, so that the choice can be taken back.
     giveUp_->setVisible(choices_.givesUp || stages_.giveUp.use == Use::Possible);
     giveUp_->setChecked(choices_.givesUp);
-    rungs_[0]->setStage(stages_.correct, Look::Ok);
-    rungs_[1]->setStage(stages_.copy, Look::Ok);
-    rungs_[2]->setStage(stages_.giveUp, Look::Loss);
+
+    correctRung_->setStage(stages_.correct, Look::Ok);
+    copyRung_->setStage(stages_.copy, Look::Ok);
+    giveUpRung_->setStage(stages_.giveUp, Look::Loss);
     bytes_->setText(tr("Show bytes"));
-    bytes_->setVisible(choices_.hasBytes && rungs_[0]->isIncluded);
+    bytes_->setVisible(choices_.hasBytes && correctRung_->isIncluded);
+
+    // The buttons of the drop area may be new, which would put them last in the tab order.
     QWidget* previous = bytes_;
     for (QPushButton* const button : drop_->findChildren<QPushButton*>()) {
-        setTabOrder(std::exchange(previous, button), button);
+        if (button->window() == window()) { // the dialog that asks for a replica is a child too
+            setTabOrder(std::exchange(previous, button), button);
+        }
     }
     setTabOrder(previous, giveUp_);
     update();
@@ -246,9 +268,10 @@ void PlanLadder::paintEvent(QPaintEvent*)
         return QRectF(scaled(20), rung->y() + scaled(kRungTop), size, size);
     };
     painter.setPen(tints.color(Tint::Line));
-    painter.drawLine(circleOf(rungs_.front()).center(), circleOf(rungs_.back()).center());
+    painter.drawLine(circleOf(correctRung_).center(), circleOf(giveUpRung_).center());
+
     int number = 0;
-    for (const Rung* const rung : rungs_) {
+    for (const Rung* const rung : {correctRung_, copyRung_, giveUpRung_}) {
         if (++number > 1) {
             painter.fillRect(QRect(scaled(kRungIndent), rung->y(), width() - scaled(kRungIndent) - 12, 1),
                              tints.color(Tint::Line));

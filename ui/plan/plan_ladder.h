@@ -4,8 +4,6 @@
 
 #include <QWidget>
 
-#include <array>
-
 #include "core/report/plan/plan_stages.h"
 
 class QCheckBox;
@@ -46,7 +44,9 @@ private:
     ReplicaDrop* drop_;
     QCheckBox* giveUp_;
     LinkButton* bytes_;
-    std::array<Rung*, 3> rungs_ = {};
+    Rung* correctRung_ = nullptr;
+    Rung* copyRung_ = nullptr;
+    Rung* giveUpRung_ = nullptr;
 };
 
 } // namespace ui

@@ -26,8 +26,8 @@ PlanOutlook wordOutlook(const core::PlanStages& stages, bool loses,
         return {first, left.join(u' '), lookOf(outcome->value().rating())};
     }
     if (loses) {
-        return {QCoreApplication::translate("ui::Plan", "This plan gives up records."),
-                QCoreApplication::translate("ui::Plan", "No other problem remains after it."), Look::Loss};
+        return {QCoreApplication::translate("ui::Plan", "This plan loses records."),
+                QCoreApplication::translate("ui::Plan", "No other problem remains afterwards."), Look::Loss};
     }
     return {QCoreApplication::translate("ui::Plan", "After this plan, the check finds no problem."),
             {},

@@ -127,6 +127,9 @@ QString PlanStepsModel::omissionText(const core::PlanOmission& omission, int col
 {
     switch (column) {
     case kStep:
+        if (omission.file.empty() && !omission.segment) { // it is about the plan, and names nothing that is left out
+            return tr("Note");
+        }
         //: in the place of a step: this file is not changed
         return tr("Skipped");
     case kFile:

@@ -31,29 +31,32 @@ void PlanTransfers::setPlan(const PlannedRepair& planned)
 
 void PlanTransfers::refresh()
 {
-    constexpr int kProof = 5;
+    constexpr int kOffsetsColumn = 1;
+    constexpr int kProofColumn = 5;
     clear();
     setHeaderLabels({tr("Partition"), tr("Offsets"), tr("Source"), tr("Target"), tr("Size"), tr("Proof")});
     setAccessibleName(tr("Batches to copy"));
     setWordWrap(true); // a proof takes two lines
+
     const auto add = [this, ok = glyphIcon(Look::Ok), warning = glyphIcon(Look::Info)](const QStringList& cells,
                                                                                        bool proven) {
         auto* item = new QTreeWidgetItem(this, cells);
-        item->setFont(1, bold(bodyFont()));
-        item->setIcon(kProof, proven ? ok : warning);
-        item->setToolTip(kProof, literalToolTip(cells.back()));
-        item->setSizeHint(kProof, {0, scaled(38)});
+        item->setFont(kOffsetsColumn, bold(bodyFont()));
+        item->setIcon(kProofColumn, proven ? ok : warning);
+        item->setToolTip(kProofColumn, literalToolTip(cells.back()));
+        item->setSizeHint(kProofColumn, {0, scaled(38)});
     };
     for (const core::CopiedBatches& each : transfers_) {
         add({escapedName(each.partition), rangeText(each.offsets.from.value, each.offsets.to.value),
              localized(each.source), localized(each.target), formatBytes(each.bytes),
              tr("Every CRC is valid. %1").arg(localized(each.proof))},
-            true);
+            /*proven=*/true);
     }
     for (const core::PlanOmission& each : omissions_) {
-        add({escapedName(each.file), {}, {}, {}, {}, localized(each.why)}, false);
+        add({escapedName(each.file), {}, {}, {}, {}, localized(each.why)}, /*proven=*/false);
     }
-    for (int column = 0; column < kProof; ++column) {
+
+    for (int column = 0; column < kProofColumn; ++column) {
         resizeColumnToContents(column);
         setColumnWidth(column, std::min(columnWidth(column) + scaled(16), scaled(240)));
     }

@@ -75,6 +75,8 @@ public:
     const PlanOutcome* outcome() const { return outcome_ && *outcome_ ? &outcome_->value() : nullptr; }
     PlanOutlook outlook() const;
     bool copiesFromAddedReplica() const; // and has not run yet
+    /// Only while copiesFromAddedReplica().
+    const std::vector<core::DamagedRecords>& copiedRecords() const { return summary_->copied; }
     QString answer() const;
     QString losses() const;
     QString note() const; // what speaks against it, or went wrong

@@ -50,8 +50,10 @@ void PlanView::askToExecute()
     ask((changesFiles ? tr("Change %Ln file(s) of %1?", nullptr, stepCount()) : tr("Record the loss in %1?"))
             .arg(partitionName()),
         losses() + u'\n' +
-            (changesFiles ? backup : tr("No file changes. Later checks no longer count these offsets as a problem.")),
+            (changesFiles ? backup
+                          : tr("No files are changed. Later checks no longer count these offsets as a problem.")),
         tr("Accept the loss and execute"), [this] { execute(); });
+    question_->defaultButton()->setProperty("destructive", true);
     question_->setDefaultButton(QMessageBox::Cancel); // a second Enter must not give records up
 }
 

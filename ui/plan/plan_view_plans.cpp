@@ -141,6 +141,12 @@ PlanSource PlanView::source(const RepairRequest& way) const
     } else if (document.isLogDir()) {
         source.dirs = context_.pages.repairDirs();
     }
+    // A broker that starts on a repaired copy sees the files of a crash.
+    if (source.subject != nullptr && source.subject->hasLiveCopy()) {
+        const std::shared_ptr<const core::Case> copied = source.subject;
+        source.subject = std::make_shared<const core::Case>(copied->asCrashed());
+        source.found = nullptr;
+    }
     return source;
 }
 
@@ -324,7 +330,7 @@ PlanOutlook PlanView::outlook() const
         stages.remedy = {};
     }
     if (state_ == State::Ready && !ahead && showsStages() && !stages.remedy.empty()) {
-        return {tr("These files alone cannot recover the records."), localized(stages.remedy), Look::Loss};
+        return {tr("The records cannot be recovered from these files alone."), localized(stages.remedy), Look::Loss};
     }
     return ahead ? wordOutlook(stages, asksFirst(), outcome_) : PlanOutlook();
 }

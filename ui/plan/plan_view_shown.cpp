@@ -8,6 +8,7 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
+#include "core/case/case.h"
 #include "ui/document/document.h"
 #include "ui/document/names.h"
 #include "ui/look/elided_label.h"
@@ -209,12 +210,12 @@ void PlanView::refreshAnswer()
             break;
         }
         if (count == 0 && !summary_->remaining.empty()) {
-            answer = tr("No plan without a loss for %1").arg(partitionName());
+            answer = tr("No lossless plan for %1").arg(partitionName());
             break;
         }
         answer = !summary_->copies.empty() ? tr("Restore the replicas of %1").arg(partitionName())
                  : count > 0               ? wordReady(way(), *plan(), partitionName(), count)
-                 : isOfCase(way())         ? tr("No repair of files applies to %1").arg(partitionName())
+                 : isOfCase(way())         ? tr("No file repair applies to %1").arg(partitionName())
                  : wantsTopicId()          ? tr("The topic id of %1 is needed").arg(partitionName())
                                            : wordNothing(way(), partitionName());
         detail = count == 0 ? QString() : tr("Nothing has been written yet.");
@@ -266,8 +267,10 @@ void PlanView::refreshButtons()
     execute_->setText(summary_ == nullptr ? tr("Execute")
                                           : withoutSpacesInChinese(wordAction(
                                                 way(), *summary_, replans ? way_ == 1 : asksFirst(), stepCount())));
+    execute_->setProperty("destructive", asksFirst());
+    execute_->update();
     execute_->setEnabled(canExecute());
-    execute_->setToolTip(sealed ? tr("These files are in an archive: extract it first.")
+    execute_->setToolTip(sealed ? tr("These files are in an archive. Extract it first.")
                                 : literalToolTip(checks_->objection()));
     const std::optional<core::ChangeRecord> last = lastChange();
     const QString against = last && outlook_ && outlook_->undo ? localized(*outlook_->undo) : QString();
@@ -312,6 +315,12 @@ void PlanView::refreshButtons()
         note = planned_.refusal ? tr("No plan: %1.").arg(localized(planned_.refusal->message()))
                : showsStages()  ? wordOmissions(*plan(), *summary_, way_ == 1 || !replicas_.empty())
                                 : QString();
+    }
+    if (const auto subject = context_.document.subject(); ready && subject != nullptr && subject->hasLiveCopy()) {
+        const QString asCrashed = localizedSource(
+            CORE_TEXT("core", "These files were copied from a running broker. They are treated as if the broker had "
+                              "crashed, which is also how Kafka treats them at startup."));
+        note = note.isEmpty() ? asCrashed : note + QLatin1Char(' ') + asCrashed;
     }
     note_->setText(note);
     note_->setVisible(!note.isEmpty());
@@ -410,9 +419,9 @@ QString PlanView::sentence() const
         return model_->rowCount() == 0 ? tr("The files were restored to their state before the change.") : QString();
     default:
         return model_->rowCount() > 0 ? QString()
-               : hasWork()            ? tr("No file changes. Later checks no longer count these offsets as a problem.")
+               : hasWork()       ? tr("No files are changed. Later checks no longer count these offsets as a problem.")
                : isOfCase(way()) ? tr("There is nothing to restore from another replica, and no lossless repair to "
-                                      "make. If there is a problem, the overview has its steps.")
+                                      "make. If there is a problem, the overview lists the steps to fix it.")
                                  : wordWhyNothing(way());
     }
 }
@@ -486,7 +495,7 @@ void PlanView::retranslate()
     copy_->setText(tr("Copy command line"));
     stop_->setText(tr("Stop"));
     level_->setTexts({tr("Batches"), tr("Files")});
-    level_->setAccessibleName(tr("Detail of the plan"));
+    level_->setAccessibleName(tr("Level of detail of the plan"));
     scope_->setAccessibleName(tr("Scope of the plan"));
     table_->setAccessibleName(tr("Plan steps"));
     setQuiet(command_, fixedFont());

@@ -161,7 +161,8 @@ QString wordAction(const RepairRequest& way, const core::PlanSummary& summary, b
         return Say::tr("Write copy");
     }
     if (asks) {
-        return summary.lost.empty() ? Say::tr("Accept the loss…") : Say::tr("Give up %1…").arg(recordsOf(summary.lost));
+        return summary.lost.empty() ? Say::tr("Accept the loss…")
+                                    : Say::tr("Accept the loss of %1…").arg(recordsOf(summary.lost));
     }
     const std::vector<core::DamagedRecords> recovered = summary.recovered();
     return recovered.empty() ? Say::tr("Change %Ln file(s)", nullptr, steps)

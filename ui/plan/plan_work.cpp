@@ -64,9 +64,10 @@ Preflight checkPlan(const PlannedRepair& planned, const std::string& backupRoot)
     if (planned.parts != nullptr) { // there is no room for the lines of every broker
         constexpr std::size_t kMostObjections = 4;
         std::erase_if(checks.lines, [](const core::PreflightLine& line) { return line.ok && !line.unverified; });
-        checks.lines.resize(std::clamp<std::size_t>(checks.lines.size(), 1, kMostObjections),
-                            {true, core::sentence(CORE_TEXT("core", "No broker holds .lock where files change, the "
-                                                                    "files are as planned, and the backup fits"))});
+        checks.lines.resize(
+            std::clamp<std::size_t>(checks.lines.size(), 1, kMostObjections),
+            {true, core::sentence(CORE_TEXT("core", "No broker holds .lock in the affected directories, the files "
+                                                    "match the plan, and there is space for the backup"))});
     }
     return checks;
 }
@@ -91,7 +92,7 @@ core::Result<PlannedRepair> makeDirectoryPlan(const PlanSource& source, RepairRe
     const core::Case& subject = *source.subject;
     request.start = subject.contextOf(subject.indexOf());
     if (request.downgrade && source.partition != nullptr) {
-        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "a downgrade applies to a whole log dir"));
+        return core::makeError(core::Errc::Refused, CORE_TEXT("core", "a downgrade applies to a whole log directory"));
     }
     if (const core::Status allowed = request.downgrade ? core::checkDowngrade(request.start) : core::Done{}; !allowed) {
         return allowed.error();

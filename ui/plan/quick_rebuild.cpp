@@ -1,3 +1,9 @@
+// Rebuilds the offset, time or transaction indexes of the open partition with one click. allows() decides whether that
+// is offered for a finding, which is one result of the health check. start() plans and executes in one job, and refuses
+// a plan that does more than rebuild. The resulting ChangeRecord names the changed files and their backup, for undo().
+// An incident groups the findings that have one cause. An account says what became of each offset of the replica. The
+// lab is a simulated broker in memory. glanceReady() means that the document has shown or reloaded some files.
+
 #include "ui/plan/quick_rebuild.h"
 
 #include <QPointer>
@@ -40,8 +46,21 @@ bool namesLostOffset(const core::Finding& finding, const core::Account* account)
     return std::ranges::any_of(finding.places, [account](const core::FindingPlace& place) {
         const core::AccountRange* const range =
             account != nullptr && place.offset ? account->at(*place.offset) : nullptr;
+        // Unexplained means corrupt or missing. An offset that the account does not know counts as lost too.
         return place.offset && (range == nullptr || range->isUnexplained());
     });
+}
+
+QString rebuildOutcomeText(const ExecutedRepair& done)
+{
+    if (!done.failure) {
+        return QuickRebuild::tr("Files rebuilt: %1. The originals are in the backup.")
+            .arg(done.change ? done.change->files.size() : 0);
+    }
+    // A failure that has a change came after the repair had begun to write.
+    const QString sentence =
+        done.change ? QuickRebuild::tr("Stopped: %1.") : QuickRebuild::tr("Nothing was changed: %1.");
+    return sentence.arg(localized(done.failure->message()));
 }
 
 } // namespace
@@ -52,13 +71,13 @@ QuickRebuild::QuickRebuild(const ViewContext& context, QWidget* page)
 {
     connect(&context.document, &Document::jobStarted, this, [this] {
         if (context_.document.isWriting()) { // changes are undone in reverse order
-            tell({}, {}, false);
+            forget();
         }
     });
     connect(&context.document, &Document::assessed, this, &QuickRebuild::changed);
     connect(&context.document, &Document::glanceReady, this, [this] {
         if (pathOnDisk(context_.document) != path_) {
-            tell({}, {}, false);
+            forget();
         }
     });
     context.actions.handle(
@@ -70,14 +89,20 @@ bool QuickRebuild::allows(const core::Finding& finding) const
 {
     const Document& document = context_.document;
     const core::PartitionDir* const partition = document.partition();
-    if (partition == nullptr || partition->segments.empty() || document.stage() != Document::Stage::Ready ||
-        document.isLive() || (pathOnDisk(document).empty() && !redirected_) || !hasLossless({&finding, 1})) {
+    if (partition == nullptr || partition->segments.empty() || document.stage() != Document::Stage::Ready) {
+        return false;
+    }
+    // Live: a broker holds the lock. The lab's files are not on disk, but the lab rebuilds them itself.
+    const bool isWritable = !document.isLive() && (!pathOnDisk(document).empty() || redirected_);
+    if (!isWritable || !hasLossless({&finding, 1})) {
         return false;
     }
     if (namesLostOffset(finding, ShownAccount::of(context_.document).account().get())) {
         return false;
     }
-    // An index that only follows other damage is fixed with that. The planner has the last word, in start().
+
+    // An index that is wrong only because of other damage is `related` in an incident whose first fix is no rebuild,
+    // and is repaired with that. The planner has the last word, in start().
     const std::vector<core::Finding>& all = document.findings();
     const auto isRebuild = [](const core::Finding& each) {
         return each.repair.verb == core::RepairVerb::RebuildIndexes ||
@@ -110,6 +135,7 @@ void QuickRebuild::start(std::set<std::string> ids)
         redirected_();
         return;
     }
+
     path_ = pathOnDisk(document);
     const RepairRequest request{.verb = RepairRequest::Verb::Findings, .ids = std::move(ids), .lossless = true};
     document.run<ExecutedRepair>(
@@ -117,13 +143,9 @@ void QuickRebuild::start(std::set<std::string> ids)
         std::bind_front(planAndExecute, planSourceOf(document, backupRootOf(context_.preferences)), request),
         [&document, self = QPointer<QuickRebuild>(this)](const core::Result<ExecutedRepair>& result) {
             const ExecutedRepair done = result ? result.value() : ExecutedRepair{{}, {}, result.error()};
+            // The job belongs to the document, so the page may be gone or show another partition.
             if (self != nullptr && self->path_ == pathOnDisk(document)) {
-                self->tell(done.change,
-                           done.failure ? (done.change ? tr("Stopped: %1.") : tr("Nothing was changed: %1."))
-                                              .arg(localized(done.failure->message()))
-                                        : tr("Files rebuilt: %1. The originals are in the backup.")
-                                              .arg(done.change ? done.change->files.size() : 0),
-                           done.failure.has_value());
+                self->tell(done.change, rebuildOutcomeText(done), done.failure.has_value());
             }
             if (done.change) {
                 reloadAfter(document, *done.change);
@@ -139,11 +161,14 @@ void QuickRebuild::undo()
     }
     endChange(context_.document, ChangeEnd::Undo, *change, backupRootOf(context_.preferences),
               [self = QPointer<QuickRebuild>(this), change](const core::Result<core::ChangeRecord>& result) {
-                  if (self != nullptr && self->path_ == pathOnDisk(self->context_.document)) {
-                      self->tell(result ? std::nullopt : change,
-                                 result ? tr("The rebuild was undone.")
-                                        : tr("Undo failed: %1.").arg(localized(result.error().message())),
-                                 !result);
+                  if (self == nullptr || self->path_ != pathOnDisk(self->context_.document)) {
+                      return;
+                  }
+                  if (result) {
+                      self->tell(std::nullopt, tr("The rebuild was undone."), /*failed=*/false);
+                  } else {
+                      self->tell(change, tr("Undo failed: %1.").arg(localized(result.error().message())),
+                                 /*failed=*/true);
                   }
               });
 }

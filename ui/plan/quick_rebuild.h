@@ -18,6 +18,7 @@ public:
 
     /// For the files of the lab, which are not on disk: start() then only calls this.
     void redirect(std::function<void()> rebuild) { redirected_ = std::move(rebuild); }
+    /// Whether rebuilding indexes alone is expected to fix the finding, and the files can be changed now.
     bool allows(const core::Finding& finding) const;
     /// Rebuilds the files of all findings with these ids.
     void start(std::set<std::string> ids);
@@ -31,7 +32,9 @@ signals:
     void changed();
 
 private:
+    /// Stores the state and announces it.
     void tell(std::optional<core::ChangeRecord> rebuilt, const QString& outcome, bool failed);
+    void forget() { tell({}, {}, /*failed=*/false); }
 
     ViewContext context_;
     std::function<void()> redirected_;

@@ -93,12 +93,14 @@ void ReplicaDrop::refresh()
     hint_->setVisible(paths_.empty() && offered_.empty());
     setQuiet(hint_, secondaryFont());
     setMaximumWidth(scaled(430));
+
     if (list_ != nullptr) {
         list_->hide();
         list_->deleteLater(); // one of its buttons may be the caller
     }
     list_ = new QWidget(this);
     QBoxLayout* const rows = layColumn(list_, {});
+
     for (const std::string& path : paths_) {
         auto* const name = new ElidedLabel(list_);
         name->setElideMode(Qt::ElideMiddle);
@@ -111,8 +113,10 @@ void ReplicaDrop::refresh()
         setName(remove, tr("Remove %1 from the plan").arg(name->text()));
         rows->addLayout(layRow(nullptr, {{name, 1}, remove}));
     }
+
     for (const std::string& path : offered_) {
         QPushButton* const use = newButton(list_, "plan.useReplica", [this, path] { add({decodedName(path)}); });
+        // All replicas of a partition have the same name, so the button also names the directory above.
         const QString name = escapedName(core::joinPath(core::lastName(core::parentPath(path)), core::lastName(path)));
         use->setText(tr("Use %1")
                          .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, scaled(260)))
@@ -122,6 +126,7 @@ void ReplicaDrop::refresh()
         clickOnEnter(use);
         rows->addWidget(use, 0, Qt::AlignHCenter);
     }
+
     column_->insertWidget(0, list_);
     list_->setVisible(rows->count() > 0);
 }
@@ -132,6 +137,7 @@ bool ReplicaDrop::eventFilter(QObject* /*watched*/, QEvent* event)
     if (type != QEvent::DragEnter && type != QEvent::Drop && type != QEvent::DragLeave) {
         return false;
     }
+
     auto* const drop = type == QEvent::DragLeave ? nullptr : static_cast<QDropEvent*>(event);
     const QStringList files = drop != nullptr && isVisible() && isEnabled() ? droppedFiles(*drop) : QStringList();
     dragging_ = type == QEvent::DragEnter && !files.isEmpty();
@@ -139,6 +145,7 @@ bool ReplicaDrop::eventFilter(QObject* /*watched*/, QEvent* event)
     if (files.isEmpty()) {
         return false;
     }
+
     drop->setDropAction(Qt::LinkAction); // whatever is dropped stays where it is
     drop->accept();
     if (type == QEvent::Drop) {

@@ -1,3 +1,10 @@
+// The Replicas page. load() gets a survey on a worker: what each replica of the open partition holds, from reading its
+// batches, and how they compare. refresh() turns it into a row of coloured offset ranges for each replica, with lanes
+// for the leader epochs and the consumer groups. The plan and the comparison below are views that load by themselves.
+// `subject` is the case, that is, all log dirs that the user has opened, and an assessment is the result of their
+// health check. An account says what became of each offset of a replica. A harm is the kind of problem that colours a
+// range. glanceReady() means that the document has moved to other files or reloaded them.
+
 #include "ui/replicas/replicas_view.h"
 
 #include <QStackedWidget>
@@ -33,11 +40,11 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
     , top_(new QWidget(this))
     , legend_(new HarmLegend(top_))
     , hint_(new ElidedLabel(top_))
-    , part_(new ChoiceButtons(2, top_))
+    , part_(new ChoiceButtons(kPartCount, top_))
     , rows_(new RangeRows(top_))
-    , range_(new RangeBar(context, rows_, false))
+    , range_(new RangeBar(context, rows_, /*zooms=*/false))
     , below_(new QStackedWidget(this))
-    , plan_(new PlanView(context, below_, true))
+    , plan_(new PlanView(context, below_, /*belowReplicas=*/true))
     , compare_(new CompareView(context, below_))
 {
     setObjectName(QStringLiteral("replicas"));
@@ -59,6 +66,7 @@ ReplicasView::ReplicasView(const ViewContext& context, QWidget* parent)
             compare_->chooseOffset(core::Offset{range->from});
         }
     });
+
     connect(plan_, &View::loadedChanged, this, &View::loadedChanged);
     connect(compare_, &View::loadedChanged, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, [this] {
@@ -81,28 +89,32 @@ bool ReplicasView::isLoaded() const
     return !loading_ && static_cast<View*>(below_->currentWidget())->isLoaded();
 }
 
+/// The comparison has a page id of its own (ViewSpec::formerId). Asking for that id leads here with `compares` set.
 void ReplicasView::showFormerPage(bool compares)
 {
-    part_->setChosen(compares ? 1 : 0);
+    part_->setChosen(compares ? kComparePart : kPlanPart);
     refresh();
 }
 
 void ReplicasView::load()
 {
     Document& document = context_.document;
+    // refresh() hides top_ if the partition has no other replica.
     if (!stale_ || !isVisible() || top_->isHidden() || document.stage() != Document::Stage::Ready ||
         document.partition() == nullptr || document.subject() == nullptr) {
         return;
     }
     stale_ = false;
     loading_ = true;
+
     using Shared = std::shared_ptr<const Loaded>;
     document.run<Shared>(
         this, QStringLiteral("replicas"), tr("Reading the replicas"),
         [subject = document.subject(), partition = document.sharedPartition(),
          known = document.assessment()](const core::RunContext& context) -> core::Result<Shared> {
             auto loaded = std::make_shared<Loaded>();
-            // The check keeps only the partitions whose replicas differ.
+            // The check of the open replica has a comparison only if the replicas differ, and then just this one.
+            // Otherwise they are compared here.
             loaded->survey = known != nullptr && !known->replicas.empty()
                                  ? known->replicas.front()
                                  : core::surveyPartition(*subject, partition->dir, context);
@@ -118,6 +130,7 @@ void ReplicasView::load()
         },
         [this, partition = document.sharedPartition()](const core::Result<Shared>& result) {
             loading_ = false;
+            // A result is dropped if another partition was opened meanwhile, or the files were read again.
             loaded_ = result && partition == context_.document.sharedPartition() ? result.value() : nullptr;
             stale_ = stale_ || loaded_ == nullptr;
             refresh();
@@ -126,6 +139,7 @@ void ReplicasView::load()
     refresh();
 }
 
+/// For example "follower · ISR · running". The roles are those in the cluster metadata, if that was read.
 QString ReplicasView::roleOf(const core::ReplicaState& state) const
 {
     const core::PartitionReplicas& partition = loaded_->survey.partition;
@@ -133,15 +147,24 @@ QString ReplicasView::roleOf(const core::ReplicaState& state) const
     if (partition.assignment && state.node && !partition.isMetadataLog()) {
         const core::ClusterPartition& known = partition.assignment->state;
         const std::int32_t leader = core::lastLeaderOf(known);
-        if (leader >= 0 || !known.hasReplica(*state.node)) {
-            parts << (leader == *state.node           ? tr("last leader")
-                      : known.hasReplica(*state.node) ? tr("follower")
-                                                      : tr("not assigned"));
+        const std::int32_t node = *state.node;
+        if (leader >= 0 && leader == node) {
+            parts << tr("last leader");
+        } else if (!known.hasReplica(node)) {
+            parts << tr("not assigned");
+        } else if (leader >= 0) { // without a known leader, any replica may have been it
+            parts << tr("follower");
         }
-        parts << (std::ranges::count(known.isr, *state.node) > 0   ? QStringLiteral("ISR")
-                  : std::ranges::count(known.elr, *state.node) > 0 ? QStringLiteral("ELR")
-                                                                   : tr("not in ISR"));
+
+        if (std::ranges::count(known.isr, node) > 0) {
+            parts << QStringLiteral("ISR");
+        } else if (std::ranges::count(known.elr, node) > 0) {
+            parts << QStringLiteral("ELR");
+        } else {
+            parts << tr("not in ISR");
+        }
     }
+
     if (state.absent || state.running) {
         parts << (state.absent ? tr("no directory") : tr("running"));
     }
@@ -151,8 +174,9 @@ QString ReplicasView::roleOf(const core::ReplicaState& state) const
 /// The open replica if it has the whole range, or else the one that has most of it.
 QString ReplicasView::sourceOf(const ValueRange& range) const
 {
+    // The open replica is returned as an empty string, which is what RangeBar expects.
     QString best;
-    std::pair<std::int64_t, bool> most{-1, false};
+    std::pair<std::int64_t, bool> most{-1, false}; // how far a replica is intact; the open one wins a tie
     for (std::size_t i = 0; loaded_ != nullptr && i < loaded_->dirs.size(); ++i) {
         const core::ReplicaState& replica = loaded_->survey.partition.replicas[i];
         const bool open = loaded_->dirs[i] == context_.document.place();
@@ -165,57 +189,90 @@ QString ReplicasView::sourceOf(const ValueRange& range) const
     return best;
 }
 
+std::vector<RangeRows::Row> ReplicasView::rowsOfReplicas() const
+{
+    const Document& document = context_.document;
+    const core::SurveyedPartition& survey = loaded_->survey;
+    const core::TimelineRow own = paintedLog(document);
+    const SharedAssessment checked = document.caseAssessment() ? document.caseAssessment() : document.assessment();
+    const auto accounts = checked != nullptr ? checked->accounts : std::span<const core::ReplicaAccount>();
+
+    std::vector<RangeRows::Row> rows;
+    for (core::TimelineRow& log : core::comparedRows(survey, accounts)) {
+        const std::size_t i = rows.size();
+        // Only the open replica was checked for transactions. One that ends where it does has the same.
+        // Blocked is the range from the last stable offset on, which read_committed consumers cannot read.
+        std::ranges::copy_if(own.ranges, std::back_inserter(log.ranges), [&](const core::HarmedRange& range) {
+            return range.harm == core::Harm::Blocked && log.to == own.to;
+        });
+        log.ranges = core::joinedRanges(std::move(log.ranges));
+        const QString name = log.name.empty() ? shownName(loaded_->dirs[i]) : localized(log.name);
+        rows.push_back({.log = std::move(log), .caption = name, .note = roleOf(survey.partition.replicas[i])});
+    }
+    return rows;
+}
+
+/// Adds an empty row for each broker that the metadata assigns a replica to, but whose files were not opened.
+void ReplicasView::addUnreadBrokers(std::vector<RangeRows::Row>& rows) const
+{
+    const core::PartitionReplicas& partition = loaded_->survey.partition;
+    if (!partition.assignment) {
+        return;
+    }
+    for (const std::int32_t node : partition.assignment->state.replicas) {
+        const bool wasRead = std::ranges::count(partition.replicas, std::optional(node), &core::ReplicaState::node) > 0;
+        if (!wasRead && rows.size() < kMostReplicaRows) {
+            const std::int64_t start = rows.front().log.from;
+            rows.push_back({.log = {.from = start, .to = start},
+                            .caption = tr("Broker %1").arg(node),
+                            .note = roleOf({.node = node}),
+                            .words = tr("Not read"),
+                            .look = Look::Info});
+        }
+    }
+}
+
+QString ReplicasView::hintText(std::ptrdiff_t shownCopies, bool hasDamage) const
+{
+    if (loaded_ == nullptr) {
+        return loading_ ? tr("Reading the replicas") : QString();
+    }
+    if (shownCopies < std::ssize(context_.document.replicasOfPartition())) {
+        return tr("A copy that is unreadable or belongs to another cluster is not shown.");
+    }
+    return hasDamage ? tr("Ranges with problems are enlarged. Drag to select offsets.") : tr("Drag to select offsets.");
+}
+
 void ReplicasView::refresh()
 {
     const Document& document = context_.document;
+    const bool alone = document.replicasOfPartition().size() < 2;
+    top_->setVisible(!alone);
+    below_->setCurrentIndex(alone ? kComparePart : part_->chosen());
+    setFocusProxy(below_->currentWidget() == plan_ ? static_cast<QWidget*>(rows_) : compare_);
+
     std::vector<RangeRows::Row> rows;
     std::vector<core::HarmedRange> ranges;
     std::vector<core::EpochEntry> epochs;
-    std::ptrdiff_t read = 0;
-    const bool alone = document.replicasOfPartition().size() < 2;
-    top_->setVisible(!alone);
-    below_->setCurrentIndex(alone ? 1 : part_->chosen());
-    setFocusProxy(below_->currentWidget() == plan_ ? static_cast<QWidget*>(rows_) : compare_);
+    std::ptrdiff_t shownCopies = 0;
+    // `needs` has an entry for each compared replica. Without any, there is no reference either.
     if (loaded_ != nullptr && !loaded_->survey.comparison.needs.empty()) {
         const core::SurveyedPartition& survey = loaded_->survey;
-        const core::TimelineRow own = paintedLog(document);
+        // The reference is the replica whose leader epochs are taken as the partition's history.
         epochs = survey.partition.replicas[survey.comparison.reference].epochs;
-        const SharedAssessment checked = document.caseAssessment() ? document.caseAssessment() : document.assessment();
-        const auto accounts = checked != nullptr ? checked->accounts : std::span<const core::ReplicaAccount>();
-        for (core::TimelineRow& log : core::comparedRows(survey, accounts)) {
-            const std::size_t i = rows.size();
-            // Only the open replica was checked for transactions. One that ends where it does has the same.
-            std::ranges::copy_if(own.ranges, std::back_inserter(log.ranges), [&](const core::HarmedRange& range) {
-                return range.harm == core::Harm::Blocked && log.to == own.to;
-            });
-            log.ranges = core::joinedRanges(std::move(log.ranges));
-            std::ranges::copy(log.ranges, std::back_inserter(ranges));
-            const QString name = log.name.empty() ? shownName(loaded_->dirs[i]) : localized(log.name);
-            rows.push_back({std::move(log), name, roleOf(survey.partition.replicas[i])});
-            read += survey.partition.replicas[i].absent ? 0 : 1;
+        rows = rowsOfReplicas();
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            std::ranges::copy(rows[i].log.ranges, std::back_inserter(ranges));
+            shownCopies += survey.partition.replicas[i].absent ? 0 : 1;
         }
-        const std::optional<core::Assignment>& assigned = survey.partition.assignment;
-        for (const std::int32_t node : assigned ? assigned->state.replicas : std::vector<std::int32_t>()) {
-            if (rows.size() < kMostReplicaRows &&
-                std::ranges::count(survey.partition.replicas, std::optional(node), &core::ReplicaState::node) == 0) {
-                const std::int64_t start = rows.front().log.from;
-                rows.push_back({{{}, start, start},
-                                tr("Broker %1").arg(node),
-                                roleOf({.node = node}),
-                                tr("Not read"),
-                                Look::Info});
-            }
-        }
+        addUnreadBrokers(rows);
     }
+
     rows_->setRows(std::move(rows));
     rows_->setLanes(std::move(epochs), loaded_ != nullptr ? loaded_->groups : std::vector<TimelineMarker>());
     legend_->setRanges(ranges);
     setQuiet(hint_, secondaryFont());
-    hint_->setText(loaded_ == nullptr ? (loading_ ? tr("Reading the replicas") : QString())
-                   : read < std::ssize(document.replicasOfPartition())
-                       ? tr("A copy that is unreadable or belongs to another cluster is not shown.")
-                   : ranges.empty() ? tr("Drag to select offsets.")
-                                    : tr("Damage is enlarged. Drag to select offsets."));
+    hint_->setText(hintText(shownCopies, !ranges.empty()));
     part_->setTexts({tr("Repair plan"), tr("Compare batches")},
                     {QStringLiteral("Ctrl+9"), QStringLiteral("Ctrl+Shift+D")});
     setAccessibleName(tr("Replicas of %1").arg(document.title()));

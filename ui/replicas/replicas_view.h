@@ -6,6 +6,7 @@
 
 #include "core/health/replicas/replica_survey.h"
 #include "ui/document/view.h"
+#include "ui/timeline/range_rows.h"
 #include "ui/timeline/timeline_data.h"
 
 class QStackedWidget;
@@ -18,7 +19,6 @@ class ElidedLabel;
 class HarmLegend;
 class PlanView;
 class RangeBar;
-class RangeRows;
 
 inline constexpr auto kReplicasActions = std::to_array<ActionSpec>({
     {.id = "view.compare",
@@ -38,6 +38,7 @@ public:
     PlanView& plan() const { return *plan_; }
 
 private:
+    enum Part { kPlanPart, kComparePart, kPartCount }; // of part_ and below_
     struct Loaded {
         core::SurveyedPartition survey;
         std::vector<TimelineMarker> groups;
@@ -45,6 +46,9 @@ private:
     };
     void load();
     void refresh();
+    std::vector<RangeRows::Row> rowsOfReplicas() const;
+    void addUnreadBrokers(std::vector<RangeRows::Row>& rows) const;
+    QString hintText(std::ptrdiff_t shownCopies, bool hasDamage) const;
     QString roleOf(const core::ReplicaState& state) const;
     QString sourceOf(const ValueRange& range) const;
 

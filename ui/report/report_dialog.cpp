@@ -254,8 +254,9 @@ void ReportDialog::refresh()
     //: in the place of a command line: there is none that does the same
     command_->setPlaceholderText(none ? tr("none") : QString());
     if (none && note.isEmpty()) {
-        note = wanted.form == ReportForm::Pdf ? tr("The command line writes HTML, Markdown and JSON, but not PDF.")
-                                              : tr("The command line reports on a partition or a whole log directory.");
+        note = wanted.form == ReportForm::Pdf
+                   ? tr("The command line writes HTML, Markdown and JSON, but not PDF.")
+                   : tr("The command line can only report on a partition or a whole log directory.");
         note_->setText(note);
     }
     copy_->setEnabled(!command_->text().isEmpty());

@@ -1,3 +1,10 @@
+// PageSetter turns each block of the report into rows. A row is some boxes of text side by side, and a backdrop for its
+// rules, shading and pictures. place() decides whether a row begins a new page, and put() records its drawings there.
+// A heading waits until the next row is placed, so that it never ends a page. Nothing is painted until
+// ReportPages::paint() replays the drawings of a page.
+//
+// All lengths are in the units of ReportPages::kPaper. report_blocks.h says what the cells of each kind of block hold.
+
 #include "ui/report/report_pages.h"
 
 #include <QFontMetricsF>
@@ -17,8 +24,8 @@ namespace {
 using core::ReportBlock;
 using Cells = std::vector<std::string>;
 
-constexpr QRectF kBody(72, 56, 780, 1172);
-constexpr qreal kFontScale = 4; // pixel sizes are whole numbers, so text is set larger and drawn smaller
+constexpr QRectF kBody(72, 56, 780, 1172); // the paper without its margins and footer
+constexpr qreal kFontScale = 4;            // pixel sizes are whole numbers, so text is set larger and drawn smaller
 
 // On paper, whatever the window's theme.
 constexpr QRgb kPageInk = 0x18202B;
@@ -27,6 +34,7 @@ constexpr QRgb kPageRule = 0xD3D8DF;
 constexpr QRgb kPageShade = 0xF1F3F6;
 constexpr QRgb kPageAccent = 0x1B5FB8;
 
+/// A font with its colours.
 struct Type {
     qreal size = 14;
     bool bold = false;
@@ -50,10 +58,26 @@ struct Type {
     qreal widthOf(const QString& text) const { return QFontMetricsF(font()).horizontalAdvance(text) / kFontScale + 1; }
 };
 
-constexpr Type kSmallType{12, false, kPageQuiet};
-constexpr Type kHeaderType{12, true, kPageQuiet};
-constexpr Type kCodeType{12, false, kPageInk, true};
+constexpr Type plainType(qreal size)
+{
+    return {.size = size};
+}
 
+constexpr Type boldType(qreal size, QRgb colour = kPageInk)
+{
+    return {.size = size, .bold = true, .colour = colour};
+}
+
+constexpr Type quietType(qreal size)
+{
+    return {.size = size, .colour = kPageQuiet};
+}
+
+constexpr Type kSmallType = quietType(12);
+constexpr Type kHeaderType = boldType(12, kPageQuiet);
+constexpr Type kCodeType{.size = 12, .fixed = true};
+
+/// A piece of text in one type.
 struct Run {
     QString text;
     Type type = {};
@@ -87,6 +111,7 @@ struct TextBox {
             formats.push_back({static_cast<int>(text.size()), static_cast<int>(run.text.size()), format});
             text += run.text;
         }
+
         QTextOption option(alignment);
         option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
         layout->setText(text.replace(u'\n', QChar::LineSeparator));
@@ -105,11 +130,18 @@ struct TextBox {
     {
         const QTextLine line = layout->lineAt(index);
         painter.save();
+        // The baseline lies half the height of a capital below the middle of the line.
         painter.translate(left, top + type.lineHeight() / 2 + type.size * 0.36);
         painter.scale(1 / kFontScale, 1 / kFontScale);
         line.draw(&painter, QPointF(0, -line.ascent()));
         painter.restore();
     }
+};
+
+/// A box that a backdrop draws, `top` below the start of its row.
+struct PlacedBox {
+    TextBox box;
+    qreal top = 0;
 };
 
 core::SeverityColours coloursOfStyle(const std::string& style)
@@ -118,21 +150,34 @@ core::SeverityColours coloursOfStyle(const std::string& style)
     return severity ? core::coloursOf(*severity) : core::kHealthyColours;
 }
 
-/// With backslashes between its words, so that it still runs when it is copied from the page.
+/// Wraps a shell command with backslashes between its words, so that it still runs when it is copied from the page.
 std::string continuedCommand(const std::string& command, std::size_t columns)
 {
     std::string out;
     std::size_t lineStart = 0;
     std::size_t lastBreak = 0;
-    char quote = 0;
+    char quote = 0; // the one that is open
     for (const char c : command) {
         const bool escaped = out.ends_with('\\') && quote != '\'';
-        quote = escaped || (c != '\'' && c != '"') ? quote : quote == 0 ? c : quote == c ? '\0' : quote;
-        lastBreak = c == ' ' && quote == 0 && !escaped ? out.size() : lastBreak;
+        if (!escaped) {
+            if (quote == 0 && (c == '\'' || c == '"')) {
+                quote = c;
+            } else if (quote == c) {
+                quote = 0;
+            }
+            if (c == ' ' && quote == 0) {
+                lastBreak = out.size();
+            }
+        }
+
         out += c;
-        lineStart = c == '\n' ? out.size() : lineStart;
+        if (c == '\n') {
+            lineStart = out.size();
+        }
+        // A line needs 2 columns for its " \", and the next one is indented by 4.
         if (out.size() - lineStart + 2 > columns && lastBreak > lineStart + 4) {
             out.replace(lastBreak, 1, " \\\n    ");
+            // The new line starts after the space, the backslash and the line break.
             lineStart = lastBreak + 3;
         }
     }
@@ -161,7 +206,7 @@ private:
     /// Paints behind a row, or behind its part on its first page.
     using Backdrop = std::function<void(QPainter&, const QRectF&)>;
     struct Row {
-        std::vector<TextBox> boxes;
+        std::vector<TextBox> boxes = {};
         qreal before = 0; // space, which is dropped at the top of a page
         qreal padding = 0;
         Backdrop backdrop = {};
@@ -174,12 +219,19 @@ private:
         }
     };
 
+    struct Position {
+        std::size_t page = 0;
+        qreal y = 0;
+        bool operator<(const Position& other) const { return page != other.page ? page < other.page : y < other.y; }
+    };
+
     void draw(std::size_t page, ReportPages::Drawing drawing)
     {
         pages_.resize(std::max(pages_.size(), page + 1), {scale_});
         pages_[page].drawings.push_back(std::move(drawing));
     }
 
+    /// Sets the row at the current position. Lines that do not fit there go on to the next page.
     void put(const Row& row)
     {
         y_ += y_ > 0 ? row.before : 0;
@@ -187,18 +239,21 @@ private:
             const QRectF area(0, y_, width_, std::min(row.height(), height_ - y_));
             draw(page_, [backdrop = row.backdrop, area](QPainter& painter) { backdrop(painter, area); });
         }
-        std::pair end(page_, y_ + row.leastHeight + row.padding);
+
+        Position end{page_, y_ + row.leastHeight + row.padding};
         for (const TextBox& box : row.boxes) {
-            std::pair at(page_, y_ + row.padding);
+            Position at{page_, y_ + row.padding};
             for (int line = 0; line < box.layout->lineCount(); ++line) {
-                at = at.second + box.type.lineHeight() > height_ + 1 ? std::pair(at.first + 1, 0.0) : at;
-                draw(at.first, [box, line, top = at.second](QPainter& painter) { box.drawLine(painter, line, top); });
-                at.second += box.type.lineHeight();
+                if (at.y + box.type.lineHeight() > height_ + 1) {
+                    at = {.page = at.page + 1, .y = 0};
+                }
+                draw(at.page, [box, line, top = at.y](QPainter& painter) { box.drawLine(painter, line, top); });
+                at.y += box.type.lineHeight();
             }
             end = std::max(end, at);
         }
-        page_ = end.first;
-        y_ = end.second + row.padding;
+        page_ = end.page;
+        y_ = end.y + row.padding;
     }
 
     void flushHeadings()
@@ -208,17 +263,24 @@ private:
         }
     }
 
-    /// Together with the headings that wait for it. A table repeats its `header` on each page.
+    /// Places the row together with the headings that wait for it. A table repeats its `header` on each page.
     void place(const Row& row, const Row* header = nullptr)
     {
-        qreal needed = row.before + (row.height() > height_ / 2 ? 60 : row.height());
+        // A tall row that would not even fit on a page of its own is divided anyway, so only its start must fit here.
+        // `least` is the height of the headings with that start, and `whole` their height with the entire row.
+        constexpr qreal kStartOfTallRow = 60;
+        const bool isTall = row.height() > height_ / 2;
+        qreal least = row.before + (isTall ? kStartOfTallRow : row.height());
         for (const Row& heading : headings_) {
-            needed += heading.before + heading.height();
+            least += heading.before + heading.height();
         }
-        const qreal whole = needed + (row.height() > height_ / 2 ? row.height() - 60 : 0);
-        if (y_ > 0 && y_ + (whole < height_ - 60 ? whole : needed) > height_) {
+        const qreal whole = least + (isTall ? row.height() - kStartOfTallRow : 0);
+        const qreal needed = whole < height_ - kStartOfTallRow ? whole : least;
+
+        if (y_ > 0 && y_ + needed > height_) {
             ++page_;
             y_ = 0;
+            // Before the first row of a table, its header is still among the waiting headings.
             if (header != nullptr && headings_.empty()) {
                 put(*header);
             }
@@ -227,9 +289,10 @@ private:
         put(row);
     }
 
+    /// A row of one text over the whole width.
     Row across(const std::vector<Run>& runs, qreal before, qreal indent = 0) const
     {
-        return {{{indent, width_ - indent, runs}}, before};
+        return {.boxes = {TextBox(indent, width_ - indent, runs)}, .before = before};
     }
 
     static Backdrop underline(QRgb colour)
@@ -247,16 +310,21 @@ private:
     static std::vector<Run> badged(const ReportBlock& block, Type type)
     {
         const core::SeverityColours colours = coloursOfStyle(block.style);
-        const Type badge{type.size - 2, true, colours.foreground.light, false, colours.background.light};
+        const Type badge{.size = type.size - 2,
+                         .bold = true,
+                         .colour = colours.foreground.light,
+                         .background = colours.background.light};
         if (block.badge.empty()) {
             return {{block.text, type}};
         }
+        // The empty first run gives the line the height of `type`.
         return {{"", type}, {"\u00a0" + block.badge + "\u00a0", badge}, {"  " + block.text, type}};
     }
 
     void add(const ReportBlock& block, bool followsItsKind)
     {
         using Kind = ReportBlock::Kind;
+
         switch (block.kind) {
         case Kind::Title:
             return addTitle(block);
@@ -266,7 +334,7 @@ private:
             return addVerdict(block);
         case Kind::Incident:
             if (!block.text.empty()) {
-                headings_.push_back(across(badged(block, {14, true}), 9));
+                headings_.push_back(across(badged(block, boldType(14)), 9));
             }
             return place(across({{core::sentencesOf(block)}}, 2));
         case Kind::Event:
@@ -278,59 +346,86 @@ private:
         case Kind::Coverage:
             return addCoverage(block);
         case Kind::Paragraph:
-            return place(across({{block.text, {13}}}, 4));
+            return place(across({{block.text, plainType(13)}}, 4));
         case Kind::Aside:
             return place(across({{block.text, kSmallType}}, 2));
         case Kind::Quote:
-            return place({{{14, width_ - 14, {{block.text}}}}, 6, 0, [](QPainter& painter, const QRectF& area) {
-                              painter.fillRect(QRectF(0, area.top(), 3, area.height()), QColor(kPageRule));
-                          }});
+            return addQuote(block);
         case Kind::Code:
             return place(codeRow(block.text, 0));
         case Kind::List:
-            for (const Cells& item : block.rows) {
-                const std::vector<Run> runs = {{item.front(), {13}},
-                                               {item.size() > 1 ? "\n" + item[1] : "", kSmallType}};
-                place({{{4, 14, {{"•", {13}}}}, {18, width_ - 18, runs}}, 3});
-            }
-            return;
+            return addList(block);
         case Kind::Pairs:
-            for (const Cells& pair : block.rows) {
-                place(
-                    {{{0, 180, {{pair.front(), {13, false, kPageQuiet}}}}, {190, width_ - 190, {{pair.back(), {13}}}}},
-                     &pair == &block.rows.front() ? 6.0 : 1.0});
-            }
-            return;
+            return addPairs(block);
         case Kind::Table:
             return addTable(block);
         case Kind::Picture:
-            break;
+            return addPicture(block);
         }
+    }
+
+    void addQuote(const ReportBlock& block)
+    {
+        const auto bar = [](QPainter& painter, const QRectF& area) {
+            painter.fillRect(QRectF(0, area.top(), 3, area.height()), QColor(kPageRule));
+        };
+        place({.boxes = {TextBox(14, width_ - 14, {{block.text}})}, .before = 6, .backdrop = bar});
+    }
+
+    void addList(const ReportBlock& block)
+    {
+        for (const Cells& item : block.rows) {
+            const std::string aside = item.size() > 1 ? "\n" + item[1] : "";
+            const TextBox bullet(4, 14, {{"•", plainType(13)}});
+            const TextBox text(18, width_ - 18, {{item.front(), plainType(13)}, {aside, kSmallType}});
+            place({.boxes = {bullet, text}, .before = 3});
+        }
+    }
+
+    void addPairs(const ReportBlock& block)
+    {
+        for (const Cells& pair : block.rows) {
+            const TextBox label(0, 180, {{pair.front(), quietType(13)}});
+            const TextBox value(190, width_ - 190, {{pair.back(), plainType(13)}});
+            place({.boxes = {label, value}, .before = &pair == &block.rows.front() ? 6.0 : 1.0});
+        }
+    }
+
+    void addPicture(const ReportBlock& block)
+    {
         const QSizeF size = QSvgRenderer(QByteArray::fromStdString(block.text)).viewBoxF().size();
-        place({{},
-               14,
-               0,
-               [svg = block.text](QPainter& painter, const QRectF& area) { drawSvg(painter, svg, area); },
-               size.height() * width_ / size.width()});
+        const auto picture = [svg = block.text](QPainter& painter, const QRectF& area) { drawSvg(painter, svg, area); };
+        place({.before = 14, .backdrop = picture, .leastHeight = size.height() * width_ / size.width()});
     }
 
     void addTitle(const ReportBlock& block)
     {
         const Cells& cells = block.rows.front();
-        const Run scope(cells.at(1), {12.5, false, kPageQuiet});
+        const std::string& subject = cells.at(0);
+        const Run scope(cells.at(1), quietType(12.5)); // what was read
         const qreal split = width_ - std::min(scope.type.widthOf(scope.text), width_ * 0.68);
-        place({{{0, split - 12, {{block.text, {14.5, true}}, {"   " + cells.at(0), {14.5, false, kPageQuiet}}}},
-                {split, width_ - split, {{"", {14.5}}, scope}, Qt::AlignRight}},
-               0,
-               5,
-               underline(kPageQuiet)});
+        const TextBox left(0, split - 12, {{block.text, boldType(14.5)}, {"   " + subject, quietType(14.5)}});
+        const TextBox right(split, width_ - split, {{"", plainType(14.5)}, scope}, Qt::AlignRight);
+        place({.boxes = {left, right}, .padding = 5, .backdrop = underline(kPageQuiet)});
+    }
+
+    static qreal headingSize(int level, bool isSection)
+    {
+        if (level == 1) {
+            return 23;
+        }
+        if (isSection) {
+            return 15;
+        }
+        return level == 2 ? 17 : 13;
     }
 
     void addHeading(const ReportBlock& block)
     {
+        // A heading with an id is listed in the contents.
         const bool section = !block.id.empty();
-        const qreal size = block.level == 1 ? 23 : section ? 15 : block.level == 2 ? 17 : 13;
-        Row row = across(badged(block, {size, true}), block.level <= 2 ? 20 : 10);
+        const qreal size = headingSize(block.level, section);
+        Row row = across(badged(block, boldType(size)), block.level <= 2 ? 20 : 10);
         if (section) {
             row.padding = 4;
             row.backdrop = underline(kPageRule);
@@ -338,35 +433,53 @@ private:
         headings_.push_back(std::move(row));
     }
 
+    /// Adds the table of a verdict to `boxes`, from `top` on, and returns its bottom. Its first column has numbers.
+    qreal setVerdictTable(const std::vector<Cells>& records, qreal top, std::vector<PlacedBox>& boxes) const
+    {
+        for (const Cells& cells : records) {
+            const bool isHeader = &cells == &records.front();
+            const bool isCrowded = cells.size() > 3;
+            const qreal columnWidth = isCrowded ? 165 : 200;
+            const qreal size = isCrowded ? 13 : 14.5;
+
+            qreal rowHeight = 0;
+            for (std::size_t i = 0; i < cells.size(); ++i) {
+                const Type type = isHeader ? kHeaderType : Type{.size = size, .bold = i == 0};
+                if (i == 0) {
+                    boxes.push_back({TextBox(26, 104, {{cells[i], type}}, Qt::AlignRight), top + 4});
+                } else {
+                    const qreal left = 160 + static_cast<qreal>(i - 1) * columnWidth;
+                    const qreal width = i + 1 < cells.size() ? columnWidth - 12 : width_ - left - 12;
+                    boxes.push_back({TextBox(left, width, {{cells[i], type}}), top + 4});
+                }
+                rowHeight = std::max(rowHeight, boxes.back().box.height());
+            }
+
+            const qreal gapAfterRecord = &cells == &records.back() ? 16 : 3;
+            top += rowHeight + (isHeader ? 8 : gapAfterRecord);
+        }
+        return top;
+    }
+
+    /// A shaded panel. The headline is the row's text; the table and the sentences below it belong to the backdrop.
     void addVerdict(const ReportBlock& block)
     {
         const core::SeverityColours colours = coloursOfStyle(block.style);
         const qreal size = block.text.size() > 140 ? 20.5 : 23;
         const std::vector<Run> headline = {
-            {block.text, {size, true}},
-            {block.loss.empty() ? "" : "\n" + block.loss, {size, true, colours.foreground.light}}};
-        const Row top{{{26, width_ - 48, headline}}};
-        std::vector<std::pair<TextBox, qreal>> boxes; // with their tops
-        qreal height = top.height() + 6;
-        const qreal rule = height + kHeaderType.lineHeight() + 7;
-        for (const Cells& cells : block.records) {
-            const bool header = &cells == &block.records.front();
-            const qreal narrow = cells.size() > 3 ? 165 : 200;
-            qreal rowHeight = 0;
-            for (std::size_t i = 0; i < cells.size(); ++i) {
-                const qreal left = i == 0 ? 26 : 160 + static_cast<qreal>(i - 1) * narrow;
-                const qreal width = i == 0 ? 104 : i + 1 < cells.size() ? narrow - 12 : width_ - left - 12;
-                const Type type = header ? kHeaderType : Type{cells.size() > 3 ? 13 : 14.5, i == 0};
-                boxes.emplace_back(TextBox(left, width, {{cells[i], type}}, i == 0 ? Qt::AlignRight : Qt::AlignLeft),
-                                   height + 4);
-                rowHeight = std::max(rowHeight, boxes.back().first.height());
-            }
-            height += rowHeight + (header ? 8 : &cells == &block.records.back() ? 16 : 3);
-        }
+            {block.text, boldType(size)},
+            {block.loss.empty() ? "" : "\n" + block.loss, boldType(size, colours.foreground.light)}};
+        const Row top{.boxes = {TextBox(26, width_ - 48, headline)}};
+
+        std::vector<PlacedBox> boxes;
+        const qreal tableTop = top.height() + 6;
+        const qreal rule = tableTop + kHeaderType.lineHeight() + 7; // below the header of the table
+        qreal height = setVerdictTable(block.records, tableTop, boxes);
         if (!block.rows.empty()) {
-            boxes.emplace_back(TextBox(26, width_ - 48, {{core::sentencesOf(block), {14.5}}}), height);
-            height += boxes.back().first.height() + 6;
+            boxes.push_back({TextBox(26, width_ - 48, {{core::sentencesOf(block), plainType(14.5)}}), height});
+            height += boxes.back().box.height() + 6;
         }
+
         const auto backdrop = [=, ruled = !block.records.empty()](QPainter& painter, const QRectF& area) {
             painter.fillRect(area, QColor(colours.background.light));
             painter.fillRect(QRectF(0, area.top(), 5, area.height()), QColor(colours.foreground.light));
@@ -375,10 +488,14 @@ private:
             }
             drawBoxes(painter, boxes, area.top() + 13);
         };
-        place({top.boxes, 17, 13, backdrop, std::min(height - 6, height_ / 2)});
+        place({.boxes = top.boxes,
+               .before = 17,
+               .padding = 13,
+               .backdrop = backdrop,
+               .leastHeight = std::min(height - 6, height_ / 2)});
     }
 
-    static void drawBoxes(QPainter& painter, const std::vector<std::pair<TextBox, qreal>>& boxes, qreal origin)
+    static void drawBoxes(QPainter& painter, const std::vector<PlacedBox>& boxes, qreal origin)
     {
         for (const auto& [box, top] : boxes) {
             for (int line = 0; line < box.layout->lineCount(); ++line) {
@@ -390,31 +507,33 @@ private:
     void addEvent(const ReportBlock& block)
     {
         const Cells& cells = block.rows.front();
-        Row row = across({{cells.at(0), {14, true}}, {" " + cells.at(1)}}, 9, 34);
+        Row row = across({{cells.at(0), boldType(14)}, {" " + cells.at(1)}}, 9, 34);
         row.backdrop = [svg = block.text](QPainter& painter, const QRectF& area) {
             drawSvg(painter, svg, {0, area.top() + 2, 22, 17});
         };
         place(row);
     }
 
+    /// Consecutive risks form one table of three columns, so only the first brings its header.
     void addRisk(const ReportBlock& block, bool followsItsKind)
     {
         const qreal third = width_ / 3;
         const auto rowOf = [&](const Cells& cells, qreal indent, Type first, Type second, Type last) {
-            return Row{{{indent, third - indent - 12, {{cells.at(0), first}}},
-                        {third, third - 12, {{cells.at(1), second}}},
-                        {2 * third, third, {{cells.at(2), last}}}},
-                       0,
-                       6,
-                       underline(kPageRule)};
+            return Row{.boxes = {TextBox(indent, third - indent - 12, {{cells.at(0), first}}),
+                                 TextBox(third, third - 12, {{cells.at(1), second}}),
+                                 TextBox(2 * third, third, {{cells.at(2), last}})},
+                       .padding = 6,
+                       .backdrop = underline(kPageRule)};
         };
         const Row header = rowOf(block.rows.front(), 0, kHeaderType, kHeaderType, kHeaderType);
         if (!followsItsKind) {
             headings_.push_back(header);
         }
+
+        // The style is a severity, or "none" if all is well.
         const bool good = block.style == "none";
-        Row row = rowOf(block.rows.back(), 27, {13.5, true}, {13.5},
-                        {13.5, good, good ? core::kHealthyColours.foreground.light : kPageInk});
+        const Type result = good ? boldType(13.5, core::kHealthyColours.foreground.light) : plainType(13.5);
+        Row row = rowOf(block.rows.back(), 27, boldType(13.5), plainType(13.5), result);
         row.backdrop = [rule = row.backdrop, svg = block.text](QPainter& painter, const QRectF& area) {
             rule(painter, area);
             drawSvg(painter, svg, {0, area.top() + 9, 18, 14});
@@ -424,12 +543,13 @@ private:
 
     Row codeRow(const std::string& text, qreal indent) const
     {
-        return {{{indent + 12, width_ - indent - 20, {{text, kCodeType}}}},
-                4,
-                5,
-                [indent](QPainter& painter, const QRectF& area) {
-                    painter.fillRect(area.adjusted(indent, 0, 0, 0), QColor(kPageShade));
-                }};
+        const auto shade = [indent](QPainter& painter, const QRectF& area) {
+            painter.fillRect(area.adjusted(indent, 0, 0, 0), QColor(kPageShade));
+        };
+        return {.boxes = {TextBox(indent + 12, width_ - indent - 20, {{text, kCodeType}})},
+                .before = 4,
+                .padding = 5,
+                .backdrop = shade};
     }
 
     void addStep(const ReportBlock& block)
@@ -437,52 +557,60 @@ private:
         constexpr qreal kIndent = 34;
         const auto [lead, rest] = core::leadAndRest(block.text);
         const Cells& cells = block.rows.front();
-        const Type loss{14, false, core::coloursOf(core::Severity::Loss).foreground.light};
-        Row row = across({{lead, {14, true}}, {rest}, {" " + cells.at(1), loss}, {" " + cells.at(2), kSmallType}}, 10,
-                         kIndent);
-        row.boxes.emplace_back(0, 22, std::vector<Run>{{"", {14}}, {block.badge, {12.5, true, 0xFFFFFF}}},
+        const std::string& command = cells.at(0);
+        const Run loss(" " + cells.at(1),
+                       {.size = 14, .colour = core::coloursOf(core::Severity::Loss).foreground.light});
+        const Run subject(" " + cells.at(2), kSmallType);
+        Row row = across({{lead, boldType(14)}, {rest}, loss, subject}, 10, kIndent);
+
+        // The number of the step, white on a disc.
+        row.boxes.emplace_back(0, 22, std::vector<Run>{{"", plainType(14)}, {block.badge, boldType(12.5, 0xFFFFFF)}},
                                Qt::AlignHCenter);
         row.backdrop = [](QPainter& painter, const QRectF& area) {
             painter.setPen(Qt::NoPen);
             painter.setBrush(QColor(kPageAccent));
             painter.drawEllipse(QRectF(0, area.top(), 22, 22));
         };
-        if (cells.at(0).empty()) {
+
+        if (command.empty()) {
             return place(row);
         }
-        headings_.push_back(std::move(row));
+        headings_.push_back(std::move(row)); // a step stays on the page of its command
+        // The characters that fit in a line. A hundred are measured, because widthOf() adds a margin.
         const qreal columns = (width_ - kIndent - 20) * 100 / kCodeType.widthOf(QString(100, u'0'));
-        place(codeRow(continuedCommand(cells.at(0), static_cast<std::size_t>(columns)), kIndent));
+        place(codeRow(continuedCommand(command, static_cast<std::size_t>(columns)), kIndent));
     }
 
+    /// Two columns, for what was checked and what was not. A column without items is left out.
     void addCoverage(const ReportBlock& block)
     {
         const qreal half = width_ / 2 + 12;
-        std::vector<std::pair<TextBox, qreal>> boxes; // with their tops
+        std::vector<PlacedBox> boxes;
         qreal height = 0;
         for (const Cells& column : block.rows) {
             const bool checked = &column == &block.rows.front();
             const qreal left = checked ? 0 : half;
-            const Type mark{13, true, checked ? core::kHealthyColours.foreground.light : kPageQuiet};
+            const Type mark = boldType(13, checked ? core::kHealthyColours.foreground.light : kPageQuiet);
             qreal top = 0;
             for (std::size_t i = 0; i < column.size() && column.size() > 1; ++i) {
-                if (i > 0) {
-                    boxes.emplace_back(TextBox(left, 20, {{checked ? "✓" : "–", mark}}), top);
+                if (i == 0) { // the heading
+                    boxes.push_back({TextBox(left, half - 24, {{column[i], boldType(17)}}), top});
+                } else {
+                    boxes.push_back({TextBox(left, 20, {{checked ? "✓" : "–", mark}}), top});
+                    boxes.push_back({TextBox(left + 20, half - 24 - 20, {{column[i], plainType(13)}}), top});
                 }
-                const qreal indent = i > 0 ? 20 : 0;
-                boxes.emplace_back(
-                    TextBox(left + indent, half - 24 - indent, {{column[i], i > 0 ? Type{13} : Type{17, true}}}), top);
-                top += boxes.back().first.height() + 3;
+                top += boxes.back().box.height() + 3;
             }
             height = std::max(height, top);
         }
         const auto backdrop = [boxes](QPainter& painter, const QRectF& area) { drawBoxes(painter, boxes, area.top()); };
-        place({{}, 20, 0, backdrop, std::min(height, height_ - 100)});
+        place({.before = 20, .backdrop = backdrop, .leastHeight = std::min(height, height_ - 100)});
     }
 
     /// Narrow columns get what they need, and the wide ones share the rest.
     std::vector<qreal> columnWidths(const ReportBlock& block, Type type) const
     {
+        // A column needs its longest cell, and the longest word of its title.
         std::vector<qreal> widths(block.rows.front().size());
         for (std::size_t i = 0; i < widths.size(); ++i) {
             for (const QString& word : QString::fromStdString(block.rows.front()[i]).split(u' ')) {
@@ -492,6 +620,8 @@ private:
                 widths[i] = std::max(widths[i], type.widthOf(QString::fromStdString(row.at(i))) + 12);
             }
         }
+
+        // From the narrowest on, each column gets at most an equal share of what is left.
         std::vector<qreal> sorted = widths;
         std::ranges::sort(sorted);
         qreal left = width_;
@@ -508,9 +638,9 @@ private:
 
     void addTable(const ReportBlock& block)
     {
-        const std::vector<qreal> widths = columnWidths(block, {12});
+        const std::vector<qreal> widths = columnWidths(block, plainType(12));
         const auto rowOf = [&](const Cells& cells, Type type) {
-            Row row{{}, 0, 3, underline(kPageRule)};
+            Row row{.padding = 3, .backdrop = underline(kPageRule)};
             qreal left = 0;
             for (std::size_t i = 0; i < widths.size(); left += widths[i++]) {
                 row.boxes.emplace_back(left, widths[i] - 10, std::vector<Run>{{cells.at(i), type}});
@@ -520,7 +650,7 @@ private:
         const Row header = rowOf(block.rows.front(), kHeaderType);
         headings_.insert(headings_.end(), {across({{block.text, kSmallType}}, 8), header});
         for (const Cells& cells : std::span(block.rows).subspan(1)) {
-            place(rowOf(cells, {12}), &header);
+            place(rowOf(cells, plainType(12)), &header);
         }
     }
 
@@ -541,6 +671,8 @@ ReportPages::ReportPages(std::span<const ReportBlock> blocks, core::ReportLangua
     , footer_(QString::fromStdString(blocks.front().rows.front().at(2)))
     , title_(QString::fromStdString(core::titleOf(blocks)))
 {
+    // The summary ends at the heading of level 1. It is set ever smaller until it fits on one page; if it never does,
+    // it is set at full size after all.
     const auto evidence = std::ranges::find(blocks, 1, &ReportBlock::level);
     for (const qreal scale : {1.0, 0.94, 0.88, 0.82, 0.76, 0.7, 1.0}) {
         if (pages_.size() != 1) {
@@ -560,12 +692,13 @@ void ReportPages::paint(QPainter& painter, std::size_t page, bool numbered) cons
         core::sentence(CORE_TEXT("core", "Page %1 of %2"),
                        {core::arg::count(static_cast<std::int64_t>(page + 1)), core::arg::count(std::ssize(pages_))});
     painter.fillRect(QRectF(0, foot, kBody.width(), 0.8), QColor(kPageRule));
-    TextBox(0, kBody.width() - 110, {{(page == 0 ? footer_ : title_).toStdString(), {11, false, kPageQuiet}}})
+    TextBox(0, kBody.width() - 110, {{(page == 0 ? footer_ : title_).toStdString(), quietType(11)}})
         .drawLine(painter, 0, foot + 8);
     if (numbered) {
-        TextBox(0, kBody.width(), {{language_.text(number), {11, false, kPageQuiet}}}, Qt::AlignRight)
+        TextBox(0, kBody.width(), {{language_.text(number), quietType(11)}}, Qt::AlignRight)
             .drawLine(painter, 0, foot + 8);
     }
+
     painter.scale(pages_.at(page).scale, pages_[page].scale);
     for (const Drawing& drawing : pages_[page].drawings) {
         drawing(painter);

@@ -14,7 +14,7 @@ class QPainter;
 
 namespace ui {
 
-/// On any thread, but on one only.
+/// An object may be used on any thread, but only on one.
 class ReportPages {
 public:
     static constexpr QSizeF kPaper{924, 1307};
@@ -24,7 +24,7 @@ public:
         std::vector<Drawing> drawings = {};
     };
 
-    /// Cut short when it is stopped.
+    /// The pages are incomplete if `context` is stopped.
     ReportPages(std::span<const core::ReportBlock> blocks, core::ReportLanguage language,
                 const core::RunContext& context = {});
 

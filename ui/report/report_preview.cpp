@@ -1,3 +1,9 @@
+// The preview beside the options of a report, in three steps that each keep their result:
+// 1. load() reads the files on a worker and makes the short form of the report (`report_`);
+// 2. layOut() applies the options that need no reading, such as the note and the language, words the report as blocks
+// of content (`blocks_`) and breaks these into pages (`pages_`);
+// 3. paintEvent() renders the first page (`page_`) and scales it to the widget.
+
 #include "ui/report/report_preview.h"
 
 #include <QPainter>
@@ -27,7 +33,11 @@ void ReportPreview::setRequest(const ReportRequest& request)
 {
     const bool same = request_ && request_->dirs == request.dirs && request_->backupRoot == request.backupRoot;
     request_ = request;
-    same ? layOut() : load();
+    if (same) {
+        layOut();
+    } else {
+        load();
+    }
 }
 
 void ReportPreview::load()
@@ -36,8 +46,10 @@ void ReportPreview::load()
     report_.reset();
     state_ = tr("Preparing the preview…");
     layOut();
+
     ReportSource source = reportSourceOf(document_, *request_);
     source.options.length = core::ReportLength::Short;
+    // A new job stops the previous preview. A Lasting job goes on when the document moves or reloads.
     document_.run<Made>(
         this, {QStringLiteral("preview"), JobSlot::Lasting}, {},
         [source](const core::RunContext& context) -> core::Result<Made> {
@@ -91,6 +103,7 @@ void ReportPreview::paintEvent(QPaintEvent* /*event*/)
         painter.drawText(paper.adjusted(16, 16, -16, -16), Qt::AlignCenter | Qt::TextWordWrap, state_);
         return;
     }
+
     // Drawn large and then reduced, because glyphs of a few pixels are spaced unevenly.
     constexpr qreal kLarger = 1.5;
     if (page_.isNull()) {
@@ -98,7 +111,7 @@ void ReportPreview::paintEvent(QPaintEvent* /*event*/)
         page_.fill(Qt::white);
         QPainter large(&page_);
         large.scale(kLarger, kLarger);
-        pages_->paint(large, 0, false);
+        pages_->paint(large, 0, /*numbered=*/false);
     }
     painter.drawImage(paper.toRect().adjusted(1, 1, 0, 0),
                       page_.scaled(((paper.toRect().size() - QSize(1, 1)) * devicePixelRatio()), Qt::IgnoreAspectRatio,

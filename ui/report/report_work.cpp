@@ -92,7 +92,7 @@ QString reportCommand(const Document& document, const ReportRequest& request)
     if (document.starts().kind() != Starts::Kind::Auto) {
         command += document.starts().isClean() ? " --start clean" : " --start unclean";
     }
-    command += core::settingWords(document.given().settings);
+    command += core::sourceWords(document.statedSource()) + core::settingWords(document.given().settings);
     if (const auto now = document.now()) {
         command += " --now " + std::to_string(now->value);
     }

@@ -1,3 +1,8 @@
+// Some answers, such as what retention will delete, depend on topic settings and on the time that counts as "now". This
+// panel has a row for each setting in `scope_` and one for that time. refresh() shows the values in effect. apply()
+// parses an edit and hands it to the document, whose settingsReady() leads to refresh() again.
+// "Given" settings are those that the user has typed or loaded. They override the cluster metadata and the defaults.
+
 #include "ui/sheets/settings_panel.h"
 
 #include <QDialog>
@@ -23,7 +28,23 @@ namespace ui {
 
 namespace {
 
-constexpr const char* kNowRow = "now";
+constexpr const char* kNowRow = "now"; // the reference time has a row like a setting
+
+QString sourceToolTip(core::SettingSource source, bool isNow)
+{
+    switch (source) {
+    case core::SettingSource::BrokerFile:
+        return SettingsPanel::tr("From the broker's properties file");
+    case core::SettingSource::ClusterMetadata:
+        return SettingsPanel::tr("From the cluster metadata");
+    case core::SettingSource::Given:
+        return SettingsPanel::tr("Entered or loaded here");
+    case core::SettingSource::Default:
+        break;
+    }
+    return isNow ? SettingsPanel::tr("The latest modification time of the files")
+                 : SettingsPanel::tr("Kafka's default");
+}
 
 } // namespace
 
@@ -90,24 +111,35 @@ void SettingsPanel::showRow(const core::TopicSetting& setting)
 {
     const Row& row = rowOf(setting.name);
     const bool now = setting.name == kNowRow;
-    const QString sources[] = {now ? tr("The latest modification time of the files") : tr("Kafka's default"),
-                               tr("From the broker's properties file"), tr("From the cluster metadata"),
-                               tr("Entered or loaded here")};
     const QFont type = setting.source == core::SettingSource::Given ? bold(secondaryFont()) : secondaryFont();
     row.name->setText(now ? tr("Now (%1)").arg(zoneName()) : QString::fromStdString(setting.name));
     row.name->setFont(secondaryFont());
-    if (!row.field->isModified()) {
+
+    if (!row.field->isModified()) { // what the user is typing stays
         row.field->setText(QString::fromStdString(setting.value));
         row.field->setCursorPosition(0);
     }
     row.field->setFont(type);
     row.field->setAccessibleName(row.name->text());
-    row.field->setToolTip(sources[static_cast<std::size_t>(setting.source)]);
+    row.field->setToolTip(sourceToolTip(setting.source, now));
+
     row.meaning->setText(cellText(setting.meaning));
     row.meaning->setFont(secondaryFont());
     row.name->show();
     row.field->show();
     row.meaning->setVisible(!now);
+}
+
+QString SettingsPanel::statusText() const
+{
+    if (!context_.document.givenSettings().files.empty()) {
+        return tr("Includes values from a file. Edits apply to all pages, but do not change Kafka.");
+    }
+    if (context_.document.cluster() != nullptr) {
+        return tr("From the cluster metadata and Kafka's defaults. Edits are bold and apply to all pages, but do not "
+                  "change Kafka.");
+    }
+    return tr("Kafka's defaults. Edits are bold and apply to all pages, but do not change Kafka.");
 }
 
 void SettingsPanel::refresh()
@@ -117,12 +149,15 @@ void SettingsPanel::refresh()
     if (document.partition() == nullptr) {
         return;
     }
+
     std::vector<core::TopicSetting> settings = core::topicSettings(*document.partition(), document.settings(), scope_);
     const core::TimestampMs now = document.now().value_or(core::latestFileTime(*document.partition()));
+    // The time is shown without its milliseconds.
     settings.push_back({kNowRow,
                         formatTime(now.value).section(u'.', 0, 0).toStdString(),
                         {},
                         document.now() ? core::SettingSource::Given : core::SettingSource::Default});
+
     for (const auto& [name, row] : rows_) {
         if (std::ranges::count(settings, name, &core::TopicSetting::name) == 0) {
             row.name->hide();
@@ -131,16 +166,13 @@ void SettingsPanel::refresh()
         }
     }
     std::ranges::for_each(settings, std::bind_front(&SettingsPanel::showRow, this));
+
     title_->setText(tr("Topic settings"));
     title_->setFont(bold(bodyFont()));
     load_->setText(tr("From file…"));
     reset_->setText(tr("Reset"));
     setQuiet(status_, secondaryFont());
-    status_->setText(
-        !document.givenSettings().files.empty() ? tr("With values from a file. Edits apply to all pages, not to Kafka.")
-        : document.cluster() != nullptr
-            ? tr("From the cluster metadata and Kafka's defaults. Edits are bold and apply to all pages, not to Kafka.")
-            : tr("Kafka's defaults. Edits are bold and apply to all pages, not to Kafka."));
+    status_->setText(statusText());
 }
 
 void SettingsPanel::showProblem(const QString& problem)
@@ -154,9 +186,12 @@ void SettingsPanel::apply(const std::string& name, const QString& text)
 {
     Document& document = context_.document;
     const GoTarget time = parseGo(text, context_.preferences.zone() == ZoneChoice::Local);
+    // A duration may have a unit, as in "7d". The parser of Go To reads that with a minus sign, as a time back.
     const GoTarget duration = name.ends_with(".ms") ? parseGo(u'-' + text, false) : GoTarget{};
     const std::string value =
         duration.kind == GoTarget::Kind::TimeBack ? std::to_string(duration.number) : text.toStdString();
+
+    // An empty field takes the user's value back, for the time as for a setting.
     core::Settings given = document.givenSettings();
     if (name == kNowRow && (text.isEmpty() || time.kind == GoTarget::Kind::Time)) {
         document.setNow(text.isEmpty() ? std::nullopt : std::optional(core::TimestampMs{time.number}));

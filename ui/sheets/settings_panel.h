@@ -31,8 +31,10 @@ private:
         QLineEdit* field = nullptr;
         QLabel* meaning = nullptr;
     };
+    /// Adds the row if it is new.
     Row& rowOf(const std::string& name);
     void showRow(const core::TopicSetting& setting);
+    QString statusText() const;
     void refresh();
     void apply(const std::string& name, const QString& text);
     void showProblem(const QString& problem);

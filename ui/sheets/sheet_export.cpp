@@ -1,3 +1,8 @@
+// Exports one table of a sheet, which is the unformatted result of an analysis. The suffix of the chosen file decides
+// between CSV and JSON lines. A cell is a plain value (TextArg), a translatable sentence (Text), a fraction
+// (SheetShare) or empty. Numbers are written raw and column titles in English, while `Wording` puts sentences into the
+// window's language.
+
 #include "ui/sheets/sheet_export.h"
 
 #include <QCoreApplication>
@@ -12,6 +17,7 @@ namespace ui {
 
 namespace {
 
+/// Only a context for translations.
 class SheetExport {
     Q_DECLARE_TR_FUNCTIONS(ui::SheetExport)
 };
@@ -28,7 +34,7 @@ ExportedCell exportedCell(const core::SheetCell& cell, const Wording& wording)
         if (value->kind == Kind::Time) {
             return {core::englishTime(value->number)};
         }
-        const bool number = value->kind < Kind::Hex32;
+        const bool number = value->kind < Kind::Hex32; // a CRC, a name and words are exported as text
         return {number ? std::to_string(value->number) : wording.text(*value).toStdString(), number};
     }
     if (const auto* share = std::get_if<core::SheetShare>(&cell)) {
@@ -65,7 +71,11 @@ std::string tableAsJsonLines(const core::SheetTable& table, const Wording& wordi
         for (std::size_t column = 0; column < table.columns.size(); ++column) {
             const ExportedCell value = exportedCell(row.cells[column], wording);
             json.key(table.columns[column]);
-            value.number ? json.raw(value.text) : json.value(value.text);
+            if (value.number) {
+                json.raw(value.text);
+            } else {
+                json.value(value.text);
+            }
         }
         json.endObject();
         out.append(line).push_back('\n');
@@ -77,6 +87,7 @@ std::string tableAsJsonLines(const core::SheetTable& table, const Wording& wordi
 
 void exportSheetTable(const ViewContext& context, core::SheetTable table, QWidget* parent)
 {
+    // A table keeps a limited number of rows, and only counts the rest in `omitted`.
     const auto shared = std::make_shared<const core::SheetTable>(std::move(table));
     askForExportFile(
         parent, SheetExport::tr("Export table"), context.document.title() + u'-' + QLatin1String(shared->id),

@@ -1,3 +1,9 @@
+// Each page here shows a sheet: the unformatted result of an analysis in the core, with an answer and tables. The base
+// class SheetView loads and draws it. A page adds its own controls and overrides two functions: work() returns the
+// function that makes the sheet on a worker, and updateControls() runs after each new sheet, language or font.
+// The case (`subject`) is all that the user has opened, and the scope is the broker and topic chosen within it. The
+// glance is the document's first, quick reading of what it shows. An assessment is the result of a health check.
+
 #include "ui/sheets/sheet_pages.h"
 
 #include <QFile>
@@ -8,6 +14,7 @@
 
 #include <mutex>
 
+#include "core/operate/advice.h"
 #include "core/report/sheets/case_sheets.h"
 #include "core/segment/open_input.h"
 #include "ui/document/compared_names.h"
@@ -22,6 +29,10 @@ namespace ui {
 
 namespace {
 
+// The buttons of the Retention page.
+constexpr int kDeletionButton = 0;
+constexpr int kCompactionButton = 1;
+
 /// Answers for the partitions in scope, with all log dirs of their cluster as context.
 auto clusterWork(const Document& document, core::Sheet (*answer)(const core::ClusterFiles&, const core::RunContext&))
 {
@@ -31,6 +42,8 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
         if (!partitions) {
             return partitions.error();
         }
+
+        // A case can hold several clusters. The one of the first partition is analysed.
         const std::vector<ScopedPartition>& list = partitions.value().list;
         const std::string cluster = list.empty() ? "" : subject->brokerOf(*list.front().files).clusterId;
         core::ClusterFiles files;
@@ -45,16 +58,42 @@ auto clusterWork(const Document& document, core::Sheet (*answer)(const core::Clu
                 files.addLogDir(logDir.directory, broker);
             }
         }
+
         core::Sheet sheet = answer(files, context);
+        // The hint is needless once the user has chosen a partition or a broker, and with it a cluster.
         if (files.logDirs.size() < subject->logDirs().size() && !reader.open && !reader.scope.broker) {
-            sheet.answer.push_back(core::sentence(
-                CORE_TEXT("core", "Only one cluster of this case is shown. For another, choose one of its brokers.")));
+            sheet.answer.push_back(core::sentence(CORE_TEXT(
+                "core", "Only one of the opened clusters is shown. To see another, choose one of its brokers.")));
         }
         if (partitions.value().unreadable > 0) {
             sheet.markIncomplete();
         }
         return sheet;
     };
+}
+
+core::Result<core::Sheet> retentionWithAdvice(const core::SheetQuery& query, const core::RunContext& context)
+{
+    core::Result<core::Sheet> sheet = core::retentionSheet(query, context);
+    // The advice on segment settings is about the whole partition, so an answer about one offset has none.
+    if (sheet && !query.offset) {
+        for (const core::Text& advice :
+             core::partitionAdviceSentences(*query.partition, query.settings, "segment", context)) {
+            sheet.value().explanation.push_back(advice);
+        }
+    }
+    return sheet;
+}
+
+/// The page is named "Replicas", so its table of the two copies goes by another name here.
+core::Sheet withCopiesTable(core::Sheet sheet)
+{
+    for (core::SheetTable& table : sheet.tables) {
+        if (table.id == std::string_view("replicas")) {
+            table.title = CORE_TEXT("core", "Log start and end");
+        }
+    }
+    return sheet;
 }
 
 } // namespace
@@ -64,19 +103,18 @@ RetentionView::RetentionView(const ViewContext& context, QWidget* parent)
     , policy_(new ChoiceButtons(2, controls_))
 {
     policy_->setObjectName(QStringLiteral("policy"));
-    connect(policy_, &ChoiceButtons::chose, this, [this](int number) { showFormerPage(number == 1); });
+    connect(policy_, &ChoiceButtons::chose, this, [this](int number) { showFormerPage(number == kCompactionButton); });
     controlRow_->addWidget(policy_);
     controlRow_->addSpacing(12);
-    addQueryField(false);
+    addQueryField(/*acceptsTime=*/false);
     controlRow_->addStretch();
-    diskUse_ = addButton("disk", [this] { context_.pages.show(QStringLiteral("disk")); });
-    advice_ = addButton("advice", [this] { context_.pages.show(QStringLiteral("advice")); });
     RetentionView::showFormerPage(false);
 }
 
+/// Switches between the two halves of the page. ViewSpec::formerId names the second one, compaction.
 void RetentionView::showFormerPage(bool compaction)
 {
-    policy_->setChosen(compaction ? 1 : 0);
+    policy_->setChosen(compaction ? kCompactionButton : kDeletionButton);
     delete settings_;
     settings_ =
         new SettingsPanel(context_, compaction ? core::SettingScope::Compaction : core::SettingScope::Retention, this);
@@ -87,21 +125,19 @@ void RetentionView::showFormerPage(bool compaction)
 
 SheetView::Work RetentionView::work(const core::SheetQuery& query)
 {
-    return std::bind_front(policy_->chosen() == 1 ? core::compactionSheet : core::retentionSheet, query);
+    return std::bind_front(policy_->chosen() == kCompactionButton ? core::compactionSheet : retentionWithAdvice, query);
 }
 
 void RetentionView::updateControls()
 {
-    diskUse_->setText(tr("Disk use"));
-    advice_->setText(tr("Tuning advice"));
     policy_->setTexts({tr("Deletion"), tr("Compaction")}, {QStringLiteral("Ctrl+4"), QStringLiteral("Ctrl+6")});
-    setQueryLabel(policy_->chosen() == 0 ? tr("Why is this offset retained or deleted?") : QString());
+    setQueryLabel(policy_->chosen() == kDeletionButton ? tr("Why is this offset retained or deleted?") : QString());
 }
 
 TransactionsView::TransactionsView(const ViewContext& context, QWidget* parent)
     : SheetView(context, parent)
 {
-    addQueryField(false);
+    addQueryField(/*acceptsTime=*/false);
     controlRow_->addStretch();
 }
 
@@ -117,6 +153,7 @@ void GroupsView::updateControls()
 
 SheetView::Work TransactionsView::work(const core::SheetQuery& query)
 {
+    // Without an open partition, the page lists the open transactions of all partitions in scope.
     return query.partition != nullptr ? Work(std::bind_front(core::transactionsSheet, query))
                                       : clusterWork(context_.document, core::openTransactionsSheet);
 }
@@ -127,7 +164,7 @@ void TransactionsView::updateControls()
     setQueryLabel(tr("Fetch with read_committed from"));
 }
 
-/// Moving to another offset does not compare the replicas again. Only workers touch it.
+/// Keeps the comparison, so that moving to another offset does not repeat it. Only workers touch the cache.
 struct CompareView::Cache {
     std::mutex mutex;
     std::optional<core::ComparedPair> pair;
@@ -149,9 +186,11 @@ CompareView::CompareView(const ViewContext& context, QWidget* parent)
     controlRow_->addWidget(path_, 1);
     folder_ = addButton("folder", [this] { browse(true); });
     file_ = addButton("file", [this] { browse(false); });
-    addQueryField(false);
+    addQueryField(/*acceptsTime=*/false);
+    // `nextFocus` is the offset of the next difference. Without one, updateControls() disables the button.
     next_ = addButton("next", [this] { chooseOffset(*sheet().nextFocus); });
     addKey(Qt::Key_N, [this] { next_->click(); });
+
     setFocusProxy(path_);
     connect(path_, &QLineEdit::returnPressed, this, [this] { compareWith(path_->text().trimmed()); });
     connect(&context.document, &Document::glanceReady, this, [this] { cache_ = std::make_shared<Cache>(); });
@@ -159,12 +198,14 @@ CompareView::CompareView(const ViewContext& context, QWidget* parent)
     compareWithPeer();
 }
 
+/// Chooses the most complete of the other replicas in the case.
 void CompareView::compareWithPeer()
 {
     const Document& document = context_.document;
     std::vector<CaseReplica> peers = document.replicasOfPartition();
     std::erase_if(peers, [&](const CaseReplica& each) { return decodedName(each.dir) == document.place(); });
     const auto checked = document.caseAssessment() != nullptr ? document.caseAssessment() : document.assessment();
+    // The lack of a replica is the number of offsets that others have and it has not.
     const auto lack = [&](const CaseReplica& each) { return checked ? document.caseMap().lackOf(*checked, each) : 0; };
     compareWith(peers.empty() ? QString() : decodedName(std::ranges::min(peers, {}, lack).dir));
 }
@@ -195,7 +236,7 @@ SheetView::Work CompareView::work(const core::SheetQuery& query)
 {
     const std::string name = QFile::encodeName(other_).toStdString();
     std::optional<core::Opened> peer; // another replica of the case is not opened again: it may be in an archive
-    std::array<QString, 2> names;
+    std::array<QString, 2> names;     // of the two brokers, in place of A and B; empty unless they differ
     const CaseMap& map = context_.document.caseMap();
     if (const CaseReplica* const replica = map.find(name)) {
         if (const CaseReplica* const own = context_.document.openReplica(); own && own->broker != replica->broker) {
@@ -203,6 +244,7 @@ SheetView::Work CompareView::work(const core::SheetQuery& query)
         }
         peer = core::selectPartition(context_.document.glance().opened, name);
     }
+
     return [query, cache = cache_, path = name, peer, names, wording = Wording::ofWindow(),
             file =
                 context_.document.glance().opened.file](const core::RunContext& context) -> core::Result<core::Sheet> {
@@ -212,6 +254,7 @@ SheetView::Work CompareView::work(const core::SheetQuery& query)
                     "core",
                     "The open partition is A. Choose another replica, its log directory or one of its files as B."))}};
         }
+
         const std::scoped_lock lock(cache->mutex);
         if (!cache->pair) {
             const core::Result<core::Opened> other = peer ? *peer : core::openInput(path, context);
@@ -222,7 +265,8 @@ SheetView::Work CompareView::work(const core::SheetQuery& query)
             }
             cache->pair = std::move(pair).value();
         }
-        core::Sheet sheet = core::compareSheet(*cache->pair, query.offset, context);
+
+        core::Sheet sheet = withCopiesTable(core::compareSheet(*cache->pair, query.offset, context));
         return names[0].isEmpty() ? sheet : withReplicaNames(std::move(sheet), names, wording);
     };
 }
@@ -241,6 +285,7 @@ void CompareView::updateControls()
     peers_->setVisible(peers_->count() > 0);
     peers_->setCurrentIndex(peers_->findData(other_));
     peers_->setAccessibleName(tr("Compare with"));
+
     sides_->setText(peers_->currentIndex() >= 0 ? tr("Compare with") : tr("Compare with (B)"));
     path_->setPlaceholderText(tr("Path of the other replica"));
     path_->setAccessibleName(path_->placeholderText());

@@ -38,8 +38,6 @@ private:
 
     ChoiceButtons* policy_;
     QWidget* settings_ = nullptr;
-    QPushButton* diskUse_ = nullptr;
-    QPushButton* advice_ = nullptr;
 };
 
 class TransactionsView : public SheetView {
@@ -83,7 +81,7 @@ private:
     QPushButton* folder_ = nullptr;
     QPushButton* file_ = nullptr;
     QPushButton* next_ = nullptr;
-    QString other_;
+    QString other_; // the path of replica B; the open partition is A
     std::shared_ptr<Cache> cache_;
 };
 

@@ -1,3 +1,9 @@
+// A sheet (core::Sheet) is the result of an analysis, such as that of the Retention page, as values that are not yet
+// formatted. This file gives them text and colour. A tone says how good or bad something is, and a Look is the window's
+// colour and sign for that. A cell is a plain value (TextArg), a translatable sentence (Text), a fraction (SheetShare)
+// or empty. The sheet's `focus` is the offset at which its tables are aligned, and is drawn as a line across the
+// strips.
+
 #include "ui/sheets/sheet_parts.h"
 
 #include <QLocale>
@@ -34,8 +40,21 @@ void setToneColours(QPainter& painter, core::SheetTone tone)
 
 std::optional<Look> lookOf(core::SheetTone tone)
 {
-    constexpr std::optional<Look> kLooks[] = {{}, Look::Ok, Look::Info, Look::Slow, Look::Wrong, Look::Loss};
-    return kLooks[static_cast<std::size_t>(tone)];
+    switch (tone) {
+    case core::SheetTone::Ok:
+        return Look::Ok;
+    case core::SheetTone::Info:
+        return Look::Info;
+    case core::SheetTone::Degraded:
+        return Look::Slow;
+    case core::SheetTone::Wrong:
+        return Look::Wrong;
+    case core::SheetTone::Loss:
+        return Look::Loss;
+    case core::SheetTone::Plain:
+        break;
+    }
+    return std::nullopt;
 }
 
 QString cellText(const core::SheetCell& cell)
@@ -85,6 +104,7 @@ SheetStrips::SheetStrips(const core::Sheet& sheet, QWidget* parent)
         }
         std::ranges::stable_sort(strip.spans, {}, &core::SheetSpan::tone); // the worst is painted last
     }
+    // Without any span, the range still has its inverted initial value.
     range_ = range_.to > range_.from ? range_ : ValueRange{};
     setAccessibleName(tr("Offset ranges"));
     setAccessibleDescription(spoken.mid(0, 20).join(u'\n'));
@@ -94,6 +114,7 @@ SheetStrips::SheetStrips(const core::Sheet& sheet, QWidget* parent)
 
 TimelineScale SheetStrips::scale() const
 {
+    // The axis begins after the longest name, which gets at most a third of the width.
     double left = 0;
     for (const core::SheetStrip& strip : strips_) {
         const int name = QFontMetrics(secondaryFont()).horizontalAdvance(QString::fromStdString(strip.name));
@@ -108,6 +129,7 @@ void SheetStrips::paintEvent(QPaintEvent*)
     painter.setFont(secondaryFont());
     const TimelineScale axis = scale();
     const QColor ink = Tints::current().color(Tint::Text);
+
     QRectF lane(0, 2, width(), scaled(kStripHeight) - 5);
     for (const core::SheetStrip& strip : strips_) {
         painter.setPen(ink);
@@ -125,6 +147,7 @@ void SheetStrips::paintEvent(QPaintEvent*)
         }
         lane.translate(0, scaled(kStripHeight));
     }
+
     if (focus_ && range_.contains(focus_->value)) {
         painter.fillRect(QRectF(axis.pixelOf(focus_->value) - 1, 0, 2, height()), ink);
     }

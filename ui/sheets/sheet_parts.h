@@ -30,6 +30,7 @@ private:
     core::SheetTone tone_;
 };
 
+/// The strips of a sheet: named lanes of coloured offset ranges on one axis.
 class SheetStrips : public QWidget {
     Q_OBJECT
 public:

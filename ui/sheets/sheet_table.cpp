@@ -1,3 +1,10 @@
+// A sheet (core::Sheet) is the unformatted result of an analysis. SheetModel filters and sorts one of its tables,
+// SheetTableView fits the columns and remembers the user's choices, and SheetPane adds tabs, filter and details.
+// A cell is a plain value (TextArg), a translatable sentence (Text), a fraction (SheetShare) or empty. Of a row,
+// - `tone` says how good or bad it is, and `place` is the record or the bytes that it refers to;
+// - `marked` means that the analysis points at it, as the one chosen or changed by the step that is shown;
+// - `group` ties the rows of a detail table to one row of the main table, such as a consumer group.
+
 #include "ui/sheets/sheet_table.h"
 
 #include <QHeaderView>
@@ -22,11 +29,13 @@ namespace ui {
 
 namespace {
 
+/// The kinds from Name on hold text. All others, including times, hold a number.
 bool isNumber(const core::TextArg& value)
 {
     return value.kind < core::TextArg::Kind::Name;
 }
 
+/// The kind of cell (shares and empty ones, then sentences, then plain values), its text, and its number.
 using SortKey = std::tuple<std::size_t, std::string_view, std::int64_t>;
 
 SortKey sortKeyOf(const core::SheetCell& cell)
@@ -35,9 +44,11 @@ SortKey sortKeyOf(const core::SheetCell& cell)
         return {2, value->text, value->number};
     }
     if (const auto* text = std::get_if<core::Text>(&cell)) {
+        // Sentences sort by their untranslated pattern, and then by the first number in them.
         return {1, text->sentence.many, text->args.empty() ? 0 : text->args.list().front().number};
     }
     const auto* share = std::get_if<core::SheetShare>(&cell);
+    // A share sorts in billionths, capped so that it fits in 64 bits. An empty cell comes before all shares.
     return {0, {}, share != nullptr ? static_cast<std::int64_t>(std::min(share->fraction, 1e6) * 1e9) : -1};
 }
 
@@ -96,6 +107,7 @@ void SheetModel::setTable(std::shared_ptr<const core::SheetTable> table, const s
     rows_.clear();
     numeric_.assign(table_->columns.size(), false);
     hasTones_ = false;
+
     const std::optional<std::int64_t> number = core::parseTypedNumber(filter.toStdString());
     const auto matches = [&](const core::SheetCell& cell) { return cellMatches(cell, filter, number); };
     for (const core::SheetRow& row : table_->rows) {
@@ -138,10 +150,14 @@ QVariant SheetModel::data(const QModelIndex& index, int role) const
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);
     case Qt::FontRole:
-        return table_->fixedPitch ? QVariant(fixedFont()) : row->marked ? QVariant(bold(bodyFont())) : QVariant();
+        if (table_->fixedPitch) {
+            return fixedFont();
+        }
+        return row->marked ? QVariant(bold(bodyFont())) : QVariant();
     case Qt::DecorationRole:
         if (index.column() == 0 && hasTones_) {
             const std::optional<Look> look = lookOf(row->tone);
+            // A transparent square keeps a row without a sign in line with the others.
             return look ? QVariant(glyphIcon(*look)) : QVariant(QColor(Qt::transparent));
         }
         return {};
@@ -165,14 +181,21 @@ void SheetModel::sort(int column, Qt::SortOrder order)
     }
     emit layoutAboutToBeChanged();
     const std::vector<const core::SheetRow*> before = rows_;
-    std::vector<std::pair<SortKey, const core::SheetRow*>> keyed(rows_.size());
+
+    struct KeyedRow {
+        SortKey key = {};
+        const core::SheetRow* row = nullptr;
+    };
+    std::vector<KeyedRow> keyed(rows_.size());
     std::ranges::transform(rows_, keyed.begin(), [column](const core::SheetRow* row) {
-        return std::pair(sortKeyOf(row->cells[static_cast<std::size_t>(column)]), row);
+        return KeyedRow{sortKeyOf(row->cells[static_cast<std::size_t>(column)]), row};
     });
-    std::ranges::stable_sort(keyed, [order](const auto& a, const auto& b) {
-        return order == Qt::AscendingOrder ? a.first < b.first : b.first < a.first;
+    std::ranges::stable_sort(keyed, [order](const KeyedRow& a, const KeyedRow& b) {
+        return order == Qt::AscendingOrder ? a.key < b.key : b.key < a.key;
     });
-    std::ranges::transform(keyed, rows_.begin(), [](const auto& each) { return each.second; });
+    std::ranges::transform(keyed, rows_.begin(), &KeyedRow::row);
+
+    // The current row and the selection move with their rows.
     for (const QModelIndex& old : persistentIndexList()) {
         const auto moved = std::ranges::find(rows_, before[static_cast<std::size_t>(old.row())]) - rows_.begin();
         changePersistentIndex(old, index(static_cast<int>(moved), old.column()));
@@ -190,6 +213,7 @@ SheetTableView::SheetTableView(QWidget* parent)
     horizontalHeader()->setStretchLastSection(true);
     horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
     setSortingEnabled(true);
+
     const auto choose = [this](bool open) {
         if (const core::SheetRow* row = currentRow(); row != nullptr && row->place) {
             emit placeChosen(*row->place, open);
@@ -204,17 +228,24 @@ void SheetTableView::setTable(const std::shared_ptr<const core::SheetTable>& tab
                               const std::optional<std::string>& group, const QString& filter)
 {
     const QString id = QString::fromLatin1(table->id);
-    const core::SheetCell previous =
-        id == objectName() && currentRow() != nullptr ? currentRow()->cells.front() : core::SheetCell();
+
+    // Remember the state of the table that is leaving. The object name is its id.
+    if (currentRow() != nullptr) {
+        lastChosen_[objectName()] = currentRow()->cells.front();
+    }
+    const core::SheetCell previous = lastChosen_[id];
     sorting_[objectName()] = {horizontalHeader()->sortIndicatorSection(), horizontalHeader()->sortIndicatorOrder()};
+
     setObjectName(id);
     setAccessibleName(localizedSource(table->title));
     model_->setTable(table, group, filter);
-    const auto [column, order] = sorting_.try_emplace(id, -1, Qt::AscendingOrder).first->second;
-    sortByColumn(column, order);
+    const Sorting sorting = sorting_[id];
+    sortByColumn(sorting.column, sorting.order);
     measureColumns();
+
     int current = -1;
     for (int row = 0; row < model_->rowCount(); ++row) {
+        // The last marked row wins. Otherwise the former current row is found again by its first cell.
         if (model_->rowAt(row)->marked ||
             (current < 0 && sortKeyOf(model_->rowAt(row)->cells.front()) == sortKeyOf(previous))) {
             current = row;
@@ -257,12 +288,16 @@ void SheetTableView::fitColumns()
         return std::accumulate(natural_.begin(), natural_.end(), 0,
                                [cap](int sum, int one) { return sum + std::min(one, cap); });
     };
+
+    // Lower the width that a column may have until all fit, but not below 220, which leaves numbers and times whole.
+    // Then share out some of the room that is left.
     int cap = std::max(viewport()->width(), scaled(220));
     while (cap > scaled(220) && widthWith(cap) > viewport()->width()) {
         cap -= 4;
     }
     const int spare =
         std::clamp((viewport()->width() - widthWith(cap)) / static_cast<int>(natural_.size() + 1), 0, scaled(24));
+
     horizontalHeader()->setStretchLastSection(false); // otherwise it never shrinks
     for (std::size_t column = 0; column < natural_.size(); ++column) {
         setColumnWidth(static_cast<int>(column), std::min(natural_[column], cap) + spare);
@@ -282,6 +317,7 @@ void SheetTableView::resizeEvent(QResizeEvent* event)
 SheetPane::SheetPane(QWidget* parent)
     : QWidget(parent)
     , tabs_(new QTabBar(this))
+    , title_(new QLabel(this))
     , filter_(new QLineEdit(this))
     , table_(new SheetTableView(this))
     , details_(plainLabel({}, this))
@@ -294,7 +330,7 @@ SheetPane::SheetPane(QWidget* parent)
     filter_->setClearButtonEnabled(true);
     details_->setObjectName(QStringLiteral("details"));
     details_->setContentsMargins(12, 6, 12, 6);
-    layColumn(this, {layRow(nullptr, {{tabs_, 1}, filter_}, {0, 0, 6, 0}), {table_, 1}, details_});
+    layColumn(this, {layRow(nullptr, {{tabs_, 1}, {title_, 1}, filter_}, {0, 0, 6, 0}), {table_, 1}, details_});
     connect(tabs_, &QTabBar::currentChanged, this, [this](int tab) {
         chosen_ = (*tables_)[static_cast<std::size_t>(tab)].id;
         filter_->clear();
@@ -313,6 +349,7 @@ void SheetPane::setTables(std::shared_ptr<const std::vector<core::SheetTable>> t
     filter_->setAccessibleName(filter_->placeholderText());
     filter_->setFixedWidth(scaled(110));
     table_->setMinimumHeight(scaled(110));
+
     const QSignalBlocker blocker(tabs_);
     while (tabs_->count() > 0) {
         tabs_->removeTab(0);
@@ -322,6 +359,13 @@ void SheetPane::setTables(std::shared_ptr<const std::vector<core::SheetTable>> t
             tabs_->setCurrentIndex(tab);
         }
     }
+
+    tabs_->setVisible(tabs_->count() > 1);
+    title_->setVisible(tabs_->count() == 1);
+    title_->setText(tabs_->tabText(0));
+    title_->setFont(bold(bodyFont()));
+    title_->setIndent(12);
+    title_->setFixedHeight(scaled(34));
     showTable();
 }
 
@@ -346,6 +390,7 @@ void SheetPane::showTable()
         emit currentRowChanged();
         return;
     }
+    // The pointer to one table shares the ownership of all.
     table_->setTable({tables_, &(*tables_)[static_cast<std::size_t>(tabs_->currentIndex())]}, group_, filter_->text());
     if (table_->currentRow() == nullptr && table_->model()->rowCount() > 0) {
         table_->showRow(0);

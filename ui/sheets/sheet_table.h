@@ -47,7 +47,7 @@ class SheetTableView : public RowTable {
 public:
     explicit SheetTableView(QWidget* parent);
 
-    /// A table with the same id keeps its sorting, and its current row unless another one is marked.
+    /// A table that was shown before gets its sorting back, and its current row unless another one is marked.
     void setTable(const std::shared_ptr<const core::SheetTable>& table, const std::optional<std::string>& group = {},
                   const QString& filter = {});
     const core::SheetRow* currentRow() const { return model_->rowAt(currentIndex().row()); }
@@ -66,8 +66,13 @@ private:
     void fitColumns();
 
     SheetModel* model_;
-    std::vector<int> natural_;
-    std::map<QString, std::pair<int, Qt::SortOrder>> sorting_; // by table id
+    struct Sorting {
+        int column = -1;
+        Qt::SortOrder order = Qt::AscendingOrder;
+    };
+    std::vector<int> natural_;                      // the width that shows each column in full
+    std::map<QString, Sorting> sorting_;            // by table id
+    std::map<QString, core::SheetCell> lastChosen_; // the first cell of the current row, by table id
 };
 
 class SheetPane : public QWidget {
@@ -90,6 +95,7 @@ private:
     void showDetails();
 
     QTabBar* tabs_;
+    QLabel* title_; // in place of a single tab
     QLineEdit* filter_;
     SheetTableView* table_;
     QLabel* details_;

@@ -1,3 +1,9 @@
+// From top to bottom a page has the answer, the controls of the subclass, the explanation with cards and strips, and
+// the main tables beside the details of their current row. Notes and settings stand in a column at the right.
+//
+// Whatever changes the question calls invalidate(). load() then runs the subclass's work() in a job, and showSheet()
+// rebuilds the widgets from the result.
+
 #include "ui/sheets/sheet_view.h"
 
 #include <QApplication>
@@ -63,13 +69,30 @@ QLabel* addLabel(QWidget* parent, const QString& text, const QFont& font)
     return label;
 }
 
-/// Later, because one of them may be showing its context menu.
+/// The children are deleted later, because one of them may be showing its context menu.
 void discardChildren(QWidget* parent)
 {
     for (QWidget* child : parent->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
         child->hide();
         child->deleteLater();
     }
+}
+
+/// The cards stand in one row if they fit, otherwise in two columns or one.
+int columnsForCards(int cards, int neededWidth, int room)
+{
+    if (neededWidth <= room) {
+        return cards;
+    }
+    return neededWidth <= room * 7 / 4 ? 2 : 1;
+}
+
+QString queryFieldText(const GoTarget& target)
+{
+    if (target.kind == GoTarget::Kind::Time) {
+        return formatTime(target.number);
+    }
+    return target.kind == GoTarget::Kind::Offset ? QString::number(target.number) : QString();
 }
 
 } // namespace
@@ -80,7 +103,7 @@ SheetView::SheetView(const ViewContext& context, QWidget* parent)
     , controlRow_(layRow(controls_, {}, {kSheetMargin, 5, kSheetMargin, 5}, 8))
     , answer_(new AnswerLine(this))
     , retry_(addButton("retry", [this] { invalidate(); }))
-    , showRecord_(addButton("showRecord", [this] { choose(*sheet_->place, true); }))
+    , showRecord_(addButton("showRecord", [this] { choose(*sheet_->place, /*open=*/true); }))
     , copy_(addButton("copy", [this] { copyText(plainText()); }))
 {
     controls_->hide();
@@ -90,12 +113,14 @@ SheetView::SheetView(const ViewContext& context, QWidget* parent)
     }
     layColumn(this, {answer_, controls_, {makeBody(), 1}});
     setFocusPolicy(Qt::ClickFocus);
+
     for (QTimer* timer : {&loadTimer_, &slowTimer_, &restyleTimer_}) {
         timer->setSingleShot(true);
     }
     connect(&loadTimer_, &QTimer::timeout, this, &SheetView::load);
     connect(&restyleTimer_, &QTimer::timeout, this, &SheetView::showSheet);
     connect(&slowTimer_, &QTimer::timeout, this, [this] { answer_->setAnswer(tr("Reading the log…")); });
+
     onEvent(this, {QEvent::FocusIn}, [this] {
         if (!sheet_->tables.empty()) {
             mainPane_->setFocus();
@@ -118,22 +143,32 @@ QWidget* SheetView::makeBody()
     QScrollArea* const area = scrollingColumn(body, 0);
     top_ = new QWidget(area->widget());
     layColumn(top_, {}, marginsOf(kSheetMargin), 8);
+
     auto* panes = new QSplitter(area->widget());
     panes->setChildrenCollapsible(false);
     panes->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     mainColumn_ = new QSplitter(Qt::Vertical, panes);
     mainPane_ = new SheetPane(mainColumn_);
     detailPane_ = new SheetPane(panes);
+    // The splitter scales sizes to its width, so these only give the proportion.
     panes->setSizes({4400, 5600});
     columnOf(area)->addWidget(top_);
     // A layout counts the minimum height of the panes, so the cards are not squeezed.
     columnOf(area)->addLayout(layColumn(nullptr, {panes}), 1);
+
     side_ = scrollingColumn(body, kSheetMargin);
     notes_ = new QWidget(side_->widget());
     layColumn(notes_, {}, {}, 6);
     columnOf(side_)->addWidget(notes_);
     columnOf(side_)->addStretch(1);
     layRow(body, {{area, 1}, side_}, {}, 3);
+
+    connectPanes();
+    return body;
+}
+
+void SheetView::connectPanes()
+{
     for (SheetPane* pane : {detailPane_, mainPane_}) { // without the focus, the last one exports
         connect(pane->table(), &SheetTableView::placeChosen, this, &SheetView::choose);
         const auto exportTable = [this, pane] { exportSheetTable(context_, pane->table()->listed(), this); };
@@ -143,13 +178,14 @@ QWidget* SheetView::makeBody()
     }
     context_.actions.handle(QStringLiteral("edit.filter"), this,
                             [this] { (detailPane_->hasFocus() ? detailPane_ : mainPane_)->filter()->setFocus(); });
+
+    // The detail tables belong to the rows of the first main table.
     connect(mainPane_, &SheetPane::currentRowChanged, this, [this] {
         const core::SheetRow* const current = mainPane_->table()->currentRow();
         detailPane_->setVisible(!sheet_->detailTables.empty() &&
                                 mainPane_->table()->objectName() == QLatin1String(sheet_->tables.front().id));
         detailPane_->setGroup(current != nullptr ? current->group : std::string());
     });
-    return body;
 }
 
 void SheetView::connectDocument()
@@ -169,7 +205,9 @@ void SheetView::connectDocument()
         }
         invalidate();
     });
+
     const auto contextChanged = [this] {
+        // A page that uses no settings still waits for them in load(), so a stale one must try again.
         if (usesSettings_ || stale_) {
             invalidate();
         }
@@ -246,9 +284,7 @@ void SheetView::setQuery(const GoTarget& target)
     target_ = target;
     typed_ = false;
     if (queryField_ != nullptr) {
-        queryField_->setText(target.kind == GoTarget::Kind::Time     ? formatTime(target.number)
-                             : target.kind == GoTarget::Kind::Offset ? QString::number(target.number)
-                                                                     : QString());
+        queryField_->setText(queryFieldText(target));
     }
     invalidate();
 }
@@ -267,12 +303,14 @@ void SheetView::load()
         !document.hasSettings()) {
         return;
     }
+
     core::SheetQuery query{document.sharedPartition(), document.settings(), document.cluster(), document.now()};
     if (target_.kind == GoTarget::Kind::Time) {
         query.time = core::TimestampMs{target_.number};
     } else if (target_.kind == GoTarget::Kind::Offset) {
         query.offset = core::Offset{target_.number};
     }
+
     stale_ = false;
     loading_ = true;
     slowTimer_.start(kSlowLoadMs);
@@ -288,10 +326,11 @@ void SheetView::load()
         [this](const core::Result<core::Sheet>& result) {
             loading_ = false;
             slowTimer_.stop();
+            // If the question or the files have changed meanwhile, another load follows.
             if (!stale_ && context_.document.stage() != Document::Stage::Opening) {
                 setSheet(result ? result.value() : core::failureSheet(result.error()), !result);
                 if (std::exchange(typed_, false) && target_ != GoTarget{} && sheet_->place) {
-                    choose(*sheet_->place, false);
+                    choose(*sheet_->place, /*open=*/false);
                 }
             }
             emit loadedChanged();
@@ -300,6 +339,7 @@ void SheetView::load()
 
 void SheetView::setSheet(core::Sheet sheet, bool failed)
 {
+    // The facts are shown as one more table.
     if (!sheet.facts.empty()) {
         sheet.tables.push_back(
             {"facts", CORE_TEXT("core", "Summary"), {CORE_TEXT("core", "Property"), CORE_TEXT("core", "Value")}});
@@ -307,6 +347,7 @@ void SheetView::setSheet(core::Sheet sheet, bool failed)
     for (const core::SheetFact& fact : sheet.facts) {
         sheet.tables.back().add({.cells = {fact.label, fact.value}, .details = {fact.value}});
     }
+
     sheet_ = std::make_shared<const core::Sheet>(std::move(sheet));
     failed_ = failed;
     showSheet();
@@ -321,11 +362,13 @@ void SheetView::showSheet()
     offer(retry_, tr("Try again"), failed_);
     offer(showRecord_, tr("Show record"), sheet_->place.has_value());
     offer(copy_, tr("Copy"), failed_ || !sheet_->tables.empty());
+
     showCards();
     mainColumn_->parentWidget()->setMinimumHeight(scaled(180));
     detailPane_->setTables({sheet_, &sheet_->detailTables});
     mainPane_->setTables({sheet_, &sheet_->tables});
     showNotes();
+
     updateControls();
     context_.actions.refresh();
     if (QApplication::focusWidget() == this && !sheet_->tables.empty()) {
@@ -337,6 +380,7 @@ void SheetView::showCards()
 {
     discardChildren(top_);
     addLabel(top_, joined(sheet_->explanation), bodyFont());
+
     cards_ = new QWidget(top_);
     cards_->setMinimumWidth(1);
     top_->layout()->addWidget(cards_);
@@ -346,6 +390,7 @@ void SheetView::showCards()
     }
     arrangeCards();
     cards_->setVisible(number > 0);
+
     if (!sheet_->strips.empty()) {
         auto* strips = new SheetStrips(*sheet_, top_);
         top_->layout()->addWidget(strips);
@@ -360,14 +405,19 @@ void SheetView::makeCard(const core::SheetCard& card, int number)
     auto* box = new SheetBox(card.tone, cards_);
     QBoxLayout* const column = layColumn(box, {}, marginsOf(9), 2);
     const QString title = localizedSource(card.title);
+
+    // A step is numbered and ends with its result. Any other card has its result as the headline.
     const bool step = sheet_->cardsAreSteps;
-    addLabel(box, step ? QStringLiteral("%1  %2").arg(number).arg(title) : title, step ? bold(bodyFont()) : bodyFont());
-    if (!step) {
+    if (step) {
+        addLabel(box, QStringLiteral("%1  %2").arg(number).arg(title), bold(bodyFont()));
+    } else {
+        addLabel(box, title, bodyFont());
         addLabel(box, localized(card.result), headlineFont());
     }
     addLabel(box, localized(card.rule), secondaryFont())->setPalette(Tints::current().quietPalette());
     column->addStretch();
     box->setMinimumWidth(scaled(120));
+
     if (!card.table.columns.empty()) {
         auto* table = new SheetTableView(box);
         table->setFixedHeight(table->verticalHeader()->defaultSectionSize() * 5 + scaled(36));
@@ -384,22 +434,25 @@ void SheetView::makeCard(const core::SheetCard& card, int number)
     }
 }
 
-/// In one row if they fit, otherwise in two columns or one.
 void SheetView::arrangeCards()
 {
     if (cards_ == nullptr) {
         return;
     }
+
     constexpr int kGap = 8;
+    // addToSide() puts the settings above the notes. A narrow page hides them.
     const bool hasSettings = columnOf(side_)->indexOf(notes_) > 0; // they also have a dialog
     side_->setVisible(hasSettings ? width() >= scaled(800) : !sheet_->notes.empty());
+
     const QList<SheetBox*> boxes = cards_->findChildren<SheetBox*>();
     int needed = 0;
     for (const SheetBox* box : boxes) {
         needed += box->minimumWidth() + kGap;
     }
     const int room = width() - 3 * kSheetMargin - (side_->isHidden() ? 0 : side_->width());
-    const int columns = needed <= room ? static_cast<int>(boxes.size()) : needed <= room * 7 / 4 ? 2 : 1;
+    const int columns = columnsForCards(static_cast<int>(boxes.size()), needed, room);
+
     delete cards_->layout();
     auto* grid = new QGridLayout(cards_);
     grid->setContentsMargins(0, 0, 0, 0);
@@ -443,12 +496,13 @@ QString SheetView::plainText() const
 
 void SheetView::chooseOffset(core::Offset offset)
 {
-    choose({offset}, false);
+    choose({offset}, /*open=*/false);
 }
 
 void SheetView::choose(const core::SheetPlace& place, bool open)
 {
     const core::PartitionDir* const partition = context_.document.partition();
+    // A place in another partition can only be opened, not selected.
     if (!place.partition.empty() && (partition == nullptr || partition->dir != place.partition)) {
         const std::vector<CaseReplica>& replicas = context_.document.caseMap().replicas;
         if (const auto replica = std::ranges::find(replicas, place.partition, &CaseReplica::name);
@@ -462,6 +516,7 @@ void SheetView::choose(const core::SheetPlace& place, bool open)
     if (partition == nullptr) {
         return;
     }
+
     Selection next{.dir = QFile::decodeName(partition->dir.c_str()),
                    .file = QFile::decodeName(place.file.c_str()),
                    .segment = place.segment,
@@ -476,6 +531,7 @@ void SheetView::choose(const core::SheetPlace& place, bool open)
         next.file = QFile::decodeName(segment->log.name.c_str());
         next.segment = segment->base;
     }
+
     context_.selection.select(next, this);
     if (open) {
         context_.pages.show(next.file.endsWith(u".log") ? QStringLiteral("log") : QStringLiteral("bytes"));

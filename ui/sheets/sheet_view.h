@@ -42,6 +42,7 @@ protected:
     virtual void updateControls() = 0;
     virtual void chooseOffset(core::Offset offset);
 
+    /// Loads the sheet again as soon as the page is visible.
     void invalidate();
     /// Adds the field for an offset, or also a time, to the controls.
     void addQueryField(bool acceptsTime);
@@ -59,11 +60,12 @@ protected:
     QSplitter* mainColumn_ = nullptr;
     SheetPane* mainPane_ = nullptr;
     SheetPane* detailPane_ = nullptr;
-    GoTarget target_;
-    bool usesSettings_ = true;
+    GoTarget target_;          // the offset or time that the sheet is asked about
+    bool usesSettings_ = true; // other topic settings need another sheet
 
 private:
     QWidget* makeBody();
+    void connectPanes();
     void connectDocument();
     void load();
     void setSheet(core::Sheet sheet, bool failed = false);
@@ -72,6 +74,7 @@ private:
     void makeCard(const core::SheetCard& card, int number);
     void arrangeCards();
     void showNotes();
+    /// Selects the place. With `open`, also shows the page of its records or bytes.
     void choose(const core::SheetPlace& place, bool open);
     QString plainText() const;
 
@@ -86,9 +89,9 @@ private:
     QWidget* notes_ = nullptr;
     std::shared_ptr<const core::Sheet> sheet_ = std::make_shared<core::Sheet>();
     std::string partitionPath_;
-    QTimer loadTimer_;
-    QTimer slowTimer_;
-    QTimer restyleTimer_;
+    QTimer loadTimer_;    // joins several invalidations into one load
+    QTimer slowTimer_;    // says that the log is being read, if that takes a while
+    QTimer restyleTimer_; // joins several changes of style into one showSheet()
     bool acceptsTime_ = false;
     bool typed_ = false; // the answer to a typed question becomes the selection
     bool stale_ = true;

@@ -69,7 +69,7 @@ ActionWords StartActionsModel::wordsOf(const Row& row) const
 QString StartActionsModel::heading() const
 {
     const bool clean = start_->prediction->next->clean;
-    return clean ? tr("The following startup (clean shutdown):") : tr("The following startup (unclean shutdown):");
+    return clean ? tr("Subsequent startup (clean shutdown):") : tr("Subsequent startup (unclean shutdown):");
 }
 
 QVariant StartActionsModel::data(const QModelIndex& index, int role) const

@@ -66,8 +66,8 @@ void StartupLog::copyAll() const
 
 void StartupLog::retranslate()
 {
-    header_->setTitle(tr("Expected broker log"));
-    list_->setAccessibleName(tr("Broker log lines"));
+    header_->setTitle(tr("Expected server log"));
+    list_->setAccessibleName(tr("Server log lines"));
     copy_->setText(tr("Copy"));
     copy_->setToolTip(tr("Copy all lines. \"…\" marks the parts that cannot be predicted."));
 }

@@ -147,7 +147,7 @@ void StartupSide::refresh(const Document& document)
             facts.emplace_back(tr("Afterwards"), localized(start->prediction->failure->reason));
         }
         if (start->prediction->next != nullptr) {
-            facts.emplace_back(tr("Lost at the following startup"), lostText(start->nextLoss));
+            facts.emplace_back(tr("Lost at the subsequent startup"), lostText(start->nextLoss));
         }
         if (start == whatIfBase_) {
             facts.emplace_back(tr("Without indexes"), whatIfText(whatIf_));

@@ -1,5 +1,6 @@
 #pragma once
-// The sum of an account as the legend of the timeline: a button for each state that has offsets.
+// The offset summary (core::Account) as the legend of the timeline: a button for each state that has offsets, such as
+// readable, deleted or missing. A click goes to the next range in that state.
 
 #include <QWidget>
 
@@ -17,6 +18,9 @@ class AccountLegend : public QWidget {
     Q_OBJECT
 public:
     explicit AccountLegend(QWidget* parent);
+
+    /// False if every offset has its record in the segments, so that there is nothing to tell apart.
+    static bool isNeededFor(const core::Account& account);
 
     /// Also after a change of the language or the text size. `account` may be null.
     void setAccount(const core::Account* account);

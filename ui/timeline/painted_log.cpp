@@ -8,6 +8,19 @@
 
 namespace ui {
 
+namespace {
+
+core::GroupTable groupsReading(const core::Case& subject, const core::PartitionDir& partition,
+                               const core::RunContext& context)
+{
+    if (!partition.name || partition.name->topic.starts_with("__")) { // no group reads the internal topics
+        return {};
+    }
+    return core::groupsKnownTo(subject, subject.brokerOf(partition), context);
+}
+
+} // namespace
+
 core::TimelineRow paintedLog(const core::PartitionDir& partition, std::optional<core::Offset> logEnd,
                              std::span<const core::Finding> findings, const core::PartitionStart* start,
                              const core::TimelineRow* compared)
@@ -24,6 +37,7 @@ core::TimelineRow paintedLog(const core::PartitionDir& partition, std::optional<
 
 StartHandle knownStart(const Document& document)
 {
+    // A lone file has a note about how it was understood (`takenAs`), and no root files of a log dir (`root->known`).
     const bool alone = document.hasGlance() && !document.glance().opened.file.empty() &&
                        !document.glance().opened.takenAs.empty() && !document.glance().root->known;
     return alone ? nullptr : document.starts().current();
@@ -35,10 +49,13 @@ core::TimelineRow paintedLog(const Document& document)
     if (partition == nullptr) {
         return {};
     }
+
+    // If the replicas differ, start from this replica's row in their comparison.
     std::optional<core::TimelineRow> compared;
     const bool differs = std::ranges::any_of(document.findings(), [](const core::Finding& finding) {
         return finding.has(core::Trait::Replicas) && core::isProblem(finding);
     });
+    // The assessment is that of the open replica, so it has at most one comparison.
     if (const auto checked = document.assessment(); differs && checked != nullptr && !checked->replicas.empty()) {
         const core::SurveyedPartition& survey = checked->replicas.front();
         const std::vector<core::TimelineRow> rows = core::comparedRows(survey.partition, survey.comparison);
@@ -48,18 +65,23 @@ core::TimelineRow paintedLog(const Document& document)
             }
         }
     }
+
     const StartHandle start = knownStart(document);
-    return paintedLog(*partition, document.glance().logEnd, document.findings(),
-                      start != nullptr ? start->partition() : nullptr, compared ? &*compared : nullptr);
+    const core::PartitionStart* const startup = start != nullptr ? start->partition() : nullptr;
+    return paintedLog(*partition, document.glance().logEnd, document.findings(), startup,
+                      compared ? &*compared : nullptr);
+}
+
+std::vector<core::GroupMark> committedOffsets(const core::Case& subject, const core::PartitionDir& partition,
+                                              const core::RunContext& context)
+{
+    return core::committedOffsetsOf(core::positionsOf(groupsReading(subject, partition, context)), partition.dir);
 }
 
 std::vector<TimelineMarker> groupPositions(const core::Case& subject, const core::PartitionDir& partition,
                                            const core::RunContext& context)
 {
-    if (!partition.name || partition.name->topic.starts_with("__")) { // no group reads the internal topics
-        return {};
-    }
-    const core::GroupTable table = core::groupsKnownTo(subject, subject.brokerOf(partition), context);
+    const core::GroupTable table = groupsReading(subject, partition, context);
     std::vector<TimelineMarker> markers;
     for (const core::GroupMark& mark : core::groupMarksOf(core::positionsOf(table), partition.dir)) {
         markers.push_back({TimelineMarkerKind::Group, mark.offset, mark.group, mark.others});

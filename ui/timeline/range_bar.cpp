@@ -1,3 +1,7 @@
+// The buttons that appear when the user selects offsets in a picture, which is the timeline or the rows of the Replicas
+// page. Every button goes through addButton(): if another replica has the records, that one is opened first, and the
+// action waits for glanceReady(), with which the document announces the newly opened files.
+
 #include "ui/timeline/range_bar.h"
 
 #include <QFile>
@@ -49,6 +53,8 @@ QPushButton* RangeBar::addButton(const char* name, Use use)
             (this->*use)(range);
             return;
         }
+
+        // Another replica has the records, so open it and act when it is there.
         connect(
             &context_.document, &Document::glanceReady, this, [this, use, range] { (this->*use)(range); },
             static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
@@ -60,6 +66,7 @@ QPushButton* RangeBar::addButton(const char* name, Use use)
 
 void RangeBar::setRange(const std::optional<ValueRange>& range, double pixel)
 {
+    // When the bar hides, its focus goes back to the picture, and not to the next widget of the window.
     if (!range && isAncestorOf(focusWidget()) && isVisible()) {
         parentWidget()->setFocus();
     }
@@ -67,6 +74,7 @@ void RangeBar::setRange(const std::optional<ValueRange>& range, double pixel)
     if (!range) {
         return;
     }
+
     range_ = *range;
     label_->setText(rangeText(range->from, range->to));
     label_->setFont(bold(secondaryFont()));
@@ -76,6 +84,7 @@ void RangeBar::setRange(const std::optional<ValueRange>& range, double pixel)
         button->setFont(secondaryFont());
         button->setFixedHeight(scaled(24));
     }
+
     layout()->activate();
     adjustSize();
     move(std::max(0, std::min(static_cast<int>(pixel) - width() / 2, parentWidget()->width() - width() - 8)),
@@ -90,6 +99,7 @@ void RangeBar::showRecords(const ValueRange& range)
 void RangeBar::exportRecords(const ValueRange& range)
 {
     QMenu menu;
+    // RecordActions offers the export as a menu entry, so this triggers it in a menu that is never shown.
     records_->addExport(menu, {}, {.filter = core::parseBatchFilter(filterOf(range).toStdString()).filter})->trigger();
 }
 
@@ -100,16 +110,22 @@ void RangeBar::addToReport(const ValueRange& range)
     if (partition == nullptr || partition->segments.empty()) {
         return;
     }
+
     const core::Offset first{range.from};
     context_.document.run<core::LookupResult>(
         this, QStringLiteral("bookmark"), QString(),
         [partition, first](const core::RunContext& context) {
+            // Only look up through the index, as a broker does. The "truth" would read the log as well.
             return core::findOffset(*partition, first, context, {.withTruth = false});
         },
         [this, partition, first, range](const core::Result<core::LookupResult>& found) {
+            // The user has opened another partition meanwhile, or the files were read again.
             if (partition != context_.document.sharedPartition()) {
                 return;
             }
+
+            // The bookmark is at the batch that a fetch would return. If there is none, it is at the end of the
+            // segment.
             const std::optional<core::RecordPlace> record = found ? found.value().broker : std::nullopt;
             const core::Segment* const holder = partition->segmentOf(record ? record->segment : first);
             const core::Segment& segment = holder != nullptr ? *holder : partition->segments.front();
@@ -118,6 +134,7 @@ void RangeBar::addToReport(const ValueRange& range)
                                   .pos =
                                       record ? static_cast<std::uint64_t>(record->batch.pos.value) : segment.log.size,
                                   .offset = first};
+
             const QString offsets = rangeText(range.from, range.to);
             saveBookmark(context_.document, {place, tr("Offsets %1").arg(offsets)});
             emit context_.pages.notified(tr("Offsets %1 are bookmarked, and the report lists them.").arg(offsets));

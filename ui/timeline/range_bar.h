@@ -19,11 +19,12 @@ class RecordActions;
 class RangeBar : public QWidget {
     Q_OBJECT
 public:
+    /// `zooms` adds a button that emits zoomWanted().
     RangeBar(const ViewContext& context, QWidget* picture, bool zooms);
 
-    /// Centres the bar at `pixel`. `to` is exclusive; nothing hides the bar.
+    /// Centres the bar at `pixel`. `to` is exclusive. Without a range, the bar is hidden.
     void setRange(const std::optional<ValueRange>& range, double pixel);
-    /// Returns the replica that has a range, as for Document::openPartition(); empty for the open one.
+    /// `source` returns the replica that has a range, as for Document::openPartition(), or nothing for the open one.
     void setSource(std::function<QString(const ValueRange&)> source) { source_ = std::move(source); }
 
 signals:

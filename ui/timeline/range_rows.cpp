@@ -28,6 +28,15 @@ QString captionOf(const RangeRows::Row& row)
     return row.caption.isEmpty() ? localized(row.log.name) : row.caption;
 }
 
+using AxisPoint = std::pair<const std::int64_t, double>; // an offset and its pixel
+
+TimelineScale scaleBetween(const AxisPoint& from, const AxisPoint& to)
+{
+    const auto& [fromOffset, fromPixel] = from;
+    const auto& [toOffset, toPixel] = to;
+    return TimelineScale({fromOffset, toOffset}, fromPixel, toPixel - fromPixel);
+}
+
 } // namespace
 
 RangeRows::RangeRows(QWidget* parent)
@@ -92,41 +101,60 @@ QSize RangeRows::sizeHint() const
     return {600, static_cast<int>(band(rows_.size()).top()) + scaled(selectable_ ? kGroupsHeight : 4)};
 }
 
-/// Each stretch with damage gets a least width, and the rest is shared by the number of offsets.
+/// The captions on the left and the words on the right take at most a quarter of the width each.
 void RangeRows::layOut()
 {
     const QFontMetricsF metrics(bold(secondaryFont()));
     double captions = selectable_ ? metrics.horizontalAdvance(tr("Leader epoch")) : 0;
     double words = 0;
-    std::map<std::int64_t, int> opened; // how many ranges begin at an offset, less those that end there
     for (const Row& row : rows_) {
         captions = std::max({captions, metrics.horizontalAdvance(captionOf(row)), metrics.horizontalAdvance(row.note)});
         words = std::max(words, row.words.isEmpty() ? 0 : metrics.horizontalAdvance(row.words) + scaled(36));
-        opened.insert({{row.log.from, 0}, {row.log.to, 0}});
-        for (const core::HarmedRange& range : row.log.ranges) {
-            ++opened[range.from];
-            --opened[range.endKnown ? range.to : range.from];
-        }
     }
     left_ = std::min(captions, width() / 4.0) + 2 * kRowsMargin;
     right_ = std::max(left_ + 1, width() - std::min(words, width() / 4.0) - kRowsMargin - 4);
-    axis_.clear();
-    int open = 0;
-    double harmed = 0;
-    for (auto& [offset, count] : opened) {
-        count = open += count;
-        harmed += count > 0 ? 1 : 0;
-    }
-    const double least = std::min<double>(scaled(kEnlargedWidth), (right_ - left_) / 2 / std::max(harmed, 1.0));
-    double enlarged = 0;
-    for (const auto& [offset, count] : opened) {
-        const auto all = static_cast<double>(std::max<std::int64_t>(1, opened.rbegin()->first - opened.begin()->first));
-        const double share = static_cast<double>(offset - opened.begin()->first) / all;
-        axis_[offset] = left_ + enlarged + share * (right_ - left_ - harmed * least);
-        enlarged += count > 0 ? least : 0;
-    }
+
+    layOutAxis();
     updateGeometry();
-    select(selected_); // its bar follows
+    select(selected_); // the signal moves the bar of the selected range to its new place
+}
+
+/// Each damaged interval between two points gets extra width, together at most half of the axis. The rest is shared by
+/// the number of offsets.
+void RangeRows::layOutAxis()
+{
+    // For each point, count the damaged ranges that begin there, less those that end there.
+    std::map<std::int64_t, int> openRanges;
+    for (const Row& row : rows_) {
+        openRanges.insert({{row.log.from, 0}, {row.log.to, 0}});
+        for (const core::HarmedRange& range : row.log.ranges) {
+            ++openRanges[range.from];
+            // A range whose end is unknown gets a point, but no interval to enlarge.
+            --openRanges[range.endKnown ? range.to : range.from];
+        }
+    }
+
+    // The running sum is the number of ranges that cover the interval after each point.
+    int open = 0;
+    double damagedIntervals = 0;
+    for (auto& [offset, count] : openRanges) {
+        open += count;
+        count = open;
+        damagedIntervals += count > 0 ? 1 : 0;
+    }
+
+    const double extraWidth =
+        std::min<double>(scaled(kEnlargedWidth), (right_ - left_) / 2 / std::max(damagedIntervals, 1.0));
+    double extraSoFar = 0;
+    axis_.clear();
+    for (const auto& [offset, count] : openRanges) {
+        const std::int64_t lowest = openRanges.begin()->first;
+        const std::int64_t highest = openRanges.rbegin()->first;
+        const double share =
+            static_cast<double>(offset - lowest) / static_cast<double>(std::max<std::int64_t>(1, highest - lowest));
+        axis_[offset] = left_ + extraSoFar + share * (right_ - left_ - damagedIntervals * extraWidth);
+        extraSoFar += count > 0 ? extraWidth : 0;
+    }
 }
 
 double RangeRows::pixelOf(std::int64_t offset) const
@@ -135,10 +163,10 @@ double RangeRows::pixelOf(std::int64_t offset) const
     if (next == axis_.begin() || next == axis_.end()) {
         return next == axis_.begin() ? left_ : right_;
     }
-    const auto before = std::prev(next);
-    return TimelineScale({before->first, next->first}, before->second, next->second - before->second).pixelOf(offset);
+    return scaleBetween(*std::prev(next), *next).pixelOf(offset);
 }
 
+/// Snaps to a point of the axis that is within kSnapPixels.
 std::int64_t RangeRows::offsetAt(double pixel) const
 {
     const auto next = std::ranges::find_if(axis_, [&](const auto& at) { return at.second + kSnapPixels >= pixel; });
@@ -148,8 +176,7 @@ std::int64_t RangeRows::offsetAt(double pixel) const
     if (next == axis_.begin() || next->second - kSnapPixels <= pixel) {
         return next->first;
     }
-    const auto before = std::prev(next);
-    return TimelineScale({before->first, next->first}, before->second, next->second - before->second).valueAt(pixel);
+    return scaleBetween(*std::prev(next), *next).valueAt(pixel);
 }
 
 HarmLane RangeRows::laneOf(const QRectF& band) const
@@ -174,18 +201,23 @@ void RangeRows::paintEvent(QPaintEvent*)
     if (axis_.empty()) {
         return;
     }
+
+    // The selection is filled behind the rows, and its edges are drawn over them.
     QRectF chosen(0, 3, 0, band(rows_.size()).top());
     if (selected_) {
         chosen.setLeft(pixelOf(selected_->from));
         chosen.setRight(pixelOf(selected_->to));
         painter.fillRect(chosen, tints.color(Tint::Selected));
     }
+
     paintRuler(painter);
     paintEpochs(painter);
     for (std::size_t row = 0; row < rows_.size(); ++row) {
-        paintRow(painter, row);
+        paintRowLabels(painter, row);
+        paintSegments(painter, row);
     }
     paintGroups(painter);
+
     painter.setPen(QPen(tints.color(Tint::Accent), 2));
     if (selected_) {
         painter.drawLines(
@@ -212,14 +244,17 @@ void RangeRows::paintRuler(QPainter& painter) const
             painter.drawLine(QPointF(x, bottom - 4), QPointF(x, bottom));
         }
     };
+
+    // A label that would cover an earlier one is left out. So the end comes first, then the other points of the axis,
+    // and then round offsets in the wide intervals.
     tick(axis_.rbegin()->first);
     for (const auto& [offset, x] : axis_) {
         tick(offset);
     }
     for (auto from = axis_.begin(), to = std::next(from); to != axis_.end(); from = to++) {
-        const TimelineScale stretch({from->first, to->first}, from->second, to->second - from->second);
-        if (stretch.width() > 2 * scaled(kEnlargedWidth)) {
-            std::ranges::for_each(roundValues(stretch, scaled(kEnlargedWidth)), tick);
+        const TimelineScale interval = scaleBetween(*from, *to);
+        if (interval.width() > 2 * scaled(kEnlargedWidth)) {
+            std::ranges::for_each(roundValues(interval, scaled(kEnlargedWidth)), tick);
         }
     }
 }
@@ -244,16 +279,18 @@ void RangeRows::paintEpochs(QPainter& painter) const
     }
 }
 
-void RangeRows::paintRow(QPainter& painter, std::size_t row) const
+void RangeRows::paintRowLabels(QPainter& painter, std::size_t row) const
 {
     const Tints tints = Tints::current();
     const Row& shown = rows_[row];
     const QRectF lane = band(row);
+
     const QRectF caption(kRowsMargin, lane.top(), left_ - kRowsMargin - 4,
                          lane.height() / (shown.note.isEmpty() ? 1 : 2));
     drawElided(&painter, caption, captionOf(shown), bold(secondaryFont()), tints.color(Tint::Text));
     drawElided(&painter, caption.translated(0, caption.height()), shown.note, secondaryFont(),
                tints.color(Tint::Text2));
+
     QRectF words(right_ + kRowsMargin, lane.top(), width() - right_ - kRowsMargin - 4, lane.height());
     if (shown.look && !shown.words.isEmpty()) {
         painter.drawPixmap(QPointF(words.left(), words.center().y() - scaled(15) / 2.0),
@@ -262,28 +299,45 @@ void RangeRows::paintRow(QPainter& painter, std::size_t row) const
     }
     drawElided(&painter, words, shown.words, bold(secondaryFont()),
                shown.look ? tints.foreground(*shown.look) : tints.color(Tint::Text2));
+}
 
-    std::vector<std::pair<std::int64_t, QRectF>> segments;
-    const std::vector<core::Offset>& bases = shown.log.segments;
-    for (std::size_t i = 0; i < bases.size() && bases[i].value < shown.log.to; ++i) {
+void RangeRows::paintSegments(QPainter& painter, std::size_t row) const
+{
+    struct SegmentBox {
+        std::int64_t base = 0;
+        QRectF box;
+    };
+    const Tints tints = Tints::current();
+    const core::TimelineRow& log = rows_[row].log;
+    const QRectF lane = band(row);
+
+    // A box that is too narrow to be seen takes in the next segment.
+    std::vector<SegmentBox> segments;
+    const std::vector<core::Offset>& bases = log.segments;
+    for (std::size_t i = 0; i < bases.size() && bases[i].value < log.to; ++i) {
         QRectF box = lane;
-        box.setLeft(pixelOf(std::max(bases[i].value, shown.log.from)));
-        box.setRight(pixelOf(i + 1 < bases.size() ? std::min(bases[i + 1].value, shown.log.to) : shown.log.to));
-        if (!segments.empty() && segments.back().second.width() < 5) {
-            segments.back().second.setRight(box.right());
+        box.setLeft(pixelOf(std::max(bases[i].value, log.from)));
+        box.setRight(pixelOf(i + 1 < bases.size() ? std::min(bases[i + 1].value, log.to) : log.to));
+        if (!segments.empty() && segments.back().box.width() < 5) {
+            segments.back().box.setRight(box.right());
         } else {
-            segments.emplace_back(bases[i].value, box);
+            segments.push_back({bases[i].value, box});
         }
     }
+
     for (const auto& [base, box] : segments) {
         drawRounded(&painter, QRectF(box.toRect()).adjusted(0.5, 0.5, box.width() > 4 ? -1.5 : 0, -0.5),
                     tints.color(Tint::SegmentOutline), tints.color(Tint::Segment), 2);
     }
     HarmLane harms = laneOf(lane);
-    harms.paint(painter, shown.log.ranges);
+    harms.paint(painter, log.ranges);
+
     // Rows with the same segments name them once.
-    for (std::size_t i = 0; i < segments.size() && (row == 0 || bases != rows_[row - 1].log.segments); ++i) {
-        harms.label(painter, segments[i].second, formatOffset(segments[i].first));
+    if (row > 0 && bases == rows_[row - 1].log.segments) {
+        return;
+    }
+    for (const auto& [base, box] : segments) {
+        harms.label(painter, box, formatOffset(base));
     }
 }
 
@@ -296,6 +350,8 @@ void RangeRows::paintGroups(QPainter& painter) const
     const double top = band(rows_.size()).top();
     drawElided(&painter, QRectF(kRowsMargin, top + 6, left_, scaled(18)), tr("Groups"), smallFont(),
                tints.color(Tint::Text2));
+
+    // Each committed offset is a line through all rows, with a triangle at its foot.
     painter.setFont(bold(smallFont()));
     painter.setPen(tints.foreground(Look::Ok));
     painter.setBrush(tints.foreground(Look::Ok));
@@ -309,6 +365,7 @@ void RangeRows::paintGroups(QPainter& painter) const
         const double wide = painter.fontMetrics().horizontalAdvance(labels.back());
         wanted.push_back({x - wide / 2, wide});
     }
+
     const auto starts = placeLabels(wanted, left_, width() - kRowsMargin, 14);
     for (std::size_t i = 0; i < starts.size(); ++i) {
         if (const std::optional<double> start = starts[i]) {
@@ -340,15 +397,18 @@ void RangeRows::mouseReleaseEvent(QMouseEvent*)
     pressed_.reset();
 }
 
-/// The arrow keys go from one stretch of the ruler to the next, and extend the range with Shift.
+/// The arrow keys go from one interval of the axis to the next, and extend the range with Shift.
 void RangeRows::keyPressEvent(QKeyEvent* event)
 {
     const bool forward = event->key() == Qt::Key_Right;
     if (event->key() == Qt::Key_Escape && selected_) {
         select(std::nullopt);
     } else if ((forward || event->key() == Qt::Key_Left) && axis_.size() > 1) {
-        const auto at = forward ? axis_.upper_bound(selected_ ? selected_->to : axis_.begin()->first)
-                                : axis_.lower_bound(selected_ ? selected_->from : axis_.rbegin()->first);
+        // Without a selection, Right takes the first interval and Left the last.
+        const std::int64_t selectionEnd = selected_ ? selected_->to : axis_.begin()->first;
+        const std::int64_t selectionStart = selected_ ? selected_->from : axis_.rbegin()->first;
+        // `at` is the point at which the next interval ends.
+        const auto at = forward ? axis_.upper_bound(selectionEnd) : axis_.lower_bound(selectionStart);
         if (at != axis_.end() && at != axis_.begin()) {
             const ValueRange next{std::prev(at)->first, at->first};
             const ValueRange kept = selected_ && (event->modifiers() & Qt::ShiftModifier) ? *selected_ : next;

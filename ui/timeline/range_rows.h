@@ -1,6 +1,9 @@
 #pragma once
 // Several logs as parallel rows on one axis of offsets: the replicas of a partition, or one log before and after a
 // plan. Damaged ranges are enlarged, so the ruler names where each begins and ends.
+//
+// The axis is therefore not linear. It has a point at each offset where a log or a damaged range begins or ends, and
+// is linear only between two neighbouring points. Dragging snaps to these points, and the arrow keys step along them.
 
 #include <QWidget>
 
@@ -27,7 +30,8 @@ public:
 
     void setRows(std::vector<Row> rows);
     const std::vector<Row>& rows() const { return rows_; }
-    /// Adds a lane for each, and lets the user select a range by dragging, by a click or with the arrow keys.
+    /// Adds lanes for epochs and consumer groups, and lets the user select a range by dragging, by a click or with the
+    /// arrow keys.
     void setLanes(std::vector<core::EpochEntry> epochs, std::vector<TimelineMarker> groups);
     const std::vector<TimelineMarker>& groups() const { return groups_; }
     /// `to` is exclusive.
@@ -51,13 +55,15 @@ protected:
 
 private:
     void layOut();
+    void layOutAxis();
     int rowPitch() const;
     std::int64_t offsetAt(double pixel) const;
     const core::HarmedRange* harmAt(const QPointF& place) const;
     HarmLane laneOf(const QRectF& band) const;
     void paintRuler(QPainter& painter) const;
     void paintEpochs(QPainter& painter) const;
-    void paintRow(QPainter& painter, std::size_t row) const;
+    void paintRowLabels(QPainter& painter, std::size_t row) const;
+    void paintSegments(QPainter& painter, std::size_t row) const;
     void paintGroups(QPainter& painter) const;
 
     std::vector<Row> rows_;
@@ -67,7 +73,7 @@ private:
     double left_ = 0;
     double right_ = 0;
     std::optional<ValueRange> selected_;
-    std::optional<double> pressed_;
+    std::optional<double> pressed_; // the x of the press, while the button is down
     bool selectable_ = false;
 };
 

@@ -1,4 +1,7 @@
-// The offsets that no segment has: holes to scale, and before the first segment what was deleted or is tiered.
+// Draws the offsets that no segment has. There are two kinds:
+// - The "lead" is what lies before the first segment, because it was deleted or is in tiered storage. It can be far
+//   longer than the local log, so it gets boxes of a fixed width to the left of the axis.
+// - A "hole" is any other absent range. It lies on the axis and is drawn to scale.
 
 #include <QPainterPath>
 
@@ -11,11 +14,36 @@
 
 namespace ui {
 
+namespace {
+
+/// Cuts teeth into the right edge of `box`, to say that it is not to scale.
+void paintTornEdge(QPainter& painter, const QRectF& box, const Tints& tints)
+{
+    constexpr int kTeeth = 4;
+    QPolygonF edge;
+    for (int turn = 0; turn <= 2 * kTeeth; ++turn) {
+        edge.push_back({box.right() - (turn % 2 == 0 ? 1 : scaled(7)), box.top() + box.height() * turn / (2 * kTeeth)});
+    }
+    QPainterPath torn;
+    torn.addPolygon(edge + QPolygonF({box.bottomRight() + QPointF(1, 0), box.topRight() + QPointF(1, 0)}));
+
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.fillPath(torn, tints.color(Tint::Base));
+    painter.setPen(tints.color(Tint::LineStrong));
+    painter.drawPolyline(edge);
+    painter.restore();
+}
+
+} // namespace
+
 QRectF TimelineScene::boxOf(const core::HarmedRange& range, const TimelineBand& band) const
 {
     const HarmLane lane(QRectF(scale.left(), band.top, scale.width(), band.height),
                         [this](std::int64_t offset) { return pixelOf(offset); });
     QRectF box = lane.boxOf(range);
+
+    // A narrow range was widened. If that makes it reach beyond its segment, move it back as far as there is room.
     const std::optional<std::size_t> row = box.isNull() ? std::nullopt : data.segmentAt(range.from);
     if (row && range.to <= data.segments[*row].end) {
         const ValueRange places = axis.segmentRange(*row);
@@ -35,6 +63,7 @@ QRectF TimelineScene::leadBox(std::size_t row, const TimelineBand& band) const
 {
     const double left = TimelinePainter::gutter();
     const double each = (scale.left() - left) / static_cast<double>(data.lead.size());
+    // The lead is shown only while the view includes the start of the axis.
     return scale.range().from <= axis.range().from
                ? QRectF(left + each * static_cast<double>(row), band.top, each - 3, band.height)
                : QRectF();
@@ -48,6 +77,7 @@ const AbsentRange* TimelineScene::absentAt(const QPointF& place) const
             return &data.lead[row];
         }
     }
+
     const auto near = std::ranges::lower_bound(data.holes, place.x(), {},
                                                [this](const AbsentRange& hole) { return pixelOf(hole.to); });
     // A narrow hole is drawn wider than it is, so the one before can reach here too.
@@ -66,6 +96,7 @@ void TimelinePainter::holes(const TimelineBand& band)
     // Holes that end inside the box before them are skipped, so the work depends on the width and not on their number.
     for (auto hole = std::ranges::lower_bound(all, scene_.scale.left(), {}, endOf); hole != all.end();) {
         const QRectF box = scene_.boxOf(*hole, band).adjusted(0, 0, -1, 0);
+        // This hole is beyond the right edge, and so are all later ones.
         if (box.width() <= 0) {
             break;
         }
@@ -86,8 +117,10 @@ void TimelinePainter::holes(const TimelineBand& band)
 void TimelinePainter::lead()
 {
     const TimelineBand& lane = scene_.lanes.band(TimelineLane::Segments);
-    const TimelineBand band{lane.top + 3,
-                            lane.height - 3 - (scene_.lanes.isFull() ? scaled(18) : 0)}; // as the segments
+    // The boxes are as high as those of the segments, which leave a row for their notes in a full timeline.
+    const int noteRow = scene_.lanes.isFull() ? scaled(18) : 0;
+    const TimelineBand band{lane.top + 3, lane.height - 3 - noteRow};
+
     for (std::size_t row = 0; row < scene_.data.lead.size(); ++row) {
         const AbsentRange& range = scene_.data.lead[row];
         const QRectF box = scene_.leadBox(row, band);
@@ -95,24 +128,11 @@ void TimelinePainter::lead()
             return;
         }
         paintFate(painter_, box, range.fate);
-        // A torn edge says that this is not to scale.
-        constexpr int kTeeth = 4;
-        QPolygonF edge;
-        for (int turn = 0; turn <= 2 * kTeeth; ++turn) {
-            edge.push_back(
-                {box.right() - (turn % 2 == 0 ? 1 : scaled(7)), box.top() + box.height() * turn / (2 * kTeeth)});
-        }
-        QPainterPath torn;
-        torn.addPolygon(edge + QPolygonF({box.bottomRight() + QPointF(1, 0), box.topRight() + QPointF(1, 0)}));
-        painter_.save();
-        painter_.setRenderHint(QPainter::Antialiasing);
-        painter_.fillPath(torn, tints_.color(Tint::Base));
-        painter_.setPen(tints_.color(Tint::LineStrong));
-        painter_.drawPolyline(edge);
-        painter_.restore();
+        paintTornEdge(painter_, box, tints_);
         if (scene_.choice.offset >= range.from && scene_.choice.offset < range.to) {
             drawRounded(&painter_, box.adjusted(1, 1, -1, -1), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 3);
         }
+
         const bool deleted = range.fate.state == core::OffsetState::Deleted;
         const QRectF first(box.left() + 6, box.center().y() - scaled(14), box.width() - scaled(14), scaled(16));
         //: the offsets before the first segment

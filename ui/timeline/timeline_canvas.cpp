@@ -153,10 +153,8 @@ const core::HarmedRange* TimelineCanvas::harmAt(const QPointF& place) const
     return harm != data_.harms.rend() && harm->harm != core::Harm::BadIndex ? &*harm : nullptr;
 }
 
-void TimelineCanvas::setTransactions(std::vector<core::TransactionSpan> spans,
-                                     const std::vector<TimelineMarker>& groups)
+void TimelineCanvas::setTransactions(std::vector<core::TransactionSpan> spans)
 {
-    std::ranges::copy(groups, std::back_inserter(data_.markers));
     data_.transactions = std::move(spans);
     const auto open =
         std::ranges::find(data_.transactions, core::TransactionSpan::State::Open, &core::TransactionSpan::state);
@@ -216,7 +214,6 @@ TimelineScene TimelineCanvas::scene() const
             .height = height(),
             .level = level_,
             .bricks = bricks_,
-            .rates = closeUp_ ? closeUp_->rates : std::span<const core::WriteRate>(),
             .opened = opened_,
             .titles = titles_};
 }
@@ -455,7 +452,6 @@ void TimelineCanvas::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
     TimelinePainter(painter, scene()).paint(event->rect());
-    paintHits(painter);
     paintBookmarks(painter);
 }
 
@@ -482,26 +478,6 @@ void TimelineCanvas::paintBookmarks(QPainter& painter) const
                                            {x, top + 2.5 * half},
                                            {x - half, top + 3.5 * half}}));
         }
-    }
-}
-
-void TimelineCanvas::setHits(const std::vector<std::int64_t>& offsets)
-{
-    hits_ = offsets;
-    std::ranges::sort(hits_);
-    update();
-}
-
-void TimelineCanvas::paintHits(QPainter& painter) const
-{
-    const TimelineScene shown = scene();
-    const TimelineBand& band = shown.lanes.band(TimelineLane::Segments);
-    const QColor color = Tints::current().color(Tint::Series3);
-    const auto pixelOf = [&](std::int64_t offset) { return shown.pixelOf(offset); };
-    auto hit = std::ranges::lower_bound(hits_, shown.scale.left(), {}, pixelOf);
-    while (hit != hits_.end() && pixelOf(*hit) <= shown.scale.left() + shown.scale.width()) {
-        painter.fillRect(QRectF(pixelOf(*hit) - 1, band.bottom() - scaled(3), 2, scaled(6)), color);
-        hit = std::ranges::lower_bound(hit + 1, hits_.end(), pixelOf(*hit) + 1, {}, pixelOf);
     }
 }
 

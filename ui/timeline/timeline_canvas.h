@@ -25,13 +25,10 @@ public:
     void setStart(const core::StartLoss* loss);
     void setHarms(core::TimelineRow log, std::shared_ptr<const core::Account> account = {});
     /// Once after setData().
-    void setTransactions(std::vector<core::TransactionSpan> spans, const std::vector<TimelineMarker>& groups = {});
+    void setTransactions(std::vector<core::TransactionSpan> spans);
     void setRolls(std::span<const core::SegmentRoll> rolls);
-    /// The offsets of search matches, drawn as ticks on the segments.
-    void setHits(const std::vector<std::int64_t>& offsets);
     void setBookmarks(std::vector<std::int64_t> offsets);
     const std::vector<std::int64_t>& bookmarks() const { return bookmarks_; }
-    const std::vector<std::int64_t>& hits() const { return hits_; }
     const TimelineData& data() const { return data_; }
 
     void setAxis(TimelineAxisKind kind);
@@ -129,7 +126,6 @@ private:
     };
     std::optional<Target> targetAt(const QPointF& place) const;
     bool stepBrick(int step);
-    void paintHits(QPainter& painter) const;
     void paintBookmarks(QPainter& painter) const;
     void refresh();
     void zoomBack();
@@ -156,7 +152,6 @@ private:
     std::vector<core::Text> sentences_;                          // of the findings
     std::vector<core::Text> titles_;
     std::vector<MergedMark> merged_;
-    std::vector<std::int64_t> hits_;
     std::vector<std::int64_t> bookmarks_;
     TimelineChoice choice_;
     std::optional<TimelineItem> current_;

@@ -104,6 +104,18 @@ void takeAbsent(TimelineData& data)
     }
 }
 
+/// The files tell only where the local segments begin.
+void nameLogStart(TimelineData& data)
+{
+    for (TimelineMarker& marker : data.markers) {
+        const bool followsTiered = !data.lead.empty() && data.lead.back().to == marker.offset &&
+                                   data.lead.back().fate.state == core::OffsetState::Tiered;
+        if (isLogStart(marker.kind)) {
+            marker.kind = followsTiered ? TimelineMarkerKind::LocalLogStart : TimelineMarkerKind::LogStart;
+        }
+    }
+}
+
 /// Valid batches may follow the place where a broker stops reading.
 std::int64_t readableEnd(const core::Account& account)
 {
@@ -133,6 +145,11 @@ std::int64_t startOfSegment(const SegmentStarts& starts, std::int64_t name)
 }
 
 } // namespace
+
+bool isLogStart(TimelineMarkerKind kind)
+{
+    return kind == TimelineMarkerKind::LogStart || kind == TimelineMarkerKind::LocalLogStart;
+}
 
 SegmentStarts segmentStarts(const core::PartitionDir& partition, std::span<const core::Finding> findings)
 {
@@ -337,6 +354,7 @@ void addHarms(TimelineData& data, core::TimelineRow log, std::shared_ptr<const c
         takeCorruption(data.harms, *data.account);
         takeAbsent(data);
     }
+    nameLogStart(data);
     endSegments(data);
 }
 

@@ -61,7 +61,19 @@ struct TimelineEpoch {
     std::int64_t to = 0;
 };
 
-enum class TimelineMarkerKind { LogStart, CleanerPoint, RecoveryPoint, HighWatermark, End, Cut, LastStable, Group };
+enum class TimelineMarkerKind {
+    LogStart,
+    LocalLogStart, // the log itself starts earlier, in tiered storage
+    CleanerPoint,
+    RecoveryPoint,
+    HighWatermark,
+    End,
+    Cut,
+    LastStable,
+    Group
+};
+bool isLogStart(TimelineMarkerKind kind); // of either kind
+
 struct TimelineMarker {
     TimelineMarkerKind kind = TimelineMarkerKind::LogStart;
     std::int64_t offset = 0;
@@ -146,6 +158,7 @@ public:
     ValueRange segmentRange(std::size_t row) const { return {knots_[row * 2].place, knots_[row * 2 + 1].place}; }
     /// Time: milliseconds at a place; the others: the place itself.
     std::int64_t valueAt(std::int64_t place) const;
+    std::int64_t placeOfValue(std::int64_t value) const { return along(value, &Knot::value, &Knot::place); }
     /// Stretches of places that stand for more time than their length says.
     const std::vector<ValueRange>& cuts() const { return cuts_; }
 

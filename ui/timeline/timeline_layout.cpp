@@ -285,13 +285,6 @@ double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const 
            hidden(rows.first, scale.left());
 }
 
-bool showsRates(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)
-{
-    constexpr std::uint64_t kLargeSegment = std::uint64_t{32} << 20;
-    const bool large = data.bytes > kLargeSegment * data.segments.size();
-    return segmentsInView(data, axis, scale) < (large ? 9 : 3);
-}
-
 std::vector<RateBar> rateBars(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale)
 {
     std::vector<RateBar> bars;

@@ -114,9 +114,6 @@ SegmentRows shownSegments(const TimelineData& data, const TimelineAxis& axis, co
 /// How many segments are in view; those at the edges count in part.
 double segmentsInView(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
 
-/// The boxes of so few segments show the write rate inside them, if that says more than their batches would.
-bool showsRates(const TimelineData& data, const TimelineAxis& axis, const TimelineScale& scale);
-
 /// Neighbouring segments, at least kBarPixels wide together.
 struct RateBar {
     static constexpr double kBarPixels = 2;

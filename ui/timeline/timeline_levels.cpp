@@ -1,4 +1,16 @@
 // What the lane of the segments shows at each level of the zoom: the write rate, segments, batches, and one batch.
+//
+// stage() chooses by the level, and the functions follow in this order:
+//   Partition  partition()  bars of the write rate, with the days below them
+//   Segments   segments()   a box for each segment, with its base offset, its size and why it was rolled
+//   Batches    batches()    a box ("brick") for each batch, with a pin above it if the offset index points to it, and
+//                           a line below it for the outcome of its transaction
+//   Batch      openBatch()  the header and the records ("parts") in one row, and their fields or bytes in another
+//
+// write() draws a text only if all of it fits, and returns whether it did. So a chain of write() calls tries ever
+// shorter labels.
+//
+// Positions are unsigned: `pos - start < length` is also false for a position before `start`.
 
 #include <QFontMetricsF>
 
@@ -20,8 +32,8 @@ namespace ui {
 namespace {
 
 constexpr int kPinHeight = 11;
-constexpr int kNoteRow = 18;    // below the segments, if the lane has room for it
-constexpr int kRoomyStage = 60; // from this height it has
+constexpr int kNoteRow = 18;    // the height of the row of days or roll reasons below the segments
+constexpr int kRoomyStage = 60; // a lane of at least this height has that row
 constexpr int kLeastDamageWidth = 9;
 constexpr int kHarmStrip = 6;
 
@@ -44,8 +56,97 @@ void paintCross(QPainter& painter, QPointF centre, double reach, const QColor& i
     painter.drawLine(centre - QPointF(reach, -reach), centre + QPointF(reach, -reach));
 }
 
+/// Look lists the problems before Ok.
+bool isProblemLook(Look look)
+{
+    return look < Look::Ok;
+}
+
+/// With any other harm, the records are still in the log.
+bool hasLostRecords(core::Harm harm)
+{
+    return harm == core::Harm::Missing || harm == core::Harm::Corrupt;
+}
+
+struct ShownRate {
+    QString unit;
+    double value = 0;
+};
+
+/// In the shortest unit of time in which the rate is at least 10, or else per hour.
+ShownRate shownRate(double perSecond)
+{
+    if (perSecond >= 10) {
+        return {TimelinePainter::tr("Records/s"), perSecond};
+    }
+    if (perSecond * 60 >= 10) {
+        return {TimelinePainter::tr("Records/min"), perSecond * 60};
+    }
+    return {TimelinePainter::tr("Records/h"), perSecond * 3600};
+}
+
+QColor outcomeInk(core::TxnOutcome outcome, const Tints& tints)
+{
+    switch (outcome) {
+    case core::TxnOutcome::Committed:
+        return tints.foreground(Look::Ok);
+    case core::TxnOutcome::Open:
+        return tints.foreground(lookOf(core::Harm::Blocked));
+    case core::TxnOutcome::Aborted:
+        return tints.color(Tint::Text2);
+    default:
+        return tints.color(Tint::Line);
+    }
+}
+
+/// Whether the brick has the selected bytes, or the selected offset if no bytes are selected.
+bool isBrickChosen(const TimelineScene& scene, const core::Brick& brick)
+{
+    const TimelineChoice& choice = scene.choice;
+    if (choice.length > 0) {
+        return choice.pos - brick.pos() < brick.batch.header.size &&
+               scene.data.segmentOf(brick.segment.value) == choice.segment;
+    }
+    return choice.offset >= brick.from && choice.offset < brick.to;
+}
+
+/// Draws a thick pin at `x` if a wrong index entry should point to this brick.
+void paintWrongEntries(QPainter& painter, const std::vector<TimelineMark>& marks, const core::Brick& brick, double x,
+                       const TimelineBand& pins, const Tints& tints)
+{
+    for (auto mark = std::ranges::lower_bound(marks, brick.from, {}, &TimelineMark::offset);
+         mark != marks.end() && mark->offset < brick.to; ++mark) {
+        if (mark->ofIndex && mark->placed && isProblemLook(mark->look)) {
+            painter.fillRect(QRectF(x - 1, pins.top, 3, pins.height), tints.foreground(mark->look));
+            painter.fillRect(QRectF(x - 4, pins.top, 9, 6), tints.foreground(mark->look));
+        }
+    }
+}
+
+/// Where the two lines of a segment's label go.
+struct SegmentLabelRoom {
+    QRectF first;
+    QRectF second;
+    bool needsGround = false; // the label lies on the pattern of damage
+};
+
+/// Moves the label behind narrow damage. Over wide damage it stays, and gets a plain ground.
+void avoidDamage(SegmentLabelRoom& room, const QRectF& damage, double labelWidth)
+{
+    const bool coversLabel = damage.left() < room.first.left() + labelWidth && damage.right() > room.first.left();
+    if (coversLabel) {
+        const bool fitsAfter = damage.right() + 4 + labelWidth <= room.first.right();
+        room.needsGround = room.needsGround || (!fitsAfter && damage.width() > 2 * labelWidth);
+        room.first.setLeft(room.needsGround ? room.first.left() : damage.right() + 4);
+        room.second.setLeft(room.first.left());
+    } else if (damage.left() > room.second.left() && !room.needsGround) {
+        room.second.setRight(std::min(room.second.right(), damage.left() - 1));
+    }
+}
+
 } // namespace
 
+/// A corrupt region is drawn wider than it is, and wins over the batches that it covers.
 const core::Brick* TimelineScene::brickAt(double pixel) const
 {
     const core::Brick* found = nullptr;
@@ -62,10 +163,11 @@ const core::Brick* TimelineScene::brickAt(double pixel) const
 const OpenBatch* TimelineScene::insideOf(const core::Brick& brick) const
 {
     const auto found = std::ranges::find_if(opened, [&brick](const OpenBatch& each) { return each.brick.is(brick); });
-    return level != TimelineLevel::Batch || found == opened.end() || found->parts.empty() ||
-                   placeOf(brick).width() < scaled(TimelinePainter::kOpenBrick)
-               ? nullptr
-               : &*found;
+    const bool isOpen = level == TimelineLevel::Batch && found != opened.end() && !found->parts.empty();
+    if (!isOpen || placeOf(brick).width() < scaled(TimelinePainter::kOpenBrick)) {
+        return nullptr;
+    }
+    return &*found;
 }
 
 TimelineBand TimelineScene::parts() const
@@ -98,17 +200,19 @@ void TimelinePainter::partition()
         band.height -= scaled(kNoteRow - 2);
         days({band.bottom(), scaled(kNoteRow - 2)});
     }
-    rates(rateBars(scene_.data, scene_.axis, scene_.scale), band, true);
+
+    rates(rateBars(scene_.data, scene_.axis, scene_.scale), band);
     holes(band);
     harms({band.bottom() - scaled(kHarmStrip), scaled(kHarmStrip)});
     for (const MergedMark& mark : scene_.marks) {
-        if (mark.worst < Look::Ok) {
+        if (isProblemLook(mark.worst)) {
             painter_.fillRect(QRectF(std::round(mark.pixel) - 1, band.top - 3, 3, band.height + 3),
                               tints_.foreground(mark.worst));
         }
     }
 }
 
+/// Writes each day below the segments that begin on it. The time axis needs none of this, since its ruler has dates.
 void TimelinePainter::days(const TimelineBand& band)
 {
     constexpr std::int64_t kDayMs = 86'400'000;
@@ -118,6 +222,8 @@ void TimelinePainter::days(const TimelineBand& band)
     if (rows.first >= rows.last || std::abs(timeOf(rows.last - 1) - timeOf(rows.first)) > kMostDays * kDayMs) {
         return;
     }
+
+    // Each round takes the segments of one day. One without a time, or with an earlier one, stays with its neighbours.
     std::size_t labels = 0;
     for (std::size_t row = rows.first; row < rows.last && std::cmp_less(labels++, kMostDays);) {
         const QString day = formatTimeShort(timeOf(row));
@@ -127,6 +233,7 @@ void TimelinePainter::days(const TimelineBand& band)
                 return !each.firstTime || *each.firstTime < timeOf(row) || formatTimeShort(*each.firstTime) == day;
             });
         const auto end = static_cast<std::size_t>(next - scene_.data.segments.begin());
+
         const QRectF box = places({scene_.axis.segmentRange(row).from, scene_.axis.segmentRange(end - 1).to}, band);
         painter_.fillRect(QRectF(std::round(box.left()), band.top, 1, scaled(4)), tints_.color(Tint::LineStrong));
         write(box.adjusted(3, 0, -3, 0), timeOf(row) > 0 ? day : QString(), font_, tints_.color(Tint::Text2),
@@ -135,7 +242,7 @@ void TimelinePainter::days(const TimelineBand& band)
     }
 }
 
-void TimelinePainter::rates(std::span<const RateBar> bars, const TimelineBand& band, bool named)
+void TimelinePainter::rates(std::span<const RateBar> bars, const TimelineBand& band)
 {
     std::vector<double> known;
     for (const RateBar& bar : bars) {
@@ -144,50 +251,61 @@ void TimelinePainter::rates(std::span<const RateBar> bars, const TimelineBand& b
         }
     }
     std::ranges::sort(known);
-    // A single burst must not flatten the rest.
+
+    // A single burst must not flatten the rest, so the scale is limited to three times the 90th percentile.
     const double most = known.empty() ? 0 : std::min(known.back(), 3 * known[known.size() * 9 / 10]);
+    const double unknownShare = known.empty() ? 0.6 : 0; // without any rate, all bars have the same height
     for (const RateBar& bar : bars) {
-        const double share = bar.perSecond > 0 ? std::min(1.0, bar.perSecond / most) : known.empty() ? 0.6 : 0;
+        const double share = bar.perSecond > 0 ? std::min(1.0, bar.perSecond / most) : unknownShare;
         const double height = std::max(2.0, std::round(share * (band.height - 2)));
         const double left = std::round(bar.left);
         const double width = std::round(bar.right) - left;
-        painter_.fillRect(QRectF(left, band.bottom() - height, std::max(1.0, width > 4 ? width - 1 : width), height),
-                          bar.worst ? tints_.foreground(*bar.worst) : tints_.color(Tint::SegmentOutline));
+        const QRectF box(left, band.bottom() - height, std::max(1.0, width > 4 ? width - 1 : width), height);
+        painter_.fillRect(box, bar.worst ? tints_.foreground(*bar.worst) : tints_.color(Tint::SegmentOutline));
     }
-    if (named && known.empty()) {
+
+    if (known.empty()) {
         name(timelineWords::laneName(TimelineLane::Segments), band);
-    } else if (named) {
-        const std::size_t unit = most >= 10 ? 0 : most * 60 >= 10 ? 1 : 2;
-        const double top = std::min(most * std::pow(60, static_cast<double>(unit)), 1e15);
-        name(std::array{tr("Records/s"), tr("Records/min"), tr("Records/h")}.at(unit),
-             {band.top + scaled(10), band.height - scaled(10)});
-        painter_.fillRect(QRectF(scene_.scale.left(), band.top + 1, scene_.scale.width(), 1), tints_.color(Tint::Line));
-        painter_.save();
-        painter_.setClipping(false);
-        write(QRectF(0, band.top - 2, scene_.scale.left() - 5, scaled(12)), formatCount(std::llround(top)), font_,
-              tints_.color(Tint::Text2), Qt::AlignRight);
-        painter_.restore();
+        return;
     }
+
+    // The top of the scale is a line, with its value in the gutter, which lies outside the clipped area.
+    const ShownRate top = shownRate(most);
+    name(top.unit, {band.top + scaled(10), band.height - scaled(10)});
+    painter_.fillRect(QRectF(scene_.scale.left(), band.top + 1, scene_.scale.width(), 1), tints_.color(Tint::Line));
+    painter_.save();
+    painter_.setClipping(false);
+    write(QRectF(0, band.top - 2, scene_.scale.left() - 5, scaled(12)),
+          formatCount(std::llround(std::min(top.value, 1e15))), font_, tints_.color(Tint::Text2), Qt::AlignRight);
+    painter_.restore();
 }
 
-/// A faulty index is no damage to the records: the glyph of its segment tells of it.
+/// Draws the pattern of each damaged range. A faulty index is left out, because it does not damage the records and
+/// the glyph of its segment already shows it.
 void TimelinePainter::harms(const TimelineBand& band)
 {
-    const bool bricks = !scene_.bricks.empty(); // which show corruption themselves
+    const bool showsBatches = !scene_.bricks.empty();
     QRectF last;
     for (const core::HarmedRange& range : scene_.data.harms) {
+        // boxOf() widens a narrow range, so one that merely touches the view would cover intact records.
         const bool inView = scene_.pixelOf(range.to) > scene_.scale.left() + 0.5 &&
-                            scene_.pixelOf(range.from) < scene_.scale.right() + (bricks ? -0.5 : 1);
+                            scene_.pixelOf(range.from) < scene_.scale.right() + (showsBatches ? -0.5 : 1);
         QRectF box = inView ? scene_.boxOf(range, band) : QRectF();
-        const bool hasBricks = bricks && range.harm == core::Harm::Corrupt && range.from < scene_.data.to;
-        if (box.isNull() || range.harm == core::Harm::BadIndex || hasBricks ||
-            std::abs(box.left() - last.left()) + std::abs(box.right() - last.right()) < kMergePixels) {
+        // brick() draws the corrupt batches. Corrupt data that begins at the log end offset has no batch.
+        const bool isDrawnByBricks = showsBatches && range.harm == core::Harm::Corrupt && range.from < scene_.data.to;
+        // Ranges that fall on nearly the same pixels are drawn once.
+        const bool repeatsLast =
+            std::abs(box.left() - last.left()) + std::abs(box.right() - last.right()) < kMergePixels;
+        if (box.isNull() || range.harm == core::Harm::BadIndex || isDrawnByBricks || repeatsLast) {
             continue;
         }
         last = box;
-        if (range.harm < core::Harm::Missing) { // the records are there, so they stay in sight
+
+        // Records that are still there stay in sight under a thin strip. Batches have no room for it beside their
+        // labels, so there it lies above them.
+        if (!hasLostRecords(range.harm)) {
             box.setHeight(scaled(kHarmStrip));
-            box.translate(0, bricks ? -box.height() : 0); // the labels of batches leave no room for it
+            box.translate(0, showsBatches ? -box.height() : 0);
         }
         paintHarm(painter_, box, range.harm);
     }
@@ -200,19 +318,15 @@ void TimelinePainter::segments()
     const TimelineBand band{lane.top + 3, lane.height - 3 - (roomy ? scaled(kNoteRow) : 0)};
     const TimelineBand notes{band.bottom() + 1, scaled(kNoteRow)};
     const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
+
+    // Damage is painted over the boxes, and the labels over both.
     std::vector<QRectF> boxes;
     for (std::size_t row = rows.first; row < rows.last; ++row) {
         boxes.push_back(segmentBox(row, band));
     }
-    // Between a segment and its batches, the write rate tells where one is.
-    std::vector<RateBar> bars;
-    for (const core::WriteRate& rate :
-         showsRates(scene_.data, scene_.axis, scene_.scale) ? scene_.rates : scene_.rates.first(0)) {
-        bars.push_back({scene_.pixelOf(rate.from), scene_.pixelOf(rate.to), rate.perSecond});
-    }
-    rates(bars, {band.top + 1, band.height - 2}, false);
     holes(band);
     harms(band);
+
     bool inferred = false;
     bool explained = false;
     for (std::size_t row = rows.first; row < rows.last; ++row) {
@@ -223,6 +337,8 @@ void TimelinePainter::segments()
             drawRounded(&painter_, box.adjusted(1, 1, -1, -1), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 3);
         }
         segmentLabels(row, box);
+        // The settings explain the `reason` for a roll. Where they do not, a limit that several rolls share is
+        // `likely`. Either is written at the segment's right end, which must be in view.
         if (roomy && rolled && box.width() > 8 && box.right() <= scene_.scale.right() + 1) {
             explained = explained || rolled->reason != core::RollReason::Unknown;
             inferred = inferred || rolled->likely != core::RollReason::Unknown;
@@ -231,6 +347,7 @@ void TimelinePainter::segments()
             roll(*rolled, QRectF(box.left() + 2, notes.top, box.width() - 8, notes.height));
         }
     }
+
     name(timelineWords::laneName(TimelineLane::Segments), band);
     if (inferred || explained) {
         name(inferred ? tr("Likely roll") : tr("Rolled by"), notes);
@@ -242,9 +359,9 @@ QRectF TimelinePainter::segmentBox(std::size_t row, const TimelineBand& band)
     const TimelineSegment& segment = scene_.data.segments[row];
     QRectF box = places(scene_.axis.segmentRange(row), band);
     box.setWidth(std::max(box.width() - 1, 1.5));
-    const QColor fill = scene_.choice.changed.contains(segment.name())
-                            ? tints_.background(kChangedLook)
-                            : tints_.color(segment.active ? Tint::SegmentActive : Tint::Segment);
+    const Tint usualFill = segment.active ? Tint::SegmentActive : Tint::Segment;
+    const bool wasChanged = scene_.choice.changed.contains(segment.name());
+    const QColor fill = wasChanged ? tints_.background(kChangedLook) : tints_.color(usualFill);
     drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(tints_.color(Tint::SegmentOutline), 1), fill,
                 box.width() > 8 ? 3 : 0);
     return box;
@@ -256,59 +373,61 @@ void TimelinePainter::segmentLabels(std::size_t row, QRectF box)
     const bool roomy = scene_.lanes.band(TimelineLane::Segments).height >= scaled(kRoomyStage);
     const int size = scaled(kGlyph);
     box = box.intersected(QRectF(scene_.scale.left(), box.top(), scene_.scale.width(), box.height()));
-    QRectF first(box.left() + 6, box.center().y() - scaled(14), box.width() - 9, scaled(16));
-    QRectF second = first.translated(0, scaled(14));
+    const QRectF firstLine(box.left() + 6, box.center().y() - scaled(14), box.width() - 9, scaled(16));
+    SegmentLabelRoom room{.first = firstLine, .second = firstLine.translated(0, scaled(14))};
+
+    // A segment with a finding takes its colour if it is too narrow for a glyph. Only a finding about an index gets a
+    // glyph here, because the ruler has the marks of the log itself.
     if (segment.worst && box.width() < size + 4) {
         painter_.fillRect(box, tints_.foreground(*segment.worst));
-    } else if (segment.worst && segment.indexFinding) { // the ruler has the marks of the log itself
+    } else if (segment.worst && segment.indexFinding) {
         const double left = std::max(box.left() + 2, box.right() - size - 5);
-        painter_.drawPixmap(QPointF(left, first.top() + 1),
+        painter_.drawPixmap(QPointF(left, room.first.top() + 1),
                             glyph(*segment.worst, size, painter_.device()->devicePixelRatioF()));
-        first.setRight(left - 2);
+        room.first.setRight(left - 2);
     }
-    // A label makes way for narrow damage, and gets a plain ground over wide damage.
+
+    // The label makes way for lost records and for holes.
     const TimelineBand all{0, scene_.height};
     const double labelWidth = QFontMetricsF(boldFont_).horizontalAdvance(formatOffset(segment.name()));
-    bool grounded = false;
     const auto avoid = [&](const auto& range) {
-        const QRectF harm = range.from < segment.end && range.to > segment.base ? scene_.boxOf(range, all) : QRectF();
-        if (!harm.isNull() && harm.left() < first.left() + labelWidth && harm.right() > first.left()) {
-            const bool fitsAfter = harm.right() + 4 + labelWidth <= first.right();
-            grounded = grounded || (!fitsAfter && harm.width() > 2 * labelWidth);
-            first.setLeft(grounded ? first.left() : harm.right() + 4);
-            second.setLeft(first.left());
-        } else if (!harm.isNull() && harm.left() > second.left() && !grounded) {
-            second.setRight(std::min(second.right(), harm.left() - 1));
+        const bool inSegment = range.from < segment.end && range.to > segment.base;
+        if (const QRectF damage = inSegment ? scene_.boxOf(range, all) : QRectF(); !damage.isNull()) {
+            avoidDamage(room, damage, labelWidth);
         }
     };
     for (const core::HarmedRange& harm : scene_.data.harms) {
-        if (harm.harm >= core::Harm::Missing) {
+        if (hasLostRecords(harm.harm)) {
             avoid(harm);
         }
     }
     const auto& holes = scene_.data.holes;
     std::ranges::for_each(std::ranges::lower_bound(holes, segment.base, {}, &AbsentRange::from),
                           std::ranges::lower_bound(holes, segment.end, {}, &AbsentRange::from), avoid);
-    const auto label = [&](const QRectF& room, const QString& text, const QFont& font) {
-        const QRectF place(room.left() - 2, room.top() + 1, QFontMetricsF(font).horizontalAdvance(text) + 4,
-                           room.height() - 2);
-        if (grounded && place.width() - 4 <= room.width()) {
-            drawRounded(&painter_, place, Qt::NoPen, tints_.color(Tint::Segment), 2);
+
+    // The first line is the base offset, and the second the size.
+    const auto label = [&](const QRectF& line, const QString& text, const QFont& font) {
+        const QRectF ground(line.left() - 2, line.top() + 1, QFontMetricsF(font).horizontalAdvance(text) + 4,
+                            line.height() - 2);
+        if (room.needsGround && ground.width() - 4 <= line.width()) {
+            drawRounded(&painter_, ground, Qt::NoPen, tints_.color(Tint::Segment), 2);
         }
-        return write(room, text, font, tints_.color(Tint::Text));
+        return write(line, text, font, tints_.color(Tint::Text));
     };
-    if (box.width() < size || !label(first, formatOffset(segment.name()), boldFont_)) {
+    if (box.width() < size || !label(room.first, formatOffset(segment.name()), boldFont_)) {
         return;
     }
     const QString bytes = formatBytes(segment.bytes);
     //: size of the active segment in the timeline
     if (!segment.active ||
-        !(label(second, tr("%1 · active").arg(bytes), font_) || label(second, tr("active"), font_))) {
-        label(second, bytes, font_);
+        !(label(room.second, tr("%1 · active").arg(bytes), font_) || label(room.second, tr("active"), font_))) {
+        label(room.second, bytes, font_);
     }
+
+    // A low lane has no row for the reason of the roll, so it follows the size.
     if (segment.roll && !roomy && !segment.worst && segment.roll->reason != core::RollReason::Unknown) {
-        second.setLeft(second.left() + QFontMetricsF(font_).horizontalAdvance(bytes) + 6);
-        roll(*segment.roll, second.adjusted(0, 0, -2, 0));
+        room.second.setLeft(room.second.left() + QFontMetricsF(font_).horizontalAdvance(bytes) + 6);
+        roll(*segment.roll, room.second.adjusted(0, 0, -2, 0));
     }
 }
 
@@ -337,8 +456,15 @@ void TimelinePainter::batches()
     const TimelineBand pins{lane.top, scaled(kPinHeight) + (lane.height >= scaled(kRoomyStage) ? scaled(5) : 0)};
     const TimelineBand band{pins.bottom(), lane.bottom() - pins.bottom() - 1};
     const bool single = scene_.level == TimelineLevel::Batch;
-    name(single ? tr("Parts") : tr("Index"), single ? scene_.parts() : pins);
-    name(single ? tr("Fields") : tr("Batches"), single ? scene_.fields() : band);
+    if (single) {
+        name(tr("Parts"), scene_.parts());
+        name(tr("Fields"), scene_.fields());
+    } else {
+        name(tr("Index"), pins);
+        name(tr("Batches"), band);
+    }
+
+    // Behind the batches lie their segments. A finding about a whole index file is written across the row of pins.
     const SegmentRows rows = shownSegments(scene_.data, scene_.axis, scene_.scale);
     for (std::size_t row = rows.first; row < rows.last && !single; ++row) {
         const TimelineSegment& segment = scene_.data.segments[row];
@@ -358,14 +484,19 @@ void TimelinePainter::batches()
             painter_.fillRect(QRectF(std::round(box.left()) - 1, lane.top, 1, lane.height), tints_.color(Tint::Text2));
         }
     }
+
+    // A corrupt batch gets a minimum width, and moves left if that would take it beyond the right edge.
     const auto boxOf = [&](const core::Brick& each) {
         const BrickPlace place = scene_.placeOf(each);
         const double more = each.batch.crcValid ? 0 : std::max(0.0, scaled(kLeastDamageWidth) - place.width()) / 2;
         const double shift = std::max(0.0, place.right + more - scene_.scale.right()) * (more > 0 ? 1 : 0);
         return between(std::round(place.left - more - shift), std::round(place.right + more - shift) - 1, band);
     };
+
+    // The corrupt batches come second, so that their intact neighbours do not cover them.
     for (const bool intact : {true, false}) {
         for (const core::Brick& each : scene_.bricks) {
+            // An open batch is drawn in the first pass, corrupt or not.
             if (const OpenBatch* const inside = scene_.insideOf(each); inside != nullptr && intact) {
                 openBatch(*inside);
             } else if (inside == nullptr && each.batch.crcValid == intact) {
@@ -377,6 +508,8 @@ void TimelinePainter::batches()
         holes(band);
         harms(band);
     }
+
+    // On top of the closed batches: the outcome of the transaction, index entries and the selection.
     for (const core::Brick& each : scene_.bricks) {
         if (scene_.insideOf(each) != nullptr) {
             continue;
@@ -386,19 +519,8 @@ void TimelinePainter::batches()
         if (each.indexed) {
             pin(box.left(), pins);
         }
-        const std::vector<TimelineMark>& marks = scene_.data.marks;
-        for (auto mark = std::ranges::lower_bound(marks, each.from, {}, &TimelineMark::offset);
-             mark != marks.end() && mark->offset < each.to; ++mark) {
-            if (mark->ofIndex && mark->placed && mark->look < Look::Ok) { // the batch that a wrong entry stands for
-                painter_.fillRect(QRectF(box.left() - 1, pins.top, 3, pins.height), tints_.foreground(mark->look));
-                painter_.fillRect(QRectF(box.left() - 4, pins.top, 9, 6), tints_.foreground(mark->look));
-            }
-        }
-        const bool chosen = scene_.choice.length > 0
-                                ? scene_.choice.pos - each.pos() < each.batch.header.size &&
-                                      scene_.data.segmentOf(each.segment.value) == scene_.choice.segment
-                                : scene_.choice.offset >= each.from && scene_.choice.offset < each.to;
-        if (chosen) {
+        paintWrongEntries(painter_, scene_.data.marks, each, box.left(), pins, tints_);
+        if (isBrickChosen(scene_, each)) {
             drawRounded(&painter_, box.adjusted(-1, 0, 1, 0), QPen(tints_.color(Tint::Accent), 2), Qt::NoBrush, 2);
         }
     }
@@ -406,12 +528,15 @@ void TimelinePainter::batches()
 
 void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
 {
+    // A batch also counts as corrupt if a finding's corrupt range covers all its offsets, whatever its CRC says.
     const bool corrupt =
         !brick.batch.crcValid || std::ranges::any_of(scene_.data.harms, [&brick](const core::HarmedRange& harm) {
             return harm.harm == core::Harm::Corrupt && harm.endKnown && harm.from <= brick.from && brick.to <= harm.to;
         });
     if (corrupt) {
         paintHarm(painter_, box, core::Harm::Corrupt);
+
+        // The label is the first of these that fits.
         for (const QString& words :
              {brick.damage ? localized(core::damageTitle(*brick.damage)) : harmName(core::Harm::Corrupt),
               formatBytes(brick.batch.header.size)}) {
@@ -425,6 +550,8 @@ void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
         }
         return;
     }
+
+    // Consumers with read_committed receive neither aborted records nor control records, so both are grey.
     const bool control = brick.batch.header.isControl();
     const bool aborted = !control && brick.batch.transaction == core::TxnOutcome::Aborted;
     const QColor fill = aborted || control ? tints_.background(Look::Info) : tints_.color(Tint::Segment);
@@ -437,6 +564,7 @@ void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
         }
         return;
     }
+
     drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(line, 1), fill, 2);
     const QRectF first(box.left() + 5, box.center().y() - scaled(14), box.width() - 8, scaled(13));
     if (box.width() > scaled(70) && !control &&
@@ -451,21 +579,22 @@ void TimelinePainter::brick(const core::Brick& brick, const QRectF& box)
     }
 }
 
+/// Underlines a batch of a transaction in the colour of its outcome. At the transaction marker the line ends in a
+/// circle, which is filled for COMMIT and crossed for ABORT.
 void TimelinePainter::outcome(const core::Brick& brick, const QRectF& box)
 {
     const core::TxnOutcome outcome = brick.batch.transaction;
     if (outcome == core::TxnOutcome::None) {
         return;
     }
-    const QColor ink = outcome == core::TxnOutcome::Committed ? tints_.foreground(Look::Ok)
-                       : outcome == core::TxnOutcome::Open
-                           ? tints_.foreground(lookOf(core::Harm::Blocked))
-                           : tints_.color(outcome == core::TxnOutcome::Aborted ? Tint::Text2 : Tint::Line);
+
+    const QColor ink = outcomeInk(outcome, tints_);
     const double y = box.bottom() - 1.5;
     if (!brick.batch.header.isControl()) {
         painter_.fillRect(QRectF(box.left(), box.bottom() - 3, box.width() + 1, 3), ink);
         return;
     }
+
     const QPointF centre(std::floor(box.center().x()) + 0.5, y);
     const double radius = scaled(8) / 2.0;
     painter_.fillRect(QRectF(box.left(), box.bottom() - 3, centre.x() - box.left(), 3), ink);
@@ -487,14 +616,15 @@ void TimelinePainter::pin(double x, const TimelineBand& band)
     painter_.fillRect(QRectF(x - 2, top, 5, 4), tints_.color(Tint::Accent));
 }
 
-/// At the right of the markers, as far as they leave room.
+/// Explains the signs of the batches, from right to left in the lane of the markers, as far as these leave room.
 void TimelinePainter::legend()
 {
     using core::TxnOutcome;
-    constexpr std::int16_t kControlBits = 0x30;
+    constexpr std::int16_t kControlBits = 0x30; // of the batch attributes: isTransactional and isControl
     const TimelineBand& band = scene_.lanes.band(TimelineLane::Markers);
     const bool transactional =
         std::ranges::any_of(scene_.bricks, [](const core::Brick& each) { return each.batch.header.isTransactional(); });
+
     double right = scene_.scale.right();
     for (const auto& [words, state, marker] : {std::tuple(tr("index entry"), TxnOutcome::None, true),
                                                std::tuple(tr("abort marker"), TxnOutcome::Aborted, true),
@@ -507,6 +637,8 @@ void TimelinePainter::legend()
         if ((state != TxnOutcome::None && !transactional) || !take(box.left(), right)) {
             return;
         }
+
+        // The sample is drawn by the code that draws real batches. With the offset -1, it lies in no damaged range.
         const core::Brick sample{
             .from = -1,
             .to = -1,
@@ -530,17 +662,19 @@ void TimelinePainter::openBatch(const OpenBatch& batch)
                        std::round(scene_.bounded(place.pixelOf(pos + length))), band);
     };
     const Look look = lookOf(core::Harm::Corrupt);
+
+    // The upper row has the parts. If a flipped bit explains a CRC mismatch, only the part with that bit is faulty.
     for (const core::BatchPart& part : batch.parts) {
         const QRectF box = boxOf(part.pos, part.length, scene_.parts()).adjusted(0.5, 0.5, -1.5, -0.5);
         const bool faulty = part.kind == core::BatchPart::Kind::Undecodable ||
                             (batch.flip ? batch.flip->byte - part.pos < part.length : !part.crcValid);
+        const QColor outline = faulty ? tints_.foreground(look) : tints_.color(Tint::Line);
         if (box.width() < 6) {
-            painter_.fillRect(box.adjusted(0, 0, box.width() >= 0 ? 1 : -box.width(), 0),
-                              faulty ? tints_.foreground(look) : tints_.color(Tint::Line));
+            painter_.fillRect(box.adjusted(0, 0, box.width() >= 0 ? 1 : -box.width(), 0), outline);
             continue;
         }
-        drawRounded(&painter_, box, QPen(faulty ? tints_.foreground(look) : tints_.color(Tint::Line), 1),
-                    faulty ? tints_.background(look) : tints_.color(Tint::Window), 3);
+        drawRounded(&painter_, box, QPen(outline, 1), faulty ? tints_.background(look) : tints_.color(Tint::Window), 3);
+
         const QRectF room = box.adjusted(8, 0, -6, 0);
         const QString title = room.width() > scaled(20) ? partName(part) : QString();
         const QColor ink = faulty ? tints_.foreground(look) : tints_.color(Tint::Text);
@@ -551,6 +685,8 @@ void TimelinePainter::openBatch(const OpenBatch& batch)
             write(box, formatOffset(part.offset.value), font_, ink, Qt::AlignHCenter);
         }
     }
+
+    // The lower row has the fields.
     painter_.fillRect(boxOf(place.pos, place.size, scene_.fields()).adjusted(0, 0, -1, 0),
                       tints_.color(Tint::Alternate));
     for (const core::FieldLeaf& leaf : batch.fields) {
@@ -558,6 +694,8 @@ void TimelinePainter::openBatch(const OpenBatch& batch)
             field(batch, leaf, box.adjusted(0, 0, box.width() > 2 ? -1 : 0, 0));
         }
     }
+
+    // Bytes that are wide enough show their values. Otherwise, a bar marks the byte with the flipped bit.
     const bool hex = place.perByte() >= scaled(kHexCell);
     for (std::uint64_t pos = place.posAt(scene_.scale.left()); hex && pos <= place.posAt(scene_.scale.right()); ++pos) {
         for (const std::byte value : batch.bytesAt(pos, 1)) {
@@ -570,6 +708,8 @@ void TimelinePainter::openBatch(const OpenBatch& batch)
         painter_.fillRect(box.adjusted(0, -2, box.width() >= 0 ? std::max(0.0, 3 - box.width()) : 0, 0),
                           tints_.foreground(look));
     }
+
+    // The frame of the selection takes in both rows if a whole part is selected.
     const TimelineChoice& choice = scene_.choice;
     if (choice.length > 0 && choice.pos - place.pos < place.size &&
         scene_.data.segmentOf(batch.brick.segment.value) == choice.segment) {
@@ -582,6 +722,8 @@ void TimelinePainter::openBatch(const OpenBatch& batch)
     }
 }
 
+/// Fills the box of a field, and writes the first of these that fits: its content, its name, its short name, or its
+/// short name turned upright.
 void TimelinePainter::field(const OpenBatch& batch, const core::FieldLeaf& leaf, const QRectF& box)
 {
     constexpr std::uint64_t kMostShownBytes = 240;
@@ -591,9 +733,12 @@ void TimelinePainter::field(const OpenBatch& batch, const core::FieldLeaf& leaf,
         drawRounded(&painter_, box.adjusted(0.5, 0.5, -0.5, -0.5), QPen(ink, 1.5), Qt::NoBrush, 0);
     }
     const BrickPlace place = scene_.placeOf(batch.brick);
-    if (box.width() < scaled(11) || (place.perByte() >= scaled(kHexCell) && !batch.bytes.empty())) {
+    const bool showsHex = place.perByte() >= scaled(kHexCell) && !batch.bytes.empty();
+    if (box.width() < scaled(11) || showsHex) {
         return;
     }
+
+    // The bytes of a key or value are shown as text, unless they are compressed or those of a control record.
     const std::uint64_t first = std::max(leaf.pos, place.posAt(scene_.scale.left()));
     const bool packed = batch.brick.batch.header.codec() != core::CodecId::None || batch.brick.batch.header.isControl();
     const core::Bytes bytes = leaf.spec->type == core::FieldType::Raw && !packed && first < leaf.end()
@@ -601,6 +746,8 @@ void TimelinePainter::field(const OpenBatch& batch, const core::FieldLeaf& leaf,
                                   : core::Bytes();
     if (!bytes.empty() && box.width() > scaled(70)) {
         QRectF room = box.adjusted(5, 0, -3, 0);
+
+        // Characters do not line up with bytes, so the text starts again at the flipped byte.
         if (const std::uint64_t flipped = batch.flip ? batch.flip->byte : 0; flipped >= first && flipped < leaf.end()) {
             const double x = std::min(room.right(), place.pixelOf(flipped + 1) + 4);
             drawElided(
@@ -612,12 +759,14 @@ void TimelinePainter::field(const OpenBatch& batch, const core::FieldLeaf& leaf,
         drawElided(&painter_, room, payloadText(bytes, PayloadForm::Text), codeFont_, ink);
         return;
     }
+
     const QFont& font = leaf.damaged ? boldFont_ : font_;
     const QString brief = shortFieldName(leaf.spec->name);
     if (write(box.adjusted(2, 0, -2, 0), fieldNameText(leaf.spec->name), font, ink, Qt::AlignHCenter) ||
         write(box.adjusted(1, 0, -1, 0), brief, font, ink, Qt::AlignHCenter)) {
         return;
     }
+
     painter_.save();
     painter_.translate(box.center());
     painter_.rotate(-90);
@@ -634,10 +783,14 @@ void TimelinePainter::hexCell(const QRectF& box, std::byte value, bool flipped)
     const double line = std::min<double>(scaled(18), box.height() / 2);
     const QRectF upper(box.left(), box.center().y() - line, box.width(), line);
     write(upper, formatHex(code, 2), codeFont_, tints_.color(flipped ? Tint::Base : Tint::Text), Qt::AlignHCenter);
-    write(upper.translated(0, line), code >= 0x20 && code < 0x7F ? QChar(code) : QChar(u'·'), codeFont_,
-          tints_.color(flipped ? Tint::Base : Tint::Text2), Qt::AlignHCenter);
+    const bool isPrintable = code >= 0x20 && code < 0x7F;
+    const QChar character = isPrintable ? QChar(code) : QChar(u'·');
+    write(upper.translated(0, line), character, codeFont_, tints_.color(flipped ? Tint::Base : Tint::Text2),
+          Qt::AlignHCenter);
 }
 
+/// Explains a CRC mismatch below the fields: the stored and the computed CRC, and a magnified view of the bytes around
+/// the flipped bit if there is one.
 void TimelinePainter::batchNotes(const OpenBatch& batch)
 {
     constexpr std::uint64_t kAround = 7; // bytes on each side of the flipped one
@@ -652,7 +805,9 @@ void TimelinePainter::batchNotes(const OpenBatch& batch)
         return write(QRectF(left, top, right - left, line), first, bold(font), ink, side) &&
                write(QRectF(left, top + line, right - left, line), second, font, tints_.color(Tint::Text2), side);
     };
-    double free = scene_.scale.left();
+
+    // The two CRCs hang from the middle of the CRC field, if that is in sight.
+    double free = scene_.scale.left(); // where the room for the next note begins
     const auto crc = std::ranges::find(batch.fields, core::FieldKind::Crc,
                                        [](const core::FieldLeaf& leaf) { return leaf.spec->kind; });
     if (const double x = crc != batch.fields.end() ? place.pixelOf(crc->pos + 2) : -1;
@@ -663,10 +818,13 @@ void TimelinePainter::batchNotes(const OpenBatch& batch)
              codeFont_, Qt::AlignLeft);
         free = x + QFontMetricsF(codeFont_).horizontalAdvance(computed) + scaled(12);
     }
+
     const core::Bytes flipped = batch.flip ? batch.bytesAt(batch.flip->byte, 1) : core::Bytes();
     if (flipped.empty() || !batch.flip) {
         return;
     }
+
+    // The magnified bytes are centred below the flipped one, as far as the CRCs and the right edge allow.
     const std::uint64_t at = batch.flip->byte;
     const std::uint64_t first = std::max(batch.from, at - std::min(at, kAround));
     const core::Bytes bytes = batch.bytesAt(first, at - first + kAround + 1);
@@ -675,6 +833,8 @@ void TimelinePainter::batchNotes(const OpenBatch& batch)
     const double x = place.pixelOf(at) + place.perByte() / 2;
     const double left =
         std::max(free, std::min(x - cell * (static_cast<double>(at - first) + 0.5), scene_.scale.right() - width));
+
+    // A beam leads from the place of these bytes in the batch to their cells.
     QColor beam = tints_.color(Tint::Selected);
     beam.setAlphaF(0.7F);
     painter_.setRenderHint(QPainter::Antialiasing);
@@ -691,9 +851,11 @@ void TimelinePainter::batchNotes(const OpenBatch& batch)
         painter_.fillRect(box, tints_.field(leaf != batch.fields.end() ? leaf->spec->kind : core::FieldKind::Unparsed));
         hexCell(box, bytes[i], first + i == at);
     }
+
+    // The note goes to the left of the cells, or else to their right.
     const QString title = tr("Flipped bit at position %1").arg(formatCount(at));
-    const QString cure =
-        tr("The CRC matches with %1.").arg(byteText(std::to_integer<unsigned>(flipped[0]) ^ (1U << batch.flip->bit)));
+    const QString cure = tr("The CRC matches if this byte is %1.")
+                             .arg(byteText(std::to_integer<unsigned>(flipped[0]) ^ (1U << batch.flip->bit)));
     if (!note(free, left - scaled(14), title, cure, secondaryFont(), Qt::AlignRight)) {
         note(left + width + scaled(14), scene_.scale.right(), title, cure, secondaryFont(), Qt::AlignLeft);
     }

@@ -22,7 +22,7 @@ QString TimelineOverview::title() const
                                  : tr("%Ln segment(s)", nullptr, pluralCount(canvas_.data().segments.size()));
 }
 
-QString TimelineOverview::end() const
+QString TimelineOverview::endLabel() const
 {
     return width() < scaled(360) ? QString()
                                  : timelineWords::markerLabel({canvas_.data().to, {TimelineMarkerKind::End}});
@@ -32,7 +32,7 @@ TimelineScale TimelineOverview::scale() const
 {
     const QFontMetricsF metrics(smallFont());
     const double left = metrics.horizontalAdvance(title()) + scaled(8);
-    return {canvas_.axis().range(), left, width() - left - metrics.horizontalAdvance(end()) - scaled(20)};
+    return {canvas_.axis().range(), left, width() - left - metrics.horizontalAdvance(endLabel()) - scaled(20)};
 }
 
 void TimelineOverview::paintEvent(QPaintEvent*)
@@ -42,9 +42,12 @@ void TimelineOverview::paintEvent(QPaintEvent*)
     const TimelineScale whole = scale();
     const TimelineData& shown = canvas_.data();
     const TimelineAxis& axis = canvas_.axis();
+
     drawElided(&painter, rect(), title(), smallFont(), tints.color(Tint::Text2));
-    drawElided(&painter, QRectF(whole.right() + scaled(8), 0, width(), height()), end(), smallFont(),
+    drawElided(&painter, QRectF(whole.right() + scaled(8), 0, width(), height()), endLabel(), smallFont(),
                tints.color(Tint::Text2));
+
+    // The strip, with the borders between segments if there is room for them.
     const auto fill = [&](double left, double right, const QColor& colour) {
         painter.fillRect(QRectF(left, height() / 2.0 - scaled(4), right - left, scaled(8)).toRect(), colour);
     };
@@ -55,14 +58,18 @@ void TimelineOverview::paintEvent(QPaintEvent*)
             fill(x, x + 1, tints.color(Tint::Base));
         }
     }
+
     for (const AbsentRange& hole : shown.holes) {
         fill(whole.pixelOf(axis.placeOf(hole.from)), whole.pixelOf(axis.placeOf(hole.to)), tints.color(Tint::Base));
     }
     for (const MergedMark& mark : mergeMarks(shown.marks, axis, whole, kMergePixels)) {
-        if (mark.worst < Look::Ok) {
+        const bool isProblem = mark.worst < Look::Ok;
+        if (isProblem) {
             fill(mark.pixel - 1, std::max(mark.pixel, mark.until) + 2, tints.foreground(mark.worst));
         }
     }
+
+    // The frame keeps a minimum width, so that it stays visible at any zoom.
     const double left = whole.pixelOf(canvas_.scale().range().from);
     const double right = whole.pixelOf(canvas_.scale().range().to);
     const double more = std::max(0.0, (scaled(10) - (right - left)) / 2);

@@ -19,8 +19,9 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
 
 private:
+    /// The labels to the left and to the right of the strip. Both are empty in a narrow widget.
     QString title() const;
-    QString end() const;
+    QString endLabel() const;
 
     TimelineCanvas& canvas_;
 };

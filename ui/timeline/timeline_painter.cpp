@@ -58,6 +58,12 @@ int TimelinePainter::gutter()
     return scaled(12) + static_cast<int>(widest) + scaled(18);
 }
 
+void TimelinePainter::paintLaneName(QPainter& painter, const QString& words, int height)
+{
+    drawElided(&painter, QRectF(scaled(12), 0, gutter() - scaled(12), height), words, bold(smallFont()),
+               Tints::current().color(Tint::Text2));
+}
+
 void TimelinePainter::paint(const QRectF& exposed)
 {
     painter_.fillRect(exposed, tints_.color(Tint::Base));
@@ -66,9 +72,9 @@ void TimelinePainter::paint(const QRectF& exposed)
         const bool notSent = scene_.data.account && scene_.data.account->count(core::OffsetState::NotSent) > 0;
         const QString sentence = notSent ? tr("The segments were not sent.")
                                  : scene_.data.logStart
-                                     ? tr("No segments: the broker would start an empty log at offset %1.")
+                                     ? tr("No segments: if started, the broker would create an empty log at offset %1.")
                                            .arg(formatOffset(*scene_.data.logStart))
-                                     : tr("No segments: the broker would start an empty log.");
+                                     : tr("No segments: if started, the broker would create an empty log.");
         drawElided(&painter_, QRectF(scene_.scale.left(), 0, scene_.scale.width(), scene_.height), sentence, font_,
                    tints_.color(Tint::Text2), Qt::AlignHCenter);
         return;
@@ -99,6 +105,7 @@ void TimelinePainter::paint(const QRectF& exposed)
         findings();
     }
     markers();
+    caretLabel();
     ruler();
     if (scene_.level == TimelineLevel::Batches && scene_.lanes.isFull()) {
         legend();
@@ -306,7 +313,7 @@ void TimelinePainter::markers()
         const bool endsLead = !scene_.data.lead.empty() && scene_.data.lead.back().to == group.offset;
         std::erase_if(group.kinds, [&](TimelineMarkerKind kind) {
             return !full && kind != TimelineMarkerKind::End && kind != TimelineMarkerKind::Cut &&
-                   kind != TimelineMarkerKind::LastStable && (kind != TimelineMarkerKind::LogStart || !endsLead);
+                   kind != TimelineMarkerKind::LastStable && (!isLogStart(kind) || !endsLead);
         });
         const double x = scene_.pixelOf(group.offset);
         if (group.kinds.empty() || x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {
@@ -317,10 +324,10 @@ void TimelinePainter::markers()
         const bool solid =
             std::ranges::any_of(group.kinds, [](TimelineMarkerKind kind) { return penOf(kind) == Qt::SolidLine; });
         const bool cut = std::ranges::count(group.kinds, TimelineMarkerKind::Cut) > 0;
-        looks.push_back(cut ? Look::Loss : group.group.empty() || !full ? Look::Info : Look::Ok);
+        looks.push_back(cut ? Look::Loss : Look::Info);
         painter_.setPen(looks.back() == Look::Info
                             ? QPen(tints_.color(Tint::Text2), 1, solid ? Qt::SolidLine : penOf(group.kinds.front()))
-                            : QPen(tints_.foreground(looks.back()), 1.6, cut ? Qt::DashLine : Qt::SolidLine));
+                            : QPen(tints_.foreground(looks.back()), 1.6, Qt::DashLine));
         const double at = std::floor(std::min(x, scene_.scale.right() - 1)) + 0.5;
         painter_.drawLine(QPointF(at, scene_.lanes.band(TimelineLane::Ruler).bottom() - scaled(4)),
                           QPointF(at, scene_.lanes.band(TimelineLane::Segments).bottom()));
@@ -342,23 +349,50 @@ void TimelinePainter::markers()
     }
 }
 
-void TimelinePainter::caret()
+/// Nothing if no caret is drawn.
+std::optional<double> TimelinePainter::caretPixel() const
 {
     if (!scene_.choice.offset) {
-        return;
+        return std::nullopt;
     }
     const std::int64_t offset = *scene_.choice.offset;
     const double start = scene_.axis.pixelOf(scene_.scale, offset);
-    double x = offset < scene_.data.to ? (start + scene_.axis.pixelOf(scene_.scale, offset + 1, true)) / 2 : start;
+    const double x =
+        offset < scene_.data.to ? (start + scene_.axis.pixelOf(scene_.scale, offset + 1, true)) / 2 : start;
     const auto chosen = std::ranges::find_if(
         scene_.bricks, [offset](const core::Brick& each) { return each.from <= offset && offset < each.to; });
     if (chosen != scene_.bricks.end() && scene_.insideOf(*chosen) != nullptr) {
-        return; // its bytes have a frame
+        return std::nullopt; // its bytes have a frame
     }
     if (x < scene_.scale.left() - 1 || x > scene_.scale.right() + 1) {
+        return std::nullopt;
+    }
+    return std::round(x);
+}
+
+/// The selected offset stands in the ruler, unless a finding or a marker has the place.
+void TimelinePainter::caretLabel()
+{
+    const std::optional<double> x = caretPixel();
+    if (!x || scene_.choice.estimated || scene_.lanes.isFull() || scene_.level > TimelineLevel::Segments) {
         return;
     }
-    x = std::round(x);
+    const QString words = formatOffset(*scene_.choice.offset);
+    const double width = QFontMetricsF(boldFont_).horizontalAdvance(words) + 2 * kTextInset;
+    const QRectF label(*x - width / 2, scene_.lanes.band(TimelineLane::Ruler).top, width, scaled(16));
+    if (take(label.left(), label.right())) {
+        drawRounded(&painter_, label, Qt::NoPen, tints_.color(Tint::Accent), 3);
+        write(label, words, boldFont_, tints_.color(Tint::OnAccent), Qt::AlignHCenter);
+    }
+}
+
+void TimelinePainter::caret()
+{
+    const std::optional<double> pixel = caretPixel();
+    if (!pixel) {
+        return;
+    }
+    const double x = *pixel;
     const TimelineBand& segments = scene_.lanes.band(TimelineLane::Segments);
     const double top = segments.top - 4;
     const double reach = scaled(5);

@@ -47,7 +47,6 @@ struct TimelineScene {
     int height = 0;
     TimelineLevel level = TimelineLevel::Segments;
     std::span<const core::Brick> bricks = {}; // in view; none above the level of batches
-    std::span<const core::WriteRate> rates = {};
     std::span<const OpenBatch> opened = {};
     std::span<const core::Text> titles = {}; // of the findings
 
@@ -84,6 +83,8 @@ public:
     static std::optional<QRectF> itemRect(const TimelineScene& scene, const TimelineItem& item);
     /// Width of the lanes' names.
     static int gutter();
+    /// For a lane that is a widget of its own.
+    static void paintLaneName(QPainter& painter, const QString& words, int height);
 
     static constexpr int kGlyph = 15;
     static constexpr int kOpenBrick = 300; // from this width, a brick shows its parts
@@ -94,7 +95,7 @@ private:
     void stage();
     void partition();
     void days(const TimelineBand& band);
-    void rates(std::span<const RateBar> bars, const TimelineBand& band, bool named);
+    void rates(std::span<const RateBar> bars, const TimelineBand& band);
     void segments();
     QRectF segmentBox(std::size_t row, const TimelineBand& band);
     void segmentLabels(std::size_t row, QRectF box);
@@ -130,6 +131,8 @@ private:
     void belowLogStart();
     void cuts();
     void markers();
+    std::optional<double> caretPixel() const;
+    void caretLabel();
     void caret();
     void findings();
     QRectF places(const ValueRange& range, const TimelineBand& band) const;

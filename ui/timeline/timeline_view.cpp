@@ -18,6 +18,7 @@
 #include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
 #include "ui/document/shown_bookmarks.h"
+#include "ui/document/shown_matches.h"
 #include "ui/document/step_changes.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -27,8 +28,11 @@
 #include "ui/look/widgets.h"
 #include "ui/look/words.h"
 #include "ui/timeline/account_legend.h"
+#include "ui/timeline/group_lane.h"
+#include "ui/timeline/match_lane.h"
 #include "ui/timeline/painted_log.h"
 #include "ui/timeline/range_bar.h"
+#include "ui/timeline/sign_legend.h"
 #include "ui/timeline/timeline_overview.h"
 
 namespace ui {
@@ -36,6 +40,8 @@ namespace ui {
 namespace {
 
 constexpr int kHeaderHeight = 30;
+constexpr int kCompactHeight = 98; // of the header and the canvas
+constexpr int kExpandedHeight = 226;
 constexpr int kSumHeight = 22;
 constexpr int kZoomButton = 26;
 
@@ -53,15 +59,19 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     : View(context, parent)
     , account_(ShownAccount::of(context.document))
     , unit_(SelectedUnit::of(context.document, context.selection))
+    , matches_(ShownMatches::of(context.document))
     , header_(new QWidget(this))
     , name_(new ElidedLabel(header_))
     , summary_(new ElidedLabel(header_))
+    , signs_(new SignLegend(header_))
     , legend_(new HarmLegend(header_))
     , axis_(new ChoiceButtons(3, header_))
     , zoomOut_(newIconButton(header_, "minus", "timeline.zoomOut", [this] { canvas_->zoomOut(); }))
     , fit_(newIconButton(header_, "fit", "timeline.fit", [this] { canvas_->fit(); }))
     , zoomIn_(newIconButton(header_, "plus", "timeline.zoomIn", [this] { canvas_->zoomIn(); }))
     , canvas_(new TimelineCanvas(this))
+    , matchLane_(new MatchLane(*canvas_, this))
+    , groupLane_(new GroupLane(*canvas_, this))
     , sum_(new AccountLegend(this))
     , overview_(new TimelineOverview(*canvas_, header_))
     , expand_(newIconButton(header_, "chevron-down", "timeline.expand",
@@ -71,12 +81,12 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     canvas_->setObjectName(QStringLiteral("timeline.canvas"));
     axis_->setObjectName(QStringLiteral("timeline.axis"));
     name_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, legend_, axis_, zoomOut_, fit_, zoomIn_, expand_},
+    layRow(header_, {name_, {summary_, 2}, {overview_, 3}, signs_, legend_, axis_, zoomOut_, fit_, zoomIn_, expand_},
            {12, 2, 8, 0}, 8);
     header_->layout()->setSizeConstraint(QLayout::SetNoConstraint);
     header_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    layColumn(this, {header_, {canvas_, 1}, sum_}, {0, 0, 0, 1});
-    sum_->setVisible(isInWorkspace());
+    layColumn(this, {header_, {canvas_, 1}, matchLane_, groupLane_, sum_}, {0, 0, 0, 1});
+    matchLane_->hide();
     setFocusProxy(canvas_);
     setGround(this, Tint::Base, Qt::BottomEdge);
     onRestyle(this, [this] { retranslate(); });
@@ -125,7 +135,12 @@ TimelineView::TimelineView(const ViewContext& context, QWidget* parent)
     connect(canvas_, &TimelineCanvas::landed, this, &View::loadedChanged);
     connect(&context.document, &Document::glanceReady, this, &TimelineView::reload);
     connect(&context.document, &Document::logGrew, this, &TimelineView::grow);
-    connect(&context.pages, &Pages::hitsChanged, canvas_, &TimelineCanvas::setHits);
+    connect(&matches_, &ShownMatches::changed, this, &TimelineView::takeMatches);
+    connect(matchLane_, &MatchLane::offsetChosen, this, [this](qint64 offset) {
+        chooseOffset(offset);
+        context_.pages.show(QStringLiteral("log"));
+    });
+    connect(groupLane_, &GroupLane::offsetChosen, this, &TimelineView::openRecord);
     connect(&context.document, &Document::findingsChanged, this, &TimelineView::takeFindings);
     connect(&context.document, &Document::verdictChanged, this, &TimelineView::takeHarms);
     connect(&context.document.starts(), &Starts::predicted, this, &TimelineView::takeStart);
@@ -156,7 +171,12 @@ void TimelineView::reload()
     judging_ = false;
     outcomes_.reset();
     const QString place = document.hasGlance() ? document.place() : QString();
-    const bool repaired = std::exchange(place_, place) == place && document.hasWritten();
+    const bool isSamePlace = std::exchange(place_, place) == place;
+    const bool repaired = isSamePlace && document.hasWritten();
+    if (!isSamePlace) { // otherwise the lane would vanish for a moment
+        groupLane_->setGroups({});
+    }
+    groupLane_->setLogEnd(document.hasGlance() ? core::valueOf(document.glance().logEnd) : std::nullopt);
     const std::optional<ValueRange> zoom =
         repaired && canvas_->isZoomed() ? std::optional(canvas_->offsets()) : std::nullopt;
     canvas_->setData(std::move(shown));
@@ -174,18 +194,17 @@ void TimelineView::reload()
 /// Keeps the transactions, because reading them again would scan the whole log.
 void TimelineView::grow()
 {
+    groupLane_->setLogEnd(core::valueOf(context_.document.glance().logEnd));
     if (canvas_->isZoomed() || canvas_->selected()) {
         return;
     }
     const Glance& glance = context_.document.glance();
     auto spans = canvas_->data().transactions;
-    auto groups = canvas_->data().markers;
-    std::erase_if(groups, [](const TimelineMarker& marker) { return marker.kind != TimelineMarkerKind::Group; });
     outcomes_.reset();
     reading_.reset();
     canvas_->setData(timelineData(*glance.partition, glance.segments, glance.logEnd, canvas_->data().starts), true);
     takeRolls();
-    canvas_->setTransactions(std::move(spans), groups);
+    canvas_->setTransactions(std::move(spans));
     takeStart();
     takeFindings();
     retranslate();
@@ -281,7 +300,7 @@ void TimelineView::readOutcomes(const core::CloseUp& closeUp)
 // After the check, so that it does not delay the verdict.
 void TimelineView::loadTransactions()
 {
-    using Spans = std::pair<std::vector<core::TransactionSpan>, std::vector<TimelineMarker>>;
+    using Spans = std::pair<std::vector<core::TransactionSpan>, std::vector<core::GroupMark>>;
     Document& document = context_.document;
     const std::shared_ptr<const core::PartitionDir> partition = document.sharedPartition();
     if (transactions_ != Loading::Waiting || partition == nullptr || document.stage() != Document::Stage::Ready ||
@@ -296,13 +315,15 @@ void TimelineView::loadTransactions()
         [partition, subject = document.subject()](const core::RunContext& context) -> core::Result<Spans> {
             core::Result<Spans::first_type> spans = core::transactionSpans(*partition, context);
             return Spans(spans ? std::move(spans).value() : Spans::first_type(),
-                         subject != nullptr ? groupPositions(*subject, *partition, context) : Spans::second_type());
+                         subject != nullptr ? committedOffsets(*subject, *partition, context) : Spans::second_type());
         },
         [this](const core::Result<Spans>& spans) {
             if (transactions_ == Loading::Running) {
                 transactions_ = Loading::Done;
                 if (spans) {
-                    canvas_->setTransactions(spans.value().first, spans.value().second);
+                    canvas_->setTransactions(spans.value().first);
+                    groupLane_->setGroups(spans.value().second);
+                    fitHeight();
                 }
                 emit loadedChanged();
             }
@@ -316,7 +337,7 @@ void TimelineView::showMenu(const QPoint& globalPos, qint64 offset, const QStrin
         chooseOffset(offset);
         context_.pages.show(QStringLiteral("log"));
     });
-    menu->addAction(tr("Explain Its Lookup"), this, [this, offset] {
+    menu->addAction(tr("Explain the Offset Lookup"), this, [this, offset] {
         context_.pages.lookUp({GoTarget::Kind::Offset, offset});
     });
     menu->addSeparator();
@@ -352,6 +373,65 @@ void TimelineView::takeAccount()
     takeHarms();
     takeFindings(); // the segments may end elsewhere now
     sum_->setAccount(account_.account().get());
+    fitHeight();
+}
+
+void TimelineView::takeMatches()
+{
+    // While a filter is being changed, the lane stays, or the filter field below it would jump with each key.
+    const std::vector<core::MatchSpread::Cell>& cells = matches_.count().spread.cells();
+    const bool isSearching = matches_.state() == ShownMatches::State::Counting && matches_.isFiltered();
+    matchLane_->setMatches(cells);
+    matchLane_->setVisible(!cells.empty() || (isSearching && !matchLane_->isHidden()));
+    fitHeight();
+    refreshSigns();
+}
+
+/// Of a group. One without lag has no next record, so it leads to the last one.
+void TimelineView::openRecord(std::int64_t offset)
+{
+    const TimelineData& shown = canvas_->data();
+    const bool isAbsent = absentAt(account_.absent(), offset) != nullptr;
+    const std::int64_t wanted = isAbsent ? offset : std::max(std::min(offset, shown.to - 1), shown.from);
+    if (matches_.isFiltered()) { // the record need not match
+        context_.pages.filterLog({});
+    }
+    chooseOffset(wanted);
+    context_.pages.show(QStringLiteral("log"));
+}
+
+void TimelineView::setExpanded(bool expanded)
+{
+    expanded_ = expanded;
+    fitHeight();
+}
+
+void TimelineView::fitHeight()
+{
+    const core::Account* const account = account_.account().get();
+    sum_->setVisible(isInWorkspace() && account != nullptr && AccountLegend::isNeededFor(*account));
+    groupLane_->setVisible(!groupLane_->isEmpty());
+
+    int lanesHeight = 0;
+    for (const auto& [lane, laneHeight] : std::initializer_list<std::pair<QWidget*, int>>{
+             {matchLane_, MatchLane::kHeight}, {groupLane_, GroupLane::kHeight}, {sum_, kSumHeight}}) {
+        lane->setFixedHeight(scaled(laneHeight));
+        lanesHeight += lane->isHidden() ? 0 : scaled(laneHeight);
+    }
+    if (expanded_) {
+        setFixedHeight(scaled(*expanded_ ? kExpandedHeight : kCompactHeight) + lanesHeight);
+    }
+}
+
+void TimelineView::refreshSigns()
+{
+    std::set<Look> looks;
+    for (const TimelineMark& mark : canvas_->data().marks) {
+        if (mark.look < Look::Ok) {
+            looks.insert(mark.look);
+        }
+    }
+    signs_->setSigns(looks, matchLane_->isHidden() || matches_.countsBatches() ? 0 : matches_.count().rows);
 }
 
 void TimelineView::goToNext(const Fate& fate)
@@ -387,6 +467,7 @@ void TimelineView::takeFindings()
         }
     }
     canvas_->setFindings(findings, context_.preferences.showNormal(), witnesses);
+    refreshSigns();
     followSelection();
 }
 
@@ -541,12 +622,17 @@ void TimelineView::publishSight()
     const TimelineScale scale(own.fineRange(), own.left() + canvas_->mapTo(window(), QPoint()).x(), own.width());
     const auto axis = std::make_shared<const TimelineAxis>(canvas_->axis());
     const ValueRange shown = canvas_->offsets();
+    std::function<double(std::int64_t)> pixelOfTime;
+    if (axis->kind() == TimelineAxisKind::Time) {
+        pixelOfTime = [axis, scale](std::int64_t ms) { return scale.pixelOf(axis->placeOfValue(ms)); };
+    }
     context_.selection.setSight({shown.from, shown.to, scale.left(), scale.right(),
                                  [axis, scale](std::int64_t offset) {
                                      return std::clamp(axis->pixelOf(scale, offset), scale.left() - scale.width(),
                                                        scale.right() + scale.width());
                                  },
-                                 [axis, scale](double pixel) { return axis->offsetAt(scale, pixel); }});
+                                 [axis, scale](double pixel) { return axis->offsetAt(scale, pixel); },
+                                 pixelOfTime});
 }
 
 void TimelineView::refreshHeader()
@@ -556,7 +642,10 @@ void TimelineView::refreshHeader()
     const TimelineScene scene = canvas_->scene();
     const double middle = (scene.scale.left() + scene.scale.right()) / 2;
     const core::Brick* const brick = scene.level == TimelineLevel::Batch ? scene.brickAt(middle) : nullptr;
-    const auto row = scene.data.segmentAt(scene.axis.offsetAt(scene.scale, middle));
+    // Near an end of the log the selection cannot be in the middle of the view, and it is still what the view is about.
+    const std::optional<std::int64_t> chosen = canvas_->choice().offset;
+    const bool showsChosen = chosen && canvas_->offsets().contains(*chosen);
+    const auto row = scene.data.segmentAt(showsChosen ? *chosen : scene.axis.offsetAt(scene.scale, middle));
     if (context_.document.partition() == nullptr || scene.data.segments.empty()) {
         name_->setText(context_.document.partition() == nullptr ? QString() : context_.document.title());
         summary_->setText({});
@@ -606,14 +695,16 @@ void TimelineView::retranslate()
     name(fit_, tr("Show the whole partition"), QStringLiteral("0"));
     name(zoomIn_, tr("Zoom in"), QStringLiteral("+"));
     const QAction* const expand = context_.actions.action(QStringLiteral("view.timeline"));
-    const bool full =
-        height() >= scaled(kHeaderHeight + TimelineLanes::kFullHeight + (isInWorkspace() ? kSumHeight : 0));
+    const bool full = expanded_.value_or(false);
     name(expand_, full ? tr("Hide the lanes") : tr("Show all lanes"),
          expand->shortcut().toString(QKeySequence::NativeText));
     expand_->setIcon(icon(full ? QStringLiteral("chevron-up") : QStringLiteral("chevron-down")));
     expand_->setVisible(isInWorkspace());
     sum_->setAccount(account_.account().get());
-    sum_->setFixedHeight(scaled(kSumHeight));
+    matchLane_->setAccessibleName(MatchLane::tr("Matches"));
+    groupLane_->setAccessibleName(GroupLane::tr("Groups"));
+    fitHeight();
+    refreshSigns();
     overview_->setAccessibleName(tr("The visible part of the partition"));
     setAccessibleName(tr("Timeline"));
     canvas_->setAccessibleName(tr("Timeline of %1").arg(context_.document.title()));
@@ -631,7 +722,7 @@ void TimelineView::retranslate()
 void TimelineView::resizeEvent(QResizeEvent* event)
 {
     View::resizeEvent(event);
-    header_->setVisible(height() >= scaled(kCompactHeight - kSumHeight));
+    header_->setVisible(height() >= scaled(kCompactHeight));
     layout()->activate(); // at once: the canvas draws by the height that it has
     retranslate();
 }

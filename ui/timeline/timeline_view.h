@@ -1,6 +1,7 @@
 #pragma once
-// The timeline above the pages: title, axis and zoom buttons, and the canvas. It follows the document and the
-// selection, and sets the selection. It reads the batches that the canvas wants to show.
+// The timeline above the pages: title, axis and zoom buttons, the canvas, and the lanes of matches and groups.
+// It follows the document and the selection, and sets the selection. It reads the batches that the canvas wants to
+// show.
 
 #include "ui/document/view.h"
 #include "ui/timeline/timeline_canvas.h"
@@ -12,17 +13,18 @@ namespace ui {
 class AccountLegend;
 class ChoiceButtons;
 class ElidedLabel;
+class GroupLane;
+class MatchLane;
 class RangeBar;
 class SelectedUnit;
+class ShownMatches;
+class SignLegend;
 class TimelineOverview;
 struct Selection;
 
 class TimelineView : public View {
     Q_OBJECT
 public:
-    static constexpr int kCompactHeight = 120; // at a text size of 100 %
-    static constexpr int kExpandedHeight = 248;
-
     TimelineView(const ViewContext& context, QWidget* parent);
     ~TimelineView() override;
 
@@ -31,6 +33,8 @@ public:
         return !canvas_->isFlying() && transactions_ != Loading::Running && !reading_ && !judging_;
     }
     TimelineCanvas* canvas() const { return canvas_; }
+    /// From now on the view sets its own height, which depends on the lanes that have something to show.
+    void setExpanded(bool expanded);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -45,6 +49,10 @@ private:
     void takeStart();
     void takeHarms();
     void takeAccount();
+    void takeMatches();
+    void openRecord(std::int64_t offset);
+    void fitHeight();
+    void refreshSigns();
     void goToNext(const Fate& fate);
     bool isInWorkspace() const;
     void followSelection();
@@ -62,20 +70,25 @@ private:
 
     ShownAccount& account_;
     SelectedUnit& unit_;
+    ShownMatches& matches_;
     QWidget* header_;
     ElidedLabel* name_;
     ElidedLabel* summary_;
+    SignLegend* signs_;
     HarmLegend* legend_;
     ChoiceButtons* axis_;
     QToolButton* zoomOut_;
     QToolButton* fit_;
     QToolButton* zoomIn_;
     TimelineCanvas* canvas_;
+    MatchLane* matchLane_;
+    GroupLane* groupLane_;
     AccountLegend* sum_;
     TimelineOverview* overview_;
     QToolButton* expand_;
     RangeBar* range_;
     QString place_; // of the document, when it was last read
+    std::optional<bool> expanded_; // nothing: the owner sets the height
     Loading transactions_ = Loading::Waiting;
     std::optional<ValueRange> reading_; // the offsets that a job is reading
     bool judging_ = false;              // a job is looking for transaction markers

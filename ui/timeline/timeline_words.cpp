@@ -6,6 +6,7 @@
 
 #include "ui/look/harm_paint.h"
 #include "ui/look/words.h"
+#include "ui/timeline/account_legend.h"
 
 namespace ui::timelineWords {
 
@@ -26,6 +27,8 @@ QString markerName(TimelineMarkerKind kind, const MarkerGroup& place)
                                       : Words::tr("group %1 (+%2)").arg(group, formatCount(place.otherGroups));
     case TimelineMarkerKind::LogStart:
         return Words::tr("log start offset");
+    case TimelineMarkerKind::LocalLogStart:
+        return Words::tr("local log start offset");
     case TimelineMarkerKind::CleanerPoint:
         return Words::tr("cleaner checkpoint");
     case TimelineMarkerKind::RecoveryPoint:
@@ -75,8 +78,15 @@ QString summary(const TimelineData& data)
 {
     const int segments = static_cast<int>(data.segments.size()); // lupdate takes a plain name as the count, no cast
     QStringList parts = {Words::tr("%Ln segment(s)", nullptr, segments), formatBytes(data.bytes)};
-    if (data.account == nullptr) { // or else the sum counts them
+    if (data.account == nullptr) {
         parts.push_back(Words::tr("%1 offsets").arg(formatCount(ValueRange{data.from, data.to}.span())));
+    } else if (!AccountLegend::isNeededFor(*data.account)) { // otherwise the legend counts them
+        const std::int64_t offsets = data.account->end().value;
+        const int number = pluralCount(static_cast<std::uint64_t>(offsets));
+        const bool countsRecords = data.account->onlyRecords && number == offsets &&
+                                   data.account->count(core::OffsetState::Readable) == offsets;
+        parts.push_back(countsRecords ? Words::tr("%Ln record(s)", nullptr, number)
+                                      : Words::tr("%1 offsets").arg(formatCount(offsets)));
     }
     if (data.firstTime && data.lastTime) {
         const QString first = formatTimeShort(*data.firstTime);

@@ -1,15 +1,11 @@
 #pragma once
-// An absent offset has no fields and no bytes. On the Records page this lies over their docks and says where the offset
-// is, so that nothing moves when the selection passes through a gap.
+// An absent offset has no fields and no bytes. On the Records page this lies over their panels and says where the
+// offset is, so that nothing moves when the selection passes through a gap.
 
-#include <QTimer>
 #include <QWidget>
-
-#include <array>
 
 #include "ui/document/view.h"
 
-class QDockWidget;
 class QPushButton;
 
 namespace ui {
@@ -20,21 +16,20 @@ class PanelHeader;
 class AbsenceCover : public QWidget {
     Q_OBJECT
 public:
-    AbsenceCover(const ViewContext& context, std::array<QDockWidget*, 2> docks, QWidget* window);
-    ~AbsenceCover() override;
+    /// It becomes a sibling of `covered`.
+    AbsenceCover(const ViewContext& context, QWidget* covered);
 
-    void refresh();
-
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    void setAllowed(bool allowed);
 
 private:
+    void refresh();
+
     ViewContext context_;
-    std::array<QDockWidget*, 2> docks_;
+    QWidget* covered_;
     PanelHeader* header_;
     QPushButton* copy_;
     AbsencePanel* panel_;
-    QTimer afterLayout_;
+    bool allowed_ = false;
 };
 
 } // namespace ui

@@ -1,6 +1,14 @@
+// The case is all that the user has opened, and may have several brokers. Its caseMap() lists the brokers and replicas.
+// The document shows either one open replica, or the case narrowed to a Scope: {broker, topic}, where empty means all.
+// isLogDir() holds in the second state, and canGoUp() if there is a log dir to return to. Before hasGlance(), nothing
+// has been read yet.
+// currentTrail() derives the texts from the document, and refresh() lays them out. A click on the first crumb returns
+// to the whole case. The others open a list, whose choice sets the scope or opens a replica.
+
 #include "ui/window/breadcrumb.h"
 
 #include <QAbstractButton>
+#include <QActionGroup>
 #include <QMenu>
 #include <QPainter>
 
@@ -11,14 +19,14 @@
 #include "ui/look/item_menu.h"
 #include "ui/look/style_paint.h"
 #include "ui/look/widgets.h"
+#include "ui/overview/topic_picker.h"
 #include "ui/window/workspace.h"
 
 namespace ui {
 
 namespace {
 
-constexpr int kMostChoices = 24;
-
+/// A directory whose name is not just TOPIC-PARTITION, such as one that ends in "-delete", is shown by that name.
 QString partitionName(const CaseReplica& replica)
 {
     return replica.name == replica.topic + '-' + std::to_string(replica.partition)
@@ -28,7 +36,7 @@ QString partitionName(const CaseReplica& replica)
 
 } // namespace
 
-/// The first has an icon. The others have a separator before them and open a menu.
+/// One part of the breadcrumb. The first has an icon. The others have a separator before them and open a list.
 class Breadcrumb::Crumb : public QAbstractButton {
 public:
     Crumb(bool first, QWidget* parent)
@@ -54,6 +62,7 @@ protected:
             drawPanel(&painter, box, tints.color(current ? Tint::AccentBackground : Tint::Hover), Qt::transparent,
                       kCornerRadius);
         }
+
         const QColor quiet = tints.color(Tint::Text2);
         if (first_) {
             ui::icon(QStringLiteral("folder"))
@@ -62,6 +71,7 @@ protected:
             drawChevron(&painter, QPointF(scaled(8), height() / 2.0), Qt::RightArrow, quiet, scaled(3));
             drawChevron(&painter, QPointF(width() - scaled(12), height() / 2.0), Qt::DownArrow, quiet, scaled(3));
         }
+
         const QRect place(scaled(first_ ? 30 : 24), 0, width() - frameWidth(), height());
         painter.setFont(shownFont());
         painter.setPen(tints.color(Tint::Text));
@@ -81,22 +91,29 @@ Breadcrumb::Breadcrumb(QWidget* parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     onEvent(this, {QEvent::Resize}, [this] { refresh(); });
+
     constexpr std::array kNames{"crumb.case", "crumb.broker", "crumb.topic", "crumb.partition"};
-    constexpr std::array kLists{&Breadcrumb::listBrokers, &Breadcrumb::listTopics, &Breadcrumb::listPartitions};
-    for (std::size_t i = 0; i < crumbs_.size(); ++i) {
-        Crumb* const crumb = crumbs_.at(i) = new Crumb(i == 0, this);
-        crumb->setObjectName(QString::fromLatin1(kNames.at(i)));
-        connect(crumb, &QAbstractButton::clicked, this, [this, crumb, list = i > 0 ? kLists.at(i - 1) : nullptr] {
-            if (list != nullptr) {
-                QMenu* const menu = newPopupMenu(this);
-                (this->*list)(*menu);
-                menu->popup(crumb->mapToGlobal(QPoint(scaled(16), crumb->height())));
-            } else if (workspace_->document().canGoUp()) {
-                workspace_->document().setScope({});
-            }
-        });
+    for (std::size_t level = 0; level < crumbs_.size(); ++level) {
+        auto* const crumb = new Crumb(/*first=*/level == CaseLevel, this);
+        crumbs_.at(level) = crumb;
+        crumb->setObjectName(QString::fromLatin1(kNames.at(level)));
+        connect(crumb, &QAbstractButton::clicked, this, [this, level] { activate(level); });
     }
     refresh();
+}
+
+void Breadcrumb::activate(std::size_t level)
+{
+    const Crumb& crumb = *crumbs_.at(level);
+    if (level == BrokerLevel) {
+        listBrokers(crumb);
+    } else if (level == TopicLevel) {
+        listTopics(crumb);
+    } else if (level == PartitionLevel) {
+        listPartitions(crumb);
+    } else if (workspace_->document().canGoUp()) {
+        workspace_->document().setScope({});
+    }
 }
 
 void Breadcrumb::setWorkspace(Workspace* workspace)
@@ -105,46 +122,66 @@ void Breadcrumb::setWorkspace(Workspace* workspace)
     refresh();
 }
 
+Breadcrumb::Trail Breadcrumb::currentTrail() const
+{
+    Trail trail;
+    if (workspace_ == nullptr || !workspace_->document().hasGlance()) {
+        return trail;
+    }
+
+    // A partition or file that was opened without its log dir has nothing to choose from.
+    const Document& document = workspace_->document();
+    const bool inCase = document.isLogDir() ? !document.caseMap().replicas.empty() : document.canGoUp();
+    if (!inCase) {
+        trail.texts[CaseLevel] = document.title();
+        return trail;
+    }
+    trail.texts[CaseLevel] = document.caseTitle();
+
+    const Scope scope = document.scope();
+    if (document.caseMap().brokers.size() > 1) {
+        trail.texts[BrokerLevel] = scope.broker ? document.caseMap().brokerName(*scope.broker) : tr("All brokers");
+        trail.current = scope.broker ? BrokerLevel : CaseLevel;
+    }
+
+    if (scope.topic.empty()) {
+        trail.texts[TopicLevel] = tr("All topics");
+        return trail;
+    }
+    const CaseReplica* const replica = document.openReplica();
+    trail.texts[TopicLevel] = escapedName(scope.topic);
+    trail.texts[PartitionLevel] = replica != nullptr ? partitionName(*replica) : tr("All partitions");
+    trail.current = replica != nullptr ? PartitionLevel : TopicLevel;
+    return trail;
+}
+
 void Breadcrumb::refresh()
 {
-    std::array<QString, 4> texts;
-    std::size_t deepest = 0;
-    if (workspace_ != nullptr && workspace_->document().hasGlance()) {
-        const Document& document = workspace_->document();
-        const Scope scope = document.scope();
-        const CaseReplica* const replica = document.openReplica();
-        const bool inCase = document.isLogDir() ? !document.caseMap().replicas.empty() : document.canGoUp();
-        texts[0] = inCase ? document.caseTitle() : document.title();
-        if (inCase && document.caseMap().brokers.size() > 1) {
-            texts[1] = scope.broker ? document.caseMap().brokerName(*scope.broker) : tr("All brokers");
-            deepest = scope.broker ? 1 : 0;
-        }
-        if (inCase && scope.topic.empty()) {
-            texts[2] = tr("All topics");
-        } else if (inCase) {
-            texts[2] = escapedName(scope.topic);
-            texts[3] = replica != nullptr ? partitionName(*replica) : tr("All partitions");
-            deepest = replica != nullptr ? 3 : 2;
-        }
-    }
-    // Where the room is short, the longest names are shortened first.
-    std::array<int, 4> lengths = {};
+    const Trail trail = currentTrail();
+    std::array<int, LevelCount> lengths = {}; // of the texts, in pixels
     int room = width();
     for (std::size_t i = 0; i < crumbs_.size(); ++i) {
         Crumb& crumb = *crumbs_.at(i);
-        crumb.current = i == deepest;
-        crumb.setAccessibleName(texts.at(i));
-        crumb.setToolTip(literalToolTip(texts.at(i)));
-        crumb.setVisible(!texts.at(i).isEmpty());
-        lengths.at(i) = crumb.isHidden() ? 0 : QFontMetrics(crumb.shownFont()).horizontalAdvance(texts.at(i)) + 1;
+        const QString& text = trail.texts.at(i);
+        crumb.current = i == trail.current;
+        crumb.setAccessibleName(text);
+        crumb.setToolTip(literalToolTip(text));
+        crumb.setVisible(!text.isEmpty());
+        lengths.at(i) = crumb.isHidden() ? 0 : QFontMetrics(crumb.shownFont()).horizontalAdvance(text) + 1;
         room -= crumb.isHidden() ? 0 : lengths.at(i) + crumb.frameWidth();
     }
-    if (std::exchange(wholeWidth_, width() - room) != width() - room) {
+
+    const int wholeWidth = width() - room;
+    if (wholeWidth != wholeWidth_) {
+        wholeWidth_ = wholeWidth;
         updateGeometry();
     }
+
+    // Where the room is short, the longest names are shortened first.
     for (; room < 0 && std::ranges::max(lengths) > 0; ++room) {
         --*std::ranges::max_element(lengths);
     }
+
     int x = 0;
     for (std::size_t i = 0; i < crumbs_.size(); ++i) {
         Crumb& crumb = *crumbs_.at(i);
@@ -154,73 +191,79 @@ void Breadcrumb::refresh()
     update();
 }
 
-void Breadcrumb::addChoice(QMenu& menu, const QString& text, bool chosen, const std::function<void()>& choose)
-{
-    if (menu.actions().size() == kMostChoices) {
-        menu.addAction(tr("For the others, type their name in the Go field"))->setEnabled(false);
-    } else if (menu.actions().size() < kMostChoices) {
-        QAction* const action = menu.addAction(QString(text).replace(u'&', QStringLiteral("&&")), workspace_, choose);
-        action->setCheckable(true);
-        action->setChecked(chosen);
-    }
-}
-
 void Breadcrumb::open(const CaseReplica& replica)
 {
     workspace_->document().openPartition(decodedName(replica.dir));
 }
 
-void Breadcrumb::listBrokers(QMenu& menu)
+/// `place` is any replica of the partition. It is opened only if the broker in scope has none.
+void Breadcrumb::openOnSameBroker(const std::string& place)
 {
+    const Document& document = workspace_->document();
+    const std::vector<CaseReplica>& all = document.caseMap().replicas;
+    const auto here =
+        std::ranges::find_if(all, [name = core::lastName(place), broker = document.scope().broker](const auto& each) {
+            return each.name == name && each.broker == broker;
+        });
+    if (const CaseReplica* const replica = here != all.end() ? &*here : document.caseMap().find(place)) {
+        open(*replica);
+    }
+}
+
+void Breadcrumb::listBrokers(const QWidget& crumb)
+{
+    QMenu* const menu = newPopupMenu(this);
+    auto* const group = new QActionGroup(menu);
+    const auto addChoice = [&](QString text, bool chosen, const std::function<void()>& choose) {
+        QAction* const action = menu->addAction(text.replace(u'&', QStringLiteral("&&")), workspace_, choose);
+        action->setCheckable(true);
+        action->setChecked(chosen);
+        group->addAction(action);
+    };
+
     Document* const document = &workspace_->document();
     const Scope scope = document->scope();
     const std::vector<CaseReplica> copies = document->replicasOfPartition();
-    addChoice(menu, tr("All brokers"), !scope.broker, [document, scope] { document->setScope({{}, scope.topic}); });
+    addChoice(tr("All brokers"), !scope.broker, [document, scope] { document->setScope({{}, scope.topic}); });
     for (std::size_t broker = 0; broker < document->caseMap().brokers.size(); ++broker) {
-        addChoice(menu, document->caseMap().brokerName(broker), scope.broker == broker,
+        addChoice(document->caseMap().brokerName(broker), scope.broker == broker,
                   [this, document, scope, copies, broker] {
                       const auto copy = std::ranges::find(copies, broker, &CaseReplica::broker);
-                      copy != copies.end() ? open(*copy) : document->setScope({broker, scope.topic});
+                      if (copy != copies.end()) { // stay in the same partition
+                          open(*copy);
+                      } else {
+                          document->setScope({broker, scope.topic});
+                      }
                   });
     }
+    menu->popup(crumb.mapToGlobal(QPoint(scaled(16), crumb.height())));
 }
 
-void Breadcrumb::listTopics(QMenu& menu)
+void Breadcrumb::showPicker(const QWidget& crumb, const Scope& listed, const QString& allText)
 {
     Document* const document = &workspace_->document();
-    const Scope scope = document->scope();
-    const Scope wider{document->isLogDir() ? scope.broker : std::nullopt};
-    addChoice(menu, tr("All topics"), scope.topic.empty(), [document, wider] { document->setScope(wider); });
-    std::string_view previous;
-    for (const CaseReplica& replica : document->caseMap().replicas) {
-        if (!replica.foreign && replica.isIn(wider) && std::exchange(previous, replica.topic) != replica.topic) {
-            addChoice(menu, escapedName(replica.topic), replica.topic == scope.topic,
-                      [document, next = Scope{wider.broker, replica.topic}] { document->setScope(next); });
-        }
-    }
+    auto* const picker = new TopicPicker(*document, listed, allText, this);
+    connect(picker, &TopicPicker::allChosen, document, [document, listed] { document->setScope(listed); });
+    connect(picker, &TopicPicker::topicChosen, document, [document, listed](const std::string& topic) {
+        document->setScope({listed.broker, topic});
+    });
+    connect(picker, &TopicPicker::partitionChosen, this, &Breadcrumb::openOnSameBroker);
+    picker->popUpBelow(crumb);
 }
 
-void Breadcrumb::listPartitions(QMenu& menu)
+void Breadcrumb::listTopics(const QWidget& crumb)
 {
-    Document* const document = &workspace_->document();
-    const Scope scope = document->scope();
-    const CaseReplica* const current = document->openReplica();
-    const Scope topic{document->isLogDir() ? scope.broker : std::nullopt, scope.topic};
-    addChoice(menu, tr("All partitions"), current == nullptr, [document, topic] { document->setScope(topic); });
-    std::vector<const CaseReplica*> choices; // on the same broker where possible
-    for (const CaseReplica& replica : document->caseMap().replicas) {
-        if (replica.foreign || !replica.isIn(topic)) {
-            continue;
-        }
-        if (choices.empty() || choices.back()->name != replica.name) {
-            choices.push_back(&replica);
-        } else if (replica.broker == scope.broker) {
-            choices.back() = &replica;
-        }
-    }
-    for (const CaseReplica* const replica : choices) {
-        addChoice(menu, partitionName(*replica), replica == current, [this, chosen = *replica] { open(chosen); });
-    }
+    const Document& document = workspace_->document();
+    // While a replica is open, scope() has its broker, although the user may never have chosen one. So all brokers are
+    // listed, and openOnSameBroker() stays on this one where it can.
+    showPicker(crumb, {document.isLogDir() ? document.scope().broker : std::nullopt}, tr("All topics"));
+}
+
+void Breadcrumb::listPartitions(const QWidget& crumb)
+{
+    const Document& document = workspace_->document();
+    const Scope scope = document.scope();
+    showPicker(crumb, {document.isLogDir() ? scope.broker : std::nullopt, scope.topic}, tr("All partitions"));
 }
 
 } // namespace ui

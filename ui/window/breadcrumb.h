@@ -5,13 +5,13 @@
 #include <QWidget>
 
 #include <array>
-
-class QMenu;
+#include <string>
 
 namespace ui {
 
 class Workspace;
 struct CaseReplica;
+struct Scope;
 
 class Breadcrumb : public QWidget {
     Q_OBJECT
@@ -23,14 +23,24 @@ public:
 
 private:
     class Crumb;
-    void listBrokers(QMenu& menu);
-    void listTopics(QMenu& menu);
-    void listPartitions(QMenu& menu);
-    void addChoice(QMenu& menu, const QString& text, bool chosen, const std::function<void()>& choose);
+    /// The index of each crumb, from left to right.
+    enum Level : std::size_t { CaseLevel, BrokerLevel, TopicLevel, PartitionLevel, LevelCount };
+    struct Trail {
+        std::array<QString, LevelCount> texts = {}; // empty: the crumb is hidden
+        std::size_t current = CaseLevel;            // the deepest level that narrows the view
+    };
+
+    Trail currentTrail() const;
+    void activate(std::size_t level);
+    void listBrokers(const QWidget& crumb);
+    void listTopics(const QWidget& crumb);
+    void listPartitions(const QWidget& crumb);
+    void showPicker(const QWidget& crumb, const Scope& listed, const QString& allText);
     void open(const CaseReplica& replica);
+    void openOnSameBroker(const std::string& place);
 
     QPointer<Workspace> workspace_;
-    std::array<Crumb*, 4> crumbs_ = {};
+    std::array<Crumb*, LevelCount> crumbs_ = {};
     int wholeWidth_ = 0; // with no name shortened
 };
 

@@ -23,7 +23,7 @@
 #include <QUrl>
 #include <QWhatsThisClickedEvent>
 
-#include "core/health/incident_text.h"
+#include "core/health/loss_headline.h"
 #include "core/io/path.h"
 #include "core/segment/open_paste.h"
 #include "ui/document/names.h"
@@ -95,20 +95,35 @@ const core::CaseIncident* problemOfAnyReplica(const Document& document)
 }
 
 /// The title of an assessment's first incident may end with what is lost for good. That was judged without the
-/// replicas that were added to a plan, so it is left out while the plan copies from them.
+/// replicas that were added to a plan, so what the plan copies from them is taken off.
 QString headlineOf(const core::CaseIncident& incident, Workspace& workspace)
 {
-    if (std::ranges::any_of(workspace.findChildren<PlanView*>(), &PlanView::copiesFromAddedReplica)) {
-        const Document& document = workspace.document();
-        for (const SharedAssessment& result : {document.caseAssessment(), document.assessment()}) {
-            if (result != nullptr && !result->incidents.empty() && result->incidents.front().title == incident.title) {
-                const auto at = [&result](std::size_t i) -> const core::Finding& { return result->findings.at(i); };
-                const std::vector<core::Repeats> all = core::repeatsOf(result->verdict.incidents, result->findings);
-                return localized(all.empty() ? incident.title : core::incidentTitle(at, all.front()));
+    const QList<PlanView*> plans = workspace.findChildren<PlanView*>();
+    const auto plan = std::ranges::find_if(plans, &PlanView::copiesFromAddedReplica);
+    if (plan == plans.end()) {
+        return localized(incident.title);
+    }
+    const Document& document = workspace.document();
+    for (const SharedAssessment& result : {document.caseAssessment(), document.assessment()}) {
+        if (result != nullptr && !result->incidents.empty() && result->incidents.front().title == incident.title) {
+            core::Loss remaining = result->verdict.loss;
+            for (const core::DamagedRecords& copied : (*plan)->copiedRecords()) {
+                remaining.restore(copied.partition, copied.offsets);
             }
+            return localized(core::headlineWithLoss(*result, remaining));
         }
     }
     return localized(incident.title);
+}
+
+SourceQuestion sourceQuestionOf(const Document& document)
+{
+    if (document.statedSource() != core::StartOptions::Source::Auto) {
+        return SourceQuestion::Answered;
+    }
+    const SharedAssessment result = document.assessment();
+    const bool isOpen = result != nullptr && std::ranges::any_of(result->incidents, &core::CaseIncident::asksForSource);
+    return isOpen ? SourceQuestion::Open : SourceQuestion::None;
 }
 
 } // namespace
@@ -166,6 +181,8 @@ MainWindow::MainWindow(Preferences& preferences, Recent& recent, QWidget* parent
     connect(verdict_, &VerdictBar::planRequested, this, [this] {
         workspace_->pages().planRepairOf(overview() != nullptr ? overview()->dirsToPlan() : std::vector<std::string>());
     });
+    connect(verdict_, &VerdictBar::sourceStated, this,
+            [this](core::StartOptions::Source source) { workspace_->document().setStatedSource(source); });
     connect(verdict_, &VerdictBar::findingRequested, this, &MainWindow::showFinding);
     connect(verdict_, &VerdictBar::caseRequested, this,
             [this] { workspace_->selection().visit({}, {}, QStringLiteral("overview")); });
@@ -276,19 +293,19 @@ void MainWindow::buildToolBar()
     tools_->addWidget(lock_);
     addGap(12);
     auto* const top = new QWidget(this);
-    layColumn(top, {menuBar_, tools_});
+    layColumn(top, {menuBar_, {tools_, 1}, boxStretch(0)}); // without the tool bar, the menus stay at the left
+    setGround(top, Tint::Window); // it shows above and below the menus where they share a row with the tool bar
     setMenuWidget(top);
 }
 
-/// In a low window the tool bar joins the menus.
+/// The tool bar joins the menus where they fit into one row.
 void MainWindow::fitBars()
 {
     constexpr int kToolsWidth = 920; // with less, the breadcrumb of a partition is cut off
-    const bool low = height() < scaled(WindowLayout::kLowHeight);
     const int menus = menuBar_->sizeHint().width();
     const bool ofCase = workspace_ != nullptr && workspace_->document().hasGlance() &&
                         workspace_->document().caseMap().brokers.size() > 1; // its breadcrumb is longer
-    const bool joined = low && width() >= menus + scaled(ofCase ? kToolsWidth * 5 / 4 : kToolsWidth);
+    const bool joined = width() >= menus + scaled(ofCase ? kToolsWidth * 5 / 4 : kToolsWidth);
     tools_->findChild<QToolButton*>(QStringLiteral("tool.open"))
         ->setToolButtonStyle(joined ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
     menuBar_->setSizePolicy(joined ? QSizePolicy::Fixed : QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -380,8 +397,8 @@ void MainWindow::openPaste()
     const std::string path = QFile::encodeName(file->fileName()).toStdString();
     const auto opened = core::openPastedFile(*core::diskDirectory(core::parentPath(path), false), core::lastName(path));
     if (!opened) {
-        refuse(tr("The clipboard has no batch. Copy it from its first byte, as hex, base64 or the output of xxd or "
-                  "hexdump."));
+        refuse(tr("The clipboard does not contain a batch. Copy the batch from its first byte, as hex, base64 or the "
+                  "output of xxd or hexdump."));
     } else if (!*opened) {
         refuse(localized(opened->error().message()));
     } else if (mayCloseDocument()) {
@@ -589,7 +606,7 @@ void MainWindow::adoptWorkspace(Workspace* workspace)
     connect(layout_->files(), &FilesPanel::activated, this,
             [this] { layout_->setShown(QStringLiteral("bytes"), true); });
     connect(&workspace_->pages(), &Pages::showRequested, this, [this](const QString& id) {
-        if (layout_->dock(id) != nullptr) {
+        if (layout_->panel(id) != nullptr) {
             layout_->setShown(id, true);
         }
     });
@@ -602,6 +619,17 @@ void MainWindow::connectPageRequests()
     Document& document = workspace_->document();
     connect(go_, &GoField::findRequested, &pages, &Pages::find);
     connect(&pages, &Pages::hideRequested, this, [this](const QString& id) { layout_->setShown(id, false); });
+    const auto showRecord = [this] {
+        const QString fields = QStringLiteral("fields");
+        const Selection& place = workspace_->selection().current();
+        if (place.offset && place.file.endsWith(u"index")) { // the record that the entry points to
+            workspace_->selection().select({.dir = place.dir, .offset = place.offset});
+        }
+        layout_->setShown(fields, true);
+        layout_->panel(fields)->setFocus();
+    };
+    connect(&pages, &Pages::recordRequested, this, showRecord);
+    actions_->handle(QStringLiteral("view.record"), workspace_, showRecord);
     connect(&pages, &Pages::notified, this, [this](const QString& sentence) {
         banner_->show({QStringLiteral("written"), sentence, {}});
     });
@@ -653,7 +681,8 @@ void MainWindow::refreshVerdict()
     }
     BarPlace place{.reports = !document.isPrediction(),
                    .previews = document.partition() != nullptr && page != u"startup",
-                   .assumed = document.starts().isChanged()};
+                   .assumed = document.starts().isChanged(),
+                   .question = sourceQuestionOf(document)};
     if (const PartitionsView* const partitions = overview()) {
         wordCase(*partitions, words, place);
     } else if (result != nullptr && words.look < Look::Ok && !result->incidents.empty()) {
@@ -665,7 +694,7 @@ void MainWindow::refreshVerdict()
         words.look = lookOf(shared->first.severity);
         words.adviceText.clear();
     } else if (words.look == Look::Ok && document.partition() != nullptr && document.caseMap().brokers.size() > 1) {
-        place.title = tr("No problems found in %1").arg(document.scopeTitle());
+        place.title = withGivenUp(tr("No problems found in %1").arg(document.scopeTitle()), words);
     }
     if (const auto whole = document.caseAssessment(); whole != nullptr && (page != u"overview" || document.canGoUp())) {
         for (const core::CaseIncident& incident : whole->incidents) {
@@ -675,9 +704,8 @@ void MainWindow::refreshVerdict()
         }
     }
     const bool showsPlan = page == u"plan" || page == u"replicas";
-    const bool rebuilds = (page == u"indexes" || page == u"health") && result != nullptr && onlyRebuilds(*result);
     if ((words.button == Button::ShowFix && (showsPlan || page == u"health")) ||
-        (words.button == Button::Plan && (rebuilds || !document.isOnDisk()))) {
+        (words.button == Button::Plan && !document.isOnDisk())) {
         words.button = Button::None; // the page has it
     }
     place.arrived = showsPlan && words.button == Button::Plan;
@@ -712,12 +740,9 @@ void MainWindow::wordCase(const PartitionsView& partitions, VerdictWords& words,
     }
     std::vector<const core::CaseIncident*> problems = document.caseMap().incidentsIn(*result, document.scope());
     std::erase_if(problems, [](const auto* each) { return each->first.kind != core::Incident::Kind::Problem; });
-    if (place.adds) {
+    if (place.adds && partitions.showsCheck()) { // which has the headline
         place.summary = localized(result->summary);
-        // The steps have the button for one incident.
-        const bool several =
-            chosen || words.partitionsToPlan > 1 || (problems.size() > 1 && words.partitionsToPlan == 0);
-        if (words.button == Button::ShowFix || (words.button == Button::Plan && !several)) {
+        if (words.button == Button::ShowFix) { // the page has it
             words.button = Button::None;
         }
     } else if (!problems.empty()) {
@@ -772,6 +797,7 @@ void MainWindow::showFinding()
     }
     if (overview() != nullptr) {
         workspace_->showPage(QStringLiteral("overview"));
+        overview()->showCheck();
         return;
     }
     workspace_->showPage(QStringLiteral("health"));
@@ -912,7 +938,7 @@ void MainWindow::retranslate()
     layout_->retranslate();
     //: short text of the button in the tool bar
     actions_->action(QStringLiteral("file.openFolder"))->setIconText(tr("Open"));
-    lock_->setToolTip(tr("Opening never modifies files. Only a repair does, and it can be undone."));
+    lock_->setToolTip(tr("Opening files never modifies them. Only a repair does, and repairs can be undone."));
     tools_->setWindowTitle(tr("Tool bar"));
     tabTools_->setWindowTitle(tr("Pages"));
     refreshState();

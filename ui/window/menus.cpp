@@ -2,6 +2,7 @@
 
 #include <QMenu>
 #include <QMenuBar>
+#include <QSet>
 
 #include <algorithm>
 #include <array>
@@ -19,15 +20,22 @@ struct MenuSpec {
     const char* title;
 };
 
-constexpr std::array<MenuSpec, 7> kMenus = {{
+constexpr std::array<MenuSpec, 6> kMenus = {{
     {"file", QT_TRANSLATE_NOOP("ui::Menus", "&File")},
     {"edit", QT_TRANSLATE_NOOP("ui::Menus", "&Edit")},
     {"view", QT_TRANSLATE_NOOP("ui::Menus", "&View")},
     {"go", QT_TRANSLATE_NOOP("ui::Menus", "&Go")},
-    {"analyse", QT_TRANSLATE_NOOP("ui::Menus", "&Analyse")},
     {"repair", QT_TRANSLATE_NOOP("ui::Menus", "&Repair")},
     {"help", QT_TRANSLATE_NOOP("ui::Menus", "&Help")},
 }};
+
+/// The first part of an action's id names its menu. The checks and what they assume have no menu of their own: they
+/// change no file, so they are listed under View.
+std::string_view menuOfAction(std::string_view id)
+{
+    const std::string_view prefix = id.substr(0, id.find('.'));
+    return prefix == "analyse" ? "view" : prefix;
+}
 
 /// Submenus that keep a menu within a small screen. The ids of their actions have no level of their own.
 struct MenuFold {
@@ -40,7 +48,7 @@ const std::array<MenuFold, 3> kMenuFolds = {{
      {"view.panel", "view.record", "view.inspector", "view.bookmarks", "view.nextPane", "view.previousPane",
       "view.enlarge", "view.resetLayout"}},
     {QT_TRANSLATE_NOOP("ui::Menus", "Timeline and &Bytes"),
-     {"view.timeline", "view.axis", "view.decompressed", "view.fold", "view.tints"}},
+     {"view.timeline", "view.axis", "view.decompressed", "view.fold"}},
     {QT_TRANSLATE_NOOP("ui::Menus", "&Other Repairs"),
      {"repair.other.recover", "repair.other.salvage", "repair.other.truncate"}},
 }};
@@ -54,17 +62,24 @@ Menus::Menus(ActionRegistry& actions, QMenuBar* bar)
         auto* menu = new QMenu(bar);
         menu->setObjectName(QStringLiteral("menu.%1").arg(QLatin1String(spec.id)));
         menus_.insert(QString::fromLatin1(spec.id), menu);
-        const QString prefix = QString::fromLatin1(spec.id) + QLatin1Char('.');
+        QSet<QString> leftOut; // submenus
         for (const ActionSpec& action : allActions()) {
             const QString id = QString::fromLatin1(action.id);
-            if (!id.startsWith(prefix)) {
+            if (menuOfAction(action.id) != spec.id) {
+                continue;
+            }
+            if (action.submenu && !action.inMenu) {
+                leftOut.insert(id);
                 continue;
             }
             if (action.submenu) {
+                if (action.separator) {
+                    menu->addSeparator();
+                }
                 submenus_.insert(id, menu->addMenu(QString()));
                 continue;
             }
-            if (!action.inMenu) {
+            if (!action.inMenu || leftOut.contains(id.section(QLatin1Char('.'), 0, 1))) {
                 bar->window()->addAction(actions.action(id));
                 continue;
             }

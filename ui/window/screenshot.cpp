@@ -14,6 +14,12 @@ constexpr int kRoundMs = 25;
 /// Views ask for more when they are shown for the first time: the window has to stay quiet for a few rounds.
 constexpr int kQuietRounds = 4;
 
+const ViewSpec* wantedView(const QString& id, const Document& document)
+{
+    const ViewSpec* const page = findPage(id, document);
+    return page != nullptr ? page : findView(id);
+}
+
 } // namespace
 
 Screenshot::Screenshot(const ScreenshotRequest& request, MainWindow& window)
@@ -72,7 +78,8 @@ void Screenshot::step()
     } else if (workspace != nullptr && workspace->document().stage() == Document::Stage::Failed) {
         failure_ = workspace->document().failure();
     } else if (workspace != nullptr && !request_.view.isEmpty() && workspace->isLoaded() &&
-               findView(workspace->page()) != findView(request_.view) && request_.view != QLatin1String("help")) {
+               findView(workspace->page()) != wantedView(request_.view, workspace->document()) &&
+               request_.view != QLatin1String("help")) {
         failure_ = tr("%1 has no view \"%2\".").arg(workspace->document().path(), request_.view);
     }
     if (!failure_.isEmpty()) {

@@ -205,11 +205,11 @@ void StartPage::retranslate()
     file_->setTexts(tr("File or archive…"), tr("a segment, an index, server.log, .tar.gz or .zip"),
                     shortcut("file.openFile"));
     drop_->title = tr("Drop a folder or file here");
-    drop_->line = tr("Opening never modifies files, so the broker can keep running.");
+    drop_->line = tr("Opening files never modifies them, so the broker can keep running.");
     //: title above what can be tried out
     tryTitle_->setText(tr("Get started"));
-    cluster_->setTexts(tr("Demo cluster"), tr("three brokers after a power failure, with their logs"));
-    questionsTitle_->setText(tr("Start with the question"));
+    cluster_->setTexts(tr("Demo cluster"), tr("three brokers after a power failure, with their server logs"));
+    questionsTitle_->setText(tr("Start with a question"));
     const QList<LinkButton*> links = findChildren<LinkButton*>();
     for (std::size_t i = 0; i < kQuestions.size(); ++i) {
         links[static_cast<qsizetype>(i)]->setText(tr(kQuestions[i].text));

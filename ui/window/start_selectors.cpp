@@ -64,7 +64,7 @@ void StartSelectors::refresh()
     kind_->setText(changed ? tr("%1, assumed").arg(kind) : kind);
     kind_->setFont(changed ? bold(bodyFont()) : bodyFont());
     kind_->setToolTip(
-        !starts.isKindKnown() ? tr("The root files of the log directory are not here.")
+        !starts.isKindKnown() ? tr("The top-level files of the log directory are not included.")
         : starts.isMixed() ? tr("Only some log directories have .kafka_cleanshutdown. Each is judged by its own files.")
         : starts.foundClean() ? tr(".kafka_cleanshutdown exists: the last shutdown was clean.")
                               : tr(".kafka_cleanshutdown is absent: the broker assumes an unclean shutdown."));

@@ -1,6 +1,6 @@
 #pragma once
 // "[Kafka 4.4] [Unclean shutdown]" in the tool bar: which broker the window has in mind. The menus are those of
-// Analyse; the buttons say what is chosen.
+// View; the buttons say what is chosen.
 
 #include <QPointer>
 #include <QWidget>

@@ -5,6 +5,8 @@
 #include <QPushButton>
 
 #include "ui/document/document.h"
+#include "ui/document/record_content.h"
+#include "ui/document/selected_unit.h"
 #include "ui/document/selection.h"
 #include "ui/look/elided_label.h"
 #include "ui/look/fonts.h"
@@ -62,6 +64,7 @@ void StatusLine::setDocument(Document* document, SelectionModel* selection)
         connect(document, &Document::stageChanged, this, &StatusLine::refresh);
         connect(document, &Document::glanceReady, this, &StatusLine::refresh);
         connect(selection, &SelectionModel::changed, this, &StatusLine::refresh);
+        connect(&SelectedUnit::of(*document, *selection), &SelectedUnit::changed, this, &StatusLine::refresh);
         connect(document, &Document::jobStarted, this, [this] {
             if (!jobTimer_.isActive() && shown_ == nullptr) {
                 jobTimer_.start();
@@ -89,7 +92,15 @@ QString StatusLine::selectionText() const
     if (selection_ == nullptr) {
         return {};
     }
-    const Selection& at = selection_->current();
+    Selection at = selection_->current();
+    // A selection of bytes does not know which record they are in, or knows only the batch.
+    const SelectedUnit& selected = SelectedUnit::of(*document_, *selection_);
+    const RecordContent* const record = selected.isLoading() ? nullptr : selected.unit().content.get();
+    if (record != nullptr && !at.file.isEmpty() && (at.length > 0 || !at.offset)) {
+        at.offset = selected.unit().place.offset;
+    }
+    const bool isInRecord = record != nullptr && at.length > 0 && at.decompressed == selected.unit().isCompressed();
+    const QString path = isInRecord ? record->pathAt(at.pos, at.length) : QString();
     if (at.file.isEmpty()) {
         return at.offset ? tr("offset %1").arg(formatOffset(at.offset->value)) : QString();
     }
@@ -103,6 +114,9 @@ QString StatusLine::selectionText() const
     } else {
         text = at.offset ? tr("offset %1 · position %2").arg(formatOffset(at.offset->value), byte)
                          : tr("position %1").arg(byte);
+    }
+    if (!path.isEmpty()) {
+        text += QStringLiteral(" · ") + path;
     }
     if (at.length > 0) {
         //: %1 is "offset N · byte N"

@@ -16,7 +16,8 @@ namespace ui {
 
 namespace {
 
-constexpr int kBarHeight = 40;
+constexpr int kBarHeight = 32;
+constexpr int kBarButtonHeight = 26;
 constexpr int kBarMargin = 16;
 constexpr int kBarSpacing = 10;
 constexpr int kEdge = 4;
@@ -33,6 +34,9 @@ VerdictBar::VerdictBar(QWidget* parent)
     , startup_(new LinkButton(this))
     , settings_(new LinkButton(this))
     , incidents_(new LinkButton(this))
+    , askAgain_(new LinkButton(this))
+    , copied_(new QPushButton(this))
+    , crashed_(new QPushButton(this))
     , primary_(new QPushButton(this))
     , add_(new QPushButton(this))
     , report_(new QPushButton(this))
@@ -44,6 +48,9 @@ VerdictBar::VerdictBar(QWidget* parent)
          std::initializer_list<std::pair<QAbstractButton*, const char*>>{{startup_, "verdict.preview"},
                                                                          {settings_, "verdict.settings"},
                                                                          {incidents_, "verdict.incidents"},
+                                                                         {askAgain_, "verdict.askAgain"},
+                                                                         {copied_, "verdict.copied"},
+                                                                         {crashed_, "verdict.crashed"},
                                                                          {primary_, "verdict.primary"},
                                                                          {add_, "verdict.add"},
                                                                          {report_, "verdict.report"}}) {
@@ -62,6 +69,10 @@ VerdictBar::VerdictBar(QWidget* parent)
     connect(settings_, &LinkButton::clicked, this, &VerdictBar::settingsRequested);
     connect(incidents_, &LinkButton::clicked, this, &VerdictBar::caseRequested);
     connect(report_, &QPushButton::clicked, this, &VerdictBar::reportRequested);
+    using Source = core::StartOptions::Source;
+    connect(copied_, &QPushButton::clicked, this, [this] { emit sourceStated(Source::LiveCopy); });
+    connect(crashed_, &QPushButton::clicked, this, [this] { emit sourceStated(Source::Crashed); });
+    connect(askAgain_, &LinkButton::clicked, this, [this] { emit sourceStated(Source::Auto); });
     onEvent(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { refresh(); });
 }
 
@@ -79,6 +90,9 @@ void VerdictBar::setWords(const VerdictWords& words, const BarPlace& place)
 
 VerdictBar::Offer VerdictBar::offer() const
 {
+    if (place_.question == SourceQuestion::Open) {
+        return {}; // what to do depends on the answer
+    }
     switch (words_.button) {
     case VerdictWords::Button::Plan:
         return {words_.partitionsToPlan > 0 ? tr("Plan repair of %Ln partition(s)…", nullptr, words_.partitionsToPlan)
@@ -95,14 +109,28 @@ VerdictBar::Offer VerdictBar::offer() const
 
 QString VerdictBar::startupText() const
 {
-    return (place_.assumed ? tr("Next startup (assumed): %1") : tr("Next startup: %1")).arg(words_.start.headline);
+    return place_.assumed ? tr("%1 (assumed)").arg(words_.start.headline) : words_.start.headline;
+}
+
+void VerdictBar::refreshSourceQuestion()
+{
+    copied_->setText(tr("It was running"));
+    copied_->setToolTip(tr("These files were copied from a running broker."));
+    crashed_->setText(tr("It crashed"));
+    crashed_->setToolTip(tr("These files are from a broker that crashed or was killed."));
+    askAgain_->setText(tr("Change answer"));
+    askAgain_->setToolTip(tr("Change your answer about whether the broker was running or had crashed."));
+    copied_->setVisible(place_.question == SourceQuestion::Open);
+    crashed_->setVisible(place_.question == SourceQuestion::Open);
+    askAgain_->setVisible(place_.question == SourceQuestion::Answered);
 }
 
 void VerdictBar::refresh()
 {
+    refreshSourceQuestion();
     const Offer action = offer();
     const auto [counted, read] = splitSentence(place_.summary);
-    glyph_->setPixmap(glyph(words_.look, scaled(18), devicePixelRatioF()));
+    glyph_->setPixmap(glyph(words_.look, scaled(16), devicePixelRatioF()));
     glyph_->setVisible(counted.isEmpty());
     headline_->setFont(bold(bodyFont()));
     headline_->setText(!counted.isEmpty() ? counted : !place_.title.isEmpty() ? place_.title : words_.headline);
@@ -129,8 +157,9 @@ void VerdictBar::refresh()
     report_->setIcon(icon(QStringLiteral("report")));
 
     QStringList known = words_.details;
-    known << words_.adviceText << words_.steps << (words_.start.headline.isEmpty() ? QString() : startupText())
-          << words_.start.details << words_.notChecked.mid(0, kMostGapsShown);
+    known << words_.loss << words_.adviceText << words_.steps
+          << (words_.start.headline.isEmpty() ? QString() : startupText()) << words_.start.details
+          << words_.notChecked.mid(0, kMostGapsShown);
     known.removeDuplicates();
     known.removeAll(QString());
     setToolTip(literalToolTip(known.join(u'\n')));
@@ -143,8 +172,12 @@ void VerdictBar::refresh()
 /// The headline is always whole. The rest is shown as far as the line has room for it, and is in the tool tip.
 void VerdictBar::fit()
 {
+    for (QPushButton* const button : findChildren<QPushButton*>(QString(), Qt::FindDirectChildrenOnly)) {
+        button->setFixedHeight(scaled(kBarButtonHeight));
+    }
     int room = width() - 2 * kBarMargin;
-    for (const QWidget* const fixed : std::initializer_list<QWidget*>{glyph_, incidents_, primary_, add_}) {
+    for (const QWidget* const fixed :
+         std::initializer_list<QWidget*>{glyph_, incidents_, askAgain_, copied_, crashed_, primary_, add_}) {
         room -= fixed->isHidden() ? 0 : fixed->sizeHint().width() + kBarSpacing;
     }
     const auto take = [&room](ElidedLabel* label, int most) {
@@ -156,7 +189,7 @@ void VerdictBar::fit()
         part->setVisible(wanted && part->sizeHint().width() + kBarSpacing <= room);
         room -= part->isHidden() ? 0 : part->sizeHint().width() + kBarSpacing;
     };
-    const bool needsAside = words_.look == Look::Info && !words_.hasFinding;
+    const bool needsAside = (words_.look == Look::Info && !words_.hasFinding) || words_.keepsAdvice;
     const bool reportsFirst = place_.adds || room > scaled(kRoomToWrap); // a long headline takes a second line
     if (reportsFirst) {
         offerRoom(report_, place_.reports);

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+#include "core/start/start.h"
 #include "ui/document/verdict_words.h"
 
 class QLabel;
@@ -13,6 +14,9 @@ namespace ui {
 
 class ElidedLabel;
 class LinkButton;
+
+/// Whether the files are a live copy or those of a crashed broker, if only the user can tell.
+enum class SourceQuestion : std::uint8_t { None, Open, Answered };
 
 /// What the bar shows besides the verdict, depending on the page and the scope.
 struct BarPlace {
@@ -24,6 +28,7 @@ struct BarPlace {
     bool previews = false; // leads to the startup page
     bool assumed = false;  // the kind of shutdown is not what the files say
     bool arrived = false;  // the page that its button leads to is in front
+    SourceQuestion question = SourceQuestion::None;
 };
 
 class VerdictBar : public QWidget {
@@ -45,6 +50,8 @@ signals:
     void caseRequested();
     void reportRequested();
     void settingsRequested();
+    /// Auto takes an answer back.
+    void sourceStated(core::StartOptions::Source source);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -59,6 +66,7 @@ private:
     Offer offer() const;
     QString startupText() const;
     void refresh();
+    void refreshSourceQuestion();
     void fit();
 
     QLabel* glyph_;
@@ -67,6 +75,9 @@ private:
     LinkButton* startup_;
     LinkButton* settings_;
     LinkButton* incidents_;
+    LinkButton* askAgain_;
+    QPushButton* copied_;
+    QPushButton* crashed_;
     QPushButton* primary_;
     QPushButton* add_;
     QPushButton* report_;

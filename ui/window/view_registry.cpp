@@ -15,8 +15,9 @@
 #include "ui/partitions/partitions_view.h"
 #include "ui/plan/plan_view.h"
 #include "ui/replicas/replicas_view.h"
-#include "ui/sheets/content_view.h"
 #include "ui/sheets/sheet_pages.h"
+#include "ui/sheets/state_view.h"
+#include "ui/size/size_view.h"
 #include "ui/startup/startup_view.h"
 #include "ui/timeline/timeline_actions.h"
 #include "ui/timeline/timeline_view.h"
@@ -72,25 +73,31 @@ Badge transactionBadge(const Document& document)
     return hangs ? Badge{Look::Slow} : Badge{};
 }
 
-const char* contentTitle(const Document& document)
+std::optional<core::InternalTopic> replayedTopicIn(const Document& document)
+{
+    return document.partition() != nullptr ? core::replayedTopicOf(*document.partition()) : std::nullopt;
+}
+
+const char* stateTitle(const Document& document)
 {
     using Topic = core::InternalTopic;
-    const char* const plain = QT_TRANSLATE_NOOP("ui::View", "Content");
-    if (document.partition() == nullptr) {
-        return plain;
+    const std::optional<Topic> topic = replayedTopicIn(document);
+    if (topic == Topic::Groups) {
+        return QT_TRANSLATE_NOOP("ui::View", "Group history");
     }
-    const auto topic = core::replayedTopicOf(*document.partition());
-    return topic == Topic::Groups            ? QT_TRANSLATE_NOOP("ui::View", "Group history")
-           : topic == Topic::Transactions    ? QT_TRANSLATE_NOOP("ui::View", "Transaction state")
-           : topic == Topic::ShareStates     ? QT_TRANSLATE_NOOP("ui::View", "Share groups")
-           : topic == Topic::ClusterMetadata ? QT_TRANSLATE_NOOP("ui::View", "Cluster")
-                                             : plain;
+    if (topic == Topic::Transactions) {
+        return QT_TRANSLATE_NOOP("ui::View", "Transaction state");
+    }
+    return topic == Topic::ShareStates ? QT_TRANSLATE_NOOP("ui::View", "Share groups")
+                                       : QT_TRANSLATE_NOOP("ui::View", "Cluster");
 }
 
 std::vector<ViewSpec> makeViews()
 {
     std::vector<ViewSpec> views;
     views.push_back({.id = "overview",
+                     .formerId = "disk",
+                     .aliases = {"advice"},
                      .title = QT_TRANSLATE_NOOP("ui::View", "Overview"),
                      .forLogDir = true,
                      .make = make<PartitionsView>});
@@ -152,31 +159,25 @@ std::vector<ViewSpec> makeViews()
                      .ofSeveral = true,
                      .make = make<TransactionsView>,
                      .badge = transactionBadge});
+    // Only an internal topic has this page. For any other, its id and its key lead to Size.
     views.push_back({.id = "content",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Content"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Content"),
+                     .title = QT_TRANSLATE_NOOP("ui::View", "State"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Size, or State of an Internal Topi&c"),
                      .shortcut = "Ctrl+7",
-                     .make = make<ContentView>,
-                     .ownTitle = contentTitle});
+                     .make = make<StateView>,
+                     .ownTitle = stateTitle,
+                     .appliesTo = [](const Document& document) { return replayedTopicIn(document).has_value(); }});
+    views.push_back({.id = "size",
+                     .aliases = {"content", "advice", "disk"},
+                     .title = QT_TRANSLATE_NOOP("ui::View", "Size"),
+                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Si&ze"),
+                     .make = make<SizeView>});
     views.push_back({.id = "startup",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Startup"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Startup"),
                      .shortcut = "Ctrl+8",
                      .make = make<StartupView>,
                      .badge = startBadge});
-    views.push_back({.id = "disk",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Disk use"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Disk &Use"),
-                     .place = ViewPlace::Closable,
-                     .ofSeveral = true,
-                     .make = make<DiskUseView>,
-                     .hasTab = &Document::isLogDir});
-    views.push_back({.id = "advice",
-                     .title = QT_TRANSLATE_NOOP("ui::View", "Tuning advice"),
-                     .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "Tuning Ad&vice"),
-                     .place = ViewPlace::Closable,
-                     .ofSeveral = true,
-                     .make = make<AdviceView>});
     views.push_back({.id = "move",
                      .title = QT_TRANSLATE_NOOP("ui::View", "Moves"),
                      .menuText = QT_TRANSLATE_NOOP("ui::ActionRegistry", "&Move Partitions"),

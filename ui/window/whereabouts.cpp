@@ -1,3 +1,10 @@
+// Lets an entry of the Recent list reopen where the user left off. The case is all that the user has opened. The keys:
+// - "place": the open partition within the case, or empty for the whole case;
+// - "page" and "filter"; "from" and "to": the offsets that the timeline is zoomed to (its "sight");
+// - "dir", "file", "pos", "length", "offset": the selection, and "finding": the ID of the check result that led to it.
+// A glance is the document's first, quick reading of what it opens. returnTo() waits for it, and arriveAt() then
+// applies the keys. If the partition no longer exists, nothing is restored.
+
 #include "ui/window/whereabouts.h"
 
 #include <QLineEdit>
@@ -12,13 +19,15 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// The files may have been repaired since, which moves bytes but no offsets.
+/// The files may have been repaired since, which moves bytes but no offsets. So the stored position is used only for a
+/// selection that has no offset, or that is a finding's.
 Selection storedSelection(const Document& document, const QVariantMap& stored)
 {
     Selection place{.dir = stored[u"dir"_s].toString(), .finding = stored[u"finding"_s].toString()};
     if (stored.contains(u"offset"_s)) {
         place.offset = core::Offset{stored[u"offset"_s].toLongLong()};
     }
+
     const QString file = stored[u"file"_s].toString();
     const bool exists = std::ranges::count(document.partition()->files, encodedName(file),
                                            [](const core::NamedFile& each) { return each.entry.name; }) > 0;
@@ -55,7 +64,8 @@ QVariantMap whereaboutsOf(Workspace& workspace)
     if (!workspace.document().hasGlance()) {
         return {};
     }
-    // A plan is about the files as they were then.
+
+    // The plan page is not restored, because a plan is about the files as they were when it was made.
     QVariantMap stored{{u"place"_s, workspace.document().place()},
                        {u"page"_s, workspace.page() == u"plan" ? QString() : workspace.page()}};
     const View* const records = workspace.view(u"log"_s);
@@ -66,6 +76,7 @@ QVariantMap whereaboutsOf(Workspace& workspace)
         stored[u"from"_s] = qint64{canvas->offsets().from};
         stored[u"to"_s] = qint64{canvas->offsets().to};
     }
+
     const Selection& place = workspace.selection().current();
     if (place.offset) {
         stored[u"offset"_s] = qint64{place.offset->value};
@@ -90,6 +101,8 @@ void returnTo(Workspace& workspace, const QVariantMap& whereabouts)
     if (whereabouts.isEmpty()) {
         return;
     }
+
+    // The first glance is of what was opened. Another partition has to be opened first, which brings a second one.
     onGlance([&workspace, &document, whereabouts, onGlance] {
         const QString place = whereabouts[u"place"_s].toString();
         if (place == document.place()) {

@@ -62,7 +62,8 @@ void showAbout(QWidget& window)
 /// Gives the focus to the pane itself or to the first thing in it that takes it.
 void focusInto(QWidget* pane)
 {
-    if (pane->focusPolicy() & Qt::TabFocus) {
+    const QWidget* const proxy = pane->focusProxy();
+    if ((pane->focusPolicy() & Qt::TabFocus) || (proxy != nullptr && proxy->isVisible())) {
         pane->setFocus(Qt::TabFocusReason);
         return;
     }
@@ -368,8 +369,9 @@ std::vector<QWidget*> WindowActions::panes() const
         if (View* page = workspace()->view(workspace()->page())) {
             all.push_back(page);
         }
-        for (const char* dock : {"bytes", "fields", "details", "jobs"}) {
-            all.push_back(window_.layoutOfDocks().dock(QString::fromLatin1(dock))->widget());
+        all.push_back(workspace()->paneArea().drawerHandle());
+        for (const char* panel : {"fields", "bytes", "details", "jobs"}) {
+            all.push_back(window_.layoutOfDocks().panel(QString::fromLatin1(panel)));
         }
     }
     std::erase_if(all, [](const QWidget* pane) { return pane == nullptr || !pane->isVisible(); });

@@ -5,7 +5,6 @@
 #include <QEvent>
 #include <QMainWindow>
 #include <QMouseEvent>
-#include <QStyle>
 #include <QTimer>
 
 #include <algorithm>
@@ -15,7 +14,6 @@
 #include "ui/look/fonts.h"
 #include "ui/look/panel_header.h"
 #include "ui/look/widgets.h"
-#include "ui/window/absence_cover.h"
 #include "ui/window/files_panel.h"
 #include "ui/window/jobs_panel.h"
 #include "ui/window/workspace.h"
@@ -24,21 +22,11 @@ namespace ui {
 
 namespace {
 
-constexpr int kBottomHeight = 276;
-constexpr int kLowBottomHeight = 224; // on pages that are not about records
-constexpr int kBarsHeight = 302;      // everything but the page and the bottom docks, roughly
-constexpr int kBottomPercent = 52;    // of the rest, at most
-constexpr int kFieldsWidth = 420;
-constexpr int kRoomyHeight = 900;  // of the window; the bottom docks grow beyond it
-constexpr int kFieldsPercent = 34; // of the width that it shares with Bytes
-constexpr int kWidestFields = 540;
 constexpr int kHeightForLanes = 1000;
-constexpr int kHeightForDocks = 620;
-constexpr int kLeastBytesWidth = 380;
+constexpr int kLeastWidthBesideFiles = 800;
 constexpr int kPercent = 100;
 constexpr int kWidthForFilesAndHelp = 1800;
 constexpr int kSideWidth = 360;
-constexpr int kWidthForBytesAndHelp = 1300;
 
 QString filesId()
 {
@@ -63,10 +51,7 @@ QString detailsId()
 
 Qt::DockWidgetArea homeOf(const QString& id)
 {
-    if (id == filesId()) {
-        return Qt::LeftDockWidgetArea;
-    }
-    return id == jobsId() || id == detailsId() ? Qt::RightDockWidgetArea : Qt::BottomDockWidgetArea;
+    return id == filesId() ? Qt::LeftDockWidgetArea : Qt::RightDockWidgetArea;
 }
 
 /// 0 unless the help page is open and docked.
@@ -74,6 +59,11 @@ int helpWidth(const QMainWindow& window)
 {
     const auto* help = window.findChild<QDockWidget*>(QStringLiteral("help"), Qt::FindDirectChildrenOnly);
     return help == nullptr || help->isHidden() || help->isFloating() ? 0 : help->width();
+}
+
+bool isDocked(const ViewSpec& spec)
+{
+    return spec.place == ViewPlace::Panel && !PaneArea::holds(QString::fromLatin1(spec.id));
 }
 
 QSet<QString> defaultsOf(const QString& page)
@@ -96,12 +86,12 @@ WindowLayout::WindowLayout(QMainWindow* window)
     window->centralWidget()->installEventFilter(this);
     window->setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks);
     window->setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
-    // Files reaches down to the status bar; Bytes and Fields lie beside it.
+    // Files reaches down to the status bar.
     window->setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea);
     window->setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
     addDock(filesId());
     for (const ViewSpec& spec : allViews()) {
-        if (spec.place == ViewPlace::Panel) {
+        if (isDocked(spec)) {
             addDock(QString::fromLatin1(spec.id));
         }
     }
@@ -154,11 +144,20 @@ void WindowLayout::setWorkspace(Workspace* workspace)
         delete frames_.take(id);
     }
     files_ = nullptr;
-    delete std::exchange(cover_, nullptr);
     workspace_ = workspace;
+    sawProblem_ = false;
     if (workspace_ != nullptr) {
-        cover_ = new AbsenceCover(workspace_->context(),
-                                  {dock(QStringLiteral("bytes")), dock(QStringLiteral("fields"))}, window_);
+        const Document* const document = &workspace_->document();
+        connect(document, &Document::verdictChanged, this, [this, document] {
+            const bool hasProblem = document->partition() != nullptr && document->verdict().problem.severity;
+            if (hasProblem && !std::exchange(sawProblem_, true)) {
+                fitTimeline();
+            }
+        });
+        PaneArea* const area = &workspace_->paneArea();
+        area->setSizes(paneSizes_);
+        connect(area, &PaneArea::sizesDragged, this, [this, area] { paneSizes_ = area->sizes(); });
+        connect(area, &PaneArea::drawerChanged, this, &WindowLayout::changed);
         files_ = new FilesPanel(workspace_->document(), workspace_->selection(), docks_.value(filesId()));
         connect(files_, &FilesPanel::unfoldRequested, this, [this] {
             unfolded_ = true;
@@ -167,7 +166,7 @@ void WindowLayout::setWorkspace(Workspace* workspace)
         docks_.value(filesId())->setWidget(files_);
         docks_.value(jobsId())->setWidget(new JobsPanel(workspace_->document(), docks_.value(jobsId())));
         for (const ViewSpec& spec : allViews()) {
-            if (spec.place != ViewPlace::Panel) {
+            if (!isDocked(spec)) {
                 continue;
             }
             QDockWidget* dock = docks_.value(QString::fromLatin1(spec.id));
@@ -190,7 +189,7 @@ void WindowLayout::setWorkspace(Workspace* workspace)
 
 QSet<QString> WindowLayout::shownOn(const QString& page) const
 {
-    QSet<QString> shown = wishes_.value(page, tiny_ && page == u"log" ? QSet<QString>() : defaultsOf(page));
+    QSet<QString> shown = wishes_.value(page, defaultsOf(page));
     shown.remove(filesId());
     return shown + wishes_.value(everyPage());
 }
@@ -202,22 +201,41 @@ void WindowLayout::setPage(const QString& page)
     enlarged_.reset();
     fitTimeline();
     apply();
-    if (cover_ != nullptr) {
-        cover_->refresh();
+}
+
+QWidget* WindowLayout::panel(const QString& id) const
+{
+    if (workspace_ != nullptr && PaneArea::holds(id)) {
+        return workspace_->paneArea().panel(id);
     }
+    return dock(id) != nullptr ? dock(id)->widget() : nullptr;
 }
 
 void WindowLayout::toggleEnlarged()
 {
     QWidget* const focus = QApplication::focusWidget();
-    const auto holder = std::ranges::find_if(order_, [&](const QString& id) { return dock(id)->isAncestorOf(focus); });
-    enlarged_ = enlarged_ ? std::nullopt : std::optional(holder == order_.end() ? QString() : *holder);
+    QString holder;
+    QStringList ids(order_.begin(), order_.end());
+    ids << QStringLiteral("fields") << QStringLiteral("bytes");
+    for (const QString& id : std::as_const(ids)) {
+        const QWidget* const frame = PaneArea::holds(id) ? panel(id) : dock(id);
+        if (frame != nullptr && frame->isAncestorOf(focus)) {
+            holder = id;
+        }
+    }
+    enlarged_ = enlarged_ ? std::nullopt : std::optional(holder);
     apply();
+    if (focus != nullptr && focus->isVisible()) { // a pane loses it when it leaves or enters the drawer
+        focus->setFocus();
+    }
 }
 
 bool WindowLayout::isShown(const QString& id) const
 {
-    return workspace_ != nullptr && shownOn(page_).contains(id);
+    if (workspace_ == nullptr || (PaneArea::holds(id) && workspace_->paneArea().isDrawerClosed())) {
+        return false;
+    }
+    return shownOn(page_).contains(id);
 }
 
 void WindowLayout::setShown(const QString& id, bool shown)
@@ -231,48 +249,35 @@ void WindowLayout::setShown(const QString& id, bool shown)
     wishes_.insert(id == filesId() ? everyPage() : page_, wish);
     enlarged_.reset();
     apply();
-    if (shown) {
+    if (shown && !PaneArea::holds(id)) {
         docks_.value(id)->raise();
+    } else if (shown && workspace_ != nullptr) {
+        workspace_->paneArea().setDrawerOpen(true);
     }
 }
 
-std::array<int, 3> WindowLayout::dockSizes() const
-{
-    return {dock(filesId())->width(), dock(QStringLiteral("bytes"))->height(), dock(QStringLiteral("fields"))->width()};
-}
-
-// Only a dragged separator changes the remembered sizes. Any other size may be the result of a squeeze.
+// Only a dragged separator changes the remembered size. Any other size may be the result of a squeeze.
 bool WindowLayout::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Resize) {
         QTimer::singleShot(0, this, &WindowLayout::applySizes); // Qt does not give back what it took
     } else if (watched == window_ && event->type() == QEvent::MouseButtonPress &&
                window_->childAt(static_cast<QMouseEvent*>(event)->pos()) == nullptr) {
-        beforeDrag_ = dockSizes();
-    } else if (event->type() == QEvent::MouseButtonRelease && beforeDrag_[0] > 0) {
-        const std::array<int, 3> now = dockSizes();
-        filesWidth_ = now[0] != beforeDrag_[0] ? now[0] : filesWidth_;
-        bottomHeight_ = now[1] != beforeDrag_[1] ? now[1] : bottomHeight_;
-        fieldsWidth_ = now[2] != beforeDrag_[2] && !narrow_ ? now[2] : fieldsWidth_;
-        beforeDrag_ = {};
+        filesBeforeDrag_ = dock(filesId())->width();
+    } else if (event->type() == QEvent::MouseButtonRelease && filesBeforeDrag_ > 0) {
+        const int now = dock(filesId())->width();
+        filesWidth_ = now != std::exchange(filesBeforeDrag_, 0) ? now : filesWidth_;
     }
     return false;
 }
 
 void WindowLayout::applySizes()
 {
-    if (workspace_ == nullptr || !window_->isVisible() || beforeDrag_[0] > 0 || enlarged_) {
+    if (workspace_ == nullptr || !window_->isVisible() || filesBeforeDrag_ > 0 || enlarged_) {
         return;
     }
     QDockWidget* files = docks_.value(filesId());
-    QDockWidget* bytes = docks_.value(QStringLiteral("bytes"));
-    QDockWidget* fields = docks_.value(QStringLiteral("fields"));
     const int filesWidth = filesWidth_ > 0 ? filesWidth_ : scaled(FilesPanel::kWidth);
-    const int share = std::max(1, window_->height() - scaled(kBarsHeight)) * kBottomPercent / kPercent;
-    const int spare = std::max(0, window_->height() - scaled(kRoomyHeight));
-    const int height = bottomHeight_ > 0
-                           ? bottomHeight_
-                           : std::min(share, scaled(page_ == u"log" ? kBottomHeight : kLowBottomHeight) + spare / 2);
     const bool folded = files_ != nullptr && files_->isFolded();
     const QString sideId = dock(detailsId())->isVisible() ? detailsId() : jobsId();
     QDockWidget* side = dock(sideId);
@@ -283,16 +288,6 @@ void WindowLayout::applySizes()
         widths.push_back(scaled(kSideWidth));
     }
     window_->resizeDocks(sides, widths, Qt::Horizontal);
-    window_->resizeDocks({bytes, fields}, {height, height}, Qt::Vertical);
-    if (!narrow_ && bytes->isVisible() && fields->isVisible()) {
-        const int separator = window_->style()->pixelMetric(QStyle::PM_DockWidgetSeparatorExtent);
-        const int rest = window_->width() - (files->isVisible() ? filesWidth + separator : 0) - separator -
-                         (side->isVisible() ? side->width() : 0) - helpWidth(*window_);
-        const int fieldsWidth = fieldsWidth_ > 0 ? fieldsWidth_
-                                                 : std::clamp(rest * kFieldsPercent / kPercent, scaled(kFieldsWidth),
-                                                              scaled(kWidestFields));
-        window_->resizeDocks({bytes, fields}, {rest - fieldsWidth, fieldsWidth}, Qt::Horizontal);
-    }
     sized_.clear();
     for (const QString& id : order_) {
         if (docks_.value(id)->isVisible()) {
@@ -306,9 +301,6 @@ void WindowLayout::apply()
     QSet<QString> shown = shownOn(page_);
     if ((helpWidth(*window_) > 0 || shown.contains(detailsId())) && window_->width() < scaled(kWidthForFilesAndHelp)) {
         shown.remove(filesId());
-        if (helpWidth(*window_) > 0 && window_->width() < scaled(kWidthForBytesAndHelp) && findView(page_) != nullptr) {
-            shown -= QSet<QString>{QStringLiteral("bytes"), QStringLiteral("fields")};
-        }
     }
     if (workspace_ != nullptr && workspace_->document().isLogDir()) {
         shown.remove(filesId());
@@ -316,7 +308,8 @@ void WindowLayout::apply()
     if (enlarged_) {
         shown = {*enlarged_};
     }
-    window_->centralWidget()->setVisible(!enlarged_ || enlarged_->isEmpty());
+    const bool paneIsEnlarged = enlarged_ && PaneArea::holds(*enlarged_);
+    window_->centralWidget()->setVisible(!enlarged_ || enlarged_->isEmpty() || paneIsEnlarged);
     const bool any = workspace_ != nullptr && workspace_->document().hasGlance();
     for (const QString& id : order_) {
         const bool show = any && shown.contains(id);
@@ -325,8 +318,12 @@ void WindowLayout::apply()
         }
         docks_.value(id)->setVisible(show);
     }
-    if (narrow_) {
-        docks_.value(QStringLiteral("bytes"))->raise();
+    if (workspace_ != nullptr) {
+        workspace_->timeline()->setVisible(workspace_->isTimelineShown() && !paneIsEnlarged);
+        workspace_->paneArea().setArrangement({.showsFields = any && shown.contains(QStringLiteral("fields")),
+                                               .showsBytes = any && shown.contains(QStringLiteral("bytes")),
+                                               .isBesidePage = page_ == u"log",
+                                               .showsPage = !paneIsEnlarged});
     }
     QTimer::singleShot(0, this, &WindowLayout::applySizes);
     emit changed();
@@ -335,8 +332,7 @@ void WindowLayout::apply()
 bool WindowLayout::isNarrow() const
 {
     // Large text needs the room of a wide window for less.
-    const int rest = window_->width() - scaled(FilesPanel::kWidth) - scaled(kFieldsWidth);
-    return window_->width() < kNarrowWidth || rest < scaled(kLeastBytesWidth);
+    return window_->width() < std::max(kNarrowWidth, scaled(FilesPanel::kWidth + kLeastWidthBesideFiles));
 }
 
 bool WindowLayout::isLow() const
@@ -354,25 +350,9 @@ void WindowLayout::fitTimeline()
 
 void WindowLayout::arrange()
 {
-    const bool wasNarrow = std::exchange(narrow_, isNarrow());
+    narrow_ = isNarrow();
     if (!narrow_) {
         unfolded_ = false;
-    }
-    QDockWidget* bytes = docks_.value(QStringLiteral("bytes"));
-    QDockWidget* fields = docks_.value(QStringLiteral("fields"));
-    if (!bytes->isFloating() && !fields->isFloating()) {
-        if (narrow_) {
-            window_->tabifyDockWidget(bytes, fields);
-            bytes->raise();
-        } else {
-            if (wasNarrow || !window_->tabifiedDockWidgets(bytes).isEmpty()) { // hidden docks report no tabs
-                window_->removeDockWidget(fields); // a split inside a group of tabs would only add a tab
-                window_->removeDockWidget(bytes);
-                window_->addDockWidget(Qt::BottomDockWidgetArea, bytes);
-                window_->addDockWidget(Qt::BottomDockWidgetArea, fields);
-            }
-            window_->splitDockWidget(fields, bytes, Qt::Horizontal);
-        }
     }
     const bool folded = narrow_ && !unfolded_;
     if (files_ != nullptr) {
@@ -391,8 +371,7 @@ void WindowLayout::setTimelineFull(bool full)
 
 void WindowLayout::resized()
 {
-    const bool tiny = window_->height() < kHeightForDocks;
-    if (std::exchange(tiny_, tiny) != tiny || narrow_ != isNarrow()) {
+    if (narrow_ != isNarrow()) {
         arrange();
         apply();
     }
@@ -411,8 +390,10 @@ void WindowLayout::fontsChanged()
 void WindowLayout::forgetSizes()
 {
     filesWidth_ = 0;
-    bottomHeight_ = 0;
-    fieldsWidth_ = 0;
+    paneSizes_ = {};
+    if (workspace_ != nullptr) {
+        workspace_->paneArea().setSizes(paneSizes_);
+    }
     sized_.clear();
     arrange();
     apply();
@@ -439,8 +420,10 @@ void WindowLayout::save()
     settings.insert(QStringLiteral("window/geometry"), window_->saveGeometry());
     settings.insert(QStringLiteral("window/timelineLanes"), timelineFull_ ? int{*timelineFull_} : -1);
     settings.insert(QStringLiteral("panes/filesWidth"), filesWidth_);
-    settings.insert(QStringLiteral("panes/bottomHeight"), bottomHeight_);
-    settings.insert(QStringLiteral("panes/fieldsWidth"), fieldsWidth_);
+    settings.insert(QStringLiteral("panes/bottomHeight"), paneSizes_.paneHeight);
+    settings.insert(QStringLiteral("panes/fieldsWidth"), paneSizes_.fieldsWidth);
+    settings.insert(QStringLiteral("panes/rightWidth"), paneSizes_.paneWidth);
+    settings.insert(QStringLiteral("panes/fieldsHeight"), paneSizes_.fieldsHeight);
     for (auto wish = wishes_.constBegin(); wish != wishes_.constEnd(); ++wish) {
         settings.insert(QStringLiteral("docks/%1").arg(wish.key().isEmpty() ? QStringLiteral("none") : wish.key()),
                         QStringList(wish.value().begin(), wish.value().end()));
@@ -458,8 +441,10 @@ void WindowLayout::restore()
     const int lanes = settings.value(QStringLiteral("window/timelineLanes"), -1).toInt();
     timelineFull_ = lanes < 0 ? std::nullopt : std::optional(lanes > 0);
     filesWidth_ = qBound(0, settings.value(QStringLiteral("panes/filesWidth")).toInt(), 800);
-    bottomHeight_ = qBound(0, settings.value(QStringLiteral("panes/bottomHeight")).toInt(), 1200);
-    fieldsWidth_ = qBound(0, settings.value(QStringLiteral("panes/fieldsWidth")).toInt(), 1600);
+    paneSizes_.paneWidth = qBound(0, settings.value(QStringLiteral("panes/rightWidth")).toInt(), 1600);
+    paneSizes_.fieldsHeight = qBound(0, settings.value(QStringLiteral("panes/fieldsHeight")).toInt(), 1200);
+    paneSizes_.paneHeight = qBound(0, settings.value(QStringLiteral("panes/bottomHeight")).toInt(), 1200);
+    paneSizes_.fieldsWidth = qBound(0, settings.value(QStringLiteral("panes/fieldsWidth")).toInt(), 1600);
     const QString group = QStringLiteral("docks/");
     for (auto wish = settings.lowerBound(group); wish != settings.end() && wish.key().startsWith(group); ++wish) {
         const QString page = wish.key().mid(group.size());
@@ -471,8 +456,7 @@ void WindowLayout::restore()
 bool WindowLayout::isLoaded() const
 {
     for (const ViewSpec& spec : allViews()) {
-        const QDockWidget* dock = docks_.value(QString::fromLatin1(spec.id));
-        const auto* view = dock == nullptr ? nullptr : qobject_cast<const View*>(dock->widget());
+        const auto* view = qobject_cast<const View*>(panel(QString::fromLatin1(spec.id)));
         if (view != nullptr && view->isVisible() && !view->isLoaded()) {
             return false;
         }

@@ -1,22 +1,22 @@
 #pragma once
-// The docks of a window: which of them a page shows, where they are, what becomes of them when the window is small, and
-// Reset Layout.
+// The panels of a window: which of them a page shows, where they are, what becomes of them when the window is small,
+// and Reset Layout.
 
 #include <QHash>
 #include <QObject>
 #include <QSet>
 #include <QString>
 
-#include <array>
 #include <optional>
 #include <vector>
+
+#include "ui/window/pane_area.h"
 
 class QDockWidget;
 class QMainWindow;
 
 namespace ui {
 
-class AbsenceCover;
 class FilesPanel;
 class PanelHeader;
 class Workspace;
@@ -25,20 +25,22 @@ class WindowLayout : public QObject {
     Q_OBJECT
 public:
     static constexpr int kNarrowWidth = 1200;
-    static constexpr int kLowHeight = 860;
 
     explicit WindowLayout(QMainWindow* window);
 
     /// Puts the panels of a newly opened path into the docks; null: nothing is open.
     void setWorkspace(Workspace* workspace);
     void setPage(const QString& page);
+    /// Null for Fields and Bytes, which stand in the workspace.
     QDockWidget* dock(const QString& id) const { return docks_.value(id); }
+    /// Null if there is no such panel, or nothing is open.
+    QWidget* panel(const QString& id) const;
     bool isShown(const QString& id) const;
     /// The user's wish for the page that is shown; remembered for it.
     void setShown(const QString& id, bool shown);
     /// Gives the pane with the focus the room of all others, until the next call or another page.
     void toggleEnlarged();
-    bool isTimelineFull() const { return timelineFull_.value_or(!isLow()); }
+    bool isTimelineFull() const { return timelineFull_.value_or(!isLow() && sawProblem_); }
     void setTimelineFull(bool full);
     void resized();
     void fontsChanged(); // sizes begin anew: they grow with the text
@@ -65,29 +67,26 @@ private:
     void arrange();
     void fitTimeline();
     void forgetSizes();
-    std::array<int, 3> dockSizes() const; // as filesWidth_, bottomHeight_ and fieldsWidth_
-    void applySizes();                    // when the docks that are shown have their places
+    void applySizes(); // when the docks that are shown have their places
     void setTitle(const QString& id);
 
     QMainWindow* window_;
     int textSize_ = 0; // per cent that the sizes are for
     Workspace* workspace_ = nullptr;
     FilesPanel* files_ = nullptr;
-    AbsenceCover* cover_ = nullptr;
     QHash<QString, QDockWidget*> docks_;
     QHash<QString, PanelHeader*> titles_;
     QHash<QString, QWidget*> frames_; // around a panel's own header
     std::vector<QString> order_;
     QHash<QString, QSet<QString>> wishes_; // page -> docks, where they differ from the default
     QString page_;
-    std::optional<QString> enlarged_;  // a dock; empty: the page
-    std::optional<bool> timelineFull_; // nothing: by the height of the window
+    std::optional<QString> enlarged_;  // a panel; empty: the page
+    std::optional<bool> timelineFull_; // nothing: by the height of the window, if there is a problem to show
+    bool sawProblem_ = false;          // it stays, so that a repair does not move the page
     int filesWidth_ = 0;
-    int bottomHeight_ = 0;
-    int fieldsWidth_ = 0;
-    std::array<int, 3> beforeDrag_ = {};
+    PaneArea::Sizes paneSizes_;
+    int filesBeforeDrag_ = 0; // its width, while a separator is dragged
     bool unfolded_ = false; // the user unfolded Files in a narrow window
-    bool tiny_ = false;
     bool narrow_ = false;
     QSet<QString> sized_; // docks that have their size: one that was just shown has none yet
 };

@@ -11,7 +11,6 @@
 #include <map>
 #include <tuple>
 
-#include "core/report/sheets/sheets.h"
 #include "ui/document/change_work.h"
 #include "ui/document/names.h"
 #include "ui/log/record_actions.h"
@@ -22,6 +21,7 @@
 #include "ui/look/words.h"
 #include "ui/sheets/settings_panel.h"
 #include "ui/timeline/timeline_view.h"
+#include "ui/window/pane_area.h"
 
 namespace ui {
 
@@ -73,6 +73,16 @@ bool isLoneIndex(const Document& document)
            document.glance().opened.file.ends_with("index");
 }
 
+/// A healthy partition opens on its records. A large one does so before its check has ended, which takes a while.
+QString openingPageOf(const Document& document)
+{
+    constexpr std::uint64_t kQuicklyCheckedBytes = std::uint64_t{64} << 20;
+    const core::Verdict& verdict = document.verdict();
+    const bool isAllClear = document.stage() == Document::Stage::Ready && verdict.complete;
+    const bool isLarge = document.partition()->logBytes() > kQuicklyCheckedBytes;
+    return !verdict.problem.severity && (isAllClear || isLarge) ? QStringLiteral("log") : QStringLiteral("health");
+}
+
 } // namespace
 
 Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions, Preferences& preferences,
@@ -110,7 +120,8 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     tabs_->setUsesScrollButtons(true);
     tabs_->setFocusPolicy(Qt::TabFocus);
     tabs_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the window puts them into a bar of its own
-    column->addWidget(stack_, 1);
+    paneArea_ = new PaneArea(*context_, stack_, this);
+    column->addWidget(paneArea_, 1);
     stack_->addWidget(state_);
     // A stack is as large as its largest page, even a hidden one, and would squeeze the docks.
     stack_->setMinimumSize(kLeastPageSize);
@@ -143,8 +154,11 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
         if (otherKind || (otherScope && ofLogDir_)) { // what was planned for the one is not of the other
             pages_->forgetRepairs();
         }
+        const bool hasNoPage = page_.isEmpty() && wanted_.isEmpty();
         rebuildTabs();
         selectFirst();
+        choosesPage_ = hasNoPage;
+        showOpeningPage();
     });
     connect(document_.get(), &Document::findingsChanged, this, [this] {
         refreshBadges();
@@ -153,6 +167,10 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     connect(document_.get(), &Document::stageChanged, this, &Workspace::refreshState);
     connect(&*document_, &Document::verdictChanged, this, &Workspace::refreshBadges);
     connect(document_.get(), &Document::verdictChanged, this, &Workspace::openForWantedPage);
+    connect(document_.get(), &Document::verdictChanged, this, &Workspace::showOpeningPage);
+    connect(document_.get(), &Document::assessed, this, &Workspace::showOpeningPage);
+    connect(selection_.get(), &SelectionModel::historyChanged, this, [this] { choosesPage_ = false; });
+    connect(pages_.get(), &Pages::appliedFilterChanged, this, [this] { choosesPage_ = false; });
     connect(&document_->starts(), &Starts::contextChanged, this, &Workspace::refreshBadges);
     actions.handle(QStringLiteral("analyse.topicSettings"), this, [this] { showTopicSettings(*context_, stack_); });
     connect(selection_.get(), &SelectionModel::pageRequested, this, &Workspace::showPage);
@@ -172,7 +190,7 @@ Workspace::Workspace(std::unique_ptr<Document> document, ActionRegistry& actions
     actions.handle(QStringLiteral("file.loadSchemas"), this, [this] { askForSchemas(*context_, this); });
     connect(navigator_.get(), &Navigator::rangeRequested, pages_.get(), &Pages::filterLog);
     connect(navigator_.get(), &Navigator::recordReached, this, [this] {
-        if (page_ != u"content" || !core::replayedTopicOf(*document_->partition())) { // that one shows the state there
+        if (page_ != u"content") { // that one shows the state there
             showPage(QStringLiteral("log"));
         }
     });
@@ -191,6 +209,7 @@ Workspace::~Workspace()
 {
     // Views borrow the document and the selection: they go first.
     delete stack_;
+    delete paneArea_;
     delete timeline_;
     delete tabs_;
 }
@@ -223,14 +242,7 @@ bool Workspace::isPermanent(const ViewSpec& spec) const
 
 bool Workspace::canShow(const QString& id) const
 {
-    const ViewSpec* spec = findView(id);
-    if (spec == nullptr || !document_->hasGlance() ||
-        (spec->place != ViewPlace::Page && spec->place != ViewPlace::Closable)) {
-        return false;
-    }
-    const bool hasData = !document_->glance().dataPaths.empty() && !document_->caseMap().brokers.empty();
-    return document_->isLogDir() ? spec->forLogDir || (spec->ofSeveral && hasData)
-                                 : !spec->forLogDir && document_->partition() != nullptr;
+    return findPage(id, *document_) != nullptr;
 }
 
 void Workspace::rebuildTabs()
@@ -246,12 +258,12 @@ void Workspace::rebuildTabs()
         tabs_->removeTab(0);
     }
     for (const ViewSpec& spec : allViews()) {
-        if (isPermanent(spec) && canShow(QString::fromLatin1(spec.id))) {
+        if (isPermanent(spec) && findPage(QString::fromLatin1(spec.id), *document_) == &spec) {
             addTab(spec);
         }
     }
     for (const QString& id : wereOpen) {
-        if (!page_.isEmpty() && tabOf(id) < 0 && canShow(id)) {
+        if (!page_.isEmpty() && tabOf(id) < 0 && findPage(id, *document_) == findView(id)) {
             addTab(*findView(id));
         }
     }
@@ -284,6 +296,23 @@ void Workspace::openForWantedPage()
         decodedName((worst != result->findings.end() ? worst->partition() : map.replicas.front().dir)));
 }
 
+void Workspace::showOpeningPage()
+{
+    if (!choosesPage_ || document_->partition() == nullptr) {
+        return;
+    }
+    if (const QString opening = openingPageOf(*document_); opening != page_) {
+        const bool hadFocus = stack_->isAncestorOf(window()->focusWidget());
+        page_.clear(); // so that Back does not lead to the page that is left
+        showPage(opening);
+        selectFirst();
+        if (hadFocus) {
+            focusPage();
+        }
+    }
+    choosesPage_ = !document_->isAssessed();
+}
+
 void Workspace::showTab(int tab)
 {
     if (tab >= 0) {
@@ -293,6 +322,7 @@ void Workspace::showTab(int tab)
 
 void Workspace::showPage(const QString& wanted)
 {
+    choosesPage_ = false;
     if (!document_->hasGlance()) {
         wanted_ = wanted;
         return;
@@ -300,7 +330,7 @@ void Workspace::showPage(const QString& wanted)
     if (!canShow(wanted)) {
         return;
     }
-    const ViewSpec& spec = *findView(wanted);
+    const ViewSpec& spec = *findPage(wanted, *document_);
     const QString id = QString::fromLatin1(spec.id);
     if (tabOf(id) < 0) {
         const QSignalBlocker quiet(tabs_);
@@ -310,7 +340,7 @@ void Workspace::showPage(const QString& wanted)
         makeView(*findView(QStringLiteral("overview"))); // it follows the check, whichever page is shown
     }
     View* view = makeView(spec);
-    if (wanted != id) {
+    if (wanted == QLatin1String(spec.formerId)) {
         view->showFormerPage(true);
     }
     if (tabs_->currentIndex() != tabOf(id)) {
@@ -417,13 +447,18 @@ void Workspace::selectFirst()
         return;
     }
     navigator_->goToStart();
+    Selection start = selection_->current();
+    if (page_ == u"log" && start.finding.isEmpty() && start.offset) { // the first record instead of its batch
+        start.batch.reset();
+        selection_->replace(start, navigator_.get());
+    }
     chosenByUs_ = selection_->current();
 }
 
 void Workspace::setTimelineFull(bool full)
 {
     timelineFull_ = full;
-    timeline_->setFixedHeight(scaled(full ? TimelineView::kExpandedHeight : TimelineView::kCompactHeight));
+    static_cast<TimelineView*>(timeline_)->setExpanded(full);
 }
 
 bool Workspace::isTimelineShown() const

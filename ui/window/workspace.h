@@ -16,6 +16,7 @@ class QTabBar;
 
 namespace ui {
 
+class PaneArea;
 class StatePage;
 
 class Workspace : public QWidget {
@@ -34,6 +35,7 @@ public:
     /// Null when it was never shown.
     View* view(const QString& id) const { return views_.value(id); }
     View* timeline() const { return timeline_; }
+    PaneArea& paneArea() const { return *paneArea_; }
     QTabBar* tabs() const { return tabs_; }
     bool canShow(const QString& id) const;
     /// A page that this path can't have is ignored.
@@ -57,6 +59,7 @@ private:
     void refreshState();
     void selectFirst();
     void openForWantedPage();
+    void showOpeningPage();
     void showTab(int tab);
     int tabOf(const QString& id) const;
     void addTab(const ViewSpec& spec);
@@ -71,10 +74,12 @@ private:
     QStackedWidget* stack_;
     StatePage* state_;
     View* timeline_ = nullptr;
+    PaneArea* paneArea_ = nullptr;
     QHash<QString, View*> views_;
     QString page_;
     QString wanted_;       // asked for before the glance was there
     Selection chosenByUs_; // while it is current, nobody has moved
+    bool choosesPage_ = false; // by the verdict, until the user does anything
     bool timelineFull_ = true;
     bool ofLogDir_ = false;
     Scope scope_;

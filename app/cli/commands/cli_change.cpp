@@ -10,11 +10,42 @@
 #include "core/change/executor.h"
 #include "core/change/write_copy.h"
 #include "core/io/copy_tree.h"
+#include "core/io/path.h"
+#include "core/repair/repair_findings.h"
 #include "core/report/plan/plan_stages.h"
 #include "core/report/plan/summarize_plans.h"
 #include "core/report/tables/change_rows.h"
 
 namespace app {
+
+namespace {
+
+/// Whether some run of `repair` could fix the finding, perhaps with other options or once other steps are taken.
+bool mayBeRepairable(const core::Finding& finding)
+{
+    const bool comparesReplicas = finding.has(core::Trait::Replicas) && !finding.dir.empty();
+    const core::RepairVerb verb = finding.repair.verb;
+    return comparesReplicas || (verb != core::RepairVerb::None && verb != core::RepairVerb::Propose);
+}
+
+/// The sentence before the title of a problem that an empty plan leaves.
+const char* reasonForEmptyPlan(const core::Finding& finding)
+{
+    if (mayBeRepairable(finding)) {
+        return CORE_TEXT("core", "This plan changes no file, so this problem remains:");
+    }
+    if (finding.has(core::Trait::Logged)) {
+        return CORE_TEXT("core", "This plan changes no file, because the problem was found in a server log and not in "
+                                 "the data files:");
+    }
+    if (finding.has(core::Trait::Topic)) {
+        return CORE_TEXT("core", "This plan changes no file, because the problem is in the state of the cluster or its "
+                                 "clients, and not in a corrupt file:");
+    }
+    return CORE_TEXT("core", "This plan changes no file, because the problem needs manual steps:");
+}
+
+} // namespace
 
 core::TextArg fileCount(std::size_t files)
 {
@@ -60,12 +91,12 @@ void tellUnfinished(Session& session, const core::Error& error, const std::strin
     const std::string journal = core::shellPath(change->journal);
     const core::TextArg undo = core::arg::name("seglens undo " + journal);
     if (change->state == core::ChangeRecord::State::Started && change->resumable) {
-        session.note(CORE_TEXT("core", "the change is incomplete: %2 completes it, %1 reverts it"),
+        session.note(CORE_TEXT("core", "the change is incomplete: run %2 to complete it, or %1 to revert it"),
                      {undo, core::arg::name("seglens resume " + journal)});
     } else if (change->state == core::ChangeRecord::State::Started) {
-        session.note(CORE_TEXT("core", "the change is incomplete: %1 reverts it"), {undo});
+        session.note(CORE_TEXT("core", "the change is incomplete: run %1 to revert it"), {undo});
     } else if (change->state == core::ChangeRecord::State::Undoing) {
-        session.note(CORE_TEXT("core", "the change is only partly undone: %1 continues the undo"), {undo});
+        session.note(CORE_TEXT("core", "the change is only partly undone: run %1 to continue"), {undo});
     }
 }
 
@@ -107,7 +138,9 @@ void PlanRun::add(core::RepairPlan plan, const std::string& dir)
 
 void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject, core::PlanNotes notes)
 {
-    const bool repairs = !plans.empty() && plans.front().verb == "repair";
+    const bool repairs = session_.arguments().command == "repair";
+    foundNoProblem_ = notes.checked && notes.problems.empty();
+    const core::PlanNotes found{.problems = notes.problems, .leading = notes.leading};
     const bool journaled = outputDir_.empty() && !session_.arguments().dryRun && core::changesRecords(plans);
     core::Result<core::PlanSummary> checked = core::Error{};
     if (journaled || (repairs && document_.isText())) {
@@ -120,8 +153,14 @@ void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject
         plan.formerLogs = summary.formerLogsOf(plan);
         files += plan.steps.size();
     }
-    repairs ? printStages(session_, summary) : printLosses(session_, summary);
-    if (repairs && !summary.replicas.empty() && files > 0 && outputDir_.empty()) {
+    if (repairs) {
+        hasAdvised_ = printStages(session_, summary, found.problems);
+        noteWhatStays(plans, summary, found);
+    } else {
+        printLosses(session_, summary);
+    }
+    const bool concernsRecords = !summary.replicas.empty() || !summary.lost.empty() || !summary.otherLosses.empty();
+    if (repairs && concernsRecords && files > 0 && outputDir_.empty()) {
         session_.print(CORE_TEXT("core", "%1 %2"), {core::arg::text(core::fileChangesSentence(files)),
                                                     core::arg::text(core::backupSentence(files))});
     }
@@ -129,6 +168,56 @@ void PlanRun::add(std::vector<core::RepairPlan> plans, const core::Case& subject
     const bool brief = repairs && !session_.arguments().verbose && !session_.arguments().restoreBits;
     for (core::RepairPlan& plan : plans) {
         show(std::move(plan), {}, brief ? summary.explainedFiles : std::set<std::string>());
+    }
+}
+
+void PlanRun::noteWhatStays(const std::vector<core::RepairPlan>& plans, const core::PlanSummary& summary,
+                            const core::PlanNotes& notes)
+{
+    const auto markAsTold = [this](const core::Finding& finding) {
+        if (!session_.arguments().verbose) {
+            repeatedOmissions_.push_back(core::problemWithReason(finding, core::whyLeft(finding)));
+        }
+    };
+
+    if (hasAdvised_) {
+        std::set<std::string> advised;
+        for (const core::DamagedRecords& range : summary.remaining) {
+            advised.insert(range.partition);
+        }
+        for (const core::Finding& finding : notes.problems) {
+            const bool showsMissingEnd = finding.has(core::Trait::MissingRecords | core::Trait::BeyondLogEnd);
+            if (showsMissingEnd && advised.contains(core::lastName(finding.partition()))) {
+                markAsTold(finding);
+            }
+        }
+        return;
+    }
+    if (!notes.leading) {
+        return;
+    }
+
+    const core::LeadingProblem& leading = *notes.leading;
+    const core::Text problem = core::sentence(CORE_TEXT("core", "%1 (%2)"),
+                                              {core::arg::text(leading.title), core::arg::words(leading.fix.id)});
+    if (std::ranges::all_of(plans, &core::RepairPlan::isEmpty)) {
+        left_ = {.title = problem, .reason = core::sentence(reasonForEmptyPlan(leading.fix))};
+        if (!mayBeRepairable(leading.fix)) {
+            markAsTold(leading.fix);
+        }
+        return;
+    }
+
+    // A plan that only removes leftovers, for example, must not be taken for the fix.
+    const Arguments& arguments = session_.arguments();
+    const bool hasOwnPurpose = !arguments.findings.empty() || arguments.downgrade || !arguments.topicId.empty();
+    const bool concernsRecords = !summary.replicas.empty() || arguments.acceptLoss || !arguments.replicas.empty();
+    if (!hasOwnPurpose && !concernsRecords && std::ranges::none_of(notes.problems, mayBeRepairable)) {
+        session_.print(core::sentence(CORE_TEXT("core", "This plan only makes minor changes. It does not fix this problem:")));
+        document_.line("  " + session_.say(problem));
+        document_.line(session_.say(CORE_TEXT("core", "Run `seglens check` for the steps that fix this.")));
+        document_.line();
+        markAsTold(leading.fix);
     }
 }
 
@@ -146,9 +235,21 @@ void PlanRun::show(core::RepairPlan plan, const std::string& dir, const std::set
         core::writePreflight(json, checks);
     });
     if (document_.isText()) {
-        document_.line(core::escapeName(plan.partitionPath), core::Tone::Strong);
         core::RepairPlan shown = forCopy(plan).value_or(plan);
-        std::erase_if(shown.omissions, [&](const core::PlanOmission& each) { return explained.contains(each.file); });
+        std::erase_if(shown.omissions, [&](const core::PlanOmission& each) {
+            const bool isRepeated = std::ranges::find(repeatedOmissions_, each.why) != repeatedOmissions_.end();
+            return explained.contains(each.file) || isRepeated ||
+                   (hasAdvised_ && each.why == core::corruptDataStaysSentence());
+        });
+        // A path with nothing below it would read like a change.
+        if (!shown.isEmpty() || !shown.omissions.empty()) {
+            document_.line(core::escapeName(plan.partitionPath), core::Tone::Strong);
+        }
+        if (shown.steps.empty() && !shown.lost.empty() && outputDir_.empty()) {
+            document_.line("  " +
+                           session_.say(CORE_TEXT("core", "No files are changed. The journal records the loss, so that "
+                                                          "later checks do not report it as a problem.")));
+        }
         core::writePlanLines(shown, session_.arguments().verbose,
                              [this](const core::Text& line) { document_.line(session_.say(line)); });
         for (const core::PreflightLine& line : checks) {
@@ -178,15 +279,38 @@ void PlanRun::end()
         return; // there may be something to do in what could not be read
     }
     if (empty) {
-        const bool repairs = !plans_.empty() && plans_.front().verb == "repair";
-        document_.line(session_.say(
-            core::sentence(repairs ? CORE_TEXT("core", "No repair applies. `seglens check` lists what remains.")
-                                   : CORE_TEXT("core", "Nothing to do."))));
+        tellWhyNothingChanges();
     }
     // Whoever asked for a copy goes on with it, also if it needed no change.
     if ((!empty || !outputDir_.empty()) && mayExecute() && mayChange(session_, question(count))) {
         outputDir_.empty() ? executeAll() : writeCopy();
     }
+}
+
+void PlanRun::tellWhyNothingChanges()
+{
+    if (left_) {
+        document_.line(session_.say(left_->reason));
+        document_.line("  " + session_.say(left_->title));
+        document_.line(session_.say(CORE_TEXT("core", "Run `seglens check` for the steps that fix this.")));
+        return;
+    }
+
+    const bool skipsSomething =
+        std::ranges::any_of(plans_, [](const core::RepairPlan& plan) { return !plan.omissions.empty(); });
+    const std::string& command = session_.arguments().command;
+    const char* why = nullptr;
+    if (hasAdvised_ || (skipsSomething && (command == "repair" || command == "rebuild"))) {
+        why = CORE_TEXT("core", "This plan changes no file.");
+    } else if (command != "repair") {
+        why = CORE_TEXT("core", "Nothing to do.");
+    } else if (foundNoProblem_) {
+        why = CORE_TEXT("core", "Nothing to repair.");
+    } else {
+        why = CORE_TEXT(
+            "core", "This plan changes no file. Run `seglens check` to see the remaining problems and their fixes.");
+    }
+    document_.line(session_.say(why));
 }
 
 std::optional<core::RepairPlan> PlanRun::forCopy(const core::RepairPlan& plan) const
@@ -214,8 +338,8 @@ std::string PlanRun::question(std::size_t steps) const
     });
     if (loses && outputDir_.empty()) {
         return session_.say(
-            steps == 0 ? core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost?"))
-                       : core::sentence(CORE_TEXT("core", "Give up what the plan lists as lost, and change %1?"), {files}));
+            steps == 0 ? core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists?"))
+                       : core::sentence(CORE_TEXT("core", "Accept the loss that the plan lists, and change %1?"), {files}));
     }
     return session_.say(core::sentence(outputDir_.empty() ? CORE_TEXT("core", "Change %1?")
                                                           : CORE_TEXT("core", "Copy to %2 and change %1 there?"),
@@ -265,8 +389,8 @@ void PlanRun::executeAll()
         }
     }
     if (!undoAll.empty()) {
-        document_.line(
-            session_.say(core::sentence(CORE_TEXT("core", "To revert all of it: %1"), {core::arg::name(undoAll)})));
+        document_.line(session_.say(
+            core::sentence(CORE_TEXT("core", "To revert all of these changes: %1"), {core::arg::name(undoAll)})));
     }
     if (listing) {
         document_.endRows();

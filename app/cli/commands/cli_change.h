@@ -14,6 +14,7 @@
 namespace core {
 class Case;
 struct PlanNotes;
+struct PlanSummary;
 } // namespace core
 
 namespace app {
@@ -62,11 +63,15 @@ public:
     void end();
 
 private:
+    /// Call it after the advice is printed, with the notes of the check before the plans.
+    void noteWhatStays(const std::vector<core::RepairPlan>& plans, const core::PlanSummary& summary,
+                       const core::PlanNotes& notes);
     /// Without the omissions of `explained` files.
     void show(core::RepairPlan plan, const std::string& dir, const std::set<std::string>& explained);
     /// Nothing if the plan itself is carried out.
     std::optional<core::RepairPlan> forCopy(const core::RepairPlan& plan) const;
     std::size_t steps() const;
+    void tellWhyNothingChanges();
     std::string question(std::size_t steps) const;
     bool mayExecute();
     void executeAll();
@@ -78,6 +83,16 @@ private:
     std::string backupRoot_;
     std::string outputDir_;
     std::vector<core::RepairPlan> plans_;
+    bool foundNoProblem_ = false; // in the check before the plans
+    bool hasAdvised_ = false;     // the text above the files says what stays wrong, and what helps
+
+    /// The worst problem, if the plans change nothing and no advice is given.
+    struct LeftProblem {
+        core::Text title;
+        core::Text reason; // introduces the title
+    };
+    std::optional<LeftProblem> left_;
+    std::vector<core::Text> repeatedOmissions_; // they add nothing to the advice or to `left_`
 };
 
 } // namespace app

@@ -1,20 +1,27 @@
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <utility>
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "core/base/escape.h"
+#include "core/base/shell_word.h"
 #include "core/case/case_evidence.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/health/dirs/disk_room.h"
+#include "core/io/path.h"
 #include "core/merge/log_dirs_writer.h"
 #include "core/merge/replica_collector.h"
+#include "core/report/inventory/inventory_report.h"
 #include "core/report/tables/account_json.h"
 #include "core/report/tables/answer_text.h"
 #include "core/report/tables/check_text.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/text/readable.h"
 #include "core/segment/open_input.h"
+#include "core/segment/without_topics.h"
 #include "core/steps/advise.h"
 
 namespace app {
@@ -42,7 +49,7 @@ std::optional<core::AssessOptions> assessOptionsOf(Session& session)
     return options;
 }
 
-/// One of a broker's disks can still be empty, and a log can tell why all are.
+/// One of a broker's disks can still be empty, a log can tell why all are, and a broker may have no topics.
 bool holdsNothing(const core::Case& subject)
 {
     return subject.evidence().empty() && std::ranges::all_of(subject.inputs(), [](const core::CaseInput& input) {
@@ -50,7 +57,11 @@ bool holdsNothing(const core::Case& subject)
                    return false;
                }
                const core::Result<core::LogDirListing> listing = core::listLogDir(*input.opened.directory);
-               return listing && listing.value().partitionDirs.empty();
+               if (!listing || !listing.value().partitionDirs.empty()) {
+                   return false;
+               }
+               const auto root = core::readRoot(*input.opened.directory);
+               return !root || !core::listsNoPartitions(*root.value());
            });
 }
 
@@ -120,11 +131,53 @@ private:
             .limit = showsIncidents() ? session_.arguments().limit : std::nullopt,
             .loader = loader(),
             .findingsListed = !showsIncidents(),
-            .say = say_};
+            .say = say_,
+            .inventoryCommand = result.coverage.partitions > 1 ? inventoryCommand() : "",
+            .diskUseOf = [&](std::size_t logDir) { return diskUseInBrief(logDir, result); }};
         writeLines(core::answerLines(result, layout));
         if (session_.arguments().verbose && !result.outlook.downgrade.empty()) {
             document_.line(say_(result.outlook.downgrade), core::Tone::Dim);
         }
+    }
+
+    /// Empty unless a log dir was given. Standard input cannot be read a second time.
+    std::string inventoryCommand() const
+    {
+        const std::vector<std::string>& paths = session_.arguments().paths;
+        const auto isLogDir = [](const core::CaseInput& input) {
+            return input.opened.what == core::Opened::What::LogDir;
+        };
+        if (std::ranges::none_of(case_.inputs(), isLogDir) || std::ranges::count(paths, "-") > 0) {
+            return {};
+        }
+        std::string command = "seglens info";
+        for (const std::string& path : paths) {
+            command += ' ' + core::shellPath(path);
+        }
+        return command;
+    }
+
+    std::vector<core::Text> diskUseInBrief(std::size_t logDir, const core::Assessment& result)
+    {
+        // A finding that quotes the free space has measured the disk, even that of a copy.
+        const auto all = [](const core::ReplicaInventory&) { return true; };
+        const auto hasMeasuredDisk = [logDir](const core::Finding& each) {
+            return each.logDir == logDir && core::isFullDiskProblem(each) && !each.has(core::Trait::Logged);
+        };
+        if (std::ranges::any_of(result.findings, hasMeasuredDisk)) {
+            const std::optional<core::DiskContents> disk = core::diskContentsOf(case_, logDir, session_.context());
+            if (disk) {
+                return core::inventoryInBrief(disk->use, core::topicTotals(disk->inventory, all));
+            }
+        }
+
+        const core::Result<core::Inventory> inventory = core::takeInventory(
+            case_.viewing({{logDir, std::nullopt}}), core::InventoryDepth::Sizes, session_.context());
+        if (!inventory) {
+            return {};
+        }
+        return core::inventoryInBrief(core::diskUseOf(inventory.value(), std::span(&logDir, 1)),
+                                      core::topicTotals(inventory.value(), all));
     }
 
     /// The Kafka version, if all brokers are known to have the same.
@@ -132,7 +185,7 @@ private:
     {
         std::set<std::string> names;
         for (const core::Broker& broker : case_.brokers()) {
-            if (broker.running) {
+            if (broker.wasRunning()) {
                 return {};
             }
             if (broker.inView) {
@@ -167,13 +220,40 @@ private:
         return core::assessAndAdvise(case_, options_, session_.context(), events);
     }
 
+    bool hasSeveralInputs() const { return session_.arguments().paths.size() > 1 + case_.evidence().paths.size(); }
+
+    /// Whether the input is a folder in which one log dir was found, such as a host's folder. The names in its findings
+    /// are relative to that log dir, and not to the folder.
+    static bool isFolderAboveOneLogDir(const core::CaseInput& input)
+    {
+        const core::Opened& opened = input.opened;
+        return opened.match == core::Opened::Match::Below && opened.logDirs == nullptr && opened.archive == nullptr &&
+               !input.paths.empty() && opened.directory->diskPath().has_value();
+    }
+
+    /// Returns the path of that log dir, beginning with the folder as the user typed it unless a link leads elsewhere.
+    static std::string pathOfLogDirBelow(const core::CaseInput& input)
+    {
+        const std::string& folder = input.paths.front();
+        const std::filesystem::path onDisk = input.opened.directory->diskPath().value_or(folder);
+        const std::filesystem::path below = onDisk.lexically_relative(core::realPath(folder).value_or(folder));
+        const bool isInFolder = !below.empty() && *below.begin() != "..";
+        return isInFolder ? (folder / below).string() : onDisk.string();
+    }
+
     core::FindingOrigin originOf(std::size_t index, const std::string& dir) const
     {
         const core::CaseInput& input = case_.inputs()[index];
-        return {session_.arguments().paths.size() > 1 + case_.evidence().paths.size() && case_.hasData()
-                    ? core::escapeName(input.paths.front())
-                    : "",
-                dir == input.opened.partitionDir ? "" : core::escapeName(dir)};
+        std::string path = hasSeveralInputs() && case_.hasData() ? input.paths.front() : "";
+        if (document_.isText() && !path.empty() && isFolderAboveOneLogDir(input)) {
+            path = pathOfLogDirBelow(input);
+        }
+        // Text shows a place as one path, which ends in the name of the finding's own file.
+        if (document_.isText() && input.opened.what == core::Opened::What::File && input.opened.archive == nullptr) {
+            const std::size_t slash = path.rfind('/');
+            path.resize(slash == std::string::npos ? 0 : slash);
+        }
+        return {core::escapeName(path), dir == input.opened.partitionDir ? "" : core::escapeName(dir)};
     }
 
     void list(const core::Finding& finding)
@@ -197,12 +277,15 @@ private:
         document_.members([&](core::JsonWriter& json) {
             json.member("unsettled", result.coverage.isComplete() && !result.verdict.complete);
             core::writeScanned(json.key("scanned"), result.scanned, seconds);
-            core::writeBrokers(json.key("brokers"), case_);
+            core::writeBrokers(json.key("brokers"), case_, result.sources);
             core::writeIncidents(json.key("incidents"), result, listed_);
             core::writeSteps(json.key("steps"), result.steps);
+            if (!result.requests.empty()) {
+                core::writeSteps(json.key("requests"), result.requests);
+            }
             writeAccounts(json.key("accounts"), result.accounts);
             if (isStreaming()) {
-                core::writeResultLogDirs(json.key("logDirs"), std::move(replicas_).finish());
+                core::writeResultLogDirs(json.key("logDirs"), std::move(replicas_).finish(result.sources));
             }
         });
         document_.member("settings", [&](core::JsonWriter& json) { writeSettings(json); });
@@ -226,7 +309,12 @@ private:
     {
         std::vector<std::string> lines;
         for (const core::CaseInput& input : case_.inputs()) {
-            lines.push_back(session_.say(input.opened.takenAs));
+            // Such a line names the log dir within its folder, and that name is usually the same on every host.
+            const core::Text& line = input.opened.takenAs;
+            const bool needsFolder =
+                document_.isText() && !line.empty() && hasSeveralInputs() && isFolderAboveOneLogDir(input);
+            const std::string folder = needsFolder ? core::escapeName(input.paths.front()) + ": " : "";
+            lines.push_back(folder + session_.say(line));
         }
         lines.push_back(session_.say(case_.takenAs()));
         std::erase(lines, "");

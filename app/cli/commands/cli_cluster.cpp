@@ -1,3 +1,6 @@
+// The command `report --from`, which merges the saved results of `check` on several brokers into one report on their
+// cluster. runAnyReport() chooses between that and the ordinary report.
+
 #include <algorithm>
 
 #include "app/cli/commands/cli_commands.h"
@@ -25,6 +28,7 @@ std::string mergedFileContent(Session& session, const core::ClusterReport& repor
         return core::jsonDocument("report",
                                   [&](core::DocumentWriter& document) { core::writeClusterReport(document, report); });
     }
+
     const core::ReportOptions options{.length = arguments.reportLength == "short" ? core::ReportLength::Short
                                                                                   : core::ReportLength::Standard,
                                       .ticket = arguments.ticket,
@@ -41,16 +45,21 @@ std::string mergedFileContent(Session& session, const core::ClusterReport& repor
 core::Text mergeUsageProblem(const Arguments& arguments)
 {
     const std::string& file = arguments.reportFile;
-    if (!(arguments.depth + arguments.release + arguments.now + arguments.payload).empty() ||
-        !arguments.config.empty() || !arguments.configFiles.empty() || arguments.start != "auto") {
-        return core::sentence(
-            CORE_TEXT("core", "--from merges finished results: options that affect the check must be given to check"));
+    const bool hasCheckOptions = !arguments.depth.empty() || !arguments.release.empty() || !arguments.now.empty() ||
+                                 !arguments.payload.empty() || !arguments.source.empty() || !arguments.config.empty() ||
+                                 !arguments.configFiles.empty() || arguments.start != "auto";
+    if (hasCheckOptions) {
+        return core::sentence(CORE_TEXT(
+            "core",
+            "--from only merges existing results; pass options that affect the check to seglens check instead"));
     }
     if (!arguments.backup.empty()) {
         return core::sentence(CORE_TEXT("core", "--from cannot be combined with --backup"));
     }
+
     const bool isPage = isHtmlName(file) || file.ends_with(".md");
-    if (!isPage && !(arguments.reportLength + arguments.ticket + arguments.note).empty()) {
+    const bool hasPageOptions = !arguments.reportLength.empty() || !arguments.ticket.empty() || !arguments.note.empty();
+    if (!isPage && hasPageOptions) {
         return core::sentence(CORE_TEXT(
             "core", "with --from, the options --length, --ticket and --note need --output with a .html or .md file"));
     }
@@ -58,9 +67,11 @@ core::Text mergeUsageProblem(const Arguments& arguments)
         return core::sentence(CORE_TEXT("core", "--output expects a file that ends in .html, .md or .json, not %1"),
                               {core::arg::path(file)});
     }
+
     const auto isOutput = [&file](const std::string& path) { return core::isSameFile(path, file); };
     return std::ranges::any_of(arguments.paths, isOutput)
-               ? core::sentence(CORE_TEXT("core", "--output: %1 is one of the results"), {core::arg::path(file)})
+               ? core::sentence(CORE_TEXT("core", "--output: %1 is one of the result files being merged"),
+                                {core::arg::path(file)})
                : core::Text();
 }
 
@@ -71,16 +82,21 @@ void runClusterReport(Session& session)
         session.failUsage(session.say(problem));
         return;
     }
+
     const core::Result<core::ClusterReport> merged =
         core::mergeResults(arguments.paths, core::openSavedText, session.context());
     if (!merged) {
         session.fail(merged.error());
         return;
     }
+
+    // The merged answer is always printed. The file of --output comes in addition.
     const core::ClusterReport& report = merged.value();
     core::writeClusterReport(session.document(), report, session.streams().columns, session.wording(core::readable));
     const core::Verdict& verdict = report.assessment.verdict;
+    // `complete` is false if something was not checked, such as a host whose result could not be read.
     session.setResult(verdict.problem.severity || !verdict.complete ? kExitFindings : kExitDone);
+
     if (!arguments.reportFile.empty()) {
         const std::string shown = core::escapeName(arguments.reportFile);
         if (const core::Status written = core::writeUserFile(arguments.reportFile, mergedFileContent(session, report));

@@ -1,3 +1,11 @@
+// The command `explain WHAT [PATH]`. WHAT is tried, in this order, as:
+//
+// 1. pasted lines of a server log,
+// 2. an entry of the manual, such as a term, a finding id, a file name or a setting,
+// 3. a log file, or "-" for standard input. Further log files may follow.
+//
+// With a PATH, the answer also says whether the files there confirm it, or which value the setting has there.
+
 #include <filesystem>
 
 #include "app/cli/commands/cli_commands.h"
@@ -28,7 +36,9 @@ public:
         , others_(session.arguments().paths)
         , what_(others_.empty() ? "README" : others_.front())
     {
-        others_.erase(others_.begin(), others_.begin() + (others_.empty() ? 0 : 1));
+        if (!others_.empty()) {
+            others_.erase(others_.begin());
+        }
     }
 
     void run()
@@ -41,6 +51,7 @@ public:
         if (recognised && !path_.empty()) {
             checkPath();
         }
+
         document_.member("recognised", [&](core::JsonWriter& json) { json.value(recognised); });
         writeEntries();
         writeSettings();
@@ -52,20 +63,29 @@ public:
     }
 
 private:
-    /// Also one that does not exist, so that a mistyped path is not taken for an unknown message.
+    /// "server.log", "server.log.gz", or a rotated one such as "server.log.2024-05-01-13".
+    static bool isLogFileName(const std::string& text)
+    {
+        constexpr std::string_view kSuffix = ".log";
+        const std::size_t suffix = text.rfind(kSuffix);
+        if (suffix == std::string::npos) {
+            return false;
+        }
+        const std::string rest = text.substr(suffix + kSuffix.size());
+        return rest.empty() || rest == ".gz" || rest.find_first_of("0123456789") == 1;
+    }
+
+    /// Also true for a path that does not exist, so that a mistyped one is not taken for an unknown message.
     bool isPath(const std::string& text) const
     {
         const std::filesystem::path path(text);
-        const std::size_t suffix = text.rfind(".log");
-        const std::string rest = suffix == std::string::npos ? "x" : text.substr(suffix + 4);
-        const bool logName = rest.empty() || rest == ".gz" || rest.find_first_of("0123456789") == 1;
         const bool looksLikeOne = text.find_first_of(" \n") == std::string::npos &&
-                                  (logName || text.ends_with(".out") || path.is_absolute() ||
+                                  (isLogFileName(text) || text.ends_with(".out") || path.is_absolute() ||
                                    core::isOfKind(path.parent_path(), core::PathKind::Directory));
         return looksLikeOne || core::statusOf(text);
     }
 
-    /// False after a failure.
+    /// Reads WHAT as a log, and also those of the other operands that are logs. False after a failure.
     bool readLogs()
     {
         const core::RunContext& context = session_.context();
@@ -75,28 +95,33 @@ private:
             session_.fail(first.error());
             return false;
         }
+
         const core::OpenChoices choices{.open = [this](const std::string& path) { return openOnce(session_, path); }};
         logs_ = core::sortPaths(others_, choices, context, std::move(logs_)).evidence;
         std::erase_if(others_, [this](const std::string& path) { return std::ranges::count(logs_.paths, path) > 0; });
+
         // What could be read is still explained.
         std::ranges::for_each(logs_.unread, [this](const core::Error& error) { session_.fail(error); });
         matches_ = core::matchesOf(logs_.logs);
         return true;
     }
 
-    /// False after a failure.
+    /// Finds out what WHAT is, and which operand is the PATH. False after a failure.
     bool recognise()
     {
-        matches_ = core::scanPastedText(what_, true);
+        matches_ = core::scanPastedText(what_, /*withUnknown=*/true);
         if (matches_.empty() && what_ != "-") {
             entries_ = manual_.find(what_);
         }
-        if (matches_.empty() && (what_ == "-" || (entries_.empty() && isPath(what_))) && !readLogs()) {
+        // The manual comes first, so the name of a Kafka file gets its entry even if such a file exists here.
+        const bool namesLog = matches_.empty() && (what_ == "-" || (entries_.empty() && isPath(what_)));
+        if (namesLog && !readLogs()) {
             return false;
         }
+
         if (others_.size() > 1) {
-            session_.failUsage(CORE_TEXT(
-                "core", "explain takes WHAT or log files, and at most one PATH; put a log line or a term in quotes"));
+            session_.failUsage(CORE_TEXT("core", "explain takes either WHAT or log files, plus at most one PATH; put "
+                                                 "quotes around a log line or a term"));
             return false;
         }
         path_ = others_.empty() ? "" : others_.front();
@@ -111,6 +136,8 @@ private:
             return;
         }
         const core::Case subject = openCase(session_, {{{path->opened, {path_}}}, logs_}, *given_);
+
+        // For a setting, the answer is its value in these files.
         if (const std::vector<std::string> names = core::settingNamesOf(entries_); !names.empty()) {
             const auto found = core::lookUpSettings(names, subject);
             if (found) {
@@ -120,15 +147,18 @@ private:
             }
             return;
         }
+
+        // Log messages have their diagnoses already. A finding id or a file name gets one here.
         if (const core::CheckInfo* const check = core::findCheck(what_)) {
             diagnoses_.push_back({.wanted = core::FindingSet{.ids = check->id}});
         } else if (const core::LogPlace place = core::placeOfPath(what_); matches_.empty() && !place.file.empty()) {
             diagnoses_.push_back({.place = place});
         } else if (matches_.empty()) {
-            session_.note(
-                CORE_TEXT("core", "PATH is only checked for a log message, a finding id, a file name or a setting"));
+            session_.note(CORE_TEXT(
+                "core", "PATH is checked only when explaining a log message, a finding id, a file name or a setting"));
             return;
         }
+
         diskPath_ = path->opened.directory->diskPath();
         const auto checked = core::diagnose(diagnoses_, subject, session_.context());
         if (checked) {
@@ -142,9 +172,11 @@ private:
     {
         const std::string text = core::terminalText(markdown);
         for (const std::string_view line : core::piecesOf(text, "\n")) {
-            const bool heading = line.starts_with('#');
-            document_.line(line.substr(heading ? line.find(' ') + 1 : 0),
-                           heading ? core::Tone::Strong : core::Tone::Plain);
+            if (line.starts_with('#')) {
+                document_.line(line.substr(line.find(' ') + 1), core::Tone::Strong);
+            } else {
+                document_.line(line, core::Tone::Plain);
+            }
         }
     }
 
@@ -183,10 +215,12 @@ private:
         if (!diskPath_ || diagnosis.state != core::Diagnosis::State::Confirmed) {
             return {};
         }
+        // The findings are sorted with the worst first, and a confirmed diagnosis has at least one.
         const core::Finding& finding = diagnosis.findings.front();
         if (!finding.repair.automatic || !finding.repair.loses.empty()) {
             return {};
         }
+
         core::RepairRequest request;
         request.verb = core::RepairRequest::Verb::Findings;
         request.ids = {finding.id};
@@ -247,8 +281,10 @@ private:
         const auto nameOrNull = [](const std::string& name) {
             return name.empty() ? std::nullopt : std::optional(core::escapeName(name));
         };
+
         document_.beginRows("places");
         for (const core::Diagnosis& each : diagnoses_) {
+            // The diagnosis of a log message has been printed with the message.
             if (each.message == nullptr) {
                 print(core::diagnosisMarkdown(each, say_) + repairHint(each));
             }
@@ -258,6 +294,9 @@ private:
                 json.member("file", nameOrNull(each.place.file));
                 json.member("state", core::diagnosisStateName(each.state));
                 json.member("otherProblems", each.otherProblems);
+                if (!each.requests.empty()) {
+                    core::writeSteps(json.key("requests"), each.requests);
+                }
                 json.key("findings").beginArray();
                 for (const core::Finding& finding : each.findings) {
                     json.beginObject();
@@ -277,17 +316,19 @@ private:
         if (!logs_.logs.empty()) {
             std::int64_t lines = 0;
             std::ranges::for_each(logs_.logs, [&](const core::LogDigest& log) { lines += log.end.line; });
-            document_.line(session_.say(
-                core::sentence(CORE_TEXT("core", "The log's lines are not recognised: none is a known message (lines "
-                                                 "read: %1). That does not show that the broker is healthy."),
-                               {core::arg::count(lines)})));
+            document_.line(
+                session_.say(core::sentence(CORE_TEXT("core", "This server log contains no known messages (lines read: "
+                                                              "%1). That does not mean that the broker is healthy."),
+                                            {core::arg::count(lines)})));
             return;
         }
+
         document_.line(session_.say(core::sentence(CORE_TEXT(
             "core", "This text is not recognised as a known message, a log file or an entry of the manual."))));
         const std::vector<core::ManualEntry> hits = manual_.search(what_);
         if (!hits.empty()) {
-            document_.line(session_.say(core::sentence(CORE_TEXT("core", "These sections contain its words:"))));
+            document_.line(session_.say(
+                core::sentence(CORE_TEXT("core", "These sections of the manual contain the same words:"))));
         }
         for (std::size_t i = 0; i < std::min(hits.size(), kMaxHits); ++i) {
             document_.line("  " + session_.withLanguage("seglens explain " + hits[i].link));
@@ -297,12 +338,13 @@ private:
     Session& session_;
     core::DocumentWriter& document_;
     std::vector<std::string> others_; // the operands after the first
-    std::string what_;
+    std::string what_;                // without operands, the manual's first page
     std::string path_;
+    // Unlike session_.say(), this adds no --lang to the commands in a text.
     const Wording say_ = wordingOf(session_.speaksChinese() ? "zh_CN" : "en"); // the manual's commands are examples
     core::Manual manual_{say_, session_.speaksChinese()};
     std::optional<core::StartOptions> given_;
-    std::optional<std::string> diskPath_;
+    std::optional<std::string> diskPath_; // of PATH; nothing for an archive, which cannot be repaired
     core::CaseEvidence logs_;
     std::vector<core::ManualEntry> entries_;
     std::vector<core::LogMatch> matches_;

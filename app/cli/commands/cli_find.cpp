@@ -138,8 +138,8 @@ private:
         const bool reaches = wanted.offset ? *wanted.offset < local : result.truth && result.truth->offset == local;
         if (reaches && start < local && core::isTiered(case_.settingsOf(target.partition))) {
             unsearched_.push_back(
-                core::sentence(CORE_TEXT("core", "Offsets %1 to %2 of %3 are only in tiered storage, where the broker "
-                                                 "also looks. This result covers the local segments."),
+                core::sentence(CORE_TEXT("core", "Offsets %1 to %2 of %3 exist only in tiered storage, which the "
+                                                 "broker also searches. This result covers only the local segments."),
                                {core::arg::offset(start.value), core::arg::offset(local.value - 1),
                                 core::arg::path(target.partition.dir)}));
         }

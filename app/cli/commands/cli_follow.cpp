@@ -1,3 +1,8 @@
+// The command `follow`, which polls one partition and prints its new batches as they are written, like `tail -f`.
+// LogFollower does the reading. Each poll yields events: a batch becomes a row, and anything else, such as a roll or a
+// deleted segment, becomes a line of text. The run ends at --limit, on an interrupt or an error, or when the output is
+// closed. The session has the arguments, and its document is the output, as text or as JSON.
+
 #include <chrono>
 #include <condition_variable>
 #include <limits>
@@ -21,7 +26,7 @@ public:
         , row_(format_.newRow())
         , follower_(partition,
                     session.arguments().from ? std::optional(core::Offset{*session.arguments().from}) : std::nullopt)
-        , left_(session.arguments().limit.value_or(~std::uint64_t{0}))
+        , left_(session.arguments().limit.value_or(std::numeric_limits<std::uint64_t>::max()))
     {
         constexpr std::int64_t kGrowth = 1'000'000; // keeps the columns aligned for a while
         core::fitBatchRows(format_, std::numeric_limits<std::int32_t>::max(),
@@ -34,6 +39,7 @@ public:
         std::string heading;
         format_.appendHeading(heading);
         session_.document().rows(heading);
+
         while (!isDone() && !session_.streams().outClosed()) {
             const core::Status status =
                 follower_.poll({.stop = stop_.get_token()}, [this](const core::FollowEvent& event) { print(event); });
@@ -42,6 +48,8 @@ public:
                 session_.fail(status.error());
                 return;
             }
+
+            // Nothing notifies this variable. Waiting on it is a sleep that a stop request ends at once.
             std::mutex mutex;
             std::unique_lock lock(mutex);
             std::condition_variable_any().wait_for(lock, stop_.get_token(),
@@ -69,6 +77,7 @@ private:
             const bool routine = event.kind == Kind::Roll || event.kind == Kind::Deleted;
             document.line(session_.wording(core::readable)(event.message),
                           routine ? core::Tone::Strong : core::Tone::Warning);
+            // The document prints the line above as text, or this object as JSON.
             document.object([&](core::JsonWriter& json) {
                 json.member("event", core::followEventName(event.kind));
                 json.member("segment", event.segment.value);
@@ -85,8 +94,8 @@ private:
     core::RowFormat format_;
     core::Row row_;
     core::LogFollower follower_;
-    std::uint64_t left_;
-    std::stop_source stop_;
+    std::uint64_t left_;    // the batches that --limit still allows
+    std::stop_source stop_; // ends a poll, on an interrupt or at the limit
 };
 
 } // namespace
@@ -96,7 +105,7 @@ void runFollow(Session& session)
     std::vector<core::PartitionDir> partitions;
     forEachTarget(session, true, [&](const Target& target) {
         partitions.push_back(target.partition);
-        return partitions.size() < 2;
+        return partitions.size() < 2; // a second one is enough to refuse
     });
     if (session.failed()) {
         return;
@@ -106,6 +115,7 @@ void runFollow(Session& session)
             CORE_TEXT("core", "follow expects one partition directory on disk, such as /var/lib/kafka/orders-0"));
         return;
     }
+
     session.document().beginRows("rows");
     FollowRun(session, partitions.front()).run();
     session.document().endRows();

@@ -1,4 +1,8 @@
 // The commands groups and txns, which relate partitions to the internal topics beside them.
+// `groups` lists the committed offsets from __consumer_offsets, and `txns` the open transactions. Both first sort the
+// given paths by cluster. ClusterFiles::selected has the partitions that the user named, and `logDirs` the whole log
+// dirs around them, in which the internal topics are looked for. Its `now` is --now, or else the latest time in those
+// partitions. session.print() writes the text for people, and document().object() the JSON.
 
 #include <algorithm>
 #include <set>
@@ -17,7 +21,7 @@ namespace {
 
 using core::ClusterFiles;
 
-/// By cluster id. Empty after a failure.
+/// Sorts the given partitions and their log dirs by cluster id. Empty after a failure.
 std::map<std::string, ClusterFiles> clustersOf(Session& session)
 {
     std::map<std::string, ClusterFiles> clusters;
@@ -61,16 +65,18 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
     if (session.mustEnd()) {
         return;
     }
+
+    // The sources are the partitions of __consumer_offsets that were read.
     const auto isBroken = [](const auto& source) { return !source.second.intact; };
     if (const auto count = std::ranges::count_if(table.sources, isBroken); count > 0) {
         session.note(
-            count == 1 ? CORE_TEXT("core", "%1 is corrupt, unreadable, lacks its .log files or has too many "
-                                           "groups: offsets may be missing or outdated")
-                       : CORE_TEXT("core", "%2 partitions, the first being %1, are corrupt, unreadable, lack "
-                                           "their .log files or have too many groups: offsets may be missing "
-                                           "or outdated"),
+            count == 1 ? CORE_TEXT("core", "offsets may be missing or outdated, because %1 is corrupt or unreadable, "
+                                           "lacks its .log files, or has too many groups")
+                       : CORE_TEXT("core", "offsets may be missing or outdated, because %2 partitions (including %1) "
+                                           "are corrupt or unreadable, lack their .log files, or have too many groups"),
             {core::arg::name(std::ranges::find_if(table.sources, isBroken)->first.shown()), core::arg::count(count)});
     }
+
     const std::vector<core::GroupRow> rows =
         core::groupRows(table, replicas, files.selected, query, query.untilTime.value_or(files.now));
     if (!session.document().isText()) {
@@ -80,8 +86,11 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
         return;
     }
     printGroups(session, rows, table);
+
+    // A group is stored only in the partition of its coordinator, which may be on a broker that was not given.
     const core::ClusterTopic* const topic = replicas.metadataOf(core::kOffsetsTopic);
     const std::size_t here = replicas.partitionsOf(core::kOffsetsTopic).size();
+    // Without a metadata log (`topic` is null), the number of partitions is unknown.
     if (!table.sources.empty() && (topic == nullptr || here < topic->partitions.size())) {
         session.print(
             CORE_TEXT("core", "Partitions of __consumer_offsets here: %1. Other brokers may hold more groups."),
@@ -92,6 +101,7 @@ void listGroups(Session& session, const ClusterFiles& files, const core::GroupQu
 void listTransactions(Session& session, const ClusterFiles& files)
 {
     bool intact = true;
+    // `whole` is false if the partition could not be read completely. Its bytes advance the progress display.
     const auto visited = [&](const core::PartitionKey& key, std::uint64_t bytes, bool whole) {
         if (!whole && !session.mustEnd()) {
             intact = false;
@@ -106,9 +116,11 @@ void listTransactions(Session& session, const ClusterFiles& files)
     if (session.mustEnd()) {
         return;
     }
+
     for (const core::TransactionRow& row : rows) {
         session.document().object([&row](core::JsonWriter& json) { core::writeTransactionRow(json, row); });
     }
+    // After a failure, an empty list must not be presented as "no open transactions".
     if (!rows.empty() || !session.failed()) {
         session.print(core::transactionsAnswer(rows, files.broker.settings.release, intact));
     }

@@ -2,11 +2,13 @@
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/frame/cli_account.h"
+#include "app/cli/frame/cli_start_options.h"
 #include "app/cli/frame/cli_targets.h"
 #include "core/base/escape.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/offsets/account_text.h"
+#include "core/report/inventory/inventory_report.h"
 #include "core/report/sheets/info_sheet.h"
 #include "core/report/tables/account_json.h"
 
@@ -16,6 +18,9 @@ namespace {
 
 using core::JsonWriter;
 using core::Opened;
+
+/// With more, a log dir lists its partitions only on request.
+constexpr std::size_t kFewPartitions = 20;
 
 class InfoRun {
 public:
@@ -41,6 +46,15 @@ public:
     }
 
 private:
+    /// Null if the command was stopped.
+    const core::Inventory* inventory()
+    {
+        if (!inventory_) {
+            inventory_ = core::takeInventory(case_.get(), core::InventoryDepth::Ends, session_.context());
+        }
+        return *inventory_ ? &inventory_->value() : nullptr;
+    }
+
     void show(const OpenedPath& path)
     {
         if (path.opened.logDirs == nullptr) {
@@ -85,6 +99,17 @@ private:
             session_.fail(listing.error());
             return;
         }
+        const core::Inventory* const all = inventory();
+        if (all == nullptr) {
+            return;
+        }
+        // An empty folder is not in the case, and must not get the figures of another log dir.
+        const bool isInCase = !listing.value().partitionDirs.empty() || root->known;
+        const std::size_t logDir = isInCase ? case_.get().indexOf(path.opened.directory.get()) : all->logDirs.size();
+        const core::DiskUse disk = core::diskUseOf(*all, std::span(&logDir, 1));
+        const std::vector<core::TopicTotal> topics =
+            core::topicTotals(*all, [logDir](const core::ReplicaInventory& each) { return each.logDir == logDir; });
+
         document_.object([&](JsonWriter& json) {
             json.member("what", "log-dir");
             writePath(json, path);
@@ -98,12 +123,30 @@ private:
                 json.value(core::escapeName(dir));
             }
             json.endArray();
+            core::writeInventory(json, disk, topics);
         });
+        if (!topics.empty()) {
+            session_.print(core::inventorySheet(disk, topics));
+            document_.line();
+        }
         session_.print(core::logDirSheet(member.empty() ? path.shown : core::joinPath(path.shown, member), *root,
                                          listing.value()));
+
+        const std::vector<std::string>& dirs = listing.value().partitionDirs;
+        if (document_.isText() && !session_.arguments().verbose && dirs.size() > kFewPartitions) {
+            std::ranges::for_each(all->errors, [this](const core::Error& error) { session_.fail(error); });
+            session_.print(CORE_TEXT("core", "Add --verbose to list the partitions."), {}, core::Tone::Dim);
+            return;
+        }
+        showPartitionsOf(path, member, dirs, root);
+    }
+
+    void showPartitionsOf(const OpenedPath& path, const std::string& member, const std::vector<std::string>& dirs,
+                          const std::shared_ptr<const core::RootState>& root)
+    {
         document_.flush(); // the table can take seconds
         core::Sheet list{.tables = {core::partitionList()}};
-        for (const std::string& dir : listing.value().partitionDirs) {
+        for (const std::string& dir : dirs) {
             if (session_.mustEnd()) {
                 return;
             }
@@ -138,7 +181,12 @@ private:
         }
         writeObject(path, info, {}, &account);
         core::Sheet sheet = core::partitionSheet(path.shown, info);
-        sheet.explanation.insert(sheet.explanation.begin(), core::sumSentence(account));
+        // A segment that was sent on its own does not show what became of the offsets below it.
+        const core::PartitionDir& files = partition.value();
+        const bool isLoneSegment = files.segments.size() == 1 && !files.root->known && !files.leaderEpochs;
+        if (!isLoneSegment || account.count(core::OffsetState::Deleted) == 0) {
+            sheet.explanation.insert(sheet.explanation.begin(), core::sumSentence(account));
+        }
         session_.print(std::move(sheet));
     }
 
@@ -204,6 +252,7 @@ private:
     Session& session_;
     core::DocumentWriter& document_;
     LazyCase case_{session_};
+    std::optional<core::Result<core::Inventory>> inventory_;
     bool manyPaths_;
     bool first_ = true;
 };

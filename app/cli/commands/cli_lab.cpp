@@ -1,3 +1,12 @@
+// The command `lab`, which runs commands against a simulated broker in memory (core/lab). They come from one of:
+//
+// - a lesson or a script, given by name, as a file or on standard input (play),
+// - an exercise, whose faulty files are made without showing how (handOut),
+// - a person at a terminal (converse).
+//
+// --copy starts from a real partition, --handout writes a page instead of printing, and --output saves the lab's files
+// at the end.
+
 #include <array>
 #include <fmt/format.h>
 
@@ -27,6 +36,7 @@ namespace {
 /// The topic's settings, with the lab's own Kafka version.
 core::Settings settingsForLab(const core::PartitionDir& partition)
 {
+    // Marking the version as given keeps the case from deriving one from the files.
     const core::StartOptions given{.settings = {.releaseSource = core::SettingSource::Given}};
     const core::Case subject = core::openCase({.inputs = {{{.directory = partition.directory}}}}, given, {}, {});
     return subject.brokerOf(partition).settingsOf(partition);
@@ -52,21 +62,17 @@ public:
             listLessons();
             return;
         }
-        if ((!arguments_.copyOf.empty() && !copyPartition()) ||
-            (!output.empty() && !succeeded(core::mayWriteDirectory(output)))) {
+
+        if (!arguments_.copyOf.empty() && !copyPartition()) {
             return;
         }
+        if (!output.empty() && !succeeded(core::mayWriteDirectory(output))) {
+            return;
+        }
+
         document_.beginRows("commands");
         if (arguments_.exercise) {
-            const core::Lesson exercise = core::exerciseLesson(*arguments_.exercise, arguments_.reportLanguage);
-            if (arguments_.answer) {
-                const core::Lab empty = lab_;
-                play(exercise);
-                lab_ = empty; // --output is to have the fault, not its repair
-                makeFiles(exercise);
-            } else if (arguments_.handout.empty() || (writeHandout(exercise) && !output.empty())) {
-                handOut(exercise);
-            }
+            runExercise(core::exerciseLesson(*arguments_.exercise, arguments_.reportLanguage));
         } else if (!arguments_.paths.empty() && arguments_.paths.front() != "-") {
             play(core::loadLesson(arguments_.paths.front(), arguments_.reportLanguage));
         } else if (session_.streams().inIsTerminal && arguments_.handout.empty()) {
@@ -75,14 +81,16 @@ public:
             play(readInput());
         }
         document_.endRows();
+
         if (!output.empty() && !session_.failed() && succeeded(lab_.save(output))) {
-            document_.line(
-                say(CORE_TEXT("core", "Wrote %1. Each log dir has its topic settings in %2, for --config-file."),
-                    {core::arg::path(output), core::arg::name(core::kLabTopicsFile)}));
+            document_.line(say(CORE_TEXT("core", "Wrote %1. The topic settings of each log directory are in its %2, "
+                                                 "which you can pass to --config-file."),
+                               {core::arg::path(output), core::arg::name(core::kLabTopicsFile)}));
         }
     }
 
 private:
+    /// What is printed of a command: nothing, its replies, or also the command itself.
     enum class Echo : std::uint8_t { Nothing, Replies, All };
 
     std::string say(const char* english, core::TextArgs args = {}) const
@@ -90,35 +98,45 @@ private:
         return session_.say(core::sentence(english, std::move(args)));
     }
 
+    /// Null if the arguments are usable.
     const char* wrongUsage() const
     {
         if (arguments_.paths.size() > 1) {
-            return "lab takes one FILE";
+            return CORE_TEXT("core", "lab takes one FILE");
         }
         if (!arguments_.handout.empty() && !arguments_.handout.ends_with(".html")) {
-            return "--handout expects a name that ends in .html";
+            return CORE_TEXT("core", "--handout expects a name that ends in .html");
         }
         if (arguments_.noAnswers && arguments_.handout.empty()) {
-            return "--no-answers requires --handout HTML";
+            return CORE_TEXT("core", "--no-answers requires --handout HTML");
         }
         if (!arguments_.exercise) {
-            return arguments_.answer ? "--answer requires --exercise N" : nullptr;
+            return arguments_.answer ? CORE_TEXT("core", "--answer requires --exercise N") : nullptr;
         }
         if (!arguments_.paths.empty() || !arguments_.copyOf.empty()) {
-            return "--exercise cannot be combined with FILE or --copy";
+            return CORE_TEXT("core", "--exercise cannot be combined with FILE or --copy");
         }
-        return arguments_.outputDir.empty() && !arguments_.answer && arguments_.handout.empty()
-                   ? "--exercise requires --output DIR for its files, or --answer"
-                   : nullptr;
+        if (arguments_.outputDir.empty() && !arguments_.answer && arguments_.handout.empty()) {
+            return CORE_TEXT("core", "--exercise requires --output DIR for its files, or --answer");
+        }
+        return nullptr;
     }
 
-    /// Of a lesson or an exercise, in the language of this run.
+    /// The command line for a lesson ("3") or an exercise ("exercise:3"), in the language of this run.
     core::TextArgs commandFor(const std::string& name, const char* options = "") const
     {
         const std::string number = name.substr(name.find(':') + 1);
-        return {core::arg::name(fmt::format("seglens lab {}{}{}{}", number == name ? "" : "--exercise ", number,
-                                            number == name || *options != 0 ? options : " --output exercise-" + number,
-                                            session_.speaksChinese() ? " --lang zh_CN" : ""))};
+        const bool isExercise = number != name;
+        std::string command = isExercise ? "seglens lab --exercise " : "seglens lab ";
+        command += number;
+        command += options;
+        if (isExercise && *options == '\0') { // an exercise does not run without an option
+            command += " --output exercise-" + number;
+        }
+        if (session_.speaksChinese()) {
+            command += " --lang zh_CN";
+        }
+        return {core::arg::name(command)};
     }
 
     void listLessons()
@@ -140,6 +158,21 @@ private:
         document_.line(say(CORE_TEXT("core", "To get an exercise: %1"), commandFor("exercise:1")));
     }
 
+    void runExercise(const core::Lesson& exercise)
+    {
+        if (arguments_.answer) {
+            // The exercise is played through its repair, and then its first step is run again on the empty lab.
+            const core::Lab empty = lab_;
+            play(exercise);
+            lab_ = empty; // --output is to have the fault, not its repair
+            makeFiles(exercise);
+        } else if (arguments_.handout.empty() || (writeHandout(exercise) && !arguments_.outputDir.empty())) {
+            // As in play(), a handout replaces the printed text, unless --output needs the files too.
+            handOut(exercise);
+        }
+    }
+
+    /// The first step of an exercise makes its files and their fault.
     void makeFiles(const core::Lesson& exercise)
     {
         for (const core::LessonCommand& command : exercise.steps.front().commands) {
@@ -169,6 +202,7 @@ private:
         return true;
     }
 
+    /// Reports a failure. A malformed script or command is the user's mistake, and so a usage error.
     template <class T>
     bool succeeded(const core::Result<T>& result)
     {
@@ -187,13 +221,15 @@ private:
             return false;
         }
         if (path->opened.partitionDir.empty()) {
-            session_.failUsage("--copy expects a partition directory");
+            session_.failUsage(CORE_TEXT("core", "--copy expects a partition directory"));
             return false;
         }
         if (const std::string& output = arguments_.outputDir; !output.empty() && core::liesIn(output, path->opened)) {
-            session_.failUsage("--output: " + core::escapeName(output) + " is inside the directory being copied");
+            session_.failUsage(CORE_TEXT("core", "--output: %1 is inside the directory being copied"),
+                               {core::arg::path(output)});
             return false;
         }
+
         const auto root = core::readRoot(*path->opened.directory);
         const auto partition =
             root ? core::glancePartition(path->opened.directory, path->opened.partitionDir, root.value())
@@ -210,6 +246,7 @@ private:
     {
         std::string text;
         std::array<char, 4096> block = {};
+        // Reading stops just above the limit, so that parseLesson() reports it.
         for (std::int64_t got = -1; got != 0 && text.size() <= core::kMaxLabTextBytes;) {
             got = core::sys::read(session_.streams().in, std::as_writable_bytes(std::span(block)));
             if (got < 0) {
@@ -229,6 +266,8 @@ private:
             if (!line || line == "exit" || line == "quit") {
                 return;
             }
+
+            // A command that fails must leave the lab as it was.
             const core::Lab before = lab_;
             if (const core::Status status = execute("stdin", {number, *line}, Echo::Replies); !status) {
                 session_.note(session_.say(status.error().message()));
@@ -288,25 +327,26 @@ private:
     void printFile(const core::DiagramFile& file, const std::string& title, const std::string& lead,
                    const core::Text& state = {})
     {
-        document_.line(
-            fmt::format("{}{}  {}{}{}", lead, core::escapeName(title),
-                        file.size ? say("%1", {core::arg::fileSize(*file.size)}) : say(CORE_TEXT("core", "removed")),
-                        state.empty() ? "" : "  ", session_.say(state)));
+        const std::string size =
+            file.size ? say("%1", {core::arg::fileSize(*file.size)}) : say(CORE_TEXT("core", "removed"));
+        document_.line(fmt::format("{}{}  {}{}{}", lead, core::escapeName(title), size, state.empty() ? "" : "  ",
+                                   session_.say(state)));
     }
 
     void printCells(std::span<const core::DiagramCell> cells)
     {
+        constexpr char kUnbreakableSpace = '\1'; // keeps a box on one line while the text is wrapped
         std::string text;
         for (const core::DiagramCell& cell : cells) {
             std::string box = cell.label;
             for (const core::Text& part : {cell.detail, cell.note}) {
                 box += part.empty() ? "" : " " + session_.say(part);
             }
-            std::ranges::replace(box, ' ', '\1'); // keeps a box on one line
+            std::ranges::replace(box, ' ', kUnbreakableSpace);
             text += "[" + box + "] ";
         }
         for (std::string& line : text.empty() ? std::vector<std::string>() : core::wrapped(text, 100, "      ", 6)) {
-            std::ranges::replace(line, '\1', ' ');
+            std::ranges::replace(line, kUnbreakableSpace, ' ');
             document_.line(line);
         }
     }
@@ -322,9 +362,13 @@ private:
                                   [this](const std::string& line) { document_.line("  " + line); });
             document_.line();
         }
-        if (!excerpts.empty()) {
-            return;
+        if (excerpts.empty()) {
+            printDiagram(before, withLookup);
         }
+    }
+
+    void printDiagram(const core::Lab& before, bool withLookup)
+    {
         const auto marks = withLookup ? core::DiagramMarks::WithLookup : core::DiagramMarks::Usual;
         for (const core::DiagramReplica& replica : core::labDiagram(before, lab_, marks).replicas) {
             document_.line("  " + core::escapeName(replica.dir) + "/" +
@@ -351,44 +395,71 @@ private:
             return;
         }
         const core::Lesson& lesson = loaded.value();
+
+        // A handout replaces the printed lesson, unless --output needs the lesson's files too.
         if (!arguments_.handout.empty() && (!writeHandout(lesson) || arguments_.outputDir.empty())) {
             return;
         }
+
         print(lesson.title, core::Tone::Strong);
         print(lesson.summary);
         for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-            const core::LessonStep& step = lesson.steps[i];
-            const std::span<const core::LessonCommand> commands = step.commands;
-            print(step.title.empty() ? "" : fmt::format("{}. {}", i + 1, step.title), core::Tone::Strong);
-            print(step.introduction);
-            if (!executeAll(lesson, i, commands.first(step.prepared))) {
+            if (!playStep(lesson, i)) {
                 return;
             }
-            ask(step);
-            if (!executeAll(lesson, i, commands.subspan(step.prepared))) {
-                return;
-            }
-            print(step.answer ? say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(lettered(step, *step.answer))})
-                              : "");
-            for (std::size_t choice = 0; choice < step.objections.size(); ++choice) {
-                print(choice == step.answer
-                          ? ""
-                          : fmt::format("{}) {}", static_cast<char>('A' + choice), step.objections[choice]));
-            }
-            print(step.explanation);
-            print(step.kafka.empty() ? ""
-                                     : say(CORE_TEXT("core", "With real Kafka:")) + "\n```\n" + step.kafka + "\n```");
         }
         if (!lesson.next.empty()) {
             document_.line(say(CORE_TEXT("core", "Next: %1"), commandFor(lesson.next)));
         }
     }
 
+    /// The question of a step stands between the commands that prepare it and those that answer it. False after a
+    /// failure.
+    bool playStep(const core::Lesson& lesson, std::size_t index)
+    {
+        const core::LessonStep& step = lesson.steps[index];
+        const std::span<const core::LessonCommand> commands = step.commands;
+        if (!step.title.empty()) {
+            print(fmt::format("{}. {}", index + 1, step.title), core::Tone::Strong);
+        }
+        print(step.introduction);
+
+        if (!executeAll(lesson, index, commands.first(step.prepared))) {
+            return false;
+        }
+        ask(step);
+        if (!executeAll(lesson, index, commands.subspan(step.prepared))) {
+            return false;
+        }
+
+        printAnswer(step);
+        return true;
+    }
+
+    /// The right choice, what is wrong with each of the others, and the explanation.
+    void printAnswer(const core::LessonStep& step)
+    {
+        if (step.answer) {
+            print(say(CORE_TEXT("core", "Answer: %1"), {core::arg::words(lettered(step, *step.answer))}));
+        }
+        for (std::size_t choice = 0; choice < step.objections.size(); ++choice) {
+            if (choice != step.answer) {
+                print(fmt::format("{}) {}", static_cast<char>('A' + choice), step.objections[choice]));
+            }
+        }
+        print(step.explanation);
+        if (!step.kafka.empty()) {
+            print(say(CORE_TEXT("core", "With real Kafka:")) + "\n```\n" + step.kafka + "\n```");
+        }
+    }
+
     /// A script shows each of its commands. A lesson shows those that the class should see, and their result.
     bool executeAll(const core::Lesson& lesson, std::size_t step, std::span<const core::LessonCommand> commands)
     {
+        // A plain script is parsed as one step without a title. The commands of a puzzle, which is a question of an
+        // exercise, would give its fault away.
         const bool script = lesson.steps[step].title.empty();
-        core::Lab before = lab_;
+        core::Lab before = lab_; // the picture marks what has changed since
         bool looked = false;
         bool echoed = false;
         for (const core::LessonCommand& command : commands) {
@@ -402,6 +473,7 @@ private:
                 before = lab_;
             }
         }
+
         if (echoed) {
             document_.line();
         }
@@ -415,6 +487,14 @@ private:
         return true;
     }
 
+    static const char* outcomeName(core::LabReply::Outcome outcome)
+    {
+        if (outcome == core::LabReply::Outcome::Done) {
+            return "done";
+        }
+        return outcome == core::LabReply::Outcome::Refused ? "refused" : "unexpected";
+    }
+
     core::Status execute(const std::string& file, const core::LessonCommand& command, Echo echo)
     {
         using Outcome = core::LabReply::Outcome;
@@ -425,6 +505,8 @@ private:
         if (!result) {
             return core::errorAtLine(file, command.line, result.error());
         }
+
+        // An unexpected outcome is told whatever the echo, and sets the exit code.
         const core::LabReply& reply = result.value();
         for (const core::Text& line : reply.lines) {
             if (reply.outcome == Outcome::Unexpected) {
@@ -434,12 +516,11 @@ private:
                 document_.line("  " + session_.say(line));
             }
         }
+
         document_.object([&](core::JsonWriter& json) {
             json.member("line", command.line);
             json.member("text", core::escapeName(command.text));
-            json.member("outcome", reply.outcome == Outcome::Done      ? "done"
-                                   : reply.outcome == Outcome::Refused ? "refused"
-                                                                       : "unexpected");
+            json.member("outcome", outcomeName(reply.outcome));
             json.key("messages").beginArray();
             for (const core::Text& line : reply.lines) {
                 json.value(core::english(line));

@@ -6,9 +6,10 @@
 
 namespace app {
 
-/// The accounts before and after, and the three stages of a repair.
-void printStages(Session& session, const core::PlanSummary& summary);
-/// For the other commands, which only lose.
+/// Prints the accounts before and after a repair, what it does in numbered lines, and then advice on what it leaves.
+/// `problems` are those of the check before the repair. Returns whether there was such advice.
+bool printStages(Session& session, const core::PlanSummary& summary, std::span<const core::Finding> problems);
+/// Prints only the records that a plan loses, for the commands that restore none.
 void printLosses(Session& session, const core::PlanSummary& summary);
 
 } // namespace app

@@ -1,20 +1,26 @@
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <span>
 
 #include "app/cli/commands/cli_commands.h"
+#include "app/cli/commands/preview_loss.h"
 #include "app/cli/frame/cli_answers.h"
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
+#include "core/case/unsent_files.h"
 #include "core/health/catalogue/finding.h"
 #include "core/health/first_minutes.h"
 #include "core/health/frame/check_context.h"
+#include "core/health/loss_words.h"
 #include "core/input/frozen_dir.h"
 #include "core/input/log_dir_set.h"
 #include "core/offsets/partial_copy.h"
 #include "core/report/sheets/info_sheet.h"
 #include "core/report/sheets/startup_sheet.h"
+#include "core/report/tables/finding_rows.h"
 #include "core/report/tables/setting_rows.h"
 #include "core/report/tables/start_rows.h"
 #include "core/start/start_node.h"
@@ -39,8 +45,24 @@ bool isEmpty(const core::PartitionStart& partition)
     return partition.result && partition.result->segments.size() == 1 && partition.result->segments.front().bytes == 0;
 }
 
+/// Every startup after a clean shutdown does this, so it is not worth a table.
+bool onlyDeletesCleanShutdownFile(const core::StartPrediction& prediction)
+{
+    return std::ranges::all_of(prediction.rootActions, [](const core::StartAction& action) {
+        return action.op == core::StartOp::Unlink && action.file == core::kCleanShutdownFile;
+    });
+}
+
+/// Whether the startup renames the whole directory, as it does to remove a partition.
+bool isRenamed(const core::PartitionStart& partition)
+{
+    return std::ranges::any_of(partition.actions, [&partition](const core::StartAction& action) {
+        return action.op == core::StartOp::Rename && action.file == core::lastName(partition.dir);
+    });
+}
+
 /// How bad the start is, in the words of findings.
-std::optional<core::Severity> severityOf(const core::StartPrediction& prediction)
+std::optional<core::Severity> severityOf(const core::StartPrediction& prediction, bool straysAreDeleted = false)
 {
     switch (prediction.outcome) {
     case core::StartPrediction::Outcome::StartAborted:
@@ -50,7 +72,7 @@ std::optional<core::Severity> severityOf(const core::StartPrediction& prediction
     case core::StartPrediction::Outcome::Started:
         break;
     }
-    if (std::ranges::any_of(prediction.partitions, becomesStray)) {
+    if (!straysAreDeleted && std::ranges::any_of(prediction.partitions, becomesStray)) {
         return core::Severity::Offline;
     }
     return std::ranges::any_of(prediction.partitions, losesRecords) ? std::optional(core::Severity::Loss)
@@ -63,6 +85,14 @@ struct LogDirPreview {
     std::vector<core::Text> notes = {};
     core::Text doubt = {}; // why the node may fail although its logs load
     bool partial = false;
+    bool straysAreDeleted = false; // all are of topics that were deleted on purpose
+    std::set<std::string> removedWithTopic = {}; // partition dirs whose records go because their topic was deleted
+
+    /// `partition.dir` may have the path of the log dir before it.
+    bool isRemovedWithTopic(const core::PartitionStart& partition) const
+    {
+        return removedWithTopic.contains(core::lastName(partition.dir));
+    }
 
     void note(const core::Text& text)
     {
@@ -72,7 +102,7 @@ struct LogDirPreview {
     }
 
     /// The details of a partition can be hundreds of lines further down.
-    void notePartitions(const char* pattern, bool (*affected)(const core::PartitionStart&))
+    void notePartitions(const char* pattern, const std::function<bool(const core::PartitionStart&)>& affected)
     {
         constexpr std::size_t kNamed = 5;
         std::string names;
@@ -157,12 +187,18 @@ public:
             return;
         }
         std::ranges::stable_sort(previews_, {}, [](const LogDirPreview& each) {
-            return severityOf(each.prediction).value_or(core::Severity::Info);
+            return severityOf(each.prediction, each.straysAreDeleted).value_or(core::Severity::Info);
         });
+        if (const core::Status counted = loss_.count(case_, session_.arguments().whatIf.empty(), session_.context());
+            !counted) {
+            session_.fail(counted.error());
+            return;
+        }
         showOutcomes();
         showPartitions();
         const std::optional<core::Severity> failOn = core::parseSeverity(session_.arguments().failOn);
-        const std::optional<core::Severity> worst = severityOf(previews_.front().prediction);
+        const std::optional<core::Severity> worst =
+            severityOf(previews_.front().prediction, previews_.front().straysAreDeleted);
         if (failOn && worst && *worst <= *failOn) {
             session_.setResult(kExitFindings);
         }
@@ -189,7 +225,9 @@ private:
                 disk.prediction.outcome = fatal->prediction.outcome;
                 disk.prediction.failure = fatal->prediction.failure;
                 disk.notes = {core::sentence(
-                    CORE_TEXT("core", "The cause is in %1. The actions here apply if this log dir is loaded first."),
+                    CORE_TEXT(
+                        "core",
+                        "The cause is in %1. The actions listed here apply if this log directory is loaded first."),
                     {core::arg::path(fatal->path)})};
             }
         }
@@ -218,8 +256,27 @@ private:
         }
         LogDirPreview preview{case_.logDirs()[index].path, std::move(prediction).value()};
         preview.leaveOut([&](const core::PartitionStart& each) { return core::lacksSegments(case_, index, each.dir); });
-        preview.notePartitions(CORE_TEXT("core", "Startup discards records of %1."), losesRecords);
-        preview.notePartitions(CORE_TEXT("core", "Stray partitions, which the broker no longer serves: %1."),
+        noteFilesNotSent(preview, index);
+        for (const core::PartitionStart& partition : preview.prediction.partitions) {
+            const bool isWanted = !losesRecords(partition) || !isOfDeletedTopic(index, partition.dir);
+            if (isWanted) {
+                loss_.add(*logDir.value(), partition, context);
+            } else if (isRenamed(partition) || becomesStray(partition)) {
+                preview.removedWithTopic.insert(partition.dir);
+            }
+        }
+        preview.notePartitions(CORE_TEXT("core", "Startup truncates the logs of %1."), [&preview](const auto& each) {
+            return losesRecords(each) && !preview.isRemovedWithTopic(each);
+        });
+        preview.notePartitions(
+            CORE_TEXT("core", "Startup removes the directories of deleted topics: %1."),
+            [&preview](const auto& each) { return preview.isRemovedWithTopic(each) && !becomesStray(each); });
+        preview.straysAreDeleted = std::ranges::all_of(preview.prediction.partitions, [&](const auto& each) {
+            return !becomesStray(each) || isOfDeletedTopic(index, each.dir);
+        });
+        preview.notePartitions(preview.straysAreDeleted
+                                   ? CORE_TEXT("core", "Startup sets aside the directories of deleted topics: %1.")
+                                   : CORE_TEXT("core", "Stray partitions, which the broker no longer serves: %1."),
                                becomesStray);
         preview.noteVersions(logDir.value(), options);
         for (const core::Text& note :
@@ -230,11 +287,59 @@ private:
         return true;
     }
 
+    bool isOfDeletedTopic(std::size_t index, const std::string& dir) const
+    {
+        const auto partition =
+            core::glancePartition(case_.logDirs()[index].directory, dir, std::make_shared<const core::RootState>());
+        return partition && case_.brokerOf(index).hasDeletedTopicOf(partition.value());
+    }
+
+    /// The prediction has taken the files that this copy leaves out for missing on the broker.
+    void noteFilesNotSent(LogDirPreview& preview, std::size_t index) const
+    {
+        using core::FileKind;
+        const auto noteKind = [&preview](FileKind kind) {
+            preview.partial = true;
+            preview.note(core::sentence(
+                CORE_TEXT("core",
+                          "No %1 file was provided, so the broker's actual startup may differ from this preview."),
+                {core::arg::name(std::string(core::kindName(kind)))}));
+        };
+        const auto isNotSent = [&](FileKind kind) { return core::isKindNotSent(case_, index, {}, kind); };
+
+        // Old Kafka versions write neither of these two, so they only count if the prediction misses them.
+        core::StartPrediction& prediction = preview.prediction;
+        if (isNotSent(FileKind::PartitionMetadata) && std::erase_if(prediction.partitions, becomesStray) > 0) {
+            noteKind(FileKind::PartitionMetadata);
+        }
+        if (prediction.failure && prediction.failure->file == core::kMetaPropertiesFile &&
+            isNotSent(FileKind::MetaProperties)) {
+            preview.note(core::sentence(CORE_TEXT("core", "The files provided do not include meta.properties. Startup "
+                                                          "fails only if it is also missing on the broker.")));
+            preview.partial = true;
+        }
+
+        if (!prediction.partitions.empty() && isNotSent(FileKind::OffsetIndex)) {
+            noteKind(FileKind::OffsetIndex);
+        }
+        // Only a folder is predicted without any .log file, because it can be the broker's own.
+        const auto isOfData = [](const core::PartitionStart& each) { return each.dir != core::kClusterMetadataDir; };
+        if (std::ranges::any_of(prediction.partitions, isOfData) && core::segmentsWereNotSent(case_)) {
+            preview.partial = true;
+            preview.note(core::sentence(CORE_TEXT("core", "No partition here has a .log file. This prediction holds "
+                                                          "only if the .log files are also missing on the broker.")));
+        }
+    }
+
     bool isOfOnePartition() const { return path_.opened.what == core::Opened::What::PartitionDir; }
 
     void writeOutcomes(core::JsonWriter& json) const
     {
         previews_.front().write(json);
+        json.key("loss").beginObject();
+        core::writeLoss(json, loss_.figures());
+        json.member("logsRead", loss_.hasReadLogs());
+        json.endObject();
         if (previews_.size() == 1) {
             return;
         }
@@ -252,30 +357,127 @@ private:
     {
         if (const std::string& whatIf = session_.arguments().whatIf; !whatIf.empty()) {
             document_.member("whatIf", [&](core::JsonWriter& json) { json.value(whatIf); });
-            session_.print(CORE_TEXT("core", "Assuming that all .index and .timeindex files are deleted first. "
-                                             "`seglens rebuild` replaces them without truncating any log."));
+            session_.print(CORE_TEXT("core", "This preview assumes that all .index and .timeindex files are deleted "
+                                             "first. `seglens rebuild` replaces them without truncating any log."));
         }
         document_.members([&](core::JsonWriter& json) { writeOutcomes(json); });
+
+        // The worst outcome leads. That is the loss of a cluster, unless one of its brokers fails.
+        const core::Sheet loss = lossSheet();
+        const bool lossLeads = previews_.size() > 1 && !previews_.front().prediction.failure && !loss.answer.empty();
+        const bool showsLoggedFailure = !loss_.loggedFailure().empty() && !previews_.front().prediction.failure;
+        if (showsLoggedFailure) {
+            session_.print(loggedFailureSheet());
+            document_.line();
+        }
+        if (lossLeads) {
+            session_.print(loss);
+        }
+        const std::vector<core::Text> shared = sharedNotes();
         for (const LogDirPreview& preview : previews_) {
             core::Sheet sheet = core::startupAnswer(preview.prediction);
             if (preview.partial && !preview.prediction.failure) {
-                sheet.answer.front() = core::sentence(CORE_TEXT("core", "It is unknown whether the broker starts."));
+                sheet.answer.front() =
+                    core::sentence(CORE_TEXT("core", "It is not known whether the broker can start."));
             } else if (!preview.doubt.empty()) {
                 sheet.answer.front() = core::sentence(
-                    CORE_TEXT("core", "It is unknown whether the broker starts. Kafka %1 can load the logs."),
+                    CORE_TEXT("core", "It is not known whether the broker can start. Kafka %1 can load the logs."),
                     {core::arg::name(core::releaseText(preview.prediction.release))});
+            } else if (showsLoggedFailure) {
+                sheet.answer.front() = core::loadableSentence(preview.prediction);
+            }
+            if (onlyDeletesCleanShutdownFile(preview.prediction)) {
+                sheet.tables.clear();
             }
             if (previews_.size() > 1) {
                 const std::string name = preview.path.empty() ? path_.shown : core::escapeName(preview.path);
                 sheet.answer.front() = core::sentence(CORE_TEXT("core", "%1: %2"),
                                                       {core::arg::name(name), core::arg::text(sheet.answer.front())});
             }
-            sheet.explanation.insert(sheet.explanation.end(), preview.notes.begin(), preview.notes.end());
-            if (&preview != &previews_.front()) {
+            if (&preview == &previews_.front() && !lossLeads) {
+                std::ranges::copy(loss.answer, std::back_inserter(sheet.answer));
+                std::ranges::copy(loss.explanation, std::back_inserter(sheet.explanation));
+            } else {
                 document_.line();
             }
+            const bool isLast = &preview == &previews_.back();
+            std::ranges::copy_if(preview.notes, std::back_inserter(sheet.explanation),
+                                 [&](const core::Text& note) { return std::ranges::count(shared, note) == 0; });
             session_.print(sheet);
+            if (isLast && !shared.empty()) {
+                document_.line();
+                session_.print(core::Sheet{.explanation = shared});
+            }
         }
+
+        // Otherwise "The broker will start" would read as an all-clear.
+        const bool hasWarned = showsLoggedFailure || !loss.answer.empty() || previews_.front().prediction.failure;
+        if (!hasWarned && !loss_.worstProblem().empty() && session_.arguments().whatIf.empty()) {
+            document_.line();
+            session_.print(otherProblemSheet());
+        }
+    }
+
+    core::Sheet loggedFailureSheet() const
+    {
+        return {.answer = {core::sentence(CORE_TEXT("core", "The server log shows a failure that can happen again: %1"),
+                                          {core::arg::text(loss_.loggedFailure())})},
+                .explanation = {core::sentence(CORE_TEXT(
+                    "core", "This preview covers only the loading of the files. Run seglens check for the steps to "
+                            "take."))},
+                .tone = core::SheetTone::Loss};
+    }
+
+    core::Sheet otherProblemSheet() const
+    {
+        return {.answer = {core::sentence(CORE_TEXT("core", "However, the check finds a problem: %1"),
+                                          {core::arg::text(loss_.worstProblem())})},
+                .explanation = {core::sentence(
+                    CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take."))},
+                .tone = core::SheetTone::Degraded};
+    }
+
+    core::Sheet lossSheet() const
+    {
+        const core::Loss& figures = loss_.figures();
+        core::Sheet sheet{.answer = core::lossSentences(figures), .tone = core::SheetTone::Loss};
+        if (loss_.assumesCrash() && !sheet.answer.empty()) {
+            sheet.answer.front() = core::sentence(CORE_TEXT("core", "If the broker crashed: %1"),
+                                                  {core::arg::text(sheet.answer.front())});
+            sheet.explanation.push_back(core::sentence(CORE_TEXT(
+                "core", "If these files were copied from a running broker, that broker has lost nothing.")));
+        }
+        if (figures.total(&core::PartitionLoss::discarded) > 0 || figures.total(&core::PartitionLoss::missing) > 0) {
+            sheet.explanation.push_back(core::sentence(
+                CORE_TEXT("core", "Run seglens check before you start a broker. It lists the steps to take.")));
+        }
+        if (!loss_.hasReadLogs() && loss_.isCluster()) {
+            sheet.explanation.push_back(core::sentence(
+                CORE_TEXT("core", "The replicas were not compared, because the logs are large. An election can still "
+                                  "discard records, so run seglens check before you start a broker.")));
+        } else if (!loss_.hasReadLogs()) {
+            sheet.explanation.push_back(core::sentence(CORE_TEXT(
+                "core",
+                "Records that are already corrupt or missing were not counted. Run seglens check to count them.")));
+        }
+        return sheet;
+    }
+
+    /// The notes that hold for each of several log dirs, so that they are printed once.
+    std::vector<core::Text> sharedNotes() const
+    {
+        std::vector<core::Text> shared = previews_.size() > 1 ? previews_.front().notes : std::vector<core::Text>();
+        for (const LogDirPreview& preview : previews_) {
+            std::erase_if(shared, [&](const core::Text& note) { return std::ranges::count(preview.notes, note) == 0; });
+        }
+        return shared;
+    }
+
+    /// A replica can load as it is, and still lack records or lose them in an election.
+    bool hasLoss(const core::PartitionStart& partition) const
+    {
+        const core::PartitionLoss* const own = loss_.figures().find(core::lastName(partition.dir));
+        return own != nullptr && (own->discarded.count > 0 || own->missing.count > 0 || own->suspected.count > 0);
     }
 
     void showPartitions()
@@ -304,13 +506,19 @@ private:
         bool eventful = false;
         for (const LogDirPreview& preview : previews_) {
             for (const core::PartitionStart& partition : preview.prediction.partitions) {
+                if (preview.isRemovedWithTopic(partition) && !isOfOnePartition()) {
+                    eventful = true; // a note above names it
+                    continue;
+                }
                 const core::PartitionStart* const next = core::nextOf(preview.prediction, partition);
-                if (isOfOnePartition() || core::isEventful(partition) || (next != nullptr && core::isEventful(*next))) {
+                const bool changes = core::isEventful(partition) || (next != nullptr && core::isEventful(*next));
+                if (isOfOnePartition() || changes || hasLoss(partition)) {
                     eventful = true;
-                    printPartition(partition, core::escapeName(partition.dir), core::toldSettings(partition.settings));
+                    printPartition(partition, core::escapeName(partition.dir), core::toldSettings(partition.settings),
+                                   preview.isRemovedWithTopic(partition));
                     if (next != nullptr) {
                         printPartition(*next,
-                                       session_.say(CORE_TEXT("core", "%1 at the following startup"),
+                                       session_.say(CORE_TEXT("core", "%1 at the subsequent startup"),
                                                     {core::arg::path(partition.dir)}),
                                        {});
                     }
@@ -332,9 +540,15 @@ private:
     }
 
     void printPartition(const core::PartitionStart& partition, std::string subject,
-                        const std::vector<core::SettingValue>& settings)
+                        const std::vector<core::SettingValue>& settings, bool isRemovedWithTopic = false)
     {
         core::Sheet sheet = core::startupAnswer(partition);
+        if (isRemovedWithTopic) {
+            sheet.answer = {core::sentence(
+                CORE_TEXT("core", "The topic was deleted, so the broker will not serve these records again."))};
+            sheet.tone = core::SheetTone::Info;
+            sheet.explanation.clear();
+        }
         sheet.subject = std::move(subject);
         for (const core::SettingValue& each : settings) {
             sheet.facts.push_back(core::cell::fact(
@@ -349,6 +563,7 @@ private:
     const OpenedPath& path_;
     core::Case case_;
     std::vector<LogDirPreview> previews_;
+    PreviewLoss loss_;
 };
 
 } // namespace
@@ -359,22 +574,27 @@ void runPreview(Session& session)
     if (!options) {
         return;
     }
-    std::optional<OpenedPath> path = openTarget(session, session.arguments().paths.front());
-    if (!path) {
+    core::SortedPaths sorted =
+        sortPaths(session, session.arguments().paths, {.takesEvidence = false, .asOneInput = true});
+    // Without one of its disks, the prediction for a broker would be wrong.
+    const auto isUnusable = [](const core::GivenPath& given) { return given.why.has_value(); };
+    if (std::ranges::any_of(sorted.evidence.given, isUnusable)) {
         return;
     }
-    if (path->opened.what == core::Opened::What::File) {
+    const OpenedPath path{core::escapeName(sorted.inputs.front().paths.front()), sorted.inputs.front().opened};
+    if (path.opened.what == core::Opened::What::File) {
         session.fail(
             core::makeError(core::Errc::Unsupported,
                             CORE_TEXT("core", "%1 is a file; preview expects a partition directory or a log directory"),
-                            {core::arg::name(path->shown)}));
+                            {core::arg::name(path.shown)}));
         return;
     }
-    if (path->opened.logDirs != nullptr) {
-        std::ranges::for_each(path->opened.logDirs->unsearched(), [&](const core::Error& why) { session.fail(why); });
+    if (path.opened.logDirs != nullptr) {
+        std::ranges::for_each(path.opened.logDirs->unsearched(), [&](const core::Error& why) { session.fail(why); });
     }
     if (addLogDirs(session, *options)) {
-        PreviewRun(session, *path, openCase(session, {.inputs = {{path->opened}}}, std::move(*options))).run();
+        const core::Case subject = openCase(session, std::move(sorted), std::move(*options));
+        PreviewRun(session, path, caseToStart(session, subject)).run();
     }
 }
 

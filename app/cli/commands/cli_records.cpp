@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <atomic>
+#include <utility>
 
 #include "app/cli/commands/cli_commands.h"
 #include "app/cli/commands/cli_search.h"
@@ -114,6 +115,9 @@ public:
             addNote(core::unverifiedRecordsWarning());
         }
     }
+
+    /// Not even a heading was printed.
+    bool isBlank() const { return !hasRows_ && !waitingTitle_.empty(); }
 
     /// Why a consumer gets less than the logs hold, and what could not be searched.
     const std::vector<std::string>& notes() const { return notes_; }
@@ -256,12 +260,28 @@ private:
     {
         const core::Offset logEnd = core::glanceLogEnd(target.partition).value_or(core::Offset{});
         core::fitRecordRows(format_, target.logBytes(), logEnd.value, decoder_);
-        if (!target.heading().empty()) {
-            session_.document().line(target.heading(), core::Tone::Strong);
+        // Of many partitions, most may have no match. So a table among others only begins with its first row.
+        waitingTitle_ = target.heading();
+        if (waitingTitle_.empty()) {
+            writeColumnNames();
         }
+    }
+
+    void writeColumnNames()
+    {
         std::string heading;
         format_.appendHeading(heading);
         session_.document().rows(heading);
+    }
+
+    void writeRows(std::string_view rows)
+    {
+        if (!rows.empty() && !waitingTitle_.empty()) {
+            session_.document().line(std::exchange(waitingTitle_, {}), core::Tone::Strong);
+            writeColumnNames();
+        }
+        hasRows_ = hasRows_ || !rows.empty();
+        session_.document().rows(rows);
     }
 
     void listSegment(const Target& target, const core::Segment& segment)
@@ -298,7 +318,7 @@ private:
 
     bool write(std::string& rows)
     {
-        session_.document().rows(rows);
+        writeRows(rows);
         rows.clear();
         return !session_.mustEnd();
     }
@@ -334,7 +354,7 @@ private:
                 return core::Done{};
             },
             [&](std::string_view rows) {
-                session_.document().rows(rows);
+                writeRows(rows);
                 return !session_.mustEnd();
             },
             [&](std::size_t, core::Done) { return !session_.mustEnd(); });
@@ -352,6 +372,8 @@ private:
     std::uint64_t left_;
     std::optional<core::TxnOutcomes> outcomes_;
     std::optional<core::CommittedReader> consumer_; // with --read-committed
+    std::string waitingTitle_;                      // of the current table, until it has a row
+    bool hasRows_ = false;
     std::vector<Found> found_;
     std::vector<std::string> notes_;
     std::atomic<bool> marked_ = false; // a listed record is in a batch that fails its CRC
@@ -368,6 +390,9 @@ void runRecords(Session& session)
     }
     session.document().endRows();
     records.warnOfMarks();
+    if (records.isBlank() && session.document().isText() && !session.failed() && !session.mustEnd()) {
+        session.note(CORE_TEXT("core", "No records found."));
+    }
     // Only for people: a script counts the lines.
     if (session.streams().outIsTerminal && session.arguments().payload.empty() && !session.failed()) {
         session.print(CORE_TEXT("core", "Add --payload text to see the keys and values."), {}, core::Tone::Dim);

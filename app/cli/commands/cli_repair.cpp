@@ -46,7 +46,9 @@ core::RepairRequest repairRequestOf(Session& session, RequestVerb verb, const co
     request.replicas = arguments.replicas;
     request.lossless = arguments.lossless;
     request.acceptLoss = arguments.acceptLoss;
-    request.partitions.insert(arguments.partitionNames.begin(), arguments.partitionNames.end());
+    for (const std::string& name : arguments.partitionNames) {
+        request.partitions.insert(partitionNameIn(name));
+    }
     request.restoreBits = arguments.restoreBits;
     request.downgrade = arguments.downgrade;
     request.topicId = arguments.topicId;
@@ -125,15 +127,15 @@ void runRequest(Session& session, RequestVerb verb)
     }
     if (session.arguments().downgrade &&
         (path->opened.what != core::Opened::What::LogDir || core::rulesOf(start->settings.release).directoryIds)) {
-        session.failUsage(CORE_TEXT(
-            "core",
-            "--downgrade needs a log dir and a --release below 3.7; later versions need no change to meta.properties"));
+        session.failUsage(CORE_TEXT("core", "--downgrade needs a log directory and a --release below 3.7; later "
+                                            "versions need no change to meta.properties"));
         return;
     }
     if (!addLogDirs(session, *start)) {
         return;
     }
-    const core::Case subject = openCase(session, {.inputs = {{path->opened}}}, *start);
+    const core::Case subject = caseToStart(session, openCase(session, {.inputs = {{path->opened}}}, *start));
+    start->source = subject.given().source;
     PlanRun plans(session, *path);
     if (mayDowngrade(session, subject.contextOf(0)) && plans.begin()) {
         addRequestedPlan(session, subject, repairRequestOf(session, verb, *start), plans);
@@ -180,7 +182,10 @@ std::optional<OpenedPath> changedPathOf(Session& session, const core::Case& subj
 void repairCase(Session& session)
 {
     const Arguments& arguments = session.arguments();
-    const std::optional<core::Case> subject = openCase(session);
+    std::optional<core::Case> subject = openCase(session);
+    if (subject) {
+        subject = caseToStart(session, *subject);
+    }
     const std::optional<OpenedPath> path =
         subject && !session.failed() ? changedPathOf(session, *subject) : std::nullopt;
     if (!path) {
@@ -191,7 +196,7 @@ void repairCase(Session& session)
         (!oneDirectory &&
          (!arguments.replicas.empty() || (!arguments.topicId.empty() && arguments.partitionNames.empty())))) {
         session.failUsage(CORE_TEXT(
-            "core", "--replica, --output, --topic-id and --downgrade take one log dir or partition directory"));
+            "core", "--replica, --output, --topic-id and --downgrade take one log directory or partition directory"));
         return;
     }
     const core::RepairRequest request = repairRequestOf(session, RequestVerb::Findings, subject->given());

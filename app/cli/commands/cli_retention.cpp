@@ -55,14 +55,19 @@ private:
         if (!session_.document().isText()) {
             return std::nullopt;
         }
+        const core::LimitOrigin origin =
+            core::originOfTimeLimit(target.partition, settings, broker.cluster.get(), forecast.value());
         const auto details = [&] {
-            return core::retentionAnswer(target.partition, settings, forecast.value(), rolls, session_.context());
+            core::Sheet sheet =
+                core::retentionAnswer(target.partition, settings, forecast.value(), rolls, session_.context());
+            core::addOriginNote(sheet, target.topicOrDir(), origin, forecast.value());
+            return sheet;
         };
-        if (target.dir.empty() || (target.segments.size() <= 1 && target.logBytes() == 0)) {
+        if (target.dir.empty() || target.isEmptyPartOfLogDir()) {
             named_ = named_ || target.dir.empty();
             return details();
         }
-        summary_.add(target.partition.name ? target.partition.name->topic : target.dir, forecast.value());
+        summary_.add(target.topicOrDir(), forecast.value(), origin);
         const auto isHeld = [&](const core::SegmentFate& fate) {
             return fate.rule == core::RetentionRule::HeldBack || (fate.goesAt && fate.isAheadOf(forecast.value().now));
         };

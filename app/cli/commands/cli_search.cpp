@@ -1,3 +1,11 @@
+// A search has two steps. searchTargetOf() turns the options into a SearchTarget, which is what to look for. searchIn()
+// then runs once for each Target, which is where to look: a partition, or one file of it. Most of this file keeps a
+// search that could not look everywhere from passing for "not found".
+//
+// LazyCase opens the log dirs around the given paths when they are first needed, here to find the schemas. The
+// `evidence` of a guess is a filter that matches the records which have the guessed name. The `gaps` that
+// searchRecords() returns are what it could not search, and have nothing to do with offsets.
+
 #include "app/cli/commands/cli_search.h"
 
 #include "core/insight/record_range.h"
@@ -14,6 +22,7 @@ std::vector<std::byte> bytesOfText(std::string_view text)
     return {data, data + text.size()};
 }
 
+/// What --key, --bytes or --producer asks for.
 std::optional<core::SearchTarget> askedFor(Session& session)
 {
     const Arguments& arguments = session.arguments();
@@ -31,7 +40,8 @@ std::optional<core::SearchTarget> askedFor(Session& session)
     return core::HoldsBytes{bytesOfText(*bytes)};
 }
 
-/// Without its schema no record matches a filter on fields, which must not pass for "not found".
+/// Without its schema no record matches a filter on fields, which must not pass for "not found". This samples both ends
+/// of the partition, and says why fields could not be searched. Empty if they could.
 core::Text missingSchemaNote(Session& session, const core::PartitionDir& partition, const core::SchemaDecoder& schemas)
 {
     constexpr std::uint64_t kSampleBytes = 256 << 10;
@@ -42,7 +52,9 @@ core::Text missingSchemaNote(Session& session, const core::PartitionDir& partiti
         for (const core::RecordPart part : {core::RecordPart::Key, core::RecordPart::Value}) {
             std::string json;
             const core::Decoding decoding = schemas.appendJson(json, record, part);
-            why = !decoding.hasValue() && !batch.isControl() && why.empty() ? decoding.why : why;
+            if (!decoding.hasValue() && !batch.isControl() && why.empty()) {
+                why = decoding.why;
+            }
             anyFields = anyFields || schemas.anyField(record, part, {}, [](std::string_view) { return true; });
         }
         anyRecord = anyRecord || !batch.isControl();
@@ -51,13 +63,14 @@ core::Text missingSchemaNote(Session& session, const core::PartitionDir& partiti
     for (const bool tail : {false, true}) {
         core::readRecordRange(partition, {.maxBytes = kSampleBytes, .tail = tail}, session.context(), decodes);
     }
+
     if (!why.empty()) {
         return core::sentence(CORE_TEXT("core", "Some fields in %1 could not be searched. %2"),
                               {core::arg::path(partition.dir), core::arg::text(why)});
     }
     if (anyRecord && !anyFields) {
-        return core::sentence(CORE_TEXT("core", "The first and last records of %1 have no fields: they are not JSON "
-                                                "and name no schema. Give one with --schema."),
+        return core::sentence(CORE_TEXT("core", "The first and last records of %1 have no fields, because they are not "
+                                                "JSON and do not refer to a schema. Pass a schema with --schema."),
                               {core::arg::path(partition.dir)});
     }
     return {};
@@ -77,8 +90,9 @@ bool mayConfirm(Session& session, const core::PartitionDir& partition, const cor
     return found || !gaps || gaps.value().unreadable;
 }
 
-/// A script must not take a mistyped name for "not found", or under "not" for a match of everything. So each name is
-/// looked for before the first row is printed; usually the first record has it. False if no record has one of them.
+/// A guess is a word that the filter does not know, and takes for a name in the records. If it is mistyped, a script
+/// must not get "not found", or under "not" a match of everything. So each guess is looked for before the first row is
+/// printed; usually the first record has it. False if no record has one of them.
 bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::FilterGuess> guesses)
 {
     if (guesses.empty()) {
@@ -90,6 +104,7 @@ bool confirmGuesses(Session& session, LazyCase& subject, std::vector<core::Filte
         std::erase_if(guesses, [&](const core::FilterGuess& guess) {
             return mayConfirm(session, target.partition, schemas, guess.evidence);
         });
+        // Only the first unconfirmed guess is reported below, and a missing schema may be the reason for it.
         if (!guesses.empty() && guesses.front().evidence.needsSchemas() && missingSchema.empty()) {
             missingSchema = missingSchemaNote(session, target.partition, schemas);
         }
@@ -140,7 +155,8 @@ std::vector<core::Text> searchIn(Session& session, const Target& target, core::S
 {
     const core::PartitionDir& partition = target.partition;
     std::vector<core::Text> notes;
-    // In the internal topics keys are messages: a group's name finds its records.
+
+    // The keys of internal topics are structured. There, --key also matches a name in the key, such as a group's.
     const auto topic = partition.name ? core::internalTopicOf(partition.name->topic) : std::nullopt;
     if (auto* const key = std::get_if<core::KeyEquals>(&wanted); key != nullptr && topic) {
         key->alike = [topic = *topic, text = *session.arguments().key](core::Bytes bytes) {
@@ -155,11 +171,14 @@ std::vector<core::Text> searchIn(Session& session, const Target& target, core::S
             notes.push_back(std::move(note));
         }
     }
+
+    // The user may have named a single file. If that has no segment, -1 matches none.
     core::SearchScope scope{.readCommitted = session.arguments().readCommitted};
     if (target.segments.size() < partition.segments.size()) {
         scope.segment = target.segments.empty() ? core::Offset{-1} : target.segments.front().base;
     }
     const auto gaps = core::searchRecords(partition, wanted, session.context(), sink, scope);
+
     for (const core::Text& note : gaps ? gaps.value().notes : std::vector<core::Text>()) {
         notes.push_back(
             core::sentence(CORE_TEXT("core", "%1: %2"), {core::arg::path(partition.dir), core::arg::text(note)}));

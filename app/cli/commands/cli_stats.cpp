@@ -3,6 +3,7 @@
 #include "app/cli/frame/cli_settings.h"
 #include "app/cli/frame/cli_start_options.h"
 #include "core/report/sheets/answers.h"
+#include "core/report/sheets/statistics_summary.h"
 #include "core/report/tables/retention_rows.h"
 #include "core/report/tables/stats_rows.h"
 
@@ -24,7 +25,8 @@ public:
 
     void run()
     {
-        answerForEachPartition(session_, [this](const Target& target) { return analyse(target); });
+        answerForEachPartition(
+            session_, [this](const Target& target) { return analyse(target); }, [this] { summarise(); });
     }
 
 private:
@@ -40,6 +42,10 @@ private:
             return std::nullopt;
         }
         session_.progress().pieceDone(target.logBytes());
+        if (document_.isText() && !target.dir.empty()) {
+            return addToSummary(target, stats.value());
+        }
+        hasDetails_ = true;
         const core::Settings settings = case_.settingsOf(target.partition);
         const Densities densities = densitiesOf(target, settings);
         const std::vector<core::SegmentRoll> rolls =
@@ -69,6 +75,31 @@ private:
         return sheet;
     }
 
+    /// For a partition of a log dir. An empty one gets a sheet, which answerForEachPartition() only counts.
+    std::optional<core::Sheet> addToSummary(const Target& target, const core::PartitionStats& stats)
+    {
+        if (target.isEmptyPartOfLogDir()) {
+            return core::Sheet();
+        }
+        summary_.add(target.topicOrDir(), stats);
+        return std::nullopt;
+    }
+
+    void summarise()
+    {
+        if (summary_.empty()) {
+            return;
+        }
+        if (hasDetails_) {
+            document_.line();
+        }
+        core::Sheet sheet = summary_.answer();
+        if (const std::optional<std::uint64_t> limit = session_.arguments().limit) {
+            sheet.tables.front().keepFirst(*limit);
+        }
+        session_.print(std::move(sheet), CORE_TEXT("core", "--limit lists more"));
+    }
+
     Densities densitiesOf(const Target& target, const core::Settings& settings)
     {
         Densities densities;
@@ -90,6 +121,8 @@ private:
     Session& session_;
     core::DocumentWriter& document_;
     LazyCase case_;
+    core::StatisticsSummary summary_;
+    bool hasDetails_ = false; // a partition was given by its own path
 };
 
 } // namespace

@@ -22,7 +22,8 @@ bool isFile(const std::string& path)
     return core::isOfKind(path, core::PathKind::File);
 }
 
-/// The change that a path means: a journal, or the last one there that can be undone. A failure is told.
+/// The change that a path means: a journal, or the last one there that the command can undo or resume. A failure is
+/// told.
 std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& path, const std::string& backupRoot)
 {
     if (isFile(path) && core::isArchive(path)) {
@@ -31,7 +32,9 @@ std::optional<core::ChangeRecord> changeOf(Session& session, const std::string& 
                                      {core::arg::path(path)}));
         return std::nullopt;
     }
-    const core::Result<std::string> file = core::journalFor(path, backupRoot, false);
+    // runResume() has its own words for a last change that is complete.
+    const bool resumes = session.arguments().command == "resume" && !core::lastChange(path, backupRoot);
+    const core::Result<std::string> file = core::journalFor(path, backupRoot, resumes);
     core::Result<core::ChangeRecord> change = file ? core::changeAt(file.value()) : file.error();
     if (!change) {
         session.fail(change.error());
@@ -130,17 +133,17 @@ void dropFrom(Session& session, const std::vector<core::ChangeRecord>& changes)
         return;
     }
     if (change->state == core::ChangeRecord::State::Unreadable) {
-        session.fail(
-            core::makeError(core::Errc::Refused,
-                            CORE_TEXT("core", "cannot read %1, so its backups may be the only copy of the original "
-                                              "files. Delete its directory yourself if you no longer need them"),
-                            {core::arg::path(change->journal)}));
+        session.fail(core::makeError(
+            core::Errc::Refused,
+            CORE_TEXT("core", "cannot read the journal %1, so its backups may be the only copy of the original files. "
+                              "If you no longer need them, delete the journal's directory manually"),
+            {core::arg::path(change->journal)}));
         return;
     }
     writeMember(session, "plan", *change);
     showChange(session, *change,
                CORE_TEXT("core", "%1: its backup will be deleted, so the change can no longer be undone"));
-    if (!mayChange(session, session.say(CORE_TEXT("core", "Delete the backup, %1?"),
+    if (!mayChange(session, session.say(CORE_TEXT("core", "Delete the backup (%1)?"),
                                         {core::arg::fileSize(change->backupBytes)}))) {
         return;
     }
@@ -228,9 +231,10 @@ void runResume(Session& session)
     if (resumed.value().mayLackBrokers) {
         session.print(CORE_TEXT("core", "Completed in %1. To revert: %2"),
                       {core::arg::path(resumed.value().partitionPath), core::arg::name(revert)});
-        session.print(CORE_TEXT("core", "An earlier version began this change, and did not record the brokers that it "
-                                        "had not reached. Run the same %1 again before any broker starts."),
-                      {core::arg::name(resumed.value().verb)});
+        session.print(
+            CORE_TEXT("core", "An earlier version of Seglens started this change and did not record which brokers were "
+                              "still to be changed. Run the same %1 command again before you start any broker."),
+            {core::arg::name(resumed.value().verb)});
     } else {
         session.print(CORE_TEXT("core", "Completed as planned. To revert: %1"), {core::arg::name(revert)});
     }
@@ -260,8 +264,8 @@ void runHistory(Session& session)
     }
     document.endRows();
     if (!core::realPath(backupRoot)) {
-        session.print(CORE_TEXT("core", "The backup folder %1 does not exist: nothing was changed yet, or it was "
-                                        "moved. --backup names another."),
+        session.print(CORE_TEXT("core", "The backup folder %1 does not exist. Either nothing has been changed yet, or "
+                                        "the folder was moved. Use --backup to specify another folder."),
                       {core::arg::path(backupRoot)});
     } else if (changes.empty()) {
         session.print(CORE_TEXT("core", "No changes are recorded in %1."), {core::arg::path(backupRoot)});

@@ -11,10 +11,12 @@ core::Account glanceAccount(Session& session, LazyCase& subject, const core::Par
 {
     const core::RunContext context = session.context();
     core::Account alone = core::glanceAccount(partition, core::gapCausesOf(partition, {}, nullptr), context);
-    const bool plain = std::ranges::all_of(
+
+    // Opening the case takes time, and only helps to explain a gap or a log start offset that the checkpoint disputes.
+    const bool hasNoGaps = std::ranges::all_of(
         alone.ranges, [](const core::AccountRange& each) { return core::isDeletedOrOnDisk(each.state); });
-    if (plain && partition.logStartCheckpoint.value_or(alone.logStart()) == alone.logStart()) {
-        alone.byRetention = false; // only the settings can tell
+    if (hasNoGaps && partition.logStartCheckpoint.value_or(alone.logStart()) == alone.logStart()) {
+        alone.byRetention = false; // only the settings could tell what deleted the oldest offsets
         return alone;
     }
     return core::glanceAccount(partition, core::gapCausesIn(subject.get(), partition, context), context);
@@ -29,9 +31,9 @@ core::Text fateOfOffset(Session& session, LazyCase& subject, const Target& targe
     const core::Account account = core::glanceAccount(
         target.partition, core::gapCausesIn(subject.get(), target.partition, context), context, offset);
     const core::AccountRange* const range = account.at(offset);
-    const bool here = range != nullptr && range->holes == 0 &&
-                      (range->state == core::OffsetState::Readable || range->state == core::OffsetState::Present);
-    return here ? core::Text() : core::fateSentence(account, offset);
+    const bool isInLog = range != nullptr && range->holes == 0 &&
+                         (range->state == core::OffsetState::Readable || range->state == core::OffsetState::Present);
+    return isInLog ? core::Text() : core::fateSentence(account, offset);
 }
 
 } // namespace app

@@ -6,10 +6,12 @@
 
 namespace app {
 
-/// It opens the case only if the partition's own files leave a question.
+/// The offset summary of a partition, without a check. The case is opened only if the partition's own files leave a
+/// question.
 core::Account glanceAccount(Session& session, LazyCase& subject, const core::PartitionDir& partition);
 
-/// For an offset at which no record was found. Empty if the target is no whole partition, or the offset is not absent.
+/// Says what became of an offset at which no record was found. Empty if the target is not a whole partition, or if the
+/// offset is in the log after all.
 core::Text fateOfOffset(Session& session, LazyCase& subject, const Target& target, core::Offset offset);
 
 } // namespace app

@@ -13,7 +13,7 @@ void answerForEachPartition(Session& session, const std::function<std::optional<
     document.beginRows("rows");
     forEachTarget(session, true, [&](const Target& target) {
         std::optional<core::Sheet> sheet = analyse(target);
-        if (sheet && !target.dir.empty() && target.segments.size() <= 1 && target.logBytes() == 0) {
+        if (sheet && target.isEmptyPartOfLogDir()) {
             ++empty;
         } else if (sheet) {
             sheet->subject = target.heading();

@@ -347,8 +347,8 @@ private:
         if (dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr) {
             const std::string name = text.substr(0, text.find(':'));
             if (name == "PATH" && optionNamed(*chosen(), "--log-dir") != nullptr) {
-                return problem(CORE_TEXT("core", "%1 can only be given once. Add further disks of the broker with "
-                                                 "--log-dir, or pass a folder that holds all log dirs"),
+                return problem(CORE_TEXT("core", "%1 can only be given once. Add the broker's other disks with "
+                                                 "--log-dir, or pass a folder that contains all log directories"),
                                name);
             }
             return problem(name.starts_with('-') ? CORE_TEXT("core", "%1 requires a value")

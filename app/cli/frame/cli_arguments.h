@@ -65,6 +65,7 @@ struct Arguments {
     std::string failOn = "degraded";
     std::string now = {};
     std::string start = "auto";
+    std::string source;
     std::string topicIds = {};
     std::vector<std::string> logDirs = {};
     bool fromResults = false;

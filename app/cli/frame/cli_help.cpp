@@ -1,3 +1,9 @@
+// Builds `seglens help`, the help of one command, and the "did you mean" for a mistyped command or option. Two tables
+// feed them: commandSpecs() has each command's one-line description and its options, and kGuides below adds its group,
+// examples and effect. A new command needs a row in both, because the overview lists only those in kGuides.
+//
+// CORE_TEXT marks an English text for translation, and a Wording (`say`) renders a sentence in the user's language.
+
 #include "app/cli/frame/cli_help.h"
 
 #include <algorithm>
@@ -18,8 +24,9 @@ constexpr std::size_t kHelpWidth = 100;
 constexpr std::size_t kOptionColumn = 30;
 
 constexpr const char* kDiagnose = CORE_TEXT("core", "Diagnose");
-constexpr const char* kRepair = CORE_TEXT("core", "Repair (stop the broker first; each shows its plan and asks)");
-constexpr const char* kSpecial = CORE_TEXT("core", "Special repairs (for one job each; check says when you need one)");
+constexpr const char* kRepair =
+    CORE_TEXT("core", "Repair (stop the broker first; each shows its plan and asks to proceed)");
+constexpr const char* kSpecial = CORE_TEXT("core", "Special repairs (each does one job; check says when you need one)");
 constexpr const char* kInspect = CORE_TEXT("core", "Inspect");
 constexpr const char* kOperate = CORE_TEXT("core", "Operate");
 constexpr const char* kLearn = CORE_TEXT("core", "Learn");
@@ -41,14 +48,11 @@ constexpr CommandGuide kGuides[] = {
     {"scrub", kDiagnose, "/var/lib/kafka/orders-0 -o for-support", kWritesOutput, "-o DIR"},
 
     {"repair", kRepair, "/var/lib/kafka --dry-run\nbroker-1 broker-2 broker-3",
-     CORE_TEXT("core",
-               "Can lose records: a repair may remove corrupt data, and its plan then lists the offsets as lost. With "
-               "--lossless it loses none. seglens undo reverts it.")},
+     CORE_TEXT("core", "Can lose records: a repair may remove corrupt data, in which case its plan lists the offsets "
+                       "as lost. With --lossless, no records are lost. seglens undo reverts the repair.")},
     {"undo", kRepair, "/var/lib/kafka/orders-0",
-     CORE_TEXT(
-         "core",
-         "Restores the state before the change, so records that the change brought back are missing again. It refuses "
-         "if the files have changed since.")},
+     CORE_TEXT("core", "Restores the state before the change, so any records that the change recovered will be missing "
+                       "again. It refuses to run if the files have changed since.")},
     {"resume", kRepair, "/var/lib/kafka/orders-0",
      CORE_TEXT("core", "Can lose the records that the interrupted plan listed as lost.")},
     {"history", kRepair, "/var/lib/kafka/orders-0",
@@ -66,9 +70,12 @@ constexpr CommandGuide kGuides[] = {
                        "the copy into service."),
      "-o DIR"},
     {"place", kSpecial, "salvaged /var/lib/kafka/orders-0 --dry-run",
-     CORE_TEXT("core", "Can lose records: the broker no longer sees what the copy lacks. seglens undo reverts it.")},
+     CORE_TEXT(
+         "core",
+         "Can lose records: the broker no longer sees records that are not in the copy. seglens undo reverts it.")},
     {"truncate", kSpecial, "/var/lib/kafka/orders-0 --to-offset 1700 --dry-run",
-     CORE_TEXT("core", "Loses records: all from that offset on. seglens undo reverts it."), "--to-offset O"},
+     CORE_TEXT("core", "Removes all records at or after the given offset. You can restore them with seglens undo."),
+     "--to-offset O"},
     {"recover", kSpecial, "/var/lib/kafka --dry-run",
      CORE_TEXT("core", "Can lose records: like the broker, it discards the first corrupt batch that it reads and "
                        "everything after it, "
@@ -98,11 +105,17 @@ constexpr CommandGuide kGuides[] = {
     {"lab", kLearn, "1\n13 --handout replication.html\n--exercise 7 -o exercise", kWritesOutput},
 };
 
+/// The commands that the overview lists without --all.
 constexpr std::string_view kFirstCommands[] = {"check", "explain", "report", "repair",    "undo",
                                                "info",  "records", "groups", "retention", "lab"};
 
-/// What other tools call it.
-constexpr std::pair<std::string_view, const char*> kSynonyms[] = {
+struct CommandSynonym {
+    std::string_view word;
+    const char* command;
+};
+
+/// Words that users know from other tools, and the command to suggest for each.
+constexpr CommandSynonym kSynonyms[] = {
     {"diagnose", "check"},    {"doctor", "check"},   {"fsck", "check"},        {"verify", "check"},
     {"validate", "check"},    {"scan", "check"},     {"fix", "repair"},        {"restore", "repair"},
     {"ls", "info"},           {"list", "info"},      {"describe", "info"},     {"cat", "records"},
@@ -117,6 +130,7 @@ std::string wrappedHelp(std::string_view text, const std::string& lead = {})
     return fmt::format("{}\n", fmt::join(core::wrapped(text, kHelpWidth, lead, lead.size()), "\n"));
 }
 
+/// A name, and its text from `column` on. The text of a longer name begins on the next line.
 std::string helpEntry(const std::string& name, std::string_view text, std::size_t column)
 {
     const std::string lead = fmt::format("  {:{}}", name + ' ', column - 2);
@@ -124,7 +138,7 @@ std::string helpEntry(const std::string& name, std::string_view text, std::size_
                                 : wrappedHelp(text, lead);
 }
 
-/// Insertions, deletions, replacements and swaps of neighbours.
+/// Counts the insertions, deletions, replacements and swaps of neighbours that turn `a` into `b`.
 std::size_t typingDistance(std::string_view a, std::string_view b)
 {
     std::vector<std::vector<std::size_t>> cost(a.size() + 1, std::vector<std::size_t>(b.size() + 1));
@@ -150,6 +164,8 @@ std::vector<std::string> likelyNames(std::string typed, const Specs& specs)
     typed.resize(std::min(typed.size(), kLongestName));
     std::ranges::transform(typed, typed.begin(),
                            [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+
+    // A short word may have one typing error and a longer one two. An abbreviation counts as one.
     std::size_t best = typed.size() > 5 ? 2 : 1;
     std::vector<std::string> names;
     for (const auto& spec : specs) {
@@ -176,6 +192,21 @@ core::TextArg eitherOf(const std::vector<std::string>& names, const std::string&
     return all;
 }
 
+/// "seglens report PATH... -o FILE [options]"
+std::string commandUsageLine(const CommandSpec& command, const CommandGuide& guide)
+{
+    std::string operands = command.positional;
+    // Operands with a blank between them are spelled out one by one, and get no "...".
+    const bool hasFixedOperands = command.single || operands.find(' ') != std::string::npos;
+    if (!command.positionalNeeded) {
+        operands = "[" + operands + "]";
+    } else if (!hasFixedOperands) {
+        operands += "...";
+    }
+    return fmt::format("seglens {} {} {}{}[options]", command.name, operands, guide.required,
+                       *guide.required == '\0' ? "" : " ");
+}
+
 } // namespace
 
 const CommandGuide* guideOf(std::string_view command)
@@ -194,6 +225,7 @@ std::string programHelp(bool all, const Wording& say)
     const auto heading = [&said](const char* english) {
         return '\n' + said(CORE_TEXT("core", "%1:"), {core::arg::words(said(english))}) + '\n';
     };
+
     std::string text =
         said(CORE_TEXT("core", "Start here. It only reads, and tells you what is wrong and what to do:"));
     text += "\n\n  seglens check /var/lib/kafka /var/log/kafka/server.log\n\n";
@@ -201,6 +233,8 @@ std::string programHelp(bool all, const Wording& say)
         wrappedHelp(said(CORE_TEXT("core", "Seglens inspects, checks and repairs the files of Apache Kafka brokers. A "
                                            "PATH is a log directory, a partition, a file or an archive.")));
     text += '\n' + said(CORE_TEXT("core", "Usage: %1"), {core::arg::name("seglens COMMAND PATH... [options]")}) + '\n';
+
+    // The commands, with a heading wherever their group changes.
     std::string_view group;
     for (const CommandGuide& guide : kGuides) {
         if (!all && std::ranges::count(kFirstCommands, std::string_view(guide.name)) == 0) {
@@ -212,10 +246,10 @@ std::string programHelp(bool all, const Wording& say)
         const auto spec = std::ranges::find(commandSpecs(), std::string_view(guide.name), &CommandSpec::name);
         text += helpEntry(guide.name, said(spec->help), kCommandColumn);
     }
+
     text += heading(CORE_TEXT("core", "More"));
     text += helpEntry("seglens-gui [PATH]",
-                      said(CORE_TEXT("core", "The window, with the timeline, the index charts and the bytes")),
-                      kMoreColumn);
+                      said(CORE_TEXT("core", "The GUI, with a timeline, index charts and a byte view")), kMoreColumn);
     text += helpEntry("seglens help COMMAND",
                       said(CORE_TEXT("core", "An example, the options, and whether it can lose records")), kMoreColumn);
     if (!all) {
@@ -235,11 +269,8 @@ std::string commandHelp(const CommandSpec& command, const Wording& say)
     };
     const CommandGuide* const known = guideOf(command.name);
     const CommandGuide guide = known != nullptr ? *known : CommandGuide{};
-    const bool fixed = command.single || std::string_view(command.positional).find(' ') != std::string_view::npos;
-    const std::string operand = std::string(command.positional) + (fixed || !command.positionalNeeded ? "" : "...");
-    const std::string usage = fmt::format("seglens {} {} {}{}[options]", command.name,
-                                          command.positionalNeeded ? operand : "[" + operand + "]", guide.required,
-                                          *guide.required == '\0' ? "" : " ");
+    const std::string usage = commandUsageLine(command, guide);
+
     std::string text =
         fmt::format("{}\n\n{}\n{}\n\n{}\n", said(CORE_TEXT("core", "%1."), {core::arg::words(said(command.help))}),
                     wrappedHelp(said(guide.effect)), said(CORE_TEXT("core", "Usage: %1"), {core::arg::name(usage)}),
@@ -247,6 +278,7 @@ std::string commandHelp(const CommandSpec& command, const Wording& say)
     for (const std::string_view example : core::piecesOf(guide.example, "\n")) {
         text += fmt::format("  seglens {} {}\n", command.name, example);
     }
+
     text += '\n' + said(CORE_TEXT("core", "Arguments:")) + '\n';
     text += helpEntry(command.positional, said(command.positionalHelp), kOptionColumn);
     for (const OptionSpec& option : command.options) {
@@ -260,10 +292,10 @@ std::string commandHelp(const CommandSpec& command, const Wording& say)
 core::Text unknownCommandText(const std::string& word)
 {
     std::vector<std::string> names = likelyNames(word, commandSpecs());
-    const auto* const synonym = std::ranges::find(kSynonyms, word, [](const auto& each) { return each.first; });
+    const auto* const synonym = std::ranges::find(kSynonyms, word, &CommandSynonym::word);
     if (synonym != std::end(kSynonyms)) {
-        names = {synonym->second};
-    } else if (names.empty() && core::statusOf(word)) {
+        names = {synonym->command};
+    } else if (names.empty() && core::statusOf(word)) { // a path without a command
         names = {"seglens check " + core::shellPath(word)};
     }
     const core::Text text = core::sentence(CORE_TEXT("core", "unknown command %1"), {core::arg::name(word)});
@@ -277,18 +309,20 @@ core::Text unknownOptionText(const CommandSpec& command, const std::string& word
     const std::string name = typed.substr(std::min(typed.find_first_not_of('-'), typed.size()));
     const core::Text text = core::sentence(CORE_TEXT("core", "%1 has no option %2"),
                                            {core::arg::name(command.name), core::arg::name(typed)});
+    if (const std::vector<std::string> names = likelyNames(name, command.options); !names.empty()) {
+        return core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "--")});
+    }
+
+    // The option may belong to other commands. Naming them helps only if they are few.
     std::vector<std::string_view> owners;
     for (const CommandSpec& other : commandSpecs()) {
         if (&other != &command && std::ranges::count(other.options, std::string_view(name), &OptionSpec::name) > 0) {
             owners.emplace_back(other.name);
         }
     }
-    if (const std::vector<std::string> names = likelyNames(name, command.options); !names.empty()) {
-        return core::sentence(kDidYouMean, {core::arg::text(text), eitherOf(names, "--")});
-    }
     return owners.empty() || owners.size() > kMostOwners
                ? text
-               : core::sentence(CORE_TEXT("core", "%1; it belongs to %2"),
+               : core::sentence(CORE_TEXT("core", "%1; that option belongs to %2"),
                                 {core::arg::text(text), core::arg::name(fmt::format("{}", fmt::join(owners, ", ")))});
 }
 

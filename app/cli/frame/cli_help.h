@@ -12,9 +12,9 @@ namespace app {
 struct CommandGuide {
     const char* name = "";
     const char* group = "";
-    const char* example = ""; // what follows the name; lines are separate examples
-    const char* effect = "";  // what it writes, and whether it can lose records
-    const char* required = "";
+    const char* example = "";  // what follows the name; lines are separate examples
+    const char* effect = "";   // what it writes, and whether it can lose records
+    const char* required = ""; // the options that the usage line shows as required
 };
 
 /// Null for a name that is no command.

@@ -17,14 +17,17 @@ bool isChineseLocale(const std::function<const char*(const char*)>& variable)
         }
         return std::string();
     };
+
+    // A GBK terminal would garble our UTF-8, and the kernel's console has no Chinese glyphs.
     std::string characters = firstSet({"LC_ALL", "LC_CTYPE", "LANG"});
     std::erase(characters, '-');
     std::ranges::transform(characters, characters.begin(),
                            [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    // A GBK terminal would garble our UTF-8, and the kernel's console has no Chinese glyphs.
     if (characters.find("utf8") == std::string::npos || firstSet({"TERM"}) == "linux") {
         return false;
     }
+
+    // As in gettext, LANGUAGE comes first, but is ignored in the C locale.
     const std::string messages = firstSet({"LC_ALL", "LC_MESSAGES", "LANG"});
     const bool neutral = messages.empty() || messages == "C" || messages == "POSIX" || messages.starts_with("C.");
     return !neutral && firstSet({"LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG"}).starts_with("zh");

@@ -11,10 +11,14 @@ using namespace option_groups;
 
 CommandSpec infoSpec()
 {
+    const Options own = {{.name = "verbose",
+                          .target = &Arguments::verbose,
+                          .help = CORE_TEXT("core", "List every partition of a log directory, however many there are"),
+                          .letter = "v"}};
     return {.name = "info",
-            .help = CORE_TEXT("core", "Show partitions, segments and offsets at once, without reading the records"),
+            .help = CORE_TEXT("core", "Show what fills a log directory, or a partition's segments and offsets"),
             .positionalHelp = kPathHelp,
-            .options = output()};
+            .options = joined({own, output()})};
 }
 
 CommandSpec batchesSpec()
@@ -129,7 +133,6 @@ CommandSpec followSpec()
     return {.name = "follow",
             .help = CORE_TEXT("core", "Print new batches, rolls and truncations as they happen"),
             .positionalHelp = CORE_TEXT("core", "A partition directory"),
-            .single = true,
             .options = joined({own, limit(CORE_TEXT("core", "Exit after N batches")), output()})};
 }
 
@@ -149,10 +152,10 @@ CommandSpec explainSpec()
             .help = CORE_TEXT("core", "Explain a log message, finding, file, field, setting or term"),
             .positional = "WHAT PATH",
             .positionalHelp =
-                CORE_TEXT("core", "A name, a quoted log line, log files or - (default: the manual's contents), and "
-                                  "optionally the directory to check"),
+                CORE_TEXT("core", "A name, a quoted log line, log files, or - for standard input, optionally followed "
+                                  "by the directory to check (default: show the manual's contents)"),
             .positionalNeeded = false,
-            .options = joined({fileNow(), release(), config(), output(), threads()})};
+            .options = joined({fileNow(), release(), source(), config(), output(), threads()})};
 }
 
 CommandSpec labSpec()
@@ -161,7 +164,7 @@ CommandSpec labSpec()
         {.name = "output",
          .value = "DIR",
          .target = &Arguments::outputDir,
-         .help = CORE_TEXT("core", "Write the resulting log dir to DIR, which must be new or empty"),
+         .help = CORE_TEXT("core", "Write the resulting log directory to DIR, which must be new or empty"),
          .path = true,
          .letter = "o"},
         {.name = "copy",
@@ -174,18 +177,22 @@ CommandSpec labSpec()
          .target = &Arguments::handout,
          .help = CORE_TEXT("core", "Write the lesson with its diagrams to this .html file"),
          .path = true},
-        {.name = "no-answers", .target = &Arguments::noAnswers, .help = CORE_TEXT("core", "Leave the answers out of the handout")},
+        {.name = "no-answers",
+         .target = &Arguments::noAnswers,
+         .help = CORE_TEXT("core", "Leave the answers out of the handout")},
         {"exercise", "N", &Arguments::exercise,
-         CORE_TEXT("core", "With --output, write a partition with one fault, which N selects")},
+         CORE_TEXT("core", "With --output, write a partition with one fault; N selects the fault")},
         {.name = "answer", .target = &Arguments::answer, .help = CORE_TEXT("core", "Show the answer to that exercise")},
     };
-    return {.name = "lab",
-            .help = CORE_TEXT("core", "Run a lesson, an exercise or a script on a small broker in memory"),
-            .positional = "FILE",
-            .positionalHelp =
-                CORE_TEXT("core", "A script, a lesson, 1 to 13 for a built-in lesson, or list (default: standard input)"),
-            .positionalNeeded = false,
-            .options = joined({own, output()})};
+    return {
+        .name = "lab",
+        .help = CORE_TEXT("core", "Run a lesson, an exercise or a script on a small broker in memory"),
+        .positional = "FILE",
+        .positionalHelp = CORE_TEXT(
+            "core",
+            "A script or lesson file, the number of a built-in lesson (1 to 13), or 'list' (default: standard input)"),
+        .positionalNeeded = false,
+        .options = joined({own, output()})};
 }
 
 CommandSpec producersSpec()
@@ -213,10 +220,10 @@ CommandSpec groupsSpec()
 CommandSpec txnsSpec()
 {
     return {.name = "txns",
-            .help = CORE_TEXT("core",
-                              "List open transactions, who waits for them, and whether the coordinator will end them"),
+            .help = CORE_TEXT(
+                "core", "List open transactions, who is waiting for them, and whether the coordinator will end them"),
             .positionalHelp = kPathHelp,
-            .options = joined({fileNow(), release(), config(), output(), threads()})};
+            .options = joined({fileNow(), release(), source(), config(), output(), threads()})};
 }
 
 CommandSpec retentionSpec()
@@ -225,7 +232,7 @@ CommandSpec retentionSpec()
             .help = CORE_TEXT("core", "Show which segments retention deletes and when, and why each was rolled"),
             .positionalHelp =
                 CORE_TEXT("core", "A log directory, a partition directory, an archive, or - for a tar stream"),
-            .options = joined({fileNow(), release(), config(), output(), threads()})};
+            .options = joined({fileNow(), release(), source(), config(), output(), threads()})};
 }
 
 CommandSpec compareSpec()
@@ -322,17 +329,17 @@ CommandSpec checkSpec()
          .help = CORE_TEXT("core", "Only these finding ids, comma-separated"),
          .list = true},
     };
-    return {
-        .name = "check",
-        .help = CORE_TEXT("core", "Find what is wrong and list the steps that fix it"),
-        .positionalHelp =
-            CORE_TEXT("core", "Log directories, partitions, files or archives, or - for a tar stream; also server.log, "
-                              "server.properties and the output of kafka-topics.sh --describe"),
-        .options = joined(
-            {judging(), own,
-             adopting(CORE_TEXT("core", "Log dirs of a cluster whose metadata is gone: show how PATH can adopt them")),
-             failOn(), limit(CORE_TEXT("core", "List at most N findings")), backup(), release(), config(), output(),
-             threads()})};
+    return {.name = "check",
+            .help = CORE_TEXT("core", "Find what is wrong and list the steps that fix it"),
+            .positionalHelp = CORE_TEXT(
+                "core", "Log directories, partitions, files or archives, or - for a tar stream; also server.log, "
+                        "server.properties and the output of kafka-topics.sh --describe"),
+            .options = joined(
+                {judging(), own,
+                 adopting(CORE_TEXT(
+                     "core", "Show how PATH can adopt these log directories from a cluster that lost its metadata")),
+                 failOn(), limit(CORE_TEXT("core", "List at most N findings")), backup(), release(), source(), config(),
+                 output(), threads()})};
 }
 
 CommandSpec previewSpec()
@@ -346,8 +353,8 @@ CommandSpec previewSpec()
     return {.name = "preview",
             .help = CORE_TEXT("core", "Predict what the broker will do to the files at its next startup"),
             .positionalHelp = kDirHelp,
-            .single = true,
-            .options = joined({brokerStart(), own, startupTime(), failOn(), release(), config(), output(), threads()})};
+            .options = joined(
+                {brokerStart(), own, startupTime(), failOn(), release(), source(), config(), output(), threads()})};
 }
 
 CommandSpec reportSpec()
@@ -379,13 +386,13 @@ CommandSpec reportSpec()
          .help = CORE_TEXT("core", "Note to show below the verdict")},
         {.name = "local-paths",
          .target = &Arguments::localPaths,
-         .help = CORE_TEXT("core", "Show where the files are on this machine, also in commands")},
+         .help = CORE_TEXT("core", "Show the files' local paths, including in commands")},
     };
     return {.name = "report",
             .help = CORE_TEXT("core", "Write a report to forward: what happened, what to do, and the evidence"),
             .positionalHelp = kPathHelp,
-            .options =
-                joined({own, judging(), start(), payload(), backup(), release(), config(), output(), threads()})};
+            .options = joined(
+                {own, judging(), start(), payload(), backup(), release(), source(), config(), output(), threads()})};
 }
 
 CommandSpec rebuildSpec()
@@ -407,17 +414,17 @@ CommandSpec rebuildSpec()
             .help = CORE_TEXT("core", "Rebuild only the index files, whether or not they are corrupt"),
             .positionalHelp = kDiskPathHelp,
             .single = true,
-            .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
+            .options = joined({own, intoCopy(), release(), source(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec recoverSpec()
 {
     return {.name = "recover",
-            .help = CORE_TEXT("core", "Do the broker's log recovery now; this can discard records"),
+            .help = CORE_TEXT("core", "Run the broker's log recovery now; this can discard records"),
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined(
-                {brokerStart(), startupTime(), intoCopy(), release(), config(), changing(), output(), threads()})};
+            .options = joined({brokerStart(), startupTime(), intoCopy(), release(), source(), config(), changing(),
+                               output(), threads()})};
 }
 
 CommandSpec repairSpec()
@@ -440,14 +447,14 @@ CommandSpec repairSpec()
          .path = true},
         {.name = "accept-loss",
          .target = &Arguments::acceptLoss,
-         .help = CORE_TEXT(
-             "core", "Also give up the records that no given replica has intact, because no other has them either")},
+         .help = CORE_TEXT("core", "Also accept the loss of records that are not intact in any given replica; use this "
+                                   "if no other replica has them either")},
         {.name = "lossless",
          .target = &Arguments::lossless,
          .help = CORE_TEXT("core", "Only automatic repairs that lose no data")},
         {.name = "restore-bits",
          .target = &Arguments::restoreBits,
-         .help = CORE_TEXT("core", "Restore single flipped bits by the CRC")},
+         .help = CORE_TEXT("core", "Use the CRC to correct single flipped bits")},
         {.name = "downgrade",
          .target = &Arguments::downgrade,
          .help = CORE_TEXT("core", "Adapt meta.properties to an older --release")},
@@ -458,14 +465,16 @@ CommandSpec repairSpec()
         {.name = "depth",
          .value = "DEPTH",
          .target = &Arguments::depth,
-         .help = CORE_TEXT("core", "How much to read when checking: glance, walk or decode. Default: as for check"),
+         .help = CORE_TEXT(
+             "core", "How much to read when checking: glance, walk or decode. The default is the same as for check"),
          .choices = {"glance", "walk", "decode"}},
     };
-    return {.name = "repair",
-            .help = CORE_TEXT("core", "Repair the problems found by check"),
-            .positionalHelp = CORE_TEXT(
-                "core", "The paths that check was given: log directories or partition directories, logs and settings"),
-            .options = joined({own, start(), intoCopy(), release(), config(), changing(), output(), threads()})};
+    return {
+        .name = "repair",
+        .help = CORE_TEXT("core", "Repair the problems found by check"),
+        .positionalHelp = CORE_TEXT(
+            "core", "The same paths as for check: log directories or partition directories, server logs and settings"),
+        .options = joined({own, start(), intoCopy(), release(), source(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec salvageSpec()
@@ -479,7 +488,7 @@ CommandSpec salvageSpec()
             .help = CORE_TEXT("core", "Copy the valid batches of a corrupt log to another directory"),
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
+            .options = joined({own, intoCopy(), release(), source(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec truncateSpec()
@@ -488,14 +497,15 @@ CommandSpec truncateSpec()
         {.name = "to-offset",
          .value = "O",
          .target = &Arguments::toOffset,
-         .help = CORE_TEXT("core", "Remove all records from offset O on, including the whole batch that contains it")},
+         .help = CORE_TEXT(
+             "core", "Remove all records at or after offset O, including the whole batch that contains that offset")},
     };
     return {.name = "truncate",
             .help = CORE_TEXT("core", "Truncate a log to an offset, as a follower does"),
             .positional = "PATH",
             .positionalHelp = CORE_TEXT("core", "A partition directory"),
             .single = true,
-            .options = joined({own, intoCopy(), release(), config(), changing(), output(), threads()})};
+            .options = joined({own, intoCopy(), release(), source(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec cleanSpec()
@@ -504,14 +514,14 @@ CommandSpec cleanSpec()
             .help = CORE_TEXT("core", "Remove leftover files, such as .deleted and .cleaned, that are safe to delete"),
             .positionalHelp = kDirHelp,
             .single = true,
-            .options = joined({intoCopy(), release(), config(), changing(), output(), threads()})};
+            .options = joined({intoCopy(), release(), source(), config(), changing(), output(), threads()})};
 }
 
 CommandSpec undoSpec()
 {
     return {.name = "undo",
             .help = CORE_TEXT("core", "Undo a change, restoring the files byte for byte"),
-            .positionalHelp = CORE_TEXT("core", "A journal, or a partition or log directory to select its last change"),
+            .positionalHelp = CORE_TEXT("core", "A journal, or a partition or log directory (selects its last change)"),
             .single = true,
             .options = joined({changing(), output()})};
 }
@@ -520,21 +530,23 @@ CommandSpec resumeSpec()
 {
     return {.name = "resume",
             .help = CORE_TEXT("core", "Complete an interrupted change as planned"),
-            .positionalHelp = CORE_TEXT("core", "A journal, or a partition or log directory to select its last change"),
+            .positionalHelp = CORE_TEXT("core", "A journal, or a partition or log directory (selects its last change)"),
             .single = true,
             .options = joined({changing(), output()})};
 }
 
 CommandSpec placeSpec()
 {
-    return {.name = "place",
-            .help = CORE_TEXT("core", "Replace a directory with a copy written by --output, keeping a backup"),
-            .positional = "DIR",
-            .positionalHelp = CORE_TEXT(
-                "core", "The copy, and the directory that it replaces; with --adopt, the new cluster's log dirs"),
-            .options = joined(
-                {adopting(CORE_TEXT("core", "Copy the partitions of OLD, whose metadata is gone, into a new cluster")),
-                 changing(), output()})};
+    return {
+        .name = "place",
+        .help = CORE_TEXT("core", "Replace a directory with a copy written by --output, keeping a backup"),
+        .positional = "DIR",
+        .positionalHelp = CORE_TEXT(
+            "core", "The copy, and the directory that it replaces; with --adopt, the new cluster's log directories"),
+        .options =
+            joined({adopting(CORE_TEXT(
+                        "core", "Copy the partitions in OLD, whose cluster metadata is lost, into a new cluster")),
+                    changing(), output()})};
 }
 
 CommandSpec historySpec()

@@ -17,6 +17,7 @@
 #include "core/segment/open.h"
 
 namespace core {
+struct CaseEvidence;
 struct Sheet;
 } // namespace core
 
@@ -60,6 +61,8 @@ public:
     ProgressLine& progress() { return progress_; }
     /// What was opened, by path as given: unpacking takes time, and a pipe can be read only once.
     std::map<std::string, core::Opened>& openedPaths() { return openedPaths_; }
+    /// The logs and settings that were taken out of the paths (cli_evidence.h); null if there are none.
+    std::shared_ptr<const core::CaseEvidence>& namedEvidence() { return namedEvidence_; }
     /// For work that reads bytes; how far it is goes to the progress line.
     core::RunContext context();
     /// Somebody pressed Ctrl-C, the output cannot be written, or nobody reads a listing any more.
@@ -95,6 +98,7 @@ private:
     ProgressLine progress_;
     core::DocumentWriter document_;
     std::map<std::string, core::Opened> openedPaths_;
+    std::shared_ptr<const core::CaseEvidence> namedEvidence_;
     core::ReadFailures readFailures_;
     std::set<std::string> toldErrors_;
     std::string lastNote_;

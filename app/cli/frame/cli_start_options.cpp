@@ -5,14 +5,31 @@
 
 #include "app/cli/frame/cli_settings.h"
 #include "core/base/escape.h"
+#include "core/base/kafka_names.h"
+#include "core/case/option_words.h"
 #include "core/change/executor.h"
 #include "core/format/java_text.h"
+#include "core/io/path.h"
 #include "core/io/saved_text.h"
 #include "core/payload/cluster_state.h"
 
 namespace app {
 
 namespace {
+
+/// Returns the path of a file of the broker's metadata log. If the broker has none and uses that of a peer, the path
+/// has no log directory.
+std::string pathOfMetadataFile(const core::Case& subject, const core::Broker& broker, const std::string& file)
+{
+    std::string inLogDir = core::joinPath(core::kClusterMetadataDir, file);
+    for (const std::size_t i : broker.logDirs) {
+        const core::Directory& logDir = *subject.logDirs()[i].directory;
+        if (const auto entry = logDir.find(inLogDir); entry && entry.value()) {
+            return logDir.displayPath(inLogDir);
+        }
+    }
+    return inLogDir;
+}
 
 /// 16 bytes in URL-safe base64.
 bool isTopicId(std::string_view word)
@@ -72,6 +89,11 @@ std::optional<std::set<std::string>> topicIdsOf(Session& session, const std::str
     return ids;
 }
 
+core::CaseEvidence namedEvidenceOf(Session& session)
+{
+    return session.namedEvidence() != nullptr ? *session.namedEvidence() : core::CaseEvidence();
+}
+
 } // namespace
 
 std::optional<core::StartOptions> startOptionsOf(Session& session)
@@ -84,6 +106,7 @@ std::optional<core::StartOptions> startOptionsOf(Session& session)
     core::StartOptions options;
     options.settings = *settings;
     options.kind = startKindOf(arguments.start);
+    options.source = core::statedSource(arguments.source);
     if (!readNow(session, options.now)) {
         return std::nullopt;
     }
@@ -117,7 +140,7 @@ core::SortedPaths sortPaths(Session& session, const std::vector<std::string>& pa
 {
     choices.open = [&session](const std::string& path) { return openOnce(session, path); };
     choices.standardInput = session.streams().inIsTerminal ? -1 : session.streams().in;
-    core::SortedPaths sorted = core::sortPaths(paths, choices, session.context());
+    core::SortedPaths sorted = core::sortPaths(paths, choices, session.context(), namedEvidenceOf(session));
     for (const core::GivenPath& given : sorted.evidence.given) {
         const bool mayBeWiped =
             given.role == core::GivenPath::Role::EmptyFolder && choices.takesEvidence && !sorted.inputs.empty();
@@ -156,13 +179,26 @@ void noteUnreadMetadata(Session& session, const core::Case& subject)
         } else if (broker.cluster != nullptr && broker.cluster->skippedCount > 0) {
             const core::ClusterState::Skipped& first = broker.cluster->skipped.front();
             session.note(
-                CORE_TEXT("core",
-                          "The cluster metadata is only partly readable (errors: %1), first at position %2 of %3: %4"),
+                broker.cluster->skippedCount == 1
+                    ? CORE_TEXT(
+                          "core",
+                          "The cluster metadata is only partly readable. It has %1 error, at position %2 of %3: %4")
+                    : CORE_TEXT("core", "The cluster metadata is only partly readable. It has %1 errors, the first at "
+                                        "position %2 of %3: %4"),
                 {core::arg::name(std::to_string(broker.cluster->skippedCount)),
-                 core::arg::name(std::to_string(first.pos.value)), core::arg::path(first.file),
-                 core::arg::text(first.why)});
+                 core::arg::name(std::to_string(first.pos.value)),
+                 core::arg::path(pathOfMetadataFile(subject, broker, first.file)), core::arg::text(first.why)});
         }
     }
+}
+
+core::Case caseToStart(Session& session, const core::Case& subject)
+{
+    if (subject.hasLiveCopy()) {
+        session.note(CORE_TEXT("core", "These files were copied from a running broker. They are treated as if the "
+                                       "broker had crashed, which is also how Kafka treats them at startup."));
+    }
+    return subject.asCrashed();
 }
 
 std::string backupRootOf(const Arguments& arguments)
@@ -209,9 +245,10 @@ const core::Case& LazyCase::get()
     if (!case_) {
         // The command itself tells what it cannot use.
         const core::OpenChoices choices{.open = [this](const std::string& path) { return openOnce(session_, path); },
-                                        .takesEvidence = false,
-                                        .backupRoot = backupRootOf(session_.arguments())};
-        case_ = core::openCase(session_.arguments().paths, given_, session_.context(), choices);
+                                        .takesEvidence = false};
+        core::SortedPaths sorted =
+            core::sortPaths(session_.arguments().paths, choices, session_.context(), namedEvidenceOf(session_));
+        case_ = core::openCase(std::move(sorted), given_, backupRootOf(session_.arguments()), session_.context());
         noteUnreadMetadata(session_, *case_);
     }
     return *case_;

@@ -12,6 +12,8 @@ std::string backupRootOf(const Arguments& arguments);
 
 /// Settings, version, time, kind of shutdown and topic IDs. Nothing after a failure, which has been told.
 std::optional<core::StartOptions> startOptionsOf(Session& session);
+/// For commands that predict or prepare a startup. Returns Case::asCrashed(), and says so if that changes the case.
+core::Case caseToStart(Session& session, const core::Case& subject);
 
 /// Adds the further disks of --log-dir. False after a failure, which has been told.
 bool addLogDirs(Session& session, core::StartOptions& options);

@@ -92,9 +92,10 @@ core::Result<Opened> openOnDisk(Session& session, const std::string& path, PathU
         if (use == PathUse::Describe) {
             return input;
         }
-        return core::makeError(core::Errc::Refused,
-                               CORE_TEXT("core", "%1 is not a log dir itself; pass the one to change: %2"),
-                               {core::arg::path(path), core::arg::name(logDirPaths(opened))});
+        return core::makeError(
+            core::Errc::Refused,
+            CORE_TEXT("core", "%1 is not a log directory itself; pass the log directory that you want to change: %2"),
+            {core::arg::path(path), core::arg::name(logDirPaths(opened))});
     }
     if (opened.match == Opened::Match::Nothing) {
         // A copy may replace an empty directory, but nothing else writes into a folder that is not Kafka's.
@@ -243,9 +244,10 @@ private:
             target.file = opened.file;
             target.segments = segmentsOfFile(target.partition, opened.file);
             if (!batchesWanted_ && core::parseFileName(opened.file).kind == FileKind::Foreign) {
-                session_.fail(core::makeError(core::Errc::Unsupported,
-                                              CORE_TEXT("core", "%1 is no file of a partition or a log dir"),
-                                              {core::arg::name(path.shown)}));
+                session_.fail(core::makeError(
+                    core::Errc::Unsupported,
+                    CORE_TEXT("core", "%1 is not one of the files that Kafka keeps in a partition or log directory"),
+                    {core::arg::name(path.shown)}));
                 return;
             }
             if (batchesWanted_ && target.segments.empty()) {
@@ -277,7 +279,13 @@ core::Result<Opened> openOnce(Session& session, const std::string& path, PathUse
         return known->second;
     }
     core::Result<Opened> opened = openAny(session, path, use);
-    if (!opened || opened.value().match == Opened::Match::Nothing) {
+    if (!opened) {
+        return opened;
+    }
+    if (opened.value().match == Opened::Match::Nothing) {
+        if (opened.value().archive != nullptr) { // the data may be among what was skipped
+            std::ranges::for_each(opened.value().archive->notes, [&](const core::Text& note) { session.note(note); });
+        }
         return opened;
     }
     if (opened.value().archive != nullptr) {
@@ -309,6 +317,14 @@ std::optional<OpenedPath> openTarget(Session& session, const std::string& path, 
         return std::nullopt;
     }
     return OpenedPath{core::escapeName(path), std::move(opened).value()};
+}
+
+std::string partitionNameIn(std::string value)
+{
+    while (value.size() > 1 && value.ends_with('/')) {
+        value.pop_back();
+    }
+    return core::lastName(value);
 }
 
 std::string logDirPaths(const core::Opened& opened)
@@ -365,6 +381,12 @@ std::string Target::heading() const
         return path.empty() ? dir : path;
     }
     return path + "/" + dir;
+}
+
+std::string Target::topicOrDir() const
+{
+    const bool isLive = partition.name && partition.name->state == core::PartitionDirState::Live;
+    return isLive ? partition.name->topic : partition.dir;
 }
 
 std::uint64_t Target::logBytes() const

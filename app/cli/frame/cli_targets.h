@@ -31,6 +31,9 @@ core::Result<core::Opened> openOnce(Session& session, const std::string& path, P
 /// The same for a path that must hold data; a failure is told and gives nothing.
 std::optional<OpenedPath> openTarget(Session& session, const std::string& path, PathUse use = PathUse::Read);
 
+/// Returns the partition that an option names. A shell completes it to a path, such as "kafka-1/orders-0/".
+std::string partitionNameIn(std::string value);
+
 /// The paths of the log dirs that were found, for a message.
 std::string logDirPaths(const core::Opened& opened);
 
@@ -57,6 +60,10 @@ struct Target {
     /// For people: what stands above the rows of this target; empty where there is only one.
     std::string heading() const;
     std::uint64_t logBytes() const;
+    /// Answers for people only count these, because __consumer_offsets alone can have 50 of them.
+    bool isEmptyPartOfLogDir() const { return !dir.empty() && segments.size() <= 1 && logBytes() == 0; }
+    /// The row that it belongs to in a table of topics. A -delete, -stray or -future directory has its own.
+    std::string topicOrDir() const;
 };
 
 /// Calls `action` for each partition of each path until it returns false. Failures are told, the rest goes on.

@@ -1,3 +1,10 @@
+// Declares the commands monitor, move, advise and scrub for the parser and the help. operate_commands.cpp runs them.
+//
+// An option's `target` is the member of Arguments that gets its value, and `value` the placeholder in the help, which a
+// flag lacks. `path` marks a file or directory, `list` allows several values with commas, and `needed` makes the option
+// required. A `single` command takes only one path. config(), output() and the like are shared options from
+// option_groups.h.
+
 #include "app/cli/frame/operate_options.h"
 
 #include "app/cli/frame/option_groups.h"
@@ -30,14 +37,15 @@ CommandSpec monitorSpec()
         {.name = "now",
          .value = "T",
          .target = &Arguments::now,
-         .help = CORE_TEXT(
-             "core", "Reference time (default: the current time if a broker runs, else that of the newest file)")},
+         .help = CORE_TEXT("core", "Reference time (default: the current time if a broker is running, otherwise the "
+                                   "time of the newest file)")},
     };
+
     return {.name = "monitor",
             .help = CORE_TEXT("core", "Show disk use by topic and its growth, also as Prometheus metrics"),
             .positionalHelp = kDirHelp,
             .options = joined({own, limit(CORE_TEXT("core", "With --watch, stop after N samples")), config(), release(),
-                               threads(), output()})};
+                               source(), threads(), output()})};
 }
 
 CommandSpec moveSpec()
@@ -73,17 +81,18 @@ CommandSpec moveSpec()
         {.name = "bootstrap-server",
          .value = "ADDRESS",
          .target = &Arguments::bootstrapServer,
-         .help = CORE_TEXT("core", "The broker to name in the printed commands (default: localhost:9092)")},
+         .help = CORE_TEXT("core", "The broker address to use in the printed commands (default: localhost:9092)")},
         {.name = "throttle",
          .value = "BYTES",
          .target = &Arguments::throttleBytes,
-         .help = CORE_TEXT("core", "The limit per second to put in the printed commands")},
+         .help = CORE_TEXT("core", "The throttle rate per second to use in the printed commands")},
         {.name = "verify",
          .value = "FILE",
          .target = &Arguments::verifiedPlan,
          .help = CORE_TEXT("core", "Show the progress of this reassignment and verify the moved replicas"),
          .path = true},
     };
+
     return {.name = "move",
             .help = CORE_TEXT("core", "Plan and verify moving partitions between a broker's disks"),
             .positionalHelp = CORE_TEXT("core", "The log directories of one broker, as in its log.dirs"),
@@ -95,7 +104,7 @@ CommandSpec adviseSpec()
     return {.name = "advise",
             .help = CORE_TEXT("core", "Suggest segment, index, batching and compression settings"),
             .positionalHelp = kDirHelp,
-            .options = joined({config(), release(), threads(), output()})};
+            .options = joined({config(), release(), source(), threads(), output()})};
 }
 
 CommandSpec scrubSpec()

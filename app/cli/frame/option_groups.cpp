@@ -1,3 +1,10 @@
+// Each function returns the declarations of a few options, which the parser and the help both read. A command picks its
+// groups and concatenates them with joined(). So an option such as --now can be in several groups, each with the help
+// text that is right for its commands.
+//
+// An option's `target` is the member of Arguments that gets its value, and `value` the placeholder in the help, which a
+// flag lacks. `choices` are the only values allowed, `path` marks a file or directory, and `letter` is the short form.
+
 #include "app/cli/frame/option_groups.h"
 
 namespace app::option_groups {
@@ -71,8 +78,8 @@ Options decodedPayload()
         {.name = "schema",
          .value = "FILE",
          .target = &Arguments::schemas,
-         .help = CORE_TEXT("core", "A .avsc or .proto file, a JSON Schema, a descriptor set or a registry export, if "
-                                   "_schemas is not at hand. Repeatable; key=FILE is for keys"),
+         .help = CORE_TEXT("core", "An .avsc or .proto file, a JSON Schema, a descriptor set or a registry export to "
+                                   "use if _schemas is not available. Repeatable; use key=FILE for keys"),
          .path = true});
     return options;
 }
@@ -105,11 +112,11 @@ Options config()
 
 Options release()
 {
-    return {
-        {.name = "release",
-         .value = "R",
-         .target = &Arguments::release,
-         .help = CORE_TEXT("core", "The broker's Kafka version, such as 3.9 or 3.9.1 (default: what the files show)")}};
+    return {{.name = "release",
+             .value = "R",
+             .target = &Arguments::release,
+             .help = CORE_TEXT("core",
+                               "The broker's Kafka version, such as 3.9 or 3.9.1 (default: inferred from the files)")}};
 }
 
 Options failOn()
@@ -152,7 +159,7 @@ Options changing()
                      .letter = "y"},
                     {.name = "verbose",
                      .target = &Arguments::verbose,
-                     .help = CORE_TEXT("core", "List every file of a plan, and the preconditions that hold"),
+                     .help = CORE_TEXT("core", "List every file in the plan, and the preconditions that are met"),
                      .letter = "v"}},
                    backup()});
 }
@@ -167,16 +174,26 @@ Options start()
              .choices = {"clean", "unclean", "auto"}}};
 }
 
+Options source()
+{
+    return {
+        {.name = "source",
+         .value = "SOURCE",
+         .target = &Arguments::source,
+         .help = CORE_TEXT(
+             "core",
+             "Why there is no clean shutdown file: live-copy (the files were copied from a running broker) or crashed"),
+         .choices = {"live-copy", "crashed"}}};
+}
+
 Options brokerStart()
 {
     const Options own = {
         {.name = "topic-ids",
          .value = "FILE",
          .target = &Arguments::topicIds,
-         .help = CORE_TEXT(
-             "core",
-             "The cluster's topics, one name and topic id per line (default: from the metadata log; without one, "
-             "any id is accepted)"),
+         .help = CORE_TEXT("core", "The cluster's topics, one name and topic id per line (default: read from the "
+                                   "metadata log; if there is no metadata log, any id is accepted)"),
          .path = true},
         {.name = "log-dir",
          .value = "DIR",
@@ -210,7 +227,8 @@ Options judging()
          .value = "T",
          .target = &Arguments::now,
          .help = CORE_TEXT(
-             "core", "Reference time for ages (default: the latest time in the files, or now if the broker runs)")},
+             "core",
+             "Reference time for ages (default: the latest time in the files, or now if the broker is running)")},
     };
 }
 

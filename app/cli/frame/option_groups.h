@@ -17,6 +17,7 @@ constexpr const char* kDirHelp = CORE_TEXT("core", "A log directory or a partiti
 
 Options joined(std::initializer_list<Options> parts);
 Options json();
+/// --lang, --json, --jsonl and --color.
 Options output();
 Options language();
 Options threads();
@@ -24,18 +25,25 @@ Options payload();
 /// The same with the form "decoded" and --schema.
 Options decodedPayload();
 Options limit(const char* help);
+/// --from and --to.
 Options range();
 Options config();
 Options release();
 Options failOn();
 Options backup();
+/// --output DIR, for a change that is made in a copy.
 Options intoCopy();
+/// --dry-run, --yes, --verbose and --backup, for the commands that change files.
 Options changing();
 Options start();
-/// What a start is to be like.
+Options source();
+/// --start, --topic-ids and --log-dir, which describe a predicted startup.
 Options brokerStart();
+/// --now, with the time of the newest file as its default.
 Options fileNow();
+/// --depth and --now, for the commands that check.
 Options judging();
+/// --now as the time of a startup.
 Options startupTime();
 
 } // namespace app::option_groups

@@ -1,3 +1,11 @@
+// Runs `monitor` (disk use and growth), `move` (a reassignment between a broker's disks), `advise` (topic settings) and
+// `scrub` (a copy with filler in place of keys and values). The first three start from a Storage, which describes the
+// log dirs and the sizes of their replicas. core/operate does the work, and this file checks the arguments and prints.
+//
+// A case is the given paths, recognised as log dirs and brokers, and its evidence is the other files, such as server
+// logs. A sheet is the answer as text, and the core::write...() functions give the same as JSON. session.fail() and
+// failUsage() report an error and set the exit code, but do not end the command.
+
 #include "app/cli/operate/operate_commands.h"
 
 #include <algorithm>
@@ -49,6 +57,7 @@ public:
                 inputs_.push_back(std::move(input));
             }
         }
+
         const std::string& file = session.arguments().reportFile;
         if (!file.empty() && std::ranges::any_of(inputs_, [&](const core::CaseInput& input) {
                 return core::liesIn(file, input.opened);
@@ -64,13 +73,17 @@ public:
         const core::Case subject = core::openCase({inputs_, rest_}, given_.value_or(core::StartOptions{}),
                                                   backupRootOf(session_.arguments()), session_.context());
         core::Result<core::Storage> storage = core::surveyStorage(subject, session_.context());
+        // Without inputs, the reason has been reported already.
         if (inputs_.empty() || !succeeded(session_, storage)) {
             return std::nullopt;
         }
         for (const core::Error& error : storage.value().errors) {
             session_.fail(error);
         }
-        // Kafka compares log dirs by spelling, so links stay as they were given.
+
+        // Kafka compares log dirs by spelling, so an absolute path stays as it was given, with its links unresolved and
+        // without a slash at its end. A path with ".." is left out, because after a link it cannot be shortened by its
+        // text.
         for (const std::string& path : session_.arguments().paths) {
             if (const std::optional<std::size_t> dir = core::findLogDir(storage.value(), path);
                 dir && path.starts_with('/') && path.find("/..") == std::string::npos) {
@@ -87,6 +100,7 @@ private:
     core::CaseEvidence rest_; // with the paths that could not be used
 };
 
+/// Null if the arguments are usable.
 const char* monitorUsageError(const Arguments& arguments)
 {
     const bool metrics = arguments.metricsFormat == "prometheus";
@@ -99,12 +113,14 @@ const char* monitorUsageError(const Arguments& arguments)
     if (!arguments.watch && (arguments.limit || arguments.intervalSeconds)) {
         return CORE_TEXT("core", "--interval and --limit need --watch");
     }
+    // Both are optional, and one that is not given passes these comparisons.
     if (arguments.intervalSeconds == 0U || arguments.intervalSeconds > 86'400U || arguments.limit == 0U) {
-        return CORE_TEXT("core", "--interval takes 1 to 86400 seconds, and --limit at least 1");
+        return CORE_TEXT("core", "--interval must be between 1 and 86400 seconds, and --limit must be at least 1");
     }
     return nullptr;
 }
 
+/// False if the sample could not be written.
 bool printSample(Session& session, const core::Storage& storage)
 {
     const std::string& file = session.arguments().reportFile;
@@ -114,6 +130,7 @@ bool printSample(Session& session, const core::Storage& storage)
     if (session.arguments().metricsFormat == "prometheus") {
         return session.write(core::storageMetrics(storage));
     }
+
     if (session.document().isText()) {
         session.print(core::storageSheet(storage));
     }
@@ -146,15 +163,18 @@ bool readMoveRequest(Session& session, const core::Storage& storage, core::MoveR
         }
         return found;
     };
+
     request.drain = logDir(arguments.drainDir);
     request.target = logDir(arguments.targetDir);
     for (const std::string& name : arguments.partitionNames) {
-        if (const std::optional<core::PartitionKey> key = core::liveKeyOf(core::parsePartitionDirName(name))) {
+        if (const std::optional<core::PartitionKey> key =
+                core::liveKeyOf(core::parsePartitionDirName(partitionNameIn(name)))) {
             request.partitions.insert(*key);
         } else {
             session.failUsage(CORE_TEXT("core", "--partition takes TOPIC-PARTITION, not %1"), {core::arg::path(name)});
         }
     }
+
     if (request.drain && request.drain == request.target) {
         session.failUsage(CORE_TEXT("core", "--drain and --to name the same log directory"));
     }
@@ -174,6 +194,8 @@ void printMoves(Session& session, const core::Storage& storage, const core::Move
 {
     const Arguments& arguments = session.arguments();
     core::DocumentWriter& document = session.document();
+
+    // The commands name the file of the plan, so there are none without --output.
     std::vector<std::string> commands;
     if (!plan.reassignment.empty() && !arguments.reportFile.empty()) {
         if (!succeeded(session, core::saveReassignment(plan, arguments.reportFile))) {
@@ -183,6 +205,7 @@ void printMoves(Session& session, const core::Storage& storage, const core::Move
                                       arguments.bootstrapServer.value_or(core::kDefaultBootstrapServer),
                                       arguments.throttleBytes);
     }
+
     session.print(core::moveSheet(storage, plan));
     core::writeMoves(document, storage, plan, commands);
     if (!plan.reassignment.empty()) {
@@ -191,12 +214,21 @@ void printMoves(Session& session, const core::Storage& storage, const core::Move
             commands.empty()
                 ? CORE_TEXT("core",
                             "Nothing was moved. Add --output FILE to get the reassignment JSON and the commands.")
-                : CORE_TEXT("core", "Nothing was moved. To start, follow and finish the moves:"));
+                : CORE_TEXT("core", "Nothing was moved. To start, monitor and finish the moves:"));
     }
     for (const std::string& command : commands) {
         document.line("  " + session.withLanguage(command));
     }
     session.setResult(plan.complete ? kExitDone : kExitFindings);
+}
+
+/// How many samples to take. If only the last is printed, --watch takes two by default, which growth needs.
+std::uint64_t monitorSampleCount(const Arguments& arguments, bool onlyLast)
+{
+    if (!arguments.watch) {
+        return 1;
+    }
+    return arguments.limit.value_or(onlyLast ? 2 : UINT64_MAX);
 }
 
 } // namespace
@@ -209,23 +241,29 @@ void runMonitor(Session& session)
         session.failUsage(error);
         return;
     }
-    // One JSON document or one set of metrics holds one sample.
+
+    // A JSON document holds one sample, and so do metrics on standard output. Then only the last one is printed.
     const bool onlyLast = arguments.json || (arguments.metricsFormat == "prometheus" && arguments.reportFile.empty());
     const Surveyor surveyor(session);
     std::optional<core::Storage> earlier;
     Clock::time_point earlierTime;
-    for (std::uint64_t left = arguments.watch ? arguments.limit.value_or(onlyLast ? 2 : UINT64_MAX) : 1;
-         left-- > 0 && !session.mustEnd();) {
+    for (std::uint64_t left = monitorSampleCount(arguments, onlyLast); left-- > 0 && !session.mustEnd();) {
         const Clock::time_point time = Clock::now();
         std::optional<core::Storage> storage = surveyor.survey();
-        if (storage && earlier) {
+        if (!storage) {
+            return;
+        }
+        if (earlier) {
             core::addGrowth(*storage, *earlier, (time - earlierTime) / std::chrono::milliseconds(1));
         }
-        if (!storage || ((left == 0 || !onlyLast) && !printSample(session, *storage))) {
+        const bool isPrinted = left == 0 || !onlyLast;
+        if (isPrinted && !printSample(session, *storage)) {
             return;
         }
         earlier = std::move(storage);
         earlierTime = time;
+
+        // Short sleeps let an interrupt end the wait.
         while (left > 0 && !session.mustEnd() &&
                Clock::now() < time + std::chrono::seconds(arguments.intervalSeconds.value_or(5))) {
             std::this_thread::sleep_for(std::chrono::milliseconds(50));
@@ -242,6 +280,7 @@ void runMove(Session& session)
         !readAssignments(session, session.arguments().verifiedPlan, planned)) {
         return;
     }
+    // `planned` is the reassignment of --verify, and is empty without that option.
     const core::Result<core::MovePlan> plan =
         planned.empty() ? core::planMoves(*storage, request)
                         : core::verifyMoves(*storage, planned, request.current, session.context());

@@ -1,3 +1,10 @@
+// An adoption gives the partitions of a cluster whose metadata is gone to a new KRaft cluster. The user moves the old
+// files aside, creates the new cluster, checks it with --adopt, and lets `seglens place` bring the old records in. This
+// file only writes the text of those commands for the steps of a finding, and changes nothing.
+//
+// The case is everything that the user gave to the present check, and a CaseInput is one opened input, here one with
+// old files. A target of an adopted partition is its replica in one of the new log dirs.
+
 #include "core/health/adoption/adoption_paths.h"
 
 #include <fmt/format.h>

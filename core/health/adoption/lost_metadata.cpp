@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/health/catalogue/node_id_settings.h"
+
 namespace core {
 
 std::vector<Finding> checkLostMetadata(const Case& kafkaCase, const std::string& workingDir, const RunContext& context)
@@ -35,6 +37,7 @@ FindingDraft draftMetadataReset(const Case& kafkaCase, const Broker& node, const
     FindingDraft finding("kraft-metadata-reset", Severity::Loss);
     finding.logDir = static_cast<std::uint32_t>(*std::ranges::find_if(node.logDirs, isInView));
     finding.variant(variant).plural(count).fact("node", *node.nodeId);
+    finding.phrase("brokerId", nodeIdSettings(*node.nodeId, /*kraft=*/false)); // for the way back to ZooKeeper mode
     return finding;
 }
 

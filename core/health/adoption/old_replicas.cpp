@@ -1,3 +1,10 @@
+// Small queries for the checks about adoption, which gives the partitions of a cluster whose metadata is gone to a new
+// KRaft cluster. Those checks must tell old partition dirs from the ones that the present cluster has created.
+//
+// ClusterState is what the KRaft metadata log says, and its `quorum.created` the time of that log's first record. The
+// case is everything that the user gave. A glance reads only names, sizes, small files and the ends of files, and
+// RootState has the files directly in a log dir, such as the checkpoints.
+
 #include "core/health/adoption/old_replicas.h"
 
 #include <algorithm>

@@ -8,7 +8,7 @@ constexpr const char* kAdoptionSection = "adoption 3";
 constexpr const char* kCopiedFromOldCluster = CORE_TEXT("core", "These files were written by another cluster.");
 constexpr FixSpec kPrepareFirst{
     RepairVerb::Propose, false,
-    CORE_TEXT("core", "Prepare the new cluster before it starts on the old files. seglens check lists the steps.")};
+    CORE_TEXT("core", "Prepare the new cluster before starting it with the old files. seglens check lists the steps.")};
 constexpr StepSpec kCheckAdoption{CORE_TEXT("core", "Check again to get the next steps."), "{check}"};
 constexpr StepSpec kStopNewCluster{CORE_TEXT("core", "Stop all brokers of the new cluster, or keep them stopped.")};
 
@@ -41,7 +41,7 @@ const std::initializer_list<Explains> kOneAdoption = {
 const CheckRow kAdoptionRows[] = {
     {.info = {"adopt-topic", Depth::Walk, CORE_TEXT("core", "Old partition is unknown to the new cluster"),
               CORE_TEXT("core", "A broker serves a partition only if its cluster has the topic under the same topic "
-                                "ID. It renames any other to -stray."),
+                                "ID. Otherwise it renames the partition directory to -stray."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
@@ -69,8 +69,8 @@ const CheckRow kAdoptionRows[] = {
               .consequence = {CORE_TEXT("core", "New records for {partition} can be acknowledged and silently dropped "
                                                 "as duplicates of old ones.")}}},
     {.info = {"adopt-retention", Depth::Walk, CORE_TEXT("core", "Retention would delete the old records"),
-              CORE_TEXT("core", "The settings of a topic were lost with the metadata. The new topic has the default "
-                                "retention unless it was given another."),
+              CORE_TEXT("core", "The topic settings were lost with the metadata. The new topic uses the default "
+                                "retention unless you configure a different one."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
@@ -78,35 +78,35 @@ const CheckRow kAdoptionRows[] = {
                                             "of the new topic.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "The broker deletes them about 30 seconds after it starts."),
+              .inService = CORE_TEXT("core", "The broker deletes these records about 30 seconds after startup."),
               .fix = kPrepareFirst,
               .consequence = {CORE_TEXT("core", "The new cluster would delete old records of {partition} right after "
                                                 "it starts.")}}},
     {.info = {"adopt-leader-epoch", Depth::Walk, CORE_TEXT("core", "Old leader epochs are ahead of the new cluster"),
-              CORE_TEXT("core",
-                        "A new partition counts leader epochs from 0. A follower accepts no batch with a higher "
-                        "epoch than the current one."),
+              CORE_TEXT("core", "The leader epoch of a new partition starts at 0. Followers reject batches whose epoch "
+                                "is higher than the current one."),
               kAdoptionSection},
      .explains = kOneAdoption,
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "The old records of {partition} have leader epochs up to {epoch}, and the "
-                                            "new partition is at {leaderEpoch}.")},
+     .text = {.message = {CORE_TEXT("core", "The old records of {partition} have leader epochs up to {epoch}, but the "
+                                            "new partition is at epoch {leaderEpoch}.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
-              .inService =
-                  CORE_TEXT("core", "Followers cannot fetch these records, and consumers with old commits hang."),
+              .inService = CORE_TEXT(
+                  "core", "Followers cannot fetch these records, and consumers with old committed offsets hang."),
               .fix = kPrepareFirst,
               .consequence = {CORE_TEXT("core", "Followers of {partition} would never catch up in the new cluster, and "
                                                 "writes with acks=all would fail.")}},
      .variants = {{.variant = "one-replica",
                    .fix = {RepairVerb::None, false,
-                           CORE_TEXT("core", "Before clients connect, restart the broker until the leader epoch is "
-                                             "above {epoch}. With one replica, only a restart raises it.")},
-                   .consequence = {CORE_TEXT("core", "Consumers of {partition} with commits from the old cluster can "
-                                                     "hang.")}}}},
+                           CORE_TEXT("core",
+                                     "Before clients connect, restart the broker repeatedly until the leader epoch is "
+                                     "above {epoch}. With one replica, only a restart raises the epoch.")},
+                   .consequence = {CORE_TEXT(
+                       "core", "Consumers of {partition} that committed offsets in the old cluster can hang.")}}}},
     {.info = {"adopt-pending", Depth::Walk, CORE_TEXT("core", "Old records are not in the new cluster yet"),
-              CORE_TEXT("core", "Every replica of the new partition needs the same old records. An empty one that "
-                                "becomes leader makes the others truncate."),
+              CORE_TEXT("core", "Every replica of the new partition needs the same old records. If an empty replica "
+                                "becomes leader, the other replicas truncate their logs."),
               kAdoptionSection},
      .explains = {{Explains::SameLogDir, {{}, "kraft-metadata-reset dir-stray logged-error"}}},
      .facts = kAdoptionFacts,
@@ -116,37 +116,39 @@ const CheckRow kAdoptionRows[] = {
               .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Copy the old files with seglens place --adopt.")},
               .consequence = {CORE_TEXT("core", "The new cluster does not have the old records yet.")}},
      .variants =
-         {
-             {.variant = "corrupt",
-              .message = {CORE_TEXT("core", "{source}, the most complete old replica of {partition}, is corrupt, "
-                                            "incomplete or unreadable.")},
-              .consequence = {CORE_TEXT("core", "The new cluster would lack records of {partition} where the old files "
-                                                "are not intact.")},
-              .steps = {{CORE_TEXT("core", "First run seglens check on the old files, and repair them."), "{checkOld}"},
-                        kCheckAdoption}},
-             {.variant = "scrubbed",
-              .message = {CORE_TEXT("core", "{source} was scrubbed, so its records are filler.")},
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Adopt the original files instead.")},
-              .consequence = {CORE_TEXT("core", "The new cluster would serve filler as the records of {partition}.")}},
-             {.variant = "stray",
-              .message = {CORE_TEXT("core", "{source} has the records of an earlier topic with the same name. A "
-                                            "partition can adopt only one of the two logs.")},
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Keep that directory; seglens records exports it. To adopt it instead, "
-                                        "move the newer directories of {partition} out of the old log dirs.")},
-              .consequence = {CORE_TEXT("core", "The adoption leaves out the older records of {partition}.")}},
-             {.variant = "occupied",
-              .message = {CORE_TEXT("core", "{partition} already has other records in the new cluster.")},
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT(
-                          "core", "Do not let clients connect. Save the new records if you need them, then delete the "
-                                  "new topic and check again. Or adopt the old files into an unused cluster.")},
-              .consequence = {CORE_TEXT("core",
-                                        "Adopting the old files would overwrite new records of {partition}.")}}}},
+         {{.variant = "corrupt",
+           .message = {CORE_TEXT(
+               "core",
+               "{source}, the most complete old replica of {partition}, is corrupt, "
+               "incomplete or unreadable.")},
+           .consequence = {CORE_TEXT(
+               "core",
+               "The new cluster would be missing the records of {partition} that are not intact in the old files.")},
+           .steps = {{CORE_TEXT("core", "First run seglens check on the old files, and repair them."), "{checkOld}"},
+                     kCheckAdoption}},
+          {.variant = "scrubbed",
+           .message = {CORE_TEXT("core", "{source} was scrubbed, so its records are filler.")},
+           .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Adopt the original files instead.")},
+           .consequence = {CORE_TEXT("core", "The new cluster would serve filler as the records of {partition}.")}},
+          {.variant = "stray",
+           .message = {CORE_TEXT("core", "{source} has the records of an earlier topic with the same name. A "
+                                         "partition can adopt only one of the two logs.")},
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Keep that directory; you can export it with seglens records. To adopt it instead, move "
+                             "the newer directories of {partition} out of the old log directories.")},
+           .consequence = {CORE_TEXT("core", "The adoption leaves out the older records of {partition}.")}},
+          {.variant = "occupied",
+           .message = {CORE_TEXT("core", "{partition} already has other records in the new cluster.")},
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Do not let clients connect. Save the new records if you need them, then delete the "
+                             "new topic and check again. Or adopt the old files into an unused cluster.")},
+           .consequence = {CORE_TEXT("core", "Adopting the old files would overwrite new records of {partition}.")}}}},
     {.info = {"adopt-transactions", Depth::Walk, CORE_TEXT("core", "Old transactions have no coordinator"),
               CORE_TEXT("core",
-                        "The coordinator ends an open transaction only if __transaction_state has it. Otherwise "
-                        "it stays open until it is aborted by hand."),
+                        "The coordinator ends an open transaction only if it is recorded in __transaction_state. "
+                        "Otherwise the transaction stays open until it is aborted manually."),
               kAdoptionSection},
      .facts = kAdoptionFacts,
      .text =
@@ -158,18 +160,20 @@ const CheckRow kAdoptionRows[] = {
               {RepairVerb::None, false,
                CORE_TEXT(
                    "core",
-                   "Adopt the old __transaction_state too, so that the transaction times out. If you do not have it, "
-                   "check again after the cluster has started to get the command that aborts the transaction.")},
-          .consequence = {CORE_TEXT("core", "read_committed consumers of {partition} would stop at an old "
-                                            "transaction that nobody ends.")}}},
+                   "Adopt the old __transaction_state too, so that the transaction times out. If you do not have that "
+                   "topic, start the cluster and then check again to get the command that aborts the transaction.")},
+          .consequence = {CORE_TEXT(
+              "core",
+              "read_committed consumers of {partition} would be blocked by an old transaction that never ends.")}}},
     {.info = {"adopt-log-start", Depth::Walk, CORE_TEXT("core", "Log start offset was not carried over"),
-              CORE_TEXT("core", "Deleting records only raises the log start offset, which is stored outside the "
-                                "partition directory. Without it, the broker serves them again."),
+              CORE_TEXT("core",
+                        "Deleting records only raises the log start offset, which is stored outside the partition "
+                        "directory. If that offset is lost, the broker serves the deleted records again."),
               kAdoptionSection},
      .explains = {{Explains::SamePartition, {{}, "lepoch-mismatch-batches"}}},
      .facts = kAdoptionFacts,
-     .text = {.message = {CORE_TEXT("core", "{partition} began at offset {logStart} in the old cluster, but "
-                                            "log-start-offset-checkpoint here lacks that offset.")},
+     .text = {.message = {CORE_TEXT("core", "{partition} began at offset {logStart} in the old cluster, but that "
+                                            "offset is missing from the log-start-offset-checkpoint file here.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
@@ -179,27 +183,30 @@ const CheckRow kAdoptionRows[] = {
               .steps = {kStopNewCluster,
                         {CORE_TEXT("core", "Carry over the old log start offsets. This can be undone."), "{place}"},
                         kCheckStep}},
-     .variants = {{.variant = "inferred",
-                   .message = {CORE_TEXT("core",
-                                         "The leader epochs of {partition} begin at offset {logStart}, so the records "
-                                         "before that may have been deleted. No log start offset hides them here.")},
-                   .fix = {RepairVerb::None, false,
-                           CORE_TEXT("core",
-                                     "If you no longer have the old log dir and these records had been deleted, delete "
-                                     "them again with kafka-delete-records.sh after the start.")},
-                   .confirm = {CORE_TEXT("core", "Check together with the old log dir, whose checkpoint has the log "
-                                                 "start offset."),
-                               "{check}"}}}},
-    {.info = {"adopt-group-commits", Depth::Walk, CORE_TEXT("core", "Commits name the old topic ID"),
-              CORE_TEXT("core", "Since Kafka 4.1 a committed offset has the topic ID. Consumers with "
-                                "group.protocol=consumer ignore a commit with another ID."),
+     .variants =
+         {{.variant = "inferred",
+           .message = {CORE_TEXT(
+               "core",
+               "The leader epochs of {partition} begin at offset {logStart}, so earlier records may have been deleted. "
+               "Those records are visible here, because no log start offset excludes them.")},
+           .fix = {RepairVerb::None, false,
+                   CORE_TEXT("core", "If these records were deleted in the old cluster and you no longer have the old "
+                                     "log directory, delete them again with kafka-delete-records.sh after startup.")},
+           .confirm =
+               {CORE_TEXT(
+                    "core",
+                    "Check again with the old log directory included. Its checkpoint has the log start offset."),
+                "{check}"}}}},
+    {.info = {"adopt-group-commits", Depth::Walk, CORE_TEXT("core", "Commits refer to the old topic ID"),
+              CORE_TEXT("core", "Since Kafka 4.1, a committed offset includes the topic ID. Consumers with "
+                                "group.protocol=consumer ignore commits that have a different topic ID."),
               kAdoptionSection},
      .facts = {{"group", FactKind::Name, CORE_TEXT("core", "Group")},
                {"groups", FactKind::Count, CORE_TEXT("core", "Groups affected")},
                {"command", FactKind::Name},
                {"check", FactKind::Name}},
-     .text = {.message = {CORE_TEXT("core", "The commits of group {group} are older than the cluster and have other "
-                                            "topic IDs.")},
+     .text = {.message = {CORE_TEXT(
+                  "core", "The committed offsets of group {group} predate the cluster and have different topic IDs.")},
               .cause = kCopiedFromOldCluster,
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Commit the same offsets again.")},
@@ -216,22 +223,21 @@ const FindingText kMoveAdoptedOut{
     .confirm = {CORE_TEXT("core",
                           "Confirm that these files were copied in from another cluster. If not, skip these steps.")},
     .steps = {kStopNewCluster,
-              replacingLogDir(
-                  {CORE_TEXT("core", "Move the old partitions out of the log dirs of all brokers. The cluster must run "
-                                     "without them to be prepared."),
-                   "{move}"}),
+              replacingLogDir({CORE_TEXT("core", "Move the old partitions out of the log directories of all brokers. "
+                                                 "The cluster must run without them while you prepare it."),
+                               "{move}"}),
               kCheckAdoption}};
 
 const FindingText kPrepareForAdoption{
-    .steps = {
-        {CORE_TEXT("core", "Start the new cluster. Do not let clients connect until the old records are in it.")},
-        {CORE_TEXT("core", "Create the old topics again. Their partition counts come from the files that you gave."),
-         "{create}"},
-        {CORE_TEXT("core", "Turn off retention."), "{keep}"},
-        {CORE_TEXT("core", "Raise the leader epochs above the old ones by running repeated elections."),
-         "{raiseEpochs}"},
-        {CORE_TEXT("core", "Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
-        kCheckAdoption}};
+    .steps = {{CORE_TEXT("core", "Start the new cluster. Do not let clients connect until the old records are in it.")},
+              {CORE_TEXT("core",
+                         "Create the old topics again. Their partition counts come from the files that you provided."),
+               "{create}"},
+              {CORE_TEXT("core", "Turn off retention."), "{keep}"},
+              {CORE_TEXT("core", "Raise the leader epochs above the old ones by running repeated elections."),
+               "{raiseEpochs}"},
+              {CORE_TEXT("core", "Use up the old producer IDs. This needs a PLAINTEXT listener."), "{skipIds}"},
+              kCheckAdoption}};
 
 const FindingText kPlaceAdopted{
     .steps = {

@@ -12,14 +12,13 @@ inline constexpr FindingText kBeginAdoption{
     .variant = "adopt",
     .steps = {
         kRepairStep,
-        replacingLogDir(
-            {CORE_TEXT("core", "Only if no controller and no backup has the metadata: stop all nodes and move their "
-                               "log dirs aside. A new cluster can adopt the records."),
-             "{move}"}),
+        replacingLogDir({CORE_TEXT("core", "Only if no controller and no backup has the metadata: stop all nodes and "
+                                           "move their log directories aside. A new cluster can adopt the records."),
+                         "{move}"}),
         replacingLogDir(
             {CORE_TEXT("core", "Format each node with its usual options. Start the nodes, and keep all clients away."),
              "kafka-storage.sh format --cluster-id {newClusterId} --config SERVER_PROPERTIES"}),
-        {CORE_TEXT("core", "Check the new cluster against the old files of all brokers, for the next steps."),
+        {CORE_TEXT("core", "Check the new cluster against the old files of all brokers to get the next steps."),
          "{check}"}}};
 extern const FindingText kMoveAdoptedOut;
 extern const FindingText kPrepareForAdoption;

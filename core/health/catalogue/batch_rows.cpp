@@ -143,8 +143,8 @@ const CheckRow kRecordRows[] = {
               .fix = kBatchNoRepair}},
     {.info = {"legacy-inner-offsets", Depth::Decode, CORE_TEXT("core", "Invalid inner offsets in a compressed message"),
               CORE_TEXT("core",
-                        "In message formats v0 and v1, a compressed wrapper message numbers its inner messages. "
-                        "Consumers compute offsets from these numbers, so wrong numbers give wrong offsets."),
+                        "In message formats v0 and v1, the messages inside a compressed wrapper message are numbered. "
+                        "Consumers compute offsets from these numbers, so wrong numbers result in wrong offsets."),
               "health checks 5"},
      .facts = {kLogPosition,
                kLogBaseOffset,
@@ -153,11 +153,13 @@ const CheckRow kRecordRows[] = {
                {"first", FactKind::LogOffset},
                {"last", FactKind::LogOffset},
                {"wrapper", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Invalid inner offsets in %n batches of segment {segment}, the first at position "
-                                      "{position}: {first} to {last} in a compressed message with offset {wrapper}."),
-                          "Invalid inner offsets in the batch at position {position} of segment {segment}: {first} to "
-                          "{last} in a compressed message with offset {wrapper}."},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Invalid inner offsets in %n batches of segment {segment}, the first at position {position}: "
+                       "the compressed message at offset {wrapper} contains offsets {first} to {last}."),
+                   "Invalid inner offsets in the batch at position {position} of segment {segment}: the compressed "
+                   "message at offset {wrapper} contains offsets {first} to {last}."},
               .cause = CORE_TEXT("core", "A bug in a client, or in a broker older than Kafka 0.10."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kBatchWrongOffsets,
@@ -172,16 +174,17 @@ const CheckRow kRecordRows[] = {
                kLogBaseOffset,
                {"maxTimestamp", FactKind::Time, CORE_TEXT("core", "Max timestamp in the header")},
                {"recordsMaxTimestamp", FactKind::Time, CORE_TEXT("core", "Max timestamp of the records")}},
-     .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "Wrong max timestamp in %n batches of segment {segment}, the first at position "
-                                  "{position}: {maxTimestamp} in the header, {recordsMaxTimestamp} in the records."),
-                      "Wrong max timestamp in the batch at position {position} of segment {segment}: {maxTimestamp} in "
-                      "the header, {recordsMaxTimestamp} in the records."},
-          .cause = kBatchClientBug,
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = CORE_TEXT("core", "Time-based retention and timestamp lookups use the value in the header."),
-          .fix = kBatchNoRepair}},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Wrong max timestamp in %n batches of segment {segment}, the first at position {position}: the "
+                       "header has {maxTimestamp}, but the records have {recordsMaxTimestamp}."),
+                   "Wrong max timestamp in the batch at position {position} of segment {segment}: the header has "
+                   "{maxTimestamp}, but the records have {recordsMaxTimestamp}."},
+              .cause = kBatchClientBug,
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "Time-based retention and timestamp lookups use the value in the header."),
+              .fix = kBatchNoRepair}},
     {.info = {"compacted-leftover-tombstones", Depth::Decode, CORE_TEXT("core", "Tombstones"),
               CORE_TEXT("core", "A record with a null value marks its key as deleted. Log compaction keeps it for "
                                 "delete.retention.ms so that consumers can see the deletion. Since Kafka 3.1, the "

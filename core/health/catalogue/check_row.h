@@ -176,8 +176,8 @@ inline constexpr const char* kMetadataGapCause =
     CORE_TEXT("core", "The metadata log was salvaged, or a segment of it was deleted.");
 inline constexpr FixSpec kMetadataGapFix{
     RepairVerb::Propose, false,
-    CORE_TEXT("core", "If Seglens made the gap, undo that change. Otherwise copy the segments of an intact "
-                      "voter over these before the node starts.")};
+    CORE_TEXT("core", "If a change by Seglens caused the gap, undo that change. Otherwise replace these segments with "
+                      "those of an intact voter before the node starts.")};
 
 /// The row of an id; the id must be registered.
 const CheckRow& checkRow(std::string_view id);

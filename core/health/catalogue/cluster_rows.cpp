@@ -32,13 +32,16 @@ const CheckRow kClusterRows[] = {
                kClusterSource,
                {"topic", FactKind::Name, CORE_TEXT("core", "Topic")}},
      .verify = kClusterVerify,
-     .text = {.message = {CORE_TEXT("core", "{source} shows no leader for {partition}, with replicas [{replicas}] and "
-                                            "ISR [{isr}]. Partitions in this state: {partitions}.")},
-              .fix = {.how = CORE_TEXT(
-                          "core", "Start broker {needed} with its data; its log says why it is down. An unclean "
-                                  "election is the last resort: it discards the records that the new leader lacks.")},
-              .consequence = {CORE_TEXT(
-                  "core", "Clients cannot read from or write to {partition}, because it has no leader.")}},
+     .text =
+         {.message =
+              {CORE_TEXT_N("core", "{source} shows no leader for {partition}, which has the replicas [{replicas}] and "
+                                   "the ISR [{isr}]. In total, %n partitions have no leader."),
+               "{source} shows no leader for {partition}, which has the replicas [{replicas}] and the ISR [{isr}]."},
+          .fix = {.how = CORE_TEXT(
+                      "core", "Start broker {needed} with its data. Its server log says why it is down. An unclean "
+                              "election is the last resort: it discards the records that the new leader lacks.")},
+          .consequence = {CORE_TEXT("core",
+                                    "Clients cannot read from or write to {partition}, because it has no leader.")}},
      .variants =
          {{.variant = "symptom", .traits = Trait::Symptom},
           {.variant = "only-replica",
@@ -47,13 +50,16 @@ const CheckRow kClusterRows[] = {
           {.variant = "groups",
            .consequence = {CORE_TEXT("core", "Some groups cannot join or commit, because {partition} has no leader.")}},
           {.variant = "under-min-isr",
-           .message = {CORE_TEXT("core", "{source} shows ISR [{isr}] for {partition}, but min.insync.replicas is "
-                                         "{minIsr}. Partitions in this state: {partitions}.")},
-           .fix = {.how = CORE_TEXT("core", "Start broker {needed}, or find out in its log why it does not catch up.")},
+           .message = {CORE_TEXT_N("core", "{source} shows ISR [{isr}] for {partition}, but min.insync.replicas is "
+                                           "{minIsr}. In total, %n partitions have too few in-sync replicas."),
+                       "{source} shows ISR [{isr}] for {partition}, but min.insync.replicas is {minIsr}."},
+           .fix = {.how = CORE_TEXT(
+                       "core", "Start broker {needed}, or check its server log to see why it is not catching up.")},
            .consequence = {CORE_TEXT("core", "Writes to {partition} with acks=all are rejected.")}},
           {.variant = "under-replicated",
-           .message = {CORE_TEXT("core", "{source} shows the ISR of {partition} without broker {needed}. Partitions in "
-                                         "this state: {partitions}.")},
+           .message = {CORE_TEXT_N("core", "{source} shows that broker {needed} is not in the ISR of {partition}. In "
+                                           "total, %n partitions are in this state."),
+                       "{source} shows that broker {needed} is not in the ISR of {partition}."},
            .consequence = {CORE_TEXT("core", "{partition} is under-replicated.")}},
           {.variant = "no-coordinator",
            .consequence = {CORE_TEXT("core", "Groups find no coordinator, probably because broker {needed} is down.")},
@@ -63,48 +69,57 @@ const CheckRow kClusterRows[] = {
            .message = {CORE_TEXT("core", "{partition} has only one replica, so its groups or transactions stop "
                                          "whenever broker {replicas} is down.")},
            .fix = {.how = CORE_TEXT("core", "Add replicas with kafka-reassign-partitions. The replication factor in "
-                                            "the broker's settings counts only when the topic is created.")},
+                                            "the broker's settings applies only when the topic is created.")},
            .consequence = {CORE_TEXT("core", "{partition} has no second replica.")}},
           {.variant = "too-few-replicas",
            .fix = {.how = CORE_TEXT("core", "The topic has too few replicas. Add some, or lower its "
                                             "min.insync.replicas, which makes acknowledged writes less durable.")}}}},
     {.info = {"cluster-reassignment-open", Depth::Glance, CORE_TEXT("core", "A reassignment has not finished"),
               CORE_TEXT("core", "A reassignment ends when its new replicas have copied the partition and joined the "
-                                "ISR. Until then the old replicas stay too."),
+                                "ISR. Until then, the old replicas are also kept."),
               kClusterSection},
      .traits = Trait::Symptom,
      .facts = {kClusterPartition, kClusterPartitions, kClusterNeeded, kClusterSource, kClusterRate},
-     .text = {.message = {CORE_TEXT("core", "{source} shows that the reassignment of {partition} waits for broker "
-                                            "{needed} to catch up. Partitions in this state: {partitions}.")},
-              .fix = {.how = CORE_TEXT("core", "If its replica does not grow, read that broker's log.")},
+     .text = {.message =
+                  {CORE_TEXT_N("core", "{source} shows that the reassignment of {partition} is waiting for broker "
+                                       "{needed} to catch up. In total, %n partitions are in this state."),
+                   "{source} shows that the reassignment of {partition} is waiting for broker {needed} to catch up."},
+              .fix = {.how =
+                          CORE_TEXT("core", "If the new replica is not growing, check the server log of its broker.")},
               .consequence = {CORE_TEXT("core", "The reassignment of {partition} has not finished.")}},
-     .variants = {{.variant = "broker-down",
-                   .message = {CORE_TEXT("core",
-                                         "{source} shows that the reassignment of {partition} waits for a broker "
-                                         "that is down: {needed}. Partitions in this state: {partitions}.")},
-                   .fix = {.how = CORE_TEXT("core", "Start that broker, or submit a reassignment without it, with "
-                                                    "kafka-reassign-partitions --execute --additional.")}},
-                  {.variant = "throttled",
-                   .message = {CORE_TEXT(
-                       "core", "{source} shows that the reassignment of {partition} is throttled to {rate} per second. "
-                               "It never ends if producers write more. Partitions in this state: {partitions}.")},
-                   .fix = {.how = CORE_TEXT("core",
-                                            "Repeat kafka-reassign-partitions --execute with --additional and a higher "
+     .variants =
+         {{.variant = "broker-down",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "{source} shows that the reassignment of {partition} is waiting for a broker that "
+                    "is down: {needed}. In total, %n partitions are in this state."),
+                "{source} shows that the reassignment of {partition} is waiting for a broker that is down: {needed}."},
+           .fix = {.how = CORE_TEXT("core", "Start that broker, or submit a reassignment without it, with "
+                                            "kafka-reassign-partitions --execute --additional.")}},
+          {.variant = "throttled",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "{source} shows that the reassignment of {partition} is throttled to {rate} per second. It will "
+                    "never finish if producers write faster than that. In total, %n partitions are in this state."),
+                "{source} shows that the reassignment of {partition} is throttled to {rate} per second. It will never "
+                "finish if producers write faster than that."},
+           .fix = {.how = CORE_TEXT("core", "Repeat kafka-reassign-partitions --execute with --additional and a higher "
                                             "--throttle. Remove the throttle with --verify at the end.")}}}},
     {.info = {"cluster-throttle-left", Depth::Glance, CORE_TEXT("core", "A replication throttle is still set"),
-              CORE_TEXT("core", "A throttle stays after its reassignment until someone removes it. It slows down every "
-                                "listed replica that has to catch up, as after a restart."),
+              CORE_TEXT("core", "A throttle stays in effect after the reassignment until someone removes it. It slows "
+                                "down every throttled replica that has to catch up, for example after a restart."),
               kClusterSection},
      .traits = Trait::Symptom,
      .facts = {{"topic", FactKind::Name}, kClusterRate},
      .text = {.message = {CORE_TEXT("core", "Replicas of {topic} that fall behind catch up at no more than {rate} per "
                                             "second. The throttle is still set, although no reassignment is running.")},
-              .fix = {.how = CORE_TEXT(
-                          "core",
-                          "Remove it with kafka-reassign-partitions --verify and the file of that reassignment.")}}},
-    {.info = {"cluster-address-shared", Depth::Glance, CORE_TEXT("core", "Two brokers advertise one address"),
-              CORE_TEXT("core", "Clients and followers must reach the leader of a partition itself. A load balancer in "
-                                "front of several brokers serves only as a bootstrap address."),
+              .fix = {.how = CORE_TEXT("core", "Remove the throttle by running kafka-reassign-partitions --verify with "
+                                               "the original reassignment file.")}}},
+    {.info = {"cluster-address-shared", Depth::Glance, CORE_TEXT("core", "Two brokers advertise the same address"),
+              CORE_TEXT("core", "Clients and followers must connect directly to a partition's leader. A load balancer "
+                                "in front of several brokers can serve only as a bootstrap address."),
               kClusterSection},
      .traits = Trait::Symptom,
      .explains = {{Explains::SameLogDir, {.ids = "described-unavailable"}}},
@@ -113,9 +128,8 @@ const CheckRow kClusterRows[] = {
          {.message = {CORE_TEXT(
               "core",
               "Brokers {node} and {otherNode} have registered the same host and port for the listener {listener}.")},
-          .fix = {.how = CORE_TEXT(
-                      "core",
-                      "Give each broker its own address in advertised.listeners, and restart those that you change.")},
+          .fix = {.how = CORE_TEXT("core", "Give each broker its own address in advertised.listeners, and restart the "
+                                           "brokers that you changed.")},
           .consequence = {CORE_TEXT(
               "core", "Clients and followers reach the wrong broker, so requests fail and replicas fall behind.")}}},
     {.info = {"cluster-broker-unused", Depth::Glance, CORE_TEXT("core", "A broker has no replicas"),
@@ -127,7 +141,8 @@ const CheckRow kClusterRows[] = {
      .facts = {{"node", FactKind::Number}},
      .text = {.message = {CORE_TEXT("core", "Broker {node} has no replicas. Kafka does not move existing partitions to "
                                             "a broker that joins the cluster.")},
-              .fix = {.how = CORE_TEXT("core", "To share the load, move some with kafka-reassign-partitions.")}}},
+              .fix = {.how = CORE_TEXT("core",
+                                       "To spread the load, move some partitions with kafka-reassign-partitions.")}}},
 };
 
 } // namespace

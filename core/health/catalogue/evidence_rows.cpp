@@ -41,15 +41,15 @@ constexpr const char* kLoggedWithTitle = CORE_TEXT("core", "{problem}. {proof}")
 constexpr FindingText kNoLongerShown{
     .variant = "not-in-files",
     .confirm = {CORE_TEXT("core", "If you have repaired the files since this was logged, start the broker and check "
-                                  "again with its new log. Follow the next steps only if the error returns.")}};
-constexpr StepSpec kStartAndCheckStep = {CORE_TEXT("core", "Start the broker, and check again with its new log."),
-                                         "seglens check {inputs}", "", StepSpec::Recheck};
+                                  "again with its new server log. Follow the next steps only if the error returns.")}};
+constexpr StepSpec kStartAndCheckStep = {
+    CORE_TEXT("core", "Start the broker, and check again with its new server log."), "seglens check {inputs}", "",
+    StepSpec::Recheck};
 
 const CheckRow kEvidenceRows[] = {
-    {.info = {"logged-failure", Depth::Glance, CORE_TEXT("core", "The broker's log shows a failure"),
-              CORE_TEXT("core",
-                        "The last run of the broker failed, did not become ready or lost a log dir. The finding "
-                        "quotes the line that shows why, with its innermost cause."),
+    {.info = {"logged-failure", Depth::Glance, CORE_TEXT("core", "The server log shows a failure"),
+              CORE_TEXT("core", "In its last run, the broker failed, did not become ready or lost a log directory. The "
+                                "finding quotes the log line that shows why, along with the root cause."),
               kEvidenceSection},
      .traits = Trait::Logged,
      .explains = {{Explains::SameLogDir, {.ids = "fs-live-copy idx-orphan ck-hw-zero"}}},
@@ -60,29 +60,27 @@ const CheckRow kEvidenceRows[] = {
               .fix = {RepairVerb::Propose, false, kLoggedFix},
               .consequence = {CORE_TEXT("core", "{broker} does not start. {problem}.")},
               .steps = {{kLoggedFix}, kStartAndCheckStep}},
-     .variants =
-         {kNoLongerShown,
-          {.variant = "not-ready",
-           .effect = BrokerEffect::LeavesIt,
-           .consequence = {CORE_TEXT("core", "{broker} does not become ready. {problem}.")}},
-          {.variant = "stopped",
-           .effect = BrokerEffect::LeavesIt,
-           .consequence = {CORE_TEXT("core", "{broker} has stopped. {problem}.")}},
-          {.variant = "dir-offline",
-           .effect = BrokerEffect::LeavesIt,
-           .consequence = {CORE_TEXT("core", "{broker} has taken a log dir offline. {problem}.")},
-           .steps = {{kLoggedFix},
-                     {CORE_TEXT(
-                          "core",
-                          "Restart the broker to bring the log dir back online. Then check again with its new log."),
-                      "seglens check {inputs}", "", StepSpec::Recheck}}},
-          {.variant = "restarted",
-           .effect = BrokerEffect::LeavesIt,
-           .consequence = {CORE_TEXT("core", "{broker} failed and was started again. {problem}.")},
-           .steps = {{kLoggedFix}}}}},
-    {.info = {"logged-error", Depth::Glance, CORE_TEXT("core", "Error in the log"),
-              CORE_TEXT("core", "The broker logged an error that did not end its run. It counts as a problem if it "
-                                "still recurred while the broker was otherwise running, or if its effect lasts."),
+     .variants = {kNoLongerShown,
+                  {.variant = "not-ready",
+                   .effect = BrokerEffect::LeavesIt,
+                   .consequence = {CORE_TEXT("core", "{broker} does not become ready. {problem}.")}},
+                  {.variant = "stopped",
+                   .effect = BrokerEffect::LeavesIt,
+                   .consequence = {CORE_TEXT("core", "{broker} has stopped. {problem}.")}},
+                  {.variant = "dir-offline",
+                   .effect = BrokerEffect::LeavesIt,
+                   .consequence = {CORE_TEXT("core", "{broker} has taken a log directory offline. {problem}.")},
+                   .steps = {{kLoggedFix},
+                             {CORE_TEXT("core", "Restart the broker to bring the log directory back online. Then check "
+                                                "again with its new server log."),
+                              "seglens check {inputs}", "", StepSpec::Recheck}}},
+                  {.variant = "restarted",
+                   .effect = BrokerEffect::LeavesIt,
+                   .consequence = {CORE_TEXT("core", "{broker} failed and was started again. {problem}.")},
+                   .steps = {{kLoggedFix}}}}},
+    {.info = {"logged-error", Depth::Glance, CORE_TEXT("core", "Error in the server log"),
+              CORE_TEXT("core", "The broker logged an error but kept running. The error counts as a problem if it kept "
+                                "recurring while the broker was running, or if it has a lasting effect."),
               kEvidenceSection},
      .traits = Trait::Logged,
      .facts = kLoggedFacts,
@@ -109,13 +107,14 @@ const CheckRow kEvidenceRows[] = {
            .consequence = {CORE_TEXT("core", "Log compaction has stopped, so the disk will fill up. {problem}.")}},
           {.variant = "symptom", .traits = Trait::Symptom},
           {.variant = "past",
-           .message = {CORE_TEXT("core", "Earlier in the log: {problem}. {proof}")},
-           .consequence = {CORE_TEXT("core", "Earlier in the log: {problem}.")}},
+           .message = {CORE_TEXT("core", "Earlier in the server log: {problem}. {proof}")},
+           .consequence = {CORE_TEXT("core", "Earlier in the server log: {problem}.")}},
           {.variant = "routine", .traits = Trait::Routine},
           {.variant = "note", .message = {kLoggedWithTitle}}}},
-    {.info = {"logged-deletion", Depth::Glance, CORE_TEXT("core", "The log shows what deleted records"),
-              CORE_TEXT("core", "Retention, a client or the deletion of a topic removed records, or committed offsets "
-                                "expired. This is the broker's normal work, but it answers where records went."),
+    {.info = {"logged-deletion", Depth::Glance, CORE_TEXT("core", "The server log shows why records were deleted"),
+              CORE_TEXT("core",
+                        "Records were removed by retention, by a client or by the deletion of a topic, or committed "
+                        "offsets expired. This is normal broker behaviour, but it explains where the records went."),
               kEvidenceSection},
      .traits = Trait::Logged,
      .facts = kLoggedFacts,
@@ -129,17 +128,17 @@ const CheckRow kEvidenceRows[] = {
                                 "shutdown trims it. Kafka up to 2.2 reads those zeros as a last entry at the base "
                                 "offset, and logs \"Corrupt index found\"."),
               kEvidenceSection},
-     .text = {.message = {CORE_TEXT(
-                  "core", "Kafka 2.2 and older log a harmless \"Corrupt index found\" for {dir}: after a kill, index "
-                          "{segment} still ends in preallocated zeros.")},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Kafka 2.2 and older log a harmless \"Corrupt index found\" for {dir}. The broker "
+                                    "was killed, so the index of segment {segment} still ends in preallocated zeros.")},
               .cause = CORE_TEXT("core", "A crash, or a snapshot or copy of a running broker's disk."),
               .effect = BrokerEffect::Repairs,
               .fix = {RepairVerb::None, false,
                       CORE_TEXT("core", "Start the broker. Kafka 0.9 and later rebuild the index themselves.")}},
      .variants = {{.variant = "not-logged", .traits = Trait::Routine}}},
     {.info = {"quorum-voters-missing", Depth::Glance, CORE_TEXT("core", "Static quorum without voters"),
-              CORE_TEXT("core", "The metadata log is that of a static quorum, whose voters are known only from "
-                                "controller.quorum.voters. Without that setting no leader is ever elected."),
+              CORE_TEXT("core", "This metadata log belongs to a static quorum, whose voters are defined only in "
+                                "controller.quorum.voters. Without that setting, no leader is ever elected."),
               kEvidenceSection},
      .explains = {{Explains::SameLogDir, {.ids = "marker-present-but-dirty ck-missing-line ck-hw-zero"}}},
      .facts = {{"source", FactKind::Name, CORE_TEXT("core", "File")}, {"voters", FactKind::Name}},
@@ -159,29 +158,34 @@ const CheckRow kEvidenceRows[] = {
                    .confirm = {CORE_TEXT("core", "Confirm that the node uses {source}, and that no environment "
                                                  "variable or --override sets the voters.")}}}},
     {.info = {"setting-log-dir", Depth::Glance, CORE_TEXT("core", "The data is not where it should be"),
-              CORE_TEXT("core", "log.dir counts only if log.dirs is not set. Kafka's sample configurations set "
-                                "log.dirs to a folder below /tmp, which the system cleans and a container loses."),
+              CORE_TEXT(
+                  "core",
+                  "log.dir is used only if log.dirs is not set. Kafka's sample configurations set log.dirs to a folder "
+                  "under /tmp. The system can clean up that folder, and it is lost when a container is replaced."),
               kEvidenceSection},
      .facts = {{"used", FactKind::Name}, {"ignored", FactKind::Name}},
-     .text = {.message = {CORE_TEXT(
-                  "core", "log.dirs is {used}, where a reboot, a cleanup job or a new container removes the records.")},
+     .text = {.message = {CORE_TEXT("core", "log.dirs is {used}. Records stored there are lost after a reboot, when a "
+                                            "cleanup job runs, or when the container is replaced.")},
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::None, false,
                       CORE_TEXT("core", "Stop the broker, move the contents of {used} to a persistent volume, and set "
-                                        "log.dirs to that place.")}},
-     .variants = {{.variant = "per-container",
-                   .message = {CORE_TEXT("core", "log.dirs is {used}, which is named after the container. A new "
-                                                 "container starts with another, empty directory.")},
-                   .fix = {.how = CORE_TEXT(
-                               "core",
-                               "Set log.dirs to the directory that has the records, so that it no longer changes.")}},
-                  {.variant = "ignored",
-                   .message = {CORE_TEXT("core",
-                                         "log.dir={ignored} has no effect, because log.dirs={used} takes precedence.")},
-                   .consequence = {CORE_TEXT("core", "The broker stores its records in {used}, not in {ignored}.")}}}},
+                                        "log.dirs to that location.")}},
+     .variants =
+         {{.variant = "per-container",
+           .message = {CORE_TEXT(
+               "core",
+               "log.dirs is {used}, which is named after the container. A new container "
+               "starts with a different directory, which is empty.")},
+           .fix =
+               {.how = CORE_TEXT(
+                    "core",
+                    "Set log.dirs to the directory that holds the records, so that the path no longer changes.")}},
+          {.variant = "ignored",
+           .message = {CORE_TEXT("core", "log.dir={ignored} has no effect, because log.dirs={used} takes precedence.")},
+           .consequence = {CORE_TEXT("core", "The broker stores its records in {used}, not in {ignored}.")}}}},
     {.info = {"setting-invalid", Depth::Glance, CORE_TEXT("core", "A setting has an invalid value"),
-              CORE_TEXT("core", "Kafka parses all its settings before it loads a log. It exits at the first value "
-                                "that is not of the setting's type."),
+              CORE_TEXT("core", "Kafka parses all its settings before it loads any log. It exits at the first value "
+                                "that has the wrong type for its setting."),
               kEvidenceSection},
      .facts = {{"source", FactKind::Name, CORE_TEXT("core", "File")},
                {"name", FactKind::Name, CORE_TEXT("core", "Setting")},
@@ -196,36 +200,38 @@ const CheckRow kEvidenceRows[] = {
                    .fix = {RepairVerb::Propose, false,
                            CORE_TEXT("core", "In {source}, move the comment after {name} to a line of its own.")}}}},
     {.info = {"setting-ignored", Depth::Glance, CORE_TEXT("core", "A setting has no effect"),
-              CORE_TEXT("core", "A broker silently ignores a setting that it does not know. If two settings have the "
-                                "same purpose, only one counts. A changed file takes effect only at the next startup."),
+              CORE_TEXT("core",
+                        "A broker silently ignores a setting that it does not know. If two settings have the same "
+                        "purpose, only one is used. A changed file takes effect only at the next startup."),
               kEvidenceSection},
      .traits = kSettingMistake,
      .facts = kSettingFacts,
      .text = {.message = {CORE_TEXT(
                   "core", "{source} sets {name}, which a broker ignores. The broker setting is called {other}.")},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "Remove it. If you set {other} instead, check its unit, and note that "
-                                               "it also affects existing records.")}},
+              .fix = {.how = CORE_TEXT("core", "Remove the ignored setting. If you set {other} instead, check its "
+                                               "unit, and note that it also affects existing records.")}},
      .variants =
          {{.variant = "repeated",
            .message = {CORE_TEXT("core", "{source} sets {name} more than once, and only the last value counts.")},
-           .fix = {.how = CORE_TEXT("core", "Remove the earlier lines, which changes nothing.")}},
+           .fix = {.how = CORE_TEXT("core", "Remove the earlier lines; they have no effect.")}},
           {.variant = "overridden",
            .message = {CORE_TEXT("core",
                                  "{name}={value} has no effect, because {other}={otherValue} takes precedence.")},
            .fix = {.how = CORE_TEXT(
-                       "core", "Remove {name}, which changes nothing. Then make sure that {other} is what you want.")}},
+                       "core",
+                       "Remove {name}, since it has no effect. Then make sure that {other} has the value you want.")}},
           {.variant = "not-in-use",
            .message = {CORE_TEXT("core", "{source} sets {name}={value}, but the broker last ran with {otherValue}.")},
-           .fix = {.how = CORE_TEXT("core",
-                                    "Restart the broker. A container must be recreated instead, as with docker compose "
-                                    "up -d. If the value stays, a variable or a dynamic setting overrides the file.")}},
+           .fix = {.how =
+                       CORE_TEXT("core", "Restart the broker. If it runs in a container, recreate the container "
+                                         "instead, for example with docker compose up -d. If the value does not "
+                                         "change, an environment variable or a dynamic setting overrides the file.")}},
           {.variant = "compacted",
            .message = {CORE_TEXT(
                "core", "{name}={value} deletes nothing from {topic}, because its cleanup.policy is compact.")},
-           .fix = {.how = CORE_TEXT(
-                       "core",
-                       "If the latest record of a key may expire too, set cleanup.policy=compact,delete.")}}}},
+           .fix = {.how = CORE_TEXT("core", "If it is acceptable for the latest record of a key to expire too, set "
+                                            "cleanup.policy=compact,delete.")}}}},
     {.info = {"setting-cleaner-off", Depth::Glance, CORE_TEXT("core", "The log cleaner is switched off"),
               CORE_TEXT("core", "Without the log cleaner no topic is compacted. That includes __consumer_offsets, "
                                 "which then grows with every commit."),
@@ -243,22 +249,22 @@ const CheckRow kEvidenceRows[] = {
               kEvidenceSection},
      .traits = kSettingChoice,
      .facts = kSettingFacts,
-     .text = {.message = {CORE_TEXT("core",
-                                    "{name}={value} deletes records after {time}, even if nobody has read them.")},
-              .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "To keep them longer, raise it or set retention.ms on the topic.")}},
+     .text =
+         {.message = {CORE_TEXT("core", "{name}={value} deletes records after {time}, even if nobody has read them.")},
+          .effect = BrokerEffect::LeavesIt,
+          .fix = {.how = CORE_TEXT("core",
+                                   "To keep records longer, raise this setting or set retention.ms on the topic.")}},
      .variants =
          {{.variant = "topic",
            .message = {CORE_TEXT(
                "core",
                "retention.ms={value} deletes the records of {topic} after {time}, even if nobody has read them.")},
-           .fix = {.how = CORE_TEXT(
-                       "core",
-                       "To keep them longer, raise it. The topic's setting takes precedence over the broker's.")}},
+           .fix = {.how = CORE_TEXT("core", "To keep records longer, raise retention.ms. The topic's setting takes "
+                                            "precedence over the broker's.")}},
           {.variant = "checked-rarely",
-           .message = {CORE_TEXT("core", "{name}={value} lets records expire after {time}. They are deleted "
-                                         "only every {interval} (log.retention.check.interval.ms).")},
-           .fix = {.how = CORE_TEXT("core", "Change whichever of the two is not intended.")}},
+           .message = {CORE_TEXT("core", "{name}={value} makes records expire after {time}, but expired records are "
+                                         "deleted only every {interval} (log.retention.check.interval.ms).")},
+           .fix = {.how = CORE_TEXT("core", "Change whichever of the two settings is not what you intended.")}},
           {.variant = "compacts",
            .message = {CORE_TEXT("core", "With log.cleanup.policy={value}, topics keep only the last record of "
                                          "each key, unless they have their own policy.")},
@@ -266,53 +272,54 @@ const CheckRow kEvidenceRows[] = {
           {.variant = "offsets",
            .message = {CORE_TEXT("core",
                                  "With {name}={value}, a group that pauses for {time} loses its committed offsets.")},
-           .fix = {.how = CORE_TEXT("core", "Raise it above the longest pause of a group.")}}}},
+           .fix = {.how = CORE_TEXT("core",
+                                    "Raise this setting to more than the longest time that a group may pause.")}}}},
     {.info = {"setting-keeps-data", Depth::Glance, CORE_TEXT("core", "The settings do not limit disk use"),
-              CORE_TEXT("core", "Kafka has no limit for a topic or a disk. Retention deletes whole segments, by their "
-                                "age or by the size of one partition."),
+              CORE_TEXT("core", "Kafka has no size limit for a topic or a disk. Retention deletes whole segments, "
+                                "based on their age or on the size of each partition."),
               kEvidenceSection},
      .traits = kSettingChoice,
      .facts = kSettingFacts,
-     .text = {.message = {CORE_TEXT("core", "log.retention.bytes allows each partition {bytes} plus a segment of "
-                                            "{segmentBytes}. It does not limit a topic or the disk.")},
+     .text = {.message = {CORE_TEXT("core", "log.retention.bytes allows {bytes} per partition, plus one segment of "
+                                            "{segmentBytes}. It does not limit topic size or total disk use.")},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT(
-                          "core", "Lower it or log.segment.bytes until all partitions of the broker fit its disk.")}},
+              .fix = {.how = CORE_TEXT("core", "Lower log.retention.bytes or log.segment.bytes until all partitions of "
+                                               "the broker fit on its disk.")}},
      .variants =
-         {
-             {.variant = "topic",
-              .message = {CORE_TEXT("core",
-                                    "{topic} has its own retention.ms={value} and no size limit, so the broker's "
-                                    "retention does not apply to it.")},
-              .fix = {.how = CORE_TEXT("core", "Lower it, or set retention.bytes on the topic.")}},
-             {.variant = "time-only",
-              .message = {CORE_TEXT("core",
-                                    "By default this broker keeps records for {time}, with no limit on their size.")},
-              .fix = {.how = CORE_TEXT("core", "Set log.retention.bytes, or retention.bytes on the largest topics.")}},
-             {.variant = "forever",
-              .message = {CORE_TEXT("core",
-                                    "With {name}={value} and no log.retention.bytes, retention deletes nothing.")},
-              .fix = {.how = CORE_TEXT("core", "Set log.retention.bytes, or retention.bytes on the largest topics.")}},
-             {.variant = "topics",
-              .message = {CORE_TEXT("core",
-                                    "With delete.topic.enable=false, topics cannot be deleted, and their files stay.")},
-              .fix = {.how = CORE_TEXT("core", "Set it to true on all brokers and controllers, and restart them.")}}}},
+         {{.variant = "topic",
+           .message = {CORE_TEXT(
+               "core",
+               "{topic} has its own retention.ms={value} and no size limit, so the broker's "
+               "retention does not apply to it.")},
+           .fix = {.how = CORE_TEXT("core", "Lower retention.ms, or set retention.bytes on the topic.")}},
+          {.variant = "time-only",
+           .message =
+               {CORE_TEXT("core", "By default this broker keeps records for {time}, with no limit on their size.")},
+           .fix = {.how = CORE_TEXT("core", "Set log.retention.bytes, or retention.bytes on the largest topics.")}},
+          {.variant = "forever",
+           .message = {CORE_TEXT("core", "With {name}={value} and no log.retention.bytes, retention deletes nothing.")},
+           .fix = {.how = CORE_TEXT("core", "Set log.retention.bytes, or retention.bytes on the largest topics.")}},
+          {.variant = "topics",
+           .message = {CORE_TEXT("core",
+                                 "With delete.topic.enable=false, topics cannot be deleted, and their files stay.")},
+           .fix = {.how =
+                       CORE_TEXT("core",
+                                 "Set delete.topic.enable=true on all brokers and controllers, and restart them.")}}}},
     {.info = {"setting-min-isr", Depth::Glance, CORE_TEXT("core", "New topics get fewer replicas than writes need"),
-              CORE_TEXT("core", "Before Kafka 3.7, a partition with fewer replicas than min.insync.replicas rejects "
-                                "every write with acks=all. Groups and transactions always write that way."),
+              CORE_TEXT("core",
+                        "Before Kafka 3.7, a partition with fewer replicas than min.insync.replicas rejects every "
+                        "write with acks=all. Consumer groups and transactions always write with acks=all."),
               kEvidenceSection},
      .traits = kSettingChoice,
      .facts = kSettingFacts,
-     .text = {.message = {CORE_TEXT("core", "{name}={value} exceeds {other}={otherValue}. Before Kafka 3.7, such a "
-                                            "topic rejects writes with acks=all.")},
+     .text = {.message = {CORE_TEXT("core", "{name}={value} exceeds {other}={otherValue}. Before Kafka 3.7, a topic "
+                                            "with these settings rejects writes with acks=all.")},
               .effect = BrokerEffect::LeavesIt,
-              .fix =
-                  {.how = CORE_TEXT(
-                       "core",
-                       "Give the topics more replicas. Lowering {name} also helps, but risks acknowledged records.")}}},
+              .fix = {.how = CORE_TEXT("core", "Give the topics more replicas. Lowering {name} also helps, but risks "
+                                               "losing acknowledged records.")}}},
     {.info = {"setting-segment-too-small", Depth::Glance,
               CORE_TEXT("core", "Segments are smaller than the largest allowed batch"),
-              CORE_TEXT("core", "A batch must fit into one segment. The producer gets RECORD_LIST_TOO_LARGE otherwise, "
+              CORE_TEXT("core", "A batch must fit into one segment. Otherwise, the producer gets RECORD_LIST_TOO_LARGE "
                                 "and the broker logs nothing."),
               kEvidenceSection},
      .traits = kSettingChoice,
@@ -322,23 +329,23 @@ const CheckRow kEvidenceRows[] = {
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT("core", "Raise {other} above {name}.")}}},
     {.info = {"setting-many-segments", Depth::Glance, CORE_TEXT("core", "Segments roll very often"),
-              CORE_TEXT("core", "Each segment takes a file descriptor and up to two memory mappings. They are released "
-                                "only when it is deleted."),
+              CORE_TEXT("core", "Each segment uses a file descriptor and up to two memory mappings. These are released "
+                                "only when the segment is deleted."),
               kEvidenceSection},
      .traits = kSettingMistake,
      .facts = kSettingFacts,
-     .text = {.message = {CORE_TEXT(
-                  "core",
-                  "{name}={value} creates very many segments, which use up file descriptors and memory mappings.")},
+     .text = {.message = {CORE_TEXT("core", "{name}={value} creates a very large number of segments, which use up file "
+                                            "descriptors and memory mappings.")},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "Raise it. Existing segments stay until retention deletes them.")}}},
+              .fix = {.how = CORE_TEXT("core",
+                                       "Raise this setting. Existing segments stay until retention deletes them.")}}},
     {.info = {"setting-unreachable", Depth::Glance, CORE_TEXT("core", "Clients may not find the broker"),
-              CORE_TEXT("core", "Clients and other brokers connect to the address in advertised.listeners. They look "
-                                "for a partition under the ID of its leader."),
+              CORE_TEXT("core", "Clients and other brokers connect to the address in advertised.listeners. They locate "
+                                "a partition by the broker ID of its leader."),
               kEvidenceSection},
      .traits = kSettingChoice,
      .facts = kSettingFacts,
-     .text = {.message = {CORE_TEXT("core", "advertised.listeners names only localhost, so clients on other hosts or "
+     .text = {.message = {CORE_TEXT("core", "advertised.listeners lists only localhost, so clients on other hosts or "
                                             "in other containers cannot produce or consume.")},
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT("core", "Advertise an address that those clients can reach.")}},
@@ -347,24 +354,27 @@ const CheckRow kEvidenceRows[] = {
                        "core", "broker.id is not set, so this broker started empty with the generated ID {value}. If "
                                "it replaces another broker, the partitions of that broker have no leader.")},
                    .fix = {.how = CORE_TEXT("core", "Set broker.id, and keep log.dirs on a persistent volume.")}}}},
-    {.info = {"setting-voters-share-address", Depth::Glance, CORE_TEXT("core", "Two voters have one address"),
+    {.info = {"setting-voters-share-address", Depth::Glance, CORE_TEXT("core", "Two voters share the same address"),
               CORE_TEXT("core", "Each controller must be reachable at its own address in controller.quorum.voters. "
-                                "Requests for the others otherwise reach the wrong node."),
+                                "Otherwise, requests meant for one controller reach another."),
               kEvidenceSection},
      .traits = kSettingMistake,
      .facts = kSettingFacts,
      .text = {.message = {CORE_TEXT(
-                  "core", "controller.quorum.voters gives the nodes {value} and {otherValue} the same address.")},
+                  "core", "controller.quorum.voters lists the same address for nodes {value} and {otherValue}.")},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core",
-                                       "List each controller with its own host name and port, the same on all nodes.")},
+              .fix = {.how = CORE_TEXT(
+                          "core",
+                          "List each controller with its own host name and port. Use the same list on all nodes.")},
               .consequence = {CORE_TEXT(
                   "core", "The controllers cannot all reach each other, so the quorum may have no leader.")}}},
-    {.info = {"setting-offsets-replicas", Depth::Glance, CORE_TEXT("core", "Too few brokers for __consumer_offsets"),
-              CORE_TEXT("core",
-                        "The first consumer group creates __consumer_offsets with offsets.topic.replication.factor, "
-                        "which is 3 by default. With fewer brokers that fails, while producers work."),
-              kEvidenceSection},
+    {.info =
+         {"setting-offsets-replicas", Depth::Glance, CORE_TEXT("core", "Too few brokers for __consumer_offsets"),
+          CORE_TEXT(
+              "core",
+              "The first consumer group creates __consumer_offsets with offsets.topic.replication.factor, which is 3 "
+              "by default. If there are fewer brokers, the topic cannot be created, although producers still work."),
+          kEvidenceSection},
      .facts = {{"replicas", FactKind::Number}, {"brokers", FactKind::Count}},
      .text = {.message = {CORE_TEXT("core", "__consumer_offsets cannot be created: offsets.topic.replication.factor is "
                                             "{replicas}, but the number of brokers is {brokers}.")},
@@ -373,8 +383,8 @@ const CheckRow kEvidenceRows[] = {
                       CORE_TEXT("core", "Start more brokers, or set offsets.topic.replication.factor={brokers} and "
                                         "restart. For transactions, also lower "
                                         "transaction.state.log.replication.factor and transaction.state.log.min.isr.")},
-              .consequence = {CORE_TEXT("core",
-                                        "No group can join or commit offsets, so its consumers receive nothing.")}}},
+              .consequence = {CORE_TEXT(
+                  "core", "No group can join or commit offsets, so consumers in groups receive no records.")}}},
 };
 
 } // namespace

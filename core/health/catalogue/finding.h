@@ -111,6 +111,9 @@ struct Finding {
     Repair repair;
     bool harmless = false; // a healthy state that looks odd: "Normal"
     bool inferred = false; // the files do not prove it, so it ranks below every proven problem
+    /// Copying a running broker can cause it, and it is not known whether these files were copied or the broker
+    /// crashed.
+    bool copyExplains = false;
     StartupCost cost = {};
     // The variants of its row that gave the sentence and the fix, counted from 1; 0: the row itself.
     std::uint8_t sentenceVariant = 0;

@@ -1,3 +1,12 @@
+// A finding is one result of a check. Its kind has a row in the catalogue, with sentences that contain {placeholders},
+// and with variants that replace some of them. A draft starts from the row's own texts, apply() lays each variant over
+// them, and finish() fills the placeholders with the facts, which are the values that the check has supplied.
+//
+// A fact with a label is also shown to the user as evidence. In a Sentence, `many` is the text, and `one` its singular
+// if it has a count. The title, steps and confirmation of an incident (the findings of one cause) are worded later, and
+// only for the finding that leads it. So the draft just notes their source in `titleFrom`, `stepsFrom` and
+// `confirmFrom`.
+
 #include "core/health/catalogue/finding_draft.h"
 
 #include <algorithm>
@@ -12,7 +21,7 @@ const char* expectedAtStartup(BrokerEffect effect)
     case BrokerEffect::WillNotStart:
         return CORE_TEXT("core", "This makes startup fail.");
     case BrokerEffect::DirOffline:
-        return CORE_TEXT("core", "Startup takes the log dir offline.");
+        return CORE_TEXT("core", "Startup takes the log directory offline.");
     case BrokerEffect::MakesWorse:
         return CORE_TEXT("core", "Startup discards data because of this.");
     case BrokerEffect::DoesNotNotice:
@@ -111,9 +120,12 @@ FindingDraft& FindingDraft::plural(std::int64_t number)
     return *this;
 }
 
+/// Takes over the members that `text` sets. `number` is 0 for the row's own text, counts its variants from 1, and is
+/// UINT8_MAX for a text of no row.
 void FindingDraft::apply(const FindingText& text, std::uint8_t number)
 {
     variantTraits = variantTraits | text.traits;
+    // A text with its own title or fix does not inherit the consequence or the steps that went with the former one.
     const bool hasConsequence = *text.consequence.many != '\0';
     if (hasConsequence || text.title != nullptr) {
         titleFrom = hasConsequence ? &text : nullptr;
@@ -122,6 +134,7 @@ void FindingDraft::apply(const FindingText& text, std::uint8_t number)
     if (hasSteps || text.fix.how != nullptr || text.effect == BrokerEffect::Normal) {
         stepsFrom = hasSteps ? &text : nullptr;
     }
+    // A step that confirms the finding means that the files do not prove it. An empty one makes it proven again.
     if (text.confirm.text != nullptr) {
         inferred = *text.confirm.text != '\0';
         confirmFrom = inferred ? &text : nullptr;
@@ -173,6 +186,7 @@ void FindingDraft::bind(Text& text) const
     text.args = args;
 }
 
+/// Keeps the facts that the texts of an incident will need. Those with a label are in the evidence already.
 void FindingDraft::keepIncidentFacts()
 {
     std::vector<TextArg> kept;

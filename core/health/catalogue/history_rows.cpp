@@ -9,8 +9,8 @@ constexpr StepSpec kResumeChange{CORE_TEXT("core", "Complete the change as it wa
 
 const CheckRow kHistoryRows[] = {
     {.info = {"change-interrupted", Depth::Glance, CORE_TEXT("core", "A change by Seglens was interrupted"),
-              CORE_TEXT("core", "Until you resume or undo the change, some files or brokers have it and others do not. "
-                                "Other repairs are refused there."),
+              CORE_TEXT("core", "Until you resume or undo the change, it remains applied to only some of the files or "
+                                "brokers. Seglens refuses other repairs on them."),
               "health checks 10"},
      .traits = Trait::ComesFirst | Trait::ConcernsBroker | Trait::BeyondPrediction | Trait::Transient,
      .facts = {{"journal", FactKind::Name, CORE_TEXT("core", "Journal")},
@@ -19,8 +19,8 @@ const CheckRow kHistoryRows[] = {
      .text = {.message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish.")},
               .effect = BrokerEffect::LeavesIt,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Before any broker starts, complete it with seglens resume, or revert it with "
-                                        "seglens undo.")},
+                      CORE_TEXT("core", "Before any broker starts, complete the change with seglens resume, or revert "
+                                        "it with seglens undo.")},
               .consequence = {CORE_TEXT("core", "An interrupted change must be completed or undone before a broker "
                                                 "starts.")},
               .steps = {kStopStep,
@@ -35,12 +35,13 @@ const CheckRow kHistoryRows[] = {
                      {CORE_TEXT("core", "Revert the change, since it cannot be completed."), "seglens undo {journal}"},
                      kCheckStep}},
           {.variant = "undoing",
-           .message = {CORE_TEXT("core", "Undoing seglens {verb} of {started} did not finish.")},
+           .message = {CORE_TEXT("core",
+                                 "seglens {verb} began at {started}, and the attempt to undo it did not finish.")},
            .steps = {kStopStep, {CORE_TEXT("core", "Continue the undo."), "seglens undo {journal}"}, kCheckStep}},
           {.variant = "overtaken",
            .message = {CORE_TEXT("core", "seglens {verb} began at {started} and did not finish. The files have "
                                          "changed since, so it can be neither resumed nor undone.")},
-           .fix = {.how = CORE_TEXT("core", "Its backups are in the same folder as {journal}.")}}}},
+           .fix = {.how = CORE_TEXT("core", "The backups of this change are in the same folder as {journal}.")}}}},
 };
 
 } // namespace

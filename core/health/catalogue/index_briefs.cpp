@@ -23,7 +23,7 @@ constexpr auto kIndexBriefs = std::to_array<IndexBrief>({
     {{{}, "idx-empty-large-log idx-full-empty-segment tidx-empty-but-timestamps xidx-empty-file"},
      CORE_TEXT("core", "Empty")},
     {{{}, "idx-unindexable idx-active-larger-than-config"}, CORE_TEXT("core", "Over the size limit")},
-    {{{}, "xidx-missing-entry"}, CORE_TEXT("core", "Lacks an abort")},
+    {{{}, "xidx-missing-entry"}, CORE_TEXT("core", "Missing abort entry")},
     {{{}, "idx-too-dense"}, CORE_TEXT("core", "closer than the interval")},
     {{{}, "idx-offset-mismatch"}, CORE_TEXT("core", "not a batch's last offset")},
     {{{}, "idx-last-offset-below-base tidx-offset-below-base xidx-last-below-base"},

@@ -18,8 +18,8 @@ constexpr const char* kEpochDivergence =
 const CheckRow kLeaderEpochRows[] = {
     {.info = {"epoch-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order leader epochs"),
               CORE_TEXT("core",
-                        "Leader epochs never decrease along a log. Here, records of an older leader follow those of a "
-                        "newer one, so replicas that compare epochs can truncate to the wrong offset."),
+                        "Leader epochs never decrease within a log. Here, records from an older leader follow those "
+                        "from a newer one, so replicas that compare epochs can truncate to the wrong offset."),
               "health checks 5"},
      .facts = {kLogEpoch, kLogEpochBefore, {"offset", FactKind::LogOffset}, {"offsetBefore", FactKind::LogOffset}},
      .text = {.message = {CORE_TEXT_N("core",
@@ -43,19 +43,24 @@ const CheckRow kLeaderEpochRows[] = {
      .facts = {kLogEpoch,
                kLogBatchPosition,
                {"neighbourEpoch", FactKind::Number, CORE_TEXT("core", "Nearest known leader epoch")}},
-     .text =
-         {.message = {CORE_TEXT("core", "Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment "
-                                        "{segment}: the nearest known epoch is {neighbourEpoch}.")},
-          .cause = CORE_TEXT("core", "A bit flip in the batch header."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
-          .fix = {RepairVerb::PatchHeader, false,
-                  CORE_TEXT(
-                      "core",
-                      "Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.")}}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Implausible leader epoch {leaderEpoch} at position {batchPosition} of segment "
+                                    "{segment}: the nearest known epoch is {neighbourEpoch}.")},
+              .cause = CORE_TEXT("core", "A bit flip in the batch header."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = CORE_TEXT("core", "The CRC does not cover this field, so the broker uses the wrong value."),
+              .fix = {RepairVerb::PatchHeader, false,
+                      CORE_TEXT(
+                          "core",
+                          "Set the field to the epoch of the adjacent batches, and rebuild leader-epoch-checkpoint.")}},
+     .variants = {{.variant = "inferred",
+                   .cause = CORE_TEXT("core", "A bit flip in the batch header. This is inferred, because no checksum "
+                                              "covers the leader epoch."),
+                   .confirm = {CORE_TEXT("core", "Confirm on another replica or in state-change.log that the partition "
+                                                 "never had leader epoch {leaderEpoch}.")}}}},
     {.info = {"lepoch-malformed", Depth::Glance, CORE_TEXT("core", "Malformed leader-epoch-checkpoint"),
               CORE_TEXT("core", "The broker reads leader-epoch-checkpoint when it loads the partition. A parse error "
-                                "takes the whole log dir offline or makes startup fail."),
+                                "takes the whole log directory offline or makes startup fail."),
               "health checks 8"},
      .facts = {{"line", FactKind::Number, CORE_TEXT("core", "Line")},
                {"position", FactKind::Byte, CORE_TEXT("core", "Position")},
@@ -128,8 +133,8 @@ const CheckRow kLeaderEpochRows[] = {
               .effect = BrokerEffect::Normal}},
     {.info = {"lepoch-missing-or-empty", Depth::Walk, CORE_TEXT("core", "Missing or empty leader-epoch-checkpoint"),
               CORE_TEXT("core", "The batches have leader epochs, but leader-epoch-checkpoint lists none. The broker "
-                                "restores them only for segments that it recovers. Without them, a follower truncates "
-                                "to its high watermark and can diverge from the leader."),
+                                "restores the entries only for segments that it recovers. Without these entries, a "
+                                "follower truncates to its high watermark and can diverge from the leader."),
               "health checks 8"},
      .facts = {{"newestEpoch", FactKind::Number, CORE_TEXT("core", "Latest leader epoch in the log")}},
      .text =
@@ -148,17 +153,19 @@ const CheckRow kLeaderEpochRows[] = {
            .message = {CORE_TEXT(
                "core", "leader-epoch-checkpoint is missing or empty, but the log has records in tiered storage.")}},
           {.variant = "not-yet-written",
-           .cause = CORE_TEXT("core", "The broker stopped, or the files were copied, before it had written the file."),
+           .cause = CORE_TEXT(
+               "core", "The broker had not yet written this file when it stopped or when the files were copied."),
            .effect = BrokerEffect::Repairs},
           {.variant = "tiered",
            .effect = BrokerEffect::MakesWorse,
-           .inService = CORE_TEXT("core", "Startup does not restore the leader epochs of the records in tiered "
-                                          "storage. As the leader, this replica would delete those remote segments."),
+           .inService = CORE_TEXT(
+               "core", "Startup does not restore the leader epochs of the records in tiered storage. If this "
+                       "replica becomes the leader, it will delete those remote segments."),
            .traits = Trait::OutlivesFetching,
            .consequence = {CORE_TEXT("core", "The records of {dir} in tiered storage can be lost.")}},
           {.variant = "all-deleted",
-           .cause = CORE_TEXT("core", "Retention or a request deleted all records, and the broker has not checkpointed "
-                                      "the new log start offset.")},
+           .cause = CORE_TEXT("core", "Retention or a delete request deleted all records, and the broker has not "
+                                      "checkpointed the new log start offset.")},
           {.variant = "not-copied", .cause = CORE_TEXT("core", "Only the segment files were copied.")}}},
     {.info = {"lepoch-mismatch-batches", Depth::Walk,
               CORE_TEXT("core", "leader-epoch-checkpoint does not match the log"),
@@ -170,10 +177,11 @@ const CheckRow kLeaderEpochRows[] = {
                kEpochOfEntry,
                {"segment", FactKind::LogOffset, CORE_TEXT("core", "Segment of the batch")},
                {"offset", FactKind::LogOffset}},
-     .text = {.message = {CORE_TEXT_N("core", "leader-epoch-checkpoint does not match %n batches, the first at offset "
-                                              "{offset}: epoch {leaderEpoch} in the batch, {epoch} in the file."),
-                          "leader-epoch-checkpoint does not match the batch at offset {offset}: epoch {leaderEpoch} in "
-                          "the batch, {epoch} in the file."},
+     .text = {.message = {CORE_TEXT_N("core",
+                                      "leader-epoch-checkpoint does not match %n batches, the first at offset "
+                                      "{offset}: the batch has epoch {leaderEpoch}, but the file has epoch {epoch}."),
+                          "leader-epoch-checkpoint does not match the batch at offset {offset}: the batch has epoch "
+                          "{leaderEpoch}, but the file has epoch {epoch}."},
               .cause = CORE_TEXT("core", "Mixed files from two replicas, or a corrupt file."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kEpochDivergence,
@@ -182,9 +190,9 @@ const CheckRow kLeaderEpochRows[] = {
                    .message =
                        {CORE_TEXT_N("core",
                                     "leader-epoch-checkpoint does not match %n batches, the first at offset {offset}: "
-                                    "epoch {leaderEpoch} in the batch, no entry for that offset in the file."),
-                        "leader-epoch-checkpoint does not match the batch at offset {offset}: epoch {leaderEpoch} in "
-                        "the batch, no entry for that offset in the file."}}}},
+                                    "the batch has epoch {leaderEpoch}, but the file has no entry for that offset."),
+                        "leader-epoch-checkpoint does not match the batch at offset {offset}: the batch has epoch "
+                        "{leaderEpoch}, but the file has no entry for that offset."}}}},
 };
 
 } // namespace

@@ -20,7 +20,8 @@ constexpr FixSpec kAccessFix = {
     CORE_TEXT("core", "Restore ownership and permissions for the broker's user before startup.")};
 
 constexpr Sentence kAccessConsequence = {CORE_TEXT(
-    "core", "The log dir will go offline, because the broker's user (uid {user}) is denied access to its files.")};
+    "core",
+    "The log directory will go offline, because the broker's user (uid {user}) is denied access to its files.")};
 /// Wrong owners in one log dir have one cause and one repair.
 constexpr Explains kOtherAccessFaults{
     Explains::SameLogDir,
@@ -89,11 +90,11 @@ const CheckRow kLeftoverRows[] = {
                "{file} is corrupt at position {position}. Records can be lost if it replaces the original segments.")},
            .effect = BrokerEffect::MakesWorse,
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Back up the partition before startup. If all original segments are still there, "
-                                     "move the .swap files out; otherwise restore from another replica.")}}}},
+                   CORE_TEXT("core", "Back up the partition before startup. If all original segments remain, move the "
+                                     ".swap files out of the directory; otherwise restore from another replica.")}}}},
     {.info = {"fs-unreadable", Depth::Glance, CORE_TEXT("core", "Files not readable by the broker"),
               CORE_TEXT("core", "At startup the broker checks that it can read every file in a partition directory. "
-                                "One unreadable file takes the log dir offline."),
+                                "One unreadable file takes the log directory offline."),
               kLeftoverSection},
      .traits = Trait::Unreadable | Trait::BeyondPrediction,
      .explains = {kOtherAccessFaults},
@@ -106,7 +107,7 @@ const CheckRow kLeftoverRows[] = {
               .consequence = kAccessConsequence}},
     {.info = {"fs-log-not-writable", Depth::Glance, CORE_TEXT("core", "Segment files not writable by the broker"),
               CORE_TEXT("core", "The broker opens every .log and .txnindex file for writing, even in inactive "
-                                "segments. If that fails, the log dir goes offline."),
+                                "segments. If that fails, the log directory goes offline."),
               kLeftoverSection},
      .traits = Trait::BeyondPrediction,
      .explains = {kOtherAccessFaults},
@@ -121,7 +122,7 @@ const CheckRow kLeftoverRows[] = {
           .consequence = kAccessConsequence}},
     {.info = {"fs-index-not-writable", Depth::Glance, CORE_TEXT("core", "Indexes not writable by the broker"),
               CORE_TEXT("core", "The broker opens index files for writing, even to read them. If that fails, the log "
-                                "dir goes offline, possibly long after startup."),
+                                "directory goes offline, possibly long after startup."),
               kLeftoverSection},
      .traits = Trait::BeyondPrediction,
      .explains = {kOtherAccessFaults},
@@ -132,14 +133,15 @@ const CheckRow kLeftoverRows[] = {
                       "The broker's user (uid {user}) cannot write to {file}."},
           .cause = kAccessCause,
           .effect = BrokerEffect::DirOffline,
-          .inService = CORE_TEXT("core", "The log dir goes offline when the broker opens the index: at startup for "
-                                         "active and recovered segments, otherwise by the first read."),
+          .inService = CORE_TEXT(
+              "core", "The log directory goes offline when the broker opens the index: at startup for active "
+                      "and recovered segments, and no later than the first read for other segments."),
           .fix = kAccessFix,
           .consequence = kAccessConsequence}},
     {.info = {"fs-dir-not-writable", Depth::Glance, CORE_TEXT("core", "Directory not writable by the broker"),
               CORE_TEXT("core",
-                        "If the broker cannot create or rename files, the log dir goes offline. Since Kafka 4.0, log "
-                        "recovery also empties the first segment that it recovers in such a directory."),
+                        "If the broker cannot create or rename files, the log directory goes offline. Since Kafka 4.0, "
+                        "log recovery also empties the first segment that it recovers in such a directory."),
               kLeftoverSection},
      .traits = Trait::BeyondPrediction,
      .explains = {kOtherAccessFaults},
@@ -148,28 +150,32 @@ const CheckRow kLeftoverRows[] = {
                                             "directory, which is owned by uid {owner}.")},
               .cause = kAccessCause,
               .effect = BrokerEffect::DirOffline,
-              .inService = CORE_TEXT("core", "The log dir goes offline when the broker tries to create a file here."),
+              .inService =
+                  CORE_TEXT("core", "The log directory goes offline when the broker tries to create a file here."),
               .fix = kAccessFix,
               .consequence = kAccessConsequence},
      .variants =
          {{.variant = "log-dir",
            .message = {CORE_TEXT(
                "core",
-               "The broker's user (uid {user}) cannot create files in the log dir, which is "
-               "owned by uid {logDirOwner}.")},
+               "The broker's user (uid {user}) cannot create files in the log directory, "
+               "which is owned by uid {logDirOwner}.")},
            .steps = {kStopStep,
-                     {CORE_TEXT("core", "As root, make the broker's user the owner of the log dir."),
+                     {CORE_TEXT("core", "As root, make the broker's user the owner of the log directory."),
                       "chown -R {user} {logDir} && chmod -R u+rwX {logDir}"},
                      kCheckStep}},
           {.variant = "empties-segment",
            .effect = BrokerEffect::MakesWorse,
            .inService = CORE_TEXT(
                "core",
-               "Log recovery empties the first segment that it recovers, and then the log dir goes offline.")}}},
-    {.info = {"seg-deletion-interrupted", Depth::Glance, CORE_TEXT("core", "Interrupted deletion of a segment"),
-              CORE_TEXT("core", "The broker deletes a segment by renaming its files to .deleted, the .log file first. "
-                                "If a rename fails, it takes the log dir offline, and stops if it has no other."),
-              kLeftoverSection},
+               "Log recovery empties the first segment that it recovers, and then the log directory goes offline.")}}},
+    {.info =
+         {"seg-deletion-interrupted", Depth::Glance, CORE_TEXT("core", "Interrupted deletion of a segment"),
+          CORE_TEXT(
+              "core",
+              "The broker deletes a segment by renaming its files to .deleted, the .log file first. If a rename fails, "
+              "the broker takes the log directory offline. If the broker has no other log directory, it stops."),
+          kLeftoverSection},
      .explains = {{Explains::SamePartition, {.ids = "idx-orphan tmp-deleted"}}},
      .lesson = 8,
      .facts = {{"renamed", FactKind::Name}},
@@ -177,14 +183,15 @@ const CheckRow kLeftoverRows[] = {
               .cause = CORE_TEXT("core", "A crash, or a file that was still open or mapped, which Windows refuses "
                                          "to rename (KAFKA-1194)."),
               .effect = BrokerEffect::Repairs,
-              .fix = {.how = CORE_TEXT("core", "Start the broker, which finishes the deletion. If it runs on Windows "
-                                               "or on a Windows mount, move log.dirs to a Linux file system, or "
-                                               "the next deletion fails too.")},
-              .consequence = {CORE_TEXT("core", "The broker failed or was stopped while it deleted segment {segment} "
-                                                "of {dir}.")}}},
-    {.info = {"disk-largest-topic", Depth::Glance, CORE_TEXT("core", "Largest topic of the log dir"),
-              CORE_TEXT("core", "Kafka has no limit for a log dir as a whole. Each topic grows until its own retention "
-                                "deletes segments, and retention.bytes applies to each partition."),
+              .fix = {.how = CORE_TEXT(
+                          "core",
+                          "Start the broker, which finishes the deletion. If it runs on Windows or on a Windows mount, "
+                          "move log.dirs to a Linux file system, or the next deletion will also fail.")},
+              .consequence = {CORE_TEXT(
+                  "core", "The broker failed or was stopped while deleting segment {segment} of {dir}.")}}},
+    {.info = {"disk-largest-topic", Depth::Glance, CORE_TEXT("core", "Largest topic in the log directory"),
+              CORE_TEXT("core", "Kafka has no limit for a log directory as a whole. Each topic grows until its own "
+                                "retention deletes segments, and retention.bytes applies to each partition."),
               kLeftoverSection},
      .traits = Trait::Topic | Trait::Routine | Trait::Overview | Trait::DependsOnSettings,
      .lesson = 8,
@@ -194,37 +201,55 @@ const CheckRow kLeftoverRows[] = {
      .text = {.message = {"{use}"},
               .cause = "",
               .fix = {.how = CORE_TEXT("core", "If the disk is too full, lower retention.ms or set retention.bytes for "
-                                               "{topic}. Its oldest records are then deleted.")}},
+                                               "{topic}. Kafka then deletes the topic's oldest records.")}},
      .variants = {{.variant = "compacted",
-                   .fix = {.how = CORE_TEXT("core", "If the disk is too full, check that the log cleaner runs, and "
-                                                    "that the application deletes the keys it no longer needs.")}}}},
+                   .fix = {.how =
+                               CORE_TEXT("core", "If the disk is too full, check that the log cleaner is running and "
+                                                 "that the application deletes the keys it no longer needs.")}}}},
     {.info = {"fs-disk-full", Depth::Glance, CORE_TEXT("core", "Low disk space"),
               CORE_TEXT(
                   "core",
-                  "Startup writes indexes, producer snapshots and checkpoints, so a full disk takes the log dir "
+                  "Startup writes indexes, producer snapshots and checkpoints, so a full disk takes the log directory "
                   "offline. Since Kafka 4.0, log recovery can also empty a segment if it cannot write a snapshot."),
               kLeftoverSection},
      .traits = Trait::BeyondPrediction | Trait::Routine,
-     .explains = {{Explains::SameLogDir, {.ids = "disk-largest-topic"}}},
      .facts = {{"freeBytes", FactKind::Size, CORE_TEXT("core", "Free space")},
-               {"indexBytes", FactKind::Size, CORE_TEXT("core", "Maximum index growth")}},
-     .text = {.message = {CORE_TEXT(
-                  "core",
-                  "The disk has {freeBytes} free. The indexes of the active segments can grow by up to {indexBytes}.")},
-              .cause = CORE_TEXT("core", "The retention settings keep more data than the disk can hold."),
+               {"indexBytes", FactKind::Size, CORE_TEXT("core", "Maximum index growth")},
+               {"neededBytes", FactKind::Size, CORE_TEXT("core", "Free space needed")},
+               {"restoreBytes", FactKind::Size, CORE_TEXT("core", "Size of the records to restore")},
+               {"fetchBytes", FactKind::Size, CORE_TEXT("core", "Size of the records to fetch")},
+               {"use", FactKind::Words}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "The disk has {freeBytes} free, and the broker needs about {neededBytes}. {use}")},
+              .cause = "",
               .effect = BrokerEffect::DirOffline,
-              .inService = CORE_TEXT("core", "The log dir goes offline when a write fails."),
+              .inService = CORE_TEXT("core", "The log directory goes offline when a write fails."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT(
-                          "core",
-                          "Free space before startup: first .deleted files and -delete directories, then files that "
-                          "are not Kafka's. As a last resort, move the oldest segments away with their indexes.")},
-              .consequence = {CORE_TEXT("core", "The log dir will go offline when its disk is full.")}},
+                      CORE_TEXT("core", "Enlarge the volume. If you cannot, delete old server logs, .deleted files or "
+                                        "non-Kafka files. Do not delete segments.")},
+              .consequence = {CORE_TEXT("core", "The disk is full, so the broker cannot use this log directory.")}},
      .variants = {{.variant = "empties-segment",
                    .effect = BrokerEffect::MakesWorse,
                    .inService = CORE_TEXT(
-                       "core", "If a write fails, log recovery can empty a segment, and the log dir goes offline.")},
+                       "core",
+                       "If a write fails, log recovery can empty a segment, and the log directory goes offline."),
+                   .consequence = {CORE_TEXT("core", "The disk is full, so startup can empty a segment.")}},
+                  {.variant = "no-room-to-restore",
+                   .message = {CORE_TEXT("core",
+                                         "The disk has {freeBytes} free. Restoring the records (about {restoreBytes}) "
+                                         "and starting the broker requires {neededBytes}. {use}")},
+                   .effect = BrokerEffect::LeavesIt,
+                   .consequence = {CORE_TEXT("core", "The disk is too full to restore the missing records.")}},
+                  {.variant = "no-room-to-fetch",
+                   .message = {CORE_TEXT("core",
+                                         "The disk has {freeBytes} free, which is enough to start the broker. Its "
+                                         "missing replicas need about {fetchBytes}. {use}")},
+                   .effect = BrokerEffect::LeavesIt,
+                   .consequence = {CORE_TEXT("core",
+                                             "The disk will fill up when the broker fetches its missing replicas.")}},
                   {.variant = "enough-to-start",
+                   .message = {CORE_TEXT("core", "The disk has {freeBytes} free. The indexes of the active segments "
+                                                 "can grow by up to {indexBytes}.")},
                    .cause = CORE_TEXT("core", "Index files are sparse: they use disk space only as they fill."),
                    .effect = BrokerEffect::Normal,
                    .inService = CORE_TEXT("core", "Preallocating the indexes does not use this space.")}}},
@@ -251,8 +276,8 @@ const CheckRow kLeftoverRows[] = {
          {.message =
               {CORE_TEXT_N(
                    "core",
-                   "%n segments that expire by file time have a modification time in the future (first: {modified})."),
-               "Segment {segment} expires by file time, and its modification time is in the future ({modified})."},
+                   "%n segments expire based on file modification times that are in the future (first: {modified})."),
+               "Segment {segment} expires based on a file modification time that is in the future ({modified})."},
           .cause = CORE_TEXT("core", "The files were copied or restored without preserving modification times."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = CORE_TEXT("core", "Retention and compaction calculate the segment's age from that time."),
@@ -260,12 +285,14 @@ const CheckRow kLeftoverRows[] = {
                   CORE_TEXT("core",
                             "Restore the modification times. Use each segment's largest timestamp, if it has one.")}},
      .variants = {{.variant = "identical",
-                   .message = {CORE_TEXT("core", "All {segments} segments that expire by file time have the same "
-                                                 "modification time ({modified}), which suggests a copy.")}}}},
+                   .message = {CORE_TEXT("core",
+                                         "All {segments} segments that expire by file time have the same modification "
+                                         "time ({modified}), which suggests that they were copied.")}}}},
     {.info = {"fs-live-copy", Depth::Glance, CORE_TEXT("core", "Unclean shutdown or copy of a running broker"),
-              CORE_TEXT("core",
-                        "Preallocated indexes without a clean shutdown file mean that the broker crashed or was copied "
-                        "while running. Log recovery handles this if the checkpoints are no newer than the logs."),
+              CORE_TEXT(
+                  "core",
+                  "If the indexes are preallocated and there is no clean shutdown file, the broker crashed or was "
+                  "copied while running. Log recovery handles this if the checkpoints are no newer than the logs."),
               kLeftoverSection},
      .traits = Trait::BeyondPrediction | Trait::Routine,
      .facts = {{"partitions", FactKind::Count, CORE_TEXT("core", "Partitions")},
@@ -287,7 +314,17 @@ const CheckRow kLeftoverRows[] = {
                    .fix = {RepairVerb::HandOver, true,
                            CORE_TEXT("core",
                                      "Let the broker run log recovery. First remove any checkpoint entries that are "
-                                     "beyond the log end offset.")}}}},
+                                     "beyond the log end offset.")},
+                   .consequence = {CORE_TEXT("core",
+                                             "The broker's checkpoints refer to records that are not in its logs.")}},
+                  {.variant = "known",
+                   .title = CORE_TEXT("core", "Copy of a running broker"),
+                   .message = {CORE_TEXT("core", "Files that the broker wrote during the copy can be inconsistent. To "
+                                                 "start a broker on this copy, check it with --source crashed.")},
+                   .cause = CORE_TEXT("core", "Each file is copied at a different time."),
+                   .effect = BrokerEffect::LeavesIt,
+                   .fix = {.how = CORE_TEXT("core", "Nothing to do.")},
+                   .traits = Trait::NamesSource}}},
     {.info = {"copy-without-indexes", Depth::Glance, CORE_TEXT("core", "Most offset indexes are missing"),
               CORE_TEXT("core", "Most Kafka versions rebuild missing indexes at startup by reading the segments in "
                                 "full. On a large disk that can take hours."),
@@ -306,7 +343,8 @@ const CheckRow kLeftoverRows[] = {
                                         "Startup or fetches will be slow, because the offset indexes are missing.")}},
      .variants =
          {{.variant = "log-dir",
-           .message = {CORE_TEXT("core", "{withoutIndex} of {logs} segments in this log dir have no offset index.")},
+           .message =
+               {CORE_TEXT("core", "{withoutIndex} of {logs} segments in this log directory have no offset index.")},
            .inService = CORE_TEXT(
                "core",
                "The broker rebuilds the indexes, which can take hours. Kafka 1.1 to 2.2 use empty indexes instead.")},

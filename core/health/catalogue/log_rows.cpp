@@ -38,10 +38,9 @@ constexpr FindingText kDamageNotRecovered{
 constexpr FindingText kSingleBitFlip{
     .variant = "single-bit",
     .fix = {RepairVerb::Salvage, false,
-            CORE_TEXT("core",
-                      "Copy the partition from a replica that has these offsets and all later ones intact. If there is "
-                      "none, restore the flipped bit at position {flippedByte}, which explains the mismatch, or remove "
-                      "only the corrupt batches."),
+            CORE_TEXT("core", "Copy the partition from a replica that has these offsets and all later ones intact. If "
+                              "there is none, either correct the flipped bit that explains the mismatch (position "
+                              "{flippedByte}) or remove only the corrupt batches."),
             CORE_TEXT("core", "The records of the removed batches. They leave an offset gap.")}};
 constexpr FindingText kDamageRecovered{.variant = "recovered", .effect = BrokerEffect::MakesWorse};
 constexpr FindingText kDamageTailRecovered{.variant = "tail-recovered", .effect = BrokerEffect::Repairs};
@@ -50,7 +49,7 @@ constexpr FindingText kDamageMaybeRecovered{
     .variant = "maybe-recovered",
     .effect = BrokerEffect::DoesNotNotice,
     .inService = CORE_TEXT("core", "Consumers and followers cannot read past this position. If log recovery covers "
-                                   "this segment, it discards everything from here on.")};
+                                   "this segment, it discards everything from this position onwards.")};
 constexpr FindingText kDamageTailMaybeRecovered{
     .variant = "tail-maybe-recovered",
     .effect = BrokerEffect::Repairs,
@@ -118,7 +117,7 @@ const CheckRow kLogRows[] = {
                            CORE_TEXT("core", "Offsets are missing before the next segment, and replication never "
                                              "fills a gap. Copy the partition from a replica that has these "
                                              "offsets. If there is none, remove the incomplete batch."),
-                           CORE_TEXT("core", "The missing records, unless another replica has them.")}}}},
+                           CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")}}}},
     {.info = {"log-zero-tail", Depth::Walk, CORE_TEXT("core", "Segment ends in zeros"),
               CORE_TEXT("core", "Zeros follow the last batch. Log recovery truncates them. In the active segment after "
                                 "a clean shutdown, the broker reads them as a batch of size 0 and fails to start."),
@@ -335,10 +334,11 @@ const CheckRow kLogRows[] = {
                       CORE_TEXT("core", "Any records in the unreadable bytes.")}},
      .variants = {kDamageNotRecovered, kDamageRecovered, kDamageTailRecovered, kDamageMaybeRecovered,
                   kDamageTailMaybeRecovered, kLogStopsStartup, kDamageGapFollows}},
-    {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches of another log"),
-              CORE_TEXT("core", "Valid batches next to corrupt bytes are an exact copy of batches in another segment "
-                                "of the log dir, or have offsets that the end of the segment rules out. Log recovery "
-                                "can keep them, and consumers then read them."),
+    {.info = {"batch-misdirected", Depth::Walk, CORE_TEXT("core", "Batches from another log"),
+              CORE_TEXT("core",
+                        "Some valid batches next to corrupt bytes are misplaced. Either they are exact copies of "
+                        "batches from another segment in the log directory, or their offsets are inconsistent with the "
+                        "end of their own segment. Log recovery can keep these batches, and consumers then read them."),
               "health checks 4"},
      .traits = Trait::CorruptLog | Trait::Misdirected,
      .explains = {{Explains::SameSegment,
@@ -357,16 +357,18 @@ const CheckRow kLogRows[] = {
               .fix = {RepairVerb::Salvage, false,
                       CORE_TEXT("core", "Copy the partition from an intact replica. If there is none, remove these "
                                         "batches and the corrupt bytes."),
-                      CORE_TEXT("core", "The records that the page has overwritten. They leave an offset gap.")},
-              .consequence = {CORE_TEXT("core", "A page of another log has overwritten records of {dir}.")}},
+                      CORE_TEXT("core", "The records that the misplaced page overwrote. They leave an offset gap.")},
+              .consequence = {CORE_TEXT("core", "A disk page from another log has overwritten records in {dir}.")}},
      .variants = {{.variant = "beyond-end",
-                   .message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} are "
-                                                 "not from this log: they follow an offset gap, and the broker closed "
-                                                 "the log before them, at offset {logEnd}.")}},
+                   .message = {CORE_TEXT(
+                       "core",
+                       "The valid batches at position {position} of segment {segment} are not from this log. They "
+                       "follow an offset gap, and the broker closed the log at an earlier offset, {logEnd}.")}},
                   {.variant = "too-high",
-                   .message = {CORE_TEXT("core", "The valid batches at position {position} of segment {segment} do not "
-                                                 "belong there: lower offsets follow them, and those lead exactly to "
-                                                 "the end of the segment.")}}}},
+                   .message = {CORE_TEXT(
+                       "core",
+                       "The valid batches at position {position} of segment {segment} do not belong there. The batches "
+                       "after them have lower offsets and end exactly where the segment should end.")}}}},
     {.info = {"log-size-limit", Depth::Glance, CORE_TEXT("core", "Segment larger than 2 GiB"),
               CORE_TEXT("core", "Positions in a segment are 32-bit integers. The broker cannot open a .log file larger "
                                 "than 2147483647 bytes and fails to start."),
@@ -447,14 +449,14 @@ const CheckRow kLogRows[] = {
               .inService =
                   CORE_TEXT("core", "The broker selects segments by name, so fetches can return the wrong records."),
               .fix = {RepairVerb::Names, false,
-                      CORE_TEXT("core", "Rename all files of the segment after its first offset, if that fits between "
-                                        "the adjacent segments.")},
+                      CORE_TEXT("core", "Rename all files of the segment to match its first offset. The repair is "
+                                        "refused if segments would overlap.")},
               .consequence = {CORE_TEXT("core", "Fetches from {dir} can return the wrong records.")}},
      .variants = {kLogStopsStartup,
                   {.variant = "name-taken",
                    .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Segment {firstOffset} exists too. Compare the two with seglens compare, "
-                                             "and move the one that is not needed out of the directory.")}}}},
+                           CORE_TEXT("core", "Segment {firstOffset} already exists. Compare the two segments with "
+                                             "seglens compare, and move the unneeded one out of the directory.")}}}},
 };
 
 const CheckRow kReadingRows[] = {

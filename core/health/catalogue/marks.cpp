@@ -1,3 +1,10 @@
+// A finding (one result of a check) has places, which are byte ranges such as a whole batch or index entry. markOf()
+// narrows a place down for display, by the first of these that applies: the header field that the repair patches, a
+// flipped bit, the point at which index entries are lacking, or the field that kMarkRules gives for the finding's ID.
+// Otherwise the mark is the whole place.
+//
+// A fact is a named value of the finding. Facts describe only its first place, so the other places get no right value.
+
 #include "core/health/catalogue/marks.h"
 
 #include <algorithm>
@@ -94,6 +101,20 @@ const FieldSpec* patchedField(const HeaderPatch& patch, const FindingPlace& plac
                                                        : &specOf(kBatchV2, "partitionLeaderEpoch");
 }
 
+/// The places of a sparse index are correct entries that border on a gap: the entry after it, or the last entry of a
+/// file that is cut off.
+std::optional<std::uint64_t> positionOfLackingEntries(const Finding& finding, std::size_t place)
+{
+    if (!numberFact(finding, "stretchBytes")) {
+        return std::nullopt;
+    }
+    const FindingPlace& entry = finding.places.at(place);
+    const std::optional<std::int64_t> lastEntry = numberFact(finding, "entryBeforeGap");
+    const bool gapFollows = place + 1 == finding.places.size() && lastEntry &&
+                            entry.filePos == static_cast<std::uint64_t>(*lastEntry) * entry.length;
+    return entry.filePos + (gapFollows ? entry.length : 0);
+}
+
 std::uint64_t wrongBits(const Mark& mark)
 {
     const std::uint64_t all = mark.length >= sizeof(all) ? UINT64_MAX : (std::uint64_t{1} << (8 * mark.length)) - 1;
@@ -118,6 +139,7 @@ Mark Mark::wrongBytes() const
     if (bits == 0) {
         return *this;
     }
+    // Fields are big-endian, so the bytes count back from the end of the mark.
     const auto highest = static_cast<std::uint64_t>(63 - std::countl_zero(bits)) / 8;
     const auto lowest = static_cast<std::uint64_t>(std::countr_zero(bits)) / 8;
     return {end() - 1 - highest, highest - lowest + 1};
@@ -134,6 +156,9 @@ Mark markOf(const Finding& finding, std::size_t place)
     }
     if (const auto byte = factOfFirst("flippedByte"), bit = factOfFirst("flippedBit"); byte && bit) {
         return {.pos = static_cast<std::uint64_t>(*byte), .length = 1, .flippedBit = static_cast<int>(*bit)};
+    }
+    if (const std::optional<std::uint64_t> gap = positionOfLackingEntries(finding, place)) {
+        return {*gap, 0};
     }
     for (const MarkRule& rule : kMarkRules) {
         const std::size_t size = fixedSize(rule.field.spec->type);

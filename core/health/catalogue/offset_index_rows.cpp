@@ -35,7 +35,7 @@ constexpr const char* kIdxScans =
     CORE_TEXT("core", "Fetches scan the segment from the beginning. They are slower but correct.");
 constexpr const char* kIdxTrusted = CORE_TEXT("core", "Fetches use the index without validating it.");
 constexpr const char* kIdxReusesOffsets = CORE_TEXT(
-    "core", "The log end offset falls back to {segment}, so the broker reuses this segment's offsets for new records.");
+    "core", "The log end offset is reset to {segment}, so the broker reuses this segment's offsets for new records.");
 
 const CheckRow kOffsetIndexRows[] = {
     {.info = {"idx-missing", Depth::Walk, CORE_TEXT("core", "Missing offset index"),
@@ -88,8 +88,8 @@ const CheckRow kOffsetIndexRows[] = {
               .inService = CORE_TEXT("core", "The broker uses the complete entries and ignores the trailing bytes."),
               .fix = kIdxRebuild}},
     {.info = {"idx-last-offset-below-base", Depth::Glance, CORE_TEXT("core", "Offset index ends below the base offset"),
-              CORE_TEXT("core", "A segment has no offsets below its base offset. Such an entry misleads offset "
-                                "lookups, so consumers can skip records."),
+              CORE_TEXT("core", "A segment has no offsets below its base offset. An index entry below the base offset "
+                                "makes offset lookups return the wrong position, so consumers can skip records."),
               kOffsetIndexSection},
      .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
      .text = {.message = {CORE_TEXT("core", "Corrupt offset index: its last entry has offset {entryOffset}, but the "
@@ -100,8 +100,8 @@ const CheckRow kOffsetIndexRows[] = {
               .fix = kIdxRebuild}},
     {.info = {"idx-last-offset-not-above-base", Depth::Glance,
               CORE_TEXT("core", "Offset index ends at the base offset"),
-              CORE_TEXT("core", "The base offset can only be in the first batch, at position 0. A fetch that uses this "
-                                "entry skips everything before the entry's position."),
+              CORE_TEXT("core", "Only the first batch, at position 0, can contain the base offset. A fetch that uses "
+                                "this index entry skips everything before the entry's position."),
               kOffsetIndexSection},
      .facts = {kIdxEntry, kIdxEntryOffset, kIdxEntryPosition, kIdxBaseOffset},
      .text = {.message = {CORE_TEXT("core",
@@ -196,17 +196,28 @@ const CheckRow kOffsetIndexRows[] = {
                         "Positions must increase with offsets. Otherwise fetches start at the wrong place in the log."),
               kOffsetIndexSection},
      .traits = Trait::OwnBytes,
-     .facts = {kIdxEntry, kIdxOffsetBefore, kIdxOffsetAfter, kIdxPositionBefore, kIdxPositionAfter},
+     .facts = {kIdxEntry,
+               kIdxOffsetBefore,
+               kIdxOffsetAfter,
+               kIdxPositionBefore,
+               kIdxPositionAfter,
+               {"wrongOffset", FactKind::LogOffset},
+               {"wrongPosition", FactKind::Byte},
+               {"rightPosition", FactKind::Byte}},
      .text = {.message =
                   {CORE_TEXT_N("core", "Corrupt offset index at entry {entry}: offset {offsetBefore} points to "
-                                       "position {positionBefore}, beyond the later offset {offsetAfter} (position "
-                                       "{positionAfter}). %n entries are affected. Consumers can skip records."),
+                                       "position {positionBefore}, but the higher offset {offsetAfter} points to "
+                                       "{positionAfter}. %n entries are affected. Consumers can skip records."),
                    "Corrupt offset index at entry {entry}: offset {offsetBefore} points to position {positionBefore}, "
-                   "beyond the later offset {offsetAfter} (position {positionAfter}). Consumers can skip records."},
+                   "but the higher offset {offsetAfter} points to {positionAfter}. Consumers can skip records."},
               .cause = CORE_TEXT("core", "Disk corruption, or two concatenated index files."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kIdxTrusted,
-              .fix = kIdxRebuild}},
+              .fix = kIdxRebuild},
+     .variants = {{.variant = "right-position-known",
+                   .message = {CORE_TEXT("core", "Corrupt offset index: the entry for offset {wrongOffset} points to "
+                                                 "position {wrongPosition}. It should be {rightPosition}. Consumers "
+                                                 "can skip records.")}}}},
     {.info = {"idx-position-beyond-log", Depth::Walk, CORE_TEXT("core", "Offset index points past the end of the log"),
               CORE_TEXT("core", "The index refers to data that is not in the log. In the active segment this can reset "
                                 "the log end offset to the base offset, so offsets are reused. In a rolled segment, "
@@ -219,8 +230,8 @@ const CheckRow kOffsetIndexRows[] = {
               {CORE_TEXT_N("core", "Corrupt offset index: %n entries point outside the complete batches of segment "
                                    "{segment} ({logSize})."),
                "Corrupt offset index: 1 entry points outside the complete batches of segment {segment} ({logSize})."},
-          .cause = CORE_TEXT("core",
-                             "Log recovery or something else truncated the log, or the index is from another replica."),
+          .cause = CORE_TEXT(
+              "core", "The log was truncated (by log recovery or otherwise), or the index is from another replica."),
           .effect = BrokerEffect::DoesNotNotice,
           .inService = kIdxTrusted,
           .fix = kIdxRebuildAndRecover},
@@ -251,8 +262,8 @@ const CheckRow kOffsetIndexRows[] = {
           .inService = kIdxTrusted,
           .fix = kIdxRebuild}},
     {.info = {"idx-entry-skips-data", Depth::Walk, CORE_TEXT("core", "Offset index entry skips records"),
-              CORE_TEXT("core", "A fetch starts at the position given by the index. It misses requested records that "
-                                "are stored before that position."),
+              CORE_TEXT("core", "A fetch starts at the position given by the index. It misses any requested records "
+                                "that are stored before that position."),
               kOffsetIndexSection},
      .lesson = 6,
      .facts = {kIdxEntry,
@@ -286,8 +297,8 @@ const CheckRow kOffsetIndexRows[] = {
     {.info = {"idx-offset-beyond-segment", Depth::Walk, CORE_TEXT("core", "Offset index entry beyond the last offset"),
               CORE_TEXT(
                   "core",
-                  "After a clean shutdown the broker finds the log end offset from the active segment's last index "
-                  "entry. If no batch reaches that entry's offset, the log end offset falls back to the base offset."),
+                  "After a clean shutdown, the broker uses the active segment's last index entry to find the log end "
+                  "offset. If no batch reaches that entry's offset, the log end offset is reset to the base offset."),
               kOffsetIndexSection},
      .traits = Trait::DanglingEntry | Trait::MisplacesLogEnd,
      .facts = {kIdxEntry,
@@ -313,29 +324,32 @@ const CheckRow kOffsetIndexRows[] = {
                kIdxEntryOffset,
                kIdxEntryPosition,
                {"stretchBytes", FactKind::Size, CORE_TEXT("core", "Bytes without an entry")},
+               {"entryBeforeGap", FactKind::Number, CORE_TEXT("core", "Entry before the last gap")},
                kIdxInterval},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Large gap in the offset index: {stretchBytes} of segment {segment} without an "
-                                      "entry (first of %n gaps), although index.interval.bytes is {interval}."),
-                          "Large gap in the offset index: {stretchBytes} of segment {segment} without an entry, "
-                          "although index.interval.bytes is {interval}."},
-              .cause = CORE_TEXT("core", "Large follower fetches before Kafka 3.9.1 or 4.0.1, or a larger "
-                                         "index.interval.bytes when the segment was written."),
-              .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "Fetches inside a gap are slower but correct."),
-              .fix = kIdxRebuild},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Large gap in the offset index: {stretchBytes} of segment {segment} has no index "
+                                  "entry, although index.interval.bytes is {interval}. This is the first of %n gaps."),
+                      "Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, although "
+                      "index.interval.bytes is {interval}."},
+          .cause = CORE_TEXT("core", "Large follower fetches before Kafka 3.9.1 or 4.0.1, or a larger "
+                                     "index.interval.bytes when the segment was written."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "Fetches inside a gap are slower but correct."),
+          .fix = kIdxRebuild},
      .variants = {{.variant = "default-setting",
                    .message =
-                       {CORE_TEXT_N("core",
-                                    "Large gap in the offset index: {stretchBytes} of segment {segment} without an "
-                                    "entry (first of %n gaps), although index.interval.bytes is {interval} (default)."),
-                        "Large gap in the offset index: {stretchBytes} of segment {segment} without an entry, although "
-                        "index.interval.bytes is {interval} (default)."}},
+                       {CORE_TEXT_N(
+                            "core",
+                            "Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, "
+                            "although index.interval.bytes is {interval} (default). This is the first of %n gaps."),
+                        "Large gap in the offset index: {stretchBytes} of segment {segment} has no index entry, "
+                        "although index.interval.bytes is {interval} (default)."}},
                   {.variant = "cut-off",
-                   .cause = CORE_TEXT("core", "The index file was cut off, by a full disk or an incomplete copy.")}}},
+                   .cause = CORE_TEXT("core", "A full disk or an incomplete copy truncated the index file.")}}},
     {.info = {"idx-too-dense", Depth::Walk, CORE_TEXT("core", "Dense offset index"),
-              CORE_TEXT("core", "The broker adds an entry after more than index.interval.bytes of data. Closer entries "
-                                "only use more index space."),
+              CORE_TEXT("core", "The broker adds an entry each time more than index.interval.bytes of data has been "
+                                "appended. The only effect of more closely spaced entries is a larger index."),
               kOffsetIndexSection},
      .traits = Trait::DependsOnSettings,
      .lesson = 3,

@@ -14,7 +14,7 @@ constexpr FactSpec kGapSize{"missingOffsets", FactKind::Count, CORE_TEXT("core",
 constexpr FixSpec kGapRestore{RepairVerb::Propose, false,
                               CORE_TEXT("core", "Replication never fills a gap. Copy the partition from a replica "
                                                 "that has these offsets and all later ones intact."),
-                              CORE_TEXT("core", "The missing records, unless another replica has them.")};
+                              CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")};
 constexpr const char* kGapSkipped = CORE_TEXT("core", "Consumers skip the missing offsets without an error.");
 constexpr StepSpec kConfirmNoCompaction{
     CORE_TEXT("core", "Confirm that cleanup.policy has never included compact. If it has, the gap is normal."),
@@ -22,7 +22,7 @@ constexpr StepSpec kConfirmNoCompaction{
 constexpr FindingText kGapInferred{
     .variant = "inferred",
     .cause = CORE_TEXT("core", "A batch or segment was lost. This is inferred from a matching gap in a producer's "
-                               "sequence numbers, and does not hold if the topic was ever compacted."),
+                               "sequence numbers, and the inference is not valid if the topic was ever compacted."),
     .confirm = kConfirmNoCompaction};
 constexpr FindingText kGapNotOverridden{
     .variant = "not-overridden",
@@ -31,24 +31,24 @@ constexpr FindingText kGapNotOverridden{
     .confirm = kConfirmNoCompaction};
 constexpr FindingText kGapAfterNullKey{
     .variant = "null-key",
-    .cause = CORE_TEXT("core", "A batch or segment was lost. Compaction is ruled out, because it would have removed "
-                               "the record without a key at offset {witness}.")};
+    .cause = CORE_TEXT("core", "A batch or segment was lost. Compaction did not cause the gap, because it would also "
+                               "have removed the record at offset {witness}, which has no key.")};
 constexpr FindingText kGapAfterRepeatedKey{
     .variant = "repeated-key",
-    .cause = CORE_TEXT("core", "A batch or segment was lost. This is inferred: compaction would have removed the "
-                               "earlier record with the same key as offset {witness}."),
+    .cause = CORE_TEXT("core", "A batch or segment was lost. This is inferred because the record at offset {witness} "
+                               "has the same key as an earlier record, which compaction would have removed."),
     .confirm = kConfirmNoCompaction};
 constexpr FindingText kGapUnlessCompacted{
     .variant = "unless",
-    .fix = {.how =
-                CORE_TEXT("core", "Add the topic's cleanup.policy with --config, or the output of kafka-configs.sh "
-                                  "--describe, and check again. If a repair left the gap, add its --backup folder.")},
+    .fix = {.how = CORE_TEXT(
+                "core", "Pass the topic's cleanup.policy with --config, or add the output of kafka-configs.sh "
+                        "--describe, and check again. If a repair left the gap, add that repair's --backup folder.")},
     .traits = Trait::Unsettled};
 constexpr FactSpec kGapWitness{"witness", FactKind::LogOffset};
 
 const CheckRow kOffsetRows[] = {
     {.info = {"batch-offset-backwards", Depth::Walk, CORE_TEXT("core", "Out-of-order offsets"),
-              CORE_TEXT("core", "Offsets in a log must increase. Where they go back, two histories of the partition "
+              CORE_TEXT("core", "Offsets in a log must increase. If they go backwards, two histories of the partition "
                                 "are mixed, and consumers read offsets twice or loop. If log recovery detects this at "
                                 "an index entry, it empties the segment and deletes all later ones."),
               "health checks 5"},
@@ -57,25 +57,28 @@ const CheckRow kOffsetRows[] = {
                kOffsetBefore,
                kLogEpochBefore,
                kLogEpoch,
-               {"firstOffset", FactKind::LogOffset}},
-     .text = {.message =
-                  {CORE_TEXT_N(
-                       "core",
-                       "Offsets go backwards in segment {segment}: the batch at position {position} starts at offset "
-                       "{firstOffset}, after offset {offsetBefore} was already written. %n batches are affected."),
+               {"firstOffset", FactKind::LogOffset},
+               {"repeatsUpTo", FactKind::LogOffset, CORE_TEXT("core", "Last offset of the repeated batches")}},
+     .text =
+         {.message =
+              {CORE_TEXT_N(
+                   "core",
                    "Offsets go backwards in segment {segment}: the batch at position {position} starts at offset "
-                   "{firstOffset}, after offset {offsetBefore} was already written."},
-              .cause = CORE_TEXT("core", "An unclean leader election, a log end offset that went back because of a "
-                                         "corrupt index, or mixed files from two replicas."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = CORE_TEXT("core", "Consumers can read some offsets twice."),
-              .fix = {RepairVerb::Salvage, false,
-                      CORE_TEXT("core", "Copy the partition from a replica that has these offsets and all later "
-                                        "ones intact. If there is none, keep the first batch with each offset, "
-                                        "and remove those that repeat it."),
-                      CORE_TEXT("core", "The records of the batches that repeat earlier offsets. They can differ "
-                                        "from the records that are kept.")},
-              .consequence = {CORE_TEXT("core", "Consumers of {dir} can read the same offsets twice.")}},
+                   "{firstOffset}, after offset {offsetBefore} was already written. %n batches are affected."),
+               "Offsets go backwards in segment {segment}: the batch at position {position} starts at offset "
+               "{firstOffset}, after offset {offsetBefore} was already written."},
+          .cause = CORE_TEXT("core", "An unclean leader election, a log end offset that moved backwards because of a "
+                                     "corrupt index, or mixed files from two replicas."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = CORE_TEXT("core", "Consumers can read some offsets twice."),
+          .fix = {RepairVerb::Salvage, false,
+                  CORE_TEXT(
+                      "core",
+                      "Copy the partition from a replica that has these offsets and all later ones intact. If there is "
+                      "none, keep the first batch for each offset and remove the batches that repeat that offset."),
+                  CORE_TEXT("core", "The records in the batches that repeat earlier offsets. These records may differ "
+                                    "from the ones that are kept.")},
+          .consequence = {CORE_TEXT("core", "Consumers of {dir} can read the same offsets twice.")}},
      .variants = {{.variant = "no-index",
                    .effect = BrokerEffect::WillNotStart,
                    .inService = CORE_TEXT(
@@ -149,12 +152,14 @@ const CheckRow kOffsetRows[] = {
               .inService = CORE_TEXT("core", "Fetches for these offsets read the later segment. A fetch that starts "
                                              "before them can return the records of the earlier one."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Use leader epochs and producer sequence numbers to decide which range is "
-                                        "correct, and remove the other."),
+                      CORE_TEXT("core",
+                                "Stop the broker, and check its log directory together with those of the other "
+                                "replicas. A repair then replaces this replica with an intact one. If no replica is "
+                                "intact, move the files of the outdated segment out of the directory."),
                       CORE_TEXT("core", "The records of the removed range.")},
               .consequence = {CORE_TEXT(
                   "core",
-                  "Consumers of {dir} can get different records for the same offsets, from {firstOverlap} on.")}}},
+                  "Consumers of {dir} can get different records for the same offsets, starting at {firstOverlap}.")}}},
     {.info = {"batch-offset-gap", Depth::Walk, CORE_TEXT("core", "Offset gap between batches"),
               CORE_TEXT("core",
                         "Some offsets have no record. This is normal in a topic that has ever been compacted. In any "
@@ -169,18 +174,17 @@ const CheckRow kOffsetRows[] = {
                kGapSize,
                kGapWitness,
                {"missingInAll", FactKind::Count, CORE_TEXT("core", "Missing offsets in all gaps")}},
-     .text = {.message =
-                  {CORE_TEXT_N(
-                       "core",
-                       "Segment {segment} has %n offset gaps ({missingInAll} offsets in total), the first {range}"
-                       ". Unless the topic has ever been compacted, records are lost."),
-                   "Segment {segment} has an offset gap {range}. Unless the topic has "
-                   "ever been compacted, records are lost."},
-              .cause = CORE_TEXT("core",
-                                 "Log compaction, or a batch that was removed from the log or never reached the disk."),
-              .effect = BrokerEffect::DoesNotNotice,
-              .inService = kGapSkipped,
-              .fix = kGapRestore},
+     .text =
+         {.message = {CORE_TEXT_N("core",
+                                  "Segment {segment} has %n offset gaps ({missingInAll} offsets in total); the first "
+                                  "gap is {range}. Unless the topic has ever been compacted, records are lost."),
+                      "Segment {segment} has an offset gap {range}. Unless the topic has "
+                      "ever been compacted, records are lost."},
+          .cause =
+              CORE_TEXT("core", "Log compaction, or a batch that was removed from the log or never reached the disk."),
+          .effect = BrokerEffect::DoesNotNotice,
+          .inService = kGapSkipped,
+          .fix = kGapRestore},
      .variants = {kGapInferred,
                   kGapNotOverridden,
                   kGapAfterNullKey,
@@ -188,13 +192,12 @@ const CheckRow kOffsetRows[] = {
                   kGapUnlessCompacted,
                   {.variant = "lost",
                    .message = {CORE_TEXT_N("core", "Lost records: segment {segment} has %n offset gaps ({missingInAll} "
-                                                   "offsets in total), the first {range}."),
+                                                   "offsets in total); the first gap is {range}."),
                                "Lost records: segment {segment} has an offset gap {range}."},
                    .cause = CORE_TEXT("core", "A batch or segment was lost.")},
                   {.variant = "compacted",
-                   .message = {CORE_TEXT_N("core",
-                                           "Normal: compacted segment {segment} has %n offset gaps ({missingInAll} "
-                                           "offsets in total), the first {range}."),
+                   .message = {CORE_TEXT_N("core", "Normal: compacted segment {segment} has %n offset gaps "
+                                                   "({missingInAll} offsets in total); the first gap is {range}."),
                                "Normal: compacted segment {segment} has an offset gap {range}."},
                    .effect = BrokerEffect::Normal,
                    .inService = CORE_TEXT("core",
@@ -216,7 +219,7 @@ const CheckRow kOffsetRows[] = {
      .text = {.message = {CORE_TEXT("core", "Offset gap {range} between segments {previous} and "
                                             "{segment}. Unless the topic has ever been compacted, records are lost.")},
               .cause = CORE_TEXT("core", "A segment was deleted manually, lost its directory entry, or was truncated "
-                                         "during the recovery of a missing index."),
+                                         "by log recovery after its index went missing."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kGapSkipped,
               .fix = kGapRestore},
@@ -229,21 +232,21 @@ const CheckRow kOffsetRows[] = {
                    .message = {CORE_TEXT("core", "Lost records: offset gap {range} "
                                                  "between segments {previous} and {segment}.")}},
                   {.variant = "uploaded",
-                   .message = {CORE_TEXT("core", "The local log has an offset gap {range}. Tiered storage has these "
-                                                 "offsets, but the broker reads from there only below its first "
-                                                 "local segment.")},
+                   .message = {CORE_TEXT(
+                       "core", "The local log has an offset gap {range}. Tiered storage has these offsets, but the "
+                               "broker uses tiered storage only for offsets below its first local segment.")},
                    .fix = kServeFromTieredStorage,
                    .consequence = kSkipsUploaded},
                   {.variant = "not-cleaned",
                    .message = {CORE_TEXT("core",
                                          "Offset gap {range} between segments {previous} and {segment}. The topic is "
                                          "compacted, but nothing shows that this part of the log was cleaned.")},
-                   .confirm = {CORE_TEXT("core", "Confirm on another replica that this gap has records. A follower "
-                                                 "also copies the gaps of its leader.")}}}},
+                   .confirm = {CORE_TEXT("core", "Confirm that another replica has records at these offsets. A "
+                                                 "follower also replicates any gaps in its leader's log.")}}}},
     {.info = {"seg-missing", Depth::Walk, CORE_TEXT("core", "Missing segment"),
-              CORE_TEXT("core", "Index or snapshot files of a segment exist, but its .log file and its offsets are "
+              CORE_TEXT("core", "A segment's index or snapshot files exist, but its .log file and its offsets are "
                                 "missing. The broker starts without the segment and deletes the orphaned files. In a "
-                                "compacted log, this also covers a segment that ends before its indexes do."),
+                                "compacted log, this finding also covers a segment whose indexes point past its end."),
               "health checks 6"},
      .traits = Trait::OffsetGap | Trait::MissingRecords | Trait::OtherFiles | Trait::TitleNamesSegment,
      .explains = {{Explains::SameSegment, {Trait::DanglingEntry, "tidx-last-too-high"}},
@@ -252,30 +255,30 @@ const CheckRow kOffsetRows[] = {
                   {Explains::SameGap, {.ids = "seg-gap batch-offset-gap"}}},
      .facts =
          {kGapRange, kGapFirst, kGapLast, kGapSize, {"traces", FactKind::Count, CORE_TEXT("core", "Orphaned files")}},
-     .text = {.message = {CORE_TEXT("core", "Segment {segment} is missing, which leaves an offset gap {range}"
-                                            ". {file} has no .log file.")},
-              .cause = CORE_TEXT("core", "The .log file was deleted manually, or a power failure lost its directory "
-                                         "entry (Kafka before 3.0 did not flush the directory)."),
+     .text = {.message = {CORE_TEXT("core", "Segment {segment} is missing, which leaves an offset gap {range}. {file} "
+                                            "shows that the segment existed.")},
+              .cause = CORE_TEXT("core", "The .log file was deleted manually, or lost in a power failure (Kafka before "
+                                         "3.0 did not flush the directory)."),
               .effect = BrokerEffect::MakesWorse,
               .inService = kGapSkipped,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Replication never fills a gap. Before the broker starts, restore the "
                                         ".log file from a backup, or copy the partition from a replica that has "
                                         "these offsets and all later ones intact."),
-                      CORE_TEXT("core", "The missing records, unless another replica has them.")}},
+                      CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")}},
      .variants = {{.variant = "cut-off",
                    .message = {CORE_TEXT("core", "The end of segment {segment} is missing. Its indexes show records in "
                                                  "the offset gap {range}.")},
                    .cause = CORE_TEXT("core", "An incomplete copy, or a file system repair that shortened the file."),
                    .effect = BrokerEffect::DoesNotNotice}}},
-    {.info = {"offsets-unexplained", Depth::Walk, CORE_TEXT("core", "Offsets without an explanation"),
-              CORE_TEXT("core", "The files show that these offsets were written. No valid batch has them, and neither "
-                                "retention, compaction, tiered storage nor a repair explains why."),
+    {.info = {"offsets-unexplained", Depth::Walk, CORE_TEXT("core", "Unexplained missing offsets"),
+              CORE_TEXT("core", "The files show that these offsets were written, but no valid batch contains them. "
+                                "Retention, compaction, tiered storage and earlier repairs do not explain the gap."),
               "health checks 6"},
      .traits = Trait::OffsetGap | Trait::MissingRecords | Trait::OtherFiles,
      .facts = {kGapFirst, kGapLast, kGapSize, {"sum", FactKind::Words}},
-     .text = {.message = {CORE_TEXT("core", "Nothing explains why offsets {firstMissing} to {lastMissing} are gone. "
-                                            "{sum}")},
+     .text = {.message = {CORE_TEXT(
+                  "core", "Offsets {firstMissing} to {lastMissing} are missing for an unknown reason. {sum}")},
               .cause = CORE_TEXT("core", "Files were deleted, or left out of the copy."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kGapSkipped,
@@ -290,47 +293,77 @@ const CheckRow kOffsetRows[] = {
                                             "{lastMissing}. {sum}")},
               .cause = CORE_TEXT("core", "A .log file was deleted or emptied on the broker."),
               .effect = BrokerEffect::DoesNotNotice,
-              .fix = {.how = CORE_TEXT("core", "Another replica or tiered storage may still have the records. Ask for "
-                                               "the whole partition from all its brokers, and check them together.")},
+              .fix = {.how = CORE_TEXT(
+                          "core", "Another replica or tiered storage may still have the records. Ask for the whole "
+                                  "partition from every broker that hosts it, and check the copies together.")},
               .consequence = {CORE_TEXT("core",
                                         "This replica of {dir} lacks offsets {firstMissing} to {lastMissing}.")}}},
-    {.info = {"segments-needed", Depth::Glance, CORE_TEXT("core", "Segments to ask for"),
-              CORE_TEXT(
-                  "core",
-                  "These segments were not sent. The files that were sent raise a question that only they can answer."),
+    {.info = {"segments-needed", Depth::Glance, CORE_TEXT("core", "Segments to request"),
+              CORE_TEXT("core", "These segments were not sent. They are needed to investigate a possible problem in "
+                                "the files that were sent."),
               "health checks 6"},
      .traits = Trait::Unsettled,
-     .facts = {{"files", FactKind::Name, CORE_TEXT("core", "Files")}},
+     .facts = {{"files", FactKind::Name, CORE_TEXT("core", "Files")},
+               {"from", FactKind::LogOffset},
+               {"smaller", FactKind::Count, CORE_TEXT("core", "Bytes on one replica")},
+               {"larger", FactKind::Count, CORE_TEXT("core", "Bytes on another replica")}},
      .text = {.message = {CORE_TEXT("core", "Ask for {files} next.")},
               .cause = CORE_TEXT("core", "The copy was made without these files."),
-              .fix = {.how = CORE_TEXT("core", "Put them beside their indexes in the extracted archive, and check "
-                                               "again. For a repair, ask for the whole partition.")}},
+              .fix = {.how = CORE_TEXT("core", "Use the collector to add these files, and check the new archive. For a "
+                                               "repair, ask for the whole partition.")}},
      .variants = {{.variant = "logged",
                    .message = {CORE_TEXT("core", "Ask for {files} next: the broker has logged an error there.")}},
                   {.variant = "index",
-                   .message = {CORE_TEXT("core", "Ask for {files} next: the offset index is corrupt or does not fit "
-                                                 "the size of the log.")}},
+                   .message = {CORE_TEXT(
+                       "core",
+                       "Ask for {files} next: the offset index is corrupt or does not match the size of the log.")}},
                   {.variant = "gap",
                    .message = {CORE_TEXT("core", "Ask for {files} next: the small files suggest that offsets are "
-                                                 "missing before the following segment.")}}}},
-    {.info = {"segments-not-sent", Depth::Glance, CORE_TEXT("core", "Segments were not included"),
-              CORE_TEXT("core", "The broker's file list shows .log files that the copy lacks, or no data partition has "
-                                "one. Their records cannot be checked, and the next startup cannot be predicted."),
+                                                 "missing before the following segment.")}},
+                  {.variant = "sizes-differ",
+                   .message = {CORE_TEXT("core", "The replicas of {dir} differ. Starting at offset {from}, one replica "
+                                                 "has {smaller} bytes and another has {larger}.")},
+                   .fix = {.how = CORE_TEXT("core", "Ask for this partition from each broker, and check the copies "
+                                                    "together before you start any stopped broker.")}}}},
+    {.info = {"files-not-sent", Depth::Glance, CORE_TEXT("core", "A file type was not included"),
+              CORE_TEXT(
+                  "core",
+                  "The broker's file list shows files of this type that are missing from the copy, or the archive has "
+                  "no files of this type. These files cannot be checked, and the next startup cannot be predicted."),
               "health checks 6"},
      .traits = Trait::Unsettled | Trait::BeyondPrediction,
-     .text = {.message = {CORE_TEXT("core", "No partition here has a .log file, so no record was checked.")},
+     .facts = {{"kind", FactKind::Name, CORE_TEXT("core", "Files")}},
+     .text = {.message = {CORE_TEXT(
+                  "core", "The archive has no {kind} files. Either they were not sent, or the broker has lost them.")},
+              .cause = CORE_TEXT(
+                  "core", "A filter such as tar --exclude left the files out, or they were deleted on the broker."),
+              .fix = {.how =
+                          CORE_TEXT("core", "Ask for a complete copy. If the broker does not have these files either, "
+                                            "extract the archive and run the check on the extracted folder.")}},
+     .variants = {{.variant = "listed",
+                   .message = {CORE_TEXT("core", "The broker has {kind} files that were not sent.")},
+                   .cause = CORE_TEXT("core", "The files appear in the broker's file list."),
+                   .fix = {.how = CORE_TEXT("core", "Ask for these files too.")}}}},
+    {.info = {"segments-not-sent", Depth::Glance, CORE_TEXT("core", "Segments were not included"),
+              CORE_TEXT("core",
+                        "The broker's file list shows .log files that are missing from the copy, or no data partition "
+                        "has a .log file. The records cannot be checked, and the next startup cannot be predicted."),
+              "health checks 6"},
+     .traits = Trait::Unsettled | Trait::BeyondPrediction,
+     .text = {.message = {CORE_TEXT("core", "No partition here has a .log file, so no records were checked. Either the "
+                                            "files were not sent, or the broker has lost them.")},
               .cause = CORE_TEXT("core", "A copy filter or .gitignore dropped *.log, or the files were mistaken for "
                                          "application logs and deleted."),
-              .fix = {.how = CORE_TEXT("core", "Copy the partitions again with their .log files. If the broker lacks "
-                                               "them too, keep it stopped and restore them from a backup or from other "
-                                               "replicas.")}},
+              .fix = {.how = CORE_TEXT(
+                          "core", "Copy the partitions again with their .log files. If these are also missing on the "
+                                  "broker, keep it stopped and restore them from a backup or from other replicas.")}},
      .variants = {{.variant = "listed",
                    .message = {CORE_TEXT("core", "The broker has .log files that were not sent, so their records were "
                                                  "not checked.")},
-                   .cause = CORE_TEXT("core", "The broker's file list shows them. The copy was made without them, or "
-                                              "has only their beginning."),
-                   .fix = {.how = CORE_TEXT("core", "Ask for the partitions that the complaint is about, and extract "
-                                                    "them into the same folder.")}}}},
+                   .cause = CORE_TEXT("core", "The files appear in the broker's file list, but the copy omits them or "
+                                              "contains only their first part."),
+                   .fix = {.how = CORE_TEXT("core", "If the problem concerns a specific partition, ask for that "
+                                                    "partition: sh seglens-collect SETTINGS LOGS PARTITION")}}}},
 };
 
 } // namespace

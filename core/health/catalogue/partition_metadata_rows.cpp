@@ -50,8 +50,8 @@ const CheckRow kPartitionMetadataRows[] = {
      .text = {.message = {CORE_TEXT("core", "partition.metadata is missing, so the partition has no topic ID.")},
               .cause = CORE_TEXT("core", "A crash right after topic creation, or a copy of the segment files only."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "A ZooKeeper broker recreates the file. A KRaft broker treats the "
-                                             "directory as a stray since Kafka 3.7.1."),
+              .inService = CORE_TEXT("core", "A ZooKeeper broker recreates the file. Since Kafka 3.7.1, a KRaft broker "
+                                             "treats the directory as a stray partition."),
               .fix = kTopicIdFix},
      .variants = {kTopicIdStray,
                   kTopicIdFatal,
@@ -103,13 +103,13 @@ const CheckRow kPartitionMetadataRows[] = {
                {"other", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but the cluster "
                                             "metadata has {expectedTopicId} for topic {topic}.")},
-              .cause = CORE_TEXT("core", "The topic was deleted or recreated while the log dir was offline, or the "
-                                         "data comes from another cluster."),
+              .cause = CORE_TEXT("core", "The topic was deleted or recreated while the log directory was offline, or "
+                                         "the data comes from another cluster."),
               .effect = BrokerEffect::MakesWorse,
               .inService = CORE_TEXT("core", "The broker no longer serves these records and may delete the directory."),
               .fix = {RepairVerb::PartitionMetadata, false,
                       CORE_TEXT("core", "Check which topic the records belong to. To keep them in the current topic, "
-                                        "write its ID from the cluster metadata to partition.metadata.")}},
+                                        "write that topic's ID from the cluster metadata to partition.metadata.")}},
      .variants =
          {kTopicIdStray,
           {.variant = "unknown-topic",
@@ -123,11 +123,12 @@ const CheckRow kPartitionMetadataRows[] = {
            .cause = "",
            .fix = {.how = CORE_TEXT("core", "If the deletion was a mistake, copy the directory before the broker "
                                             "starts. Otherwise nothing needs to be done.")},
+           .traits = Trait::Symptom,
            .consequence = {CORE_TEXT("core",
                                      "{dir} is left over from a deleted topic, and the broker will not serve it.")}},
           {.variant = "sibling",
-           .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but {other} of the same "
-                                         "topic has {expectedTopicId}.")},
+           .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but {other}, in the "
+                                         "same topic, has {expectedTopicId}.")},
            .effect = BrokerEffect::LeavesIt,
            .inService = CORE_TEXT("core", "If the cluster does not know this ID, the broker renames the directory to "
                                           "-stray. Older versions delete it or refuse to replicate it."),
@@ -136,17 +137,16 @@ const CheckRow kPartitionMetadataRows[] = {
            .message = {CORE_TEXT("core", "Topic ID mismatch: partition.metadata has {topicId}, but kafka-topics shows "
                                          "{expectedTopicId} for topic {topic}.")},
            .fix = {.how = CORE_TEXT(
-                       "core", "Confirm the ID with a new run of kafka-topics --describe. If the topic was recreated, "
-                               "move this directory out of the log dir while the broker is stopped. The replica is "
-                               "then empty, so start its broker after those of the other replicas.")}},
+                       "core", "Run kafka-topics --describe again to confirm the ID. If the topic was recreated, move "
+                               "this directory out of the log directory while the broker is stopped. This leaves the "
+                               "replica empty, so first start the brokers that host the other replicas.")}},
           {.variant = "replicated",
            .fix = {RepairVerb::Clean, false,
-                   CORE_TEXT(
-                       "core",
-                       "Move the earlier topic's directory into the backup, so that the replica can be filled again."),
-                   CORE_TEXT("core", "The records of the earlier topic, which stay in the backup.")},
-           .confirm = {CORE_TEXT("core", "Confirm with a new run of kafka-topics --describe that {topic} has the ID "
-                                         "{expectedTopicId}.")}}}},
+                   CORE_TEXT("core",
+                             "Move the old topic's directory into the backup, so that the replica can be repopulated."),
+                   CORE_TEXT("core", "The records of the old topic. They remain in the backup.")},
+           .confirm = {CORE_TEXT(
+               "core", "Run kafka-topics --describe again to confirm that {topic} has the ID {expectedTopicId}.")}}}},
     {.info = {"pmeta-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover partition.metadata.tmp"),
               CORE_TEXT("core", "The broker writes partition.metadata to a temporary file and then renames it. A "
                                 "leftover temporary file is harmless."),
@@ -154,7 +154,8 @@ const CheckRow kPartitionMetadataRows[] = {
      .text = {.message = {CORE_TEXT("core", "Leftover temporary file {file}. The broker ignores it.")},
               .cause = CORE_TEXT("core", "A crash while the file was being written."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "The broker overwrites it the next time it saves the original file."),
+              .inService = CORE_TEXT(
+                  "core", "The broker overwrites the temporary file the next time it saves the original file."),
               .fix = {RepairVerb::Clean, true, CORE_TEXT("core", "Delete the file.")}}},
 };
 

@@ -12,28 +12,29 @@ constexpr FactSpec kPredictedReason{"reason", FactKind::Words};
 
 const CheckRow kPredictionRows[] = {
     {.info = {"startup-fails", Depth::Glance, CORE_TEXT("core", "Startup failure"),
-              CORE_TEXT("core", "The predicted startup fails or takes the log dir offline. No other finding "
-                                "accounts for that."),
+              CORE_TEXT(
+                  "core",
+                  "Startup is predicted to fail or to take the log directory offline. No other finding explains why."),
               kPredictionSection},
      .traits = Trait::OfOneStartup,
      .facts = {kPredictedReason},
      .text = {.message = {CORE_TEXT("core", "{reason}")},
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Remove the cause, and fix the other findings first if there are any. seglens "
+                      CORE_TEXT("core", "Fix any other findings first, then remove the cause of this failure. seglens "
                                         "preview shows how far startup gets.")}},
      .variants = {{.variant = "offline", .effect = BrokerEffect::DirOffline},
                   {.variant = "incompatible",
                    .title = CORE_TEXT("core", "Wrong Kafka version for these files"),
                    .message = {CORE_TEXT("core", "{reason}")},
-                   .cause = CORE_TEXT("core", "An upgrade or downgrade, or a check with another version than the "
-                                              "broker's."),
+                   .cause = CORE_TEXT(
+                       "core", "An upgrade or downgrade, or a check against a Kafka version other than the broker's."),
                    .fix = {RepairVerb::Propose, false,
                            CORE_TEXT("core", "Run the Kafka version that wrote these files. Do not delete or reformat "
                                              "them.")}}}},
     {.info = {"startup-discards-records", Depth::Glance, CORE_TEXT("core", "Data loss at startup"),
-              CORE_TEXT("core", "The predicted startup removes records from a partition. No other finding "
-                                "accounts for that."),
+              CORE_TEXT("core",
+                        "Startup is predicted to remove records from a partition. No other finding explains why."),
               kPredictionSection},
      .traits = Trait::OfOneStartup,
      .facts = {{"firstOffset", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
@@ -54,11 +55,12 @@ const CheckRow kPredictionRows[] = {
               .cause = CORE_TEXT("core", "The partition was reassigned while the broker was down, or the directory "
                                          "was copied here."),
               .effect = BrokerEffect::MakesWorse,
-              .inService =
-                  CORE_TEXT("core", "Startup renames the directory to -stray. Before Kafka 3.7 it deletes it."),
+              .inService = CORE_TEXT(
+                  "core",
+                  "Startup renames the directory to -stray. Versions before Kafka 3.7 delete the directory instead."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "If you need these records, copy the directory to a place outside the log dir "
-                                        "before the broker starts.")},
+                      CORE_TEXT("core", "If you need these records, copy the directory to a place outside the log "
+                                        "directory before the broker starts.")},
               .consequence = {CORE_TEXT("core", "The broker will stop serving the records of {dir}.")},
               .steps = {{CORE_TEXT("core", "If you need these records, back them up before the broker starts."),
                          "tar -cSf ./{dir}.tar {dirPath}"},
@@ -70,9 +72,10 @@ const CheckRow kPredictionRows[] = {
 
 const FindingText kCorruptMetadataLog = {
     .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "Never salvage a metadata log: a gap in it stops the node. If a majority of the voters "
-                              "is intact, start those first, and this node fetches the log from them. Otherwise copy "
-                              "the segments of an intact voter over the corrupt ones before any node starts.")},
+            CORE_TEXT("core",
+                      "Never salvage a metadata log, because a gap in the log stops the node. If a majority of the "
+                      "voters are intact, start them first, and this node will fetch the log from them. Otherwise, "
+                      "copy the segments from an intact voter over the corrupt ones before any node starts.")},
     .traits = Trait::HealedByQuorum};
 
 const FindingText kGapInMetadataLog = {.cause = kMetadataGapCause,

@@ -66,17 +66,19 @@ const CheckRow kProducerRows[] = {
           kProducerSection},
      .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch, kPidBaseSequence},
      .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "%n records of producer {producerId} never arrived in this log: its first batch, at "
-                                  "offset {offset}, has sequence {baseSequence}, and no earlier offset was deleted."),
-                      "%n record of producer {producerId} never arrived in this log: its first batch, at offset "
-                      "{offset}, has sequence {baseSequence}, and no earlier offset was deleted."},
-          .cause = CORE_TEXT(
-              "core", "The first request failed while the partition was being created and a later one was accepted "
-                      "(KAFKA-15591), or the log was recreated or truncated while the producer was running."),
+         {.message =
+              {CORE_TEXT_N(
+                   "core",
+                   "The first batch of producer {producerId}, at offset {offset}, has sequence {baseSequence} instead "
+                   "of 0. No earlier offset was deleted, so the producer's first %n records never arrived."),
+               "The first batch of producer {producerId}, at offset {offset}, has sequence {baseSequence} instead of "
+               "0. No earlier offset was deleted, so the producer's first record never arrived."},
+          .cause = CORE_TEXT("core",
+                             "Either the first request failed during partition creation and a later one was accepted "
+                             "(KAFKA-15591), or the log was recreated or truncated while the producer was running."),
           .effect = BrokerEffect::DoesNotNotice,
-          .fix = {.how = CORE_TEXT("core", "Check the producer's log for failed sends and resend those records. "
-                                           "Create topics before their producers start.")},
+          .fix = {.how = CORE_TEXT("core", "Check the producer's log for failed sends and resend those records. To "
+                                           "prevent this, create topics before their producers start.")},
           .consequence = {CORE_TEXT_N("core", "%n records that producer {producerId} sent to {dir} were never stored."),
                           "%n record that producer {producerId} sent to {dir} was never stored."}}},
     {.info = {"batch-likely-retried", Depth::Walk, CORE_TEXT("core", "Likely duplicate from a producer retry"),
@@ -126,8 +128,9 @@ const CheckRow kProducerRows[] = {
                       CORE_TEXT("core", "Deduplicate the records in the consuming application.")},
               .consequence = {CORE_TEXT("core", "Consumers of {dir} read duplicate records at offset {offset}.")}}},
     {.info = {"pid-epoch-backwards", Depth::Walk, CORE_TEXT("core", "Producer epoch decreases"),
-              CORE_TEXT("core", "A lower epoch belongs to a fenced producer instance. Log recovery can fail on it up "
-                                "to Kafka 2.4; later versions log a warning."),
+              CORE_TEXT("core",
+                        "A batch with a lower producer epoch comes from a fenced producer instance. In Kafka 2.4 and "
+                        "earlier, such a batch can make log recovery fail. Later versions log a warning."),
               kProducerSection},
      .facts = {kPidOffset,
                kPidProducerId,
@@ -145,8 +148,8 @@ const CheckRow kProducerRows[] = {
                                         "it, because its log recovery can fail here.")}},
      .variants = {kPidRecovered}},
     {.info = {"pid-without-sequence", Depth::Walk, CORE_TEXT("core", "Missing sequence number"),
-              CORE_TEXT("core", "A batch with a producer ID has a sequence number, except for transaction markers and "
-                                "offset commits. Without one the broker cannot deduplicate retries."),
+              CORE_TEXT("core", "Except for transaction markers and offset commits, every batch with a producer ID "
+                                "should have a sequence number. Without one, the broker cannot deduplicate retries."),
               kProducerSection},
      .traits = Trait::Routine,
      .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch},
@@ -197,9 +200,10 @@ const CheckRow kProducerRows[] = {
                       CORE_TEXT("core", "The records of the batch.")}},
      .variants = {kPidRecovered}},
     {.info = {"txn-marker-lost", Depth::Walk, CORE_TEXT("core", "Lost transaction marker"),
-              CORE_TEXT("core", "A COMMIT or ABORT marker was in corrupt or missing bytes. Without it, a transaction "
-                                "takes the outcome of its producer's next one, so read_committed consumers can get "
-                                "aborted records or skip committed ones."),
+              CORE_TEXT("core",
+                        "A COMMIT or ABORT marker was in a part of the log that is corrupt or missing. Without the "
+                        "marker, the transaction takes on the outcome of the producer's next transaction. As a result, "
+                        "read_committed consumers can get aborted records or skip committed ones."),
               kProducerSection},
      .traits = Trait::LostMarker | Trait::OtherFiles,
      .explains = {{Explains::SamePartition, {Trait::TxnIndex | Trait::Snapshot | Trait::OpenTransaction}}},
@@ -230,7 +234,7 @@ const CheckRow kProducerRows[] = {
     {.info = {"txn-open-hanging", Depth::Walk, CORE_TEXT("core", "Open or hanging transaction"),
               CORE_TEXT("core",
                         "A transaction has no COMMIT or ABORT marker. read_committed consumers and log compaction stop "
-                        "at its first offset. It hangs only if the coordinator no longer tracks it."),
+                        "at its first offset. The transaction is hanging only if the coordinator no longer tracks it."),
               kProducerSection},
      .traits = Trait::OpenTransaction | Trait::Routine,
      .lesson = 10,
@@ -259,72 +263,70 @@ const CheckRow kProducerRows[] = {
           .fix = {RepairVerb::Propose, false,
                   CORE_TEXT(
                       "core",
-                      "Abort it only if kafka-transactions.sh find-hanging, with --topic, lists it on "
-                      "the running cluster. Aborting discards its records, even if the producer committed them.")},
+                      "Abort the transaction only if kafka-transactions.sh find-hanging (with --topic) lists it on the "
+                      "running cluster. Aborting discards its records, even if the producer committed them.")},
           .consequence = {CORE_TEXT(
               "core", "read_committed consumers of {dir} have been blocked at offset {lastStableOffset} for {age}.")},
-          .steps = {{CORE_TEXT("core",
-                               "Confirm on the running cluster that the transaction of producer {producerId} hangs."),
-                     "kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --topic {topic} --partition "
-                     "{partitionNumber}"},
-                    {CORE_TEXT("core", "Abort the transaction only if that command lists it."), "{command}",
-                     CORE_TEXT("core", "The records of the transaction, even if the producer committed them.")}}},
-     .variants = {{.variant = "no-find-hanging",
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core",
-                                     "Abort it only if it is also open on the running leader and __transaction_state "
-                                     "no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or later. Aborting "
-                                     "discards its records, even if the producer committed them.")}},
-                  {.variant = "in-progress",
-                   .message = {CORE_TEXT("core",
-                                         "Producer {producerId} (epoch {producerEpoch}) has an open transaction from "
+          .steps =
+              {{CORE_TEXT("core",
+                          "Confirm on the running cluster that the transaction of producer {producerId} is hanging."),
+                "kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --topic {topic} --partition "
+                "{partitionNumber}"},
+               {CORE_TEXT("core", "Abort the transaction only if that command lists it."), "{command}",
+                CORE_TEXT("core", "The records of the transaction, even if the producer committed them.")}}},
+     .variants =
+         {{.variant = "no-find-hanging",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Abort the transaction only if it is also open on the running leader and "
+                             "__transaction_state no longer tracks it. Use kafka-transactions.sh from Kafka 3.0 or "
+                             "later. Aborting discards its records, even if the producer committed them.")}},
+          {.variant = "in-progress",
+           .message = {CORE_TEXT("core", "Producer {producerId} (epoch {producerEpoch}) has an open transaction from "
                                          "offset {firstOffset}; read_committed consumers wait until it ends.")},
-                   .cause = CORE_TEXT(
-                       "core", "The transaction was in progress when the broker stopped or the files were read."),
-                   .fix = {.how = CORE_TEXT("core", "Do not abort it yet: it may simply not have timed out. Check "
-                                                    "again while the cluster is running.")}},
-                  {.variant = "times-out",
-                   .effect = BrokerEffect::Normal,
-                   .inService = CORE_TEXT("core",
-                                          "The transaction is Ongoing in __transaction_state. A running coordinator "
-                                          "aborts it by itself once it has timed out, also after a restart."),
-                   .traits = Trait::AbortedByCoordinator},
-                  {.variant = "two-phase",
-                   .effect = BrokerEffect::Normal,
-                   .inService = CORE_TEXT("core",
-                                          "This is a two-phase commit, which never times out. Its external transaction "
+           .cause =
+               CORE_TEXT("core", "The transaction was in progress when the broker stopped or the files were read."),
+           .fix = {.how = CORE_TEXT("core", "Do not abort the transaction yet, because it may simply not have timed "
+                                            "out. Check again while the cluster is running.")}},
+          {.variant = "times-out",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "The transaction is Ongoing in __transaction_state. A running coordinator "
+                                          "aborts it automatically when it times out, even after a restart."),
+           .traits = Trait::AbortedByCoordinator},
+          {.variant = "two-phase",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "This is a two-phase commit, which never times out. Its external transaction "
                                           "manager commits or aborts it; do not abort it by hand.")},
-                  {.variant = "commits",
-                   .effect = BrokerEffect::Normal,
-                   .inService = CORE_TEXT("core",
-                                          "The transaction is PrepareCommit in __transaction_state. The coordinator "
+          {.variant = "commits",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "The transaction is PrepareCommit in __transaction_state. The coordinator "
                                           "writes the COMMIT marker once the partition is online; do not abort it.")},
-                  {.variant = "aborts",
-                   .effect = BrokerEffect::Normal,
-                   .inService = CORE_TEXT("core",
-                                          "The transaction is PrepareAbort in __transaction_state. The coordinator "
+          {.variant = "aborts",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "The transaction is PrepareAbort in __transaction_state. The coordinator "
                                           "writes the ABORT marker once the partition is online.")},
-                  {.variant = "untracked",
-                   .inService = CORE_TEXT("core", "The coordinator will not end it, because __transaction_state on "
-                                                  "this broker does not list it as open for this partition.")},
-                  {.variant = "unknown",
-                   .inService = CORE_TEXT("core", "The coordinator may or may not end this transaction: its state "
-                                                  "could not be read from __transaction_state here.")}}},
-    {.info = {"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "Transaction marker without records"),
-              CORE_TEXT("core",
-                        "A marker has no effect if its producer has no open transaction in the partition. Coordinators "
-                        "resend markers, and a transaction need not write to every partition that it added."),
-              kProducerSection},
+          {.variant = "untracked",
+           .inService = CORE_TEXT("core", "The coordinator will not end this transaction, because __transaction_state "
+                                          "on this broker does not list it as open for this partition.")},
+          {.variant = "unknown",
+           .inService = CORE_TEXT("core", "The coordinator may or may not end this transaction: its state "
+                                          "could not be read from __transaction_state here.")}}},
+    {.info =
+         {"txn-marker-without-data", Depth::Walk, CORE_TEXT("core", "Transaction marker without records"),
+          CORE_TEXT(
+              "core",
+              "A marker has no effect if its producer has no open transaction in the partition. Coordinators resend "
+              "markers, and a producer does not have to write to every partition that it added to a transaction."),
+          kProducerSection},
      .lesson = 10,
      .facts = {kPidOffset, kPidProducerId, kPidProducerEpoch},
-     .text =
-         {.message =
-              {CORE_TEXT_N("core", "Normal: the transaction marker of producer {producerId} at offset {offset} ends no "
-                                   "open transaction (first of %n such markers)."),
-               "Normal: the transaction marker of producer {producerId} at offset {offset} ends no open transaction."},
-          .cause =
-              CORE_TEXT("core", "A retry, an empty transaction, or records removed by log compaction or retention."),
-          .effect = BrokerEffect::Normal}},
+     .text = {.message = {CORE_TEXT_N("core", "Normal: the transaction marker of producer {producerId} at offset "
+                                              "{offset} has no matching open transaction (first of %n such markers)."),
+                          "Normal: the transaction marker of producer {producerId} at offset {offset} has no matching "
+                          "open transaction."},
+              .cause = CORE_TEXT("core",
+                                 "A retry, an empty transaction, or records removed by log compaction or retention."),
+              .effect = BrokerEffect::Normal}},
     {.info = {"txn-marker-undecodable", Depth::Walk, CORE_TEXT("core", "Invalid transaction marker"),
               CORE_TEXT("core", "A control batch has a valid CRC but is neither COMMIT nor ABORT. Log recovery can "
                                 "truncate everything after it, and startup fails whenever the batch is replayed."),
@@ -342,7 +344,7 @@ const CheckRow kProducerRows[] = {
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kPidServed,
               .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Remove the batch before the broker starts."),
-                      CORE_TEXT("core", "The transaction marker, so the transaction stays open.")}},
+                      CORE_TEXT("core", "The transaction marker. Without it, the transaction stays open.")}},
      .variants = {kPidRecovered}},
     {.info = {"txn-control-batch-shape", Depth::Walk, CORE_TEXT("core", "Control batch without exactly one record"),
               CORE_TEXT("core", "A control batch holds one transaction marker. Log compaction can leave it empty, "
@@ -375,7 +377,7 @@ const CheckRow kProducerRows[] = {
               "health checks 0"},
      .facts = {{"limit", FactKind::Count}, {"from", FactKind::LogOffset}},
      .text = {.message = {CORE_TEXT("core", "The log has more than {limit} producers. Transactions and producer "
-                                            "snapshots were not fully checked from offset {from}.")},
+                                            "snapshots were not fully checked from offset {from} onwards.")},
               .cause = CORE_TEXT("core", "Applications create many short-lived producers."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The broker keeps each producer's state in memory until it expires."),

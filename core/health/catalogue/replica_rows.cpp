@@ -29,12 +29,12 @@ constexpr FixSpec kReplaceWholeFix{RepairVerb::Restore, false,
                                    CORE_TEXT("core", "Replace the whole replica with a copy of an intact one.")};
 constexpr FixSpec kRestorePartlyFix{
     RepairVerb::Restore, false,
-    CORE_TEXT("core", "Restore what any replica has, and remove the remaining corrupt bytes."),
-    CORE_TEXT("core", "The records at {lost}. They leave the same gap on all replicas.")};
+    CORE_TEXT("core", "Restore the data that is intact on any replica, and remove the remaining corrupt bytes."),
+    CORE_TEXT("core", "The records at {lost}. All replicas will have the same gap.")};
 constexpr const char* kIfElected =
     CORE_TEXT("core", "If {broker} is elected, the other replicas truncate to the end of its log.");
 
-constexpr const char* kUncleanEnd = CORE_TEXT("core", "A power failure, or a copy of a running broker.");
+constexpr const char* kUncleanEnd = CORE_TEXT("core", "A power failure, or files copied from a running broker.");
 constexpr StepSpec kConfirmAbsence{
     CORE_TEXT("core", "Confirm that {dir} is missing on the broker too, and not only in this copy.")};
 
@@ -48,14 +48,18 @@ constexpr FindingText kDiscardVariant{
     .variant = "discard",
     .inService = kIfElected,
     .fix = kRestoreFix,
-    .traits = Trait::MissingRecords,
+    .traits = Trait::MissingRecords | Trait::DiscardsIfElected,
     .consequence = {CORE_TEXT_N("core", "Starting the cluster now can discard %n acknowledged records of {dir}."),
                     "Starting the cluster now can discard %n acknowledged record of {dir}."}};
+constexpr FindingText kDiscardAtMostVariant{
+    .variant = "discard-at-most",
+    .consequence = {CORE_TEXT_N("core", "Starting the cluster now can discard up to %n acknowledged records of {dir}."),
+                    "Starting the cluster now can discard up to %n acknowledged record of {dir}."}};
 constexpr FindingText kUnconfirmedVariant{
     .variant = "discard-unconfirmed",
     .inService = kIfElected,
     .fix = kRestoreFix,
-    .traits = Trait::MissingRecords,
+    .traits = Trait::MissingRecords | Trait::DiscardsIfElected,
     .consequence = {
         CORE_TEXT_N("core",
                     "Starting the cluster now can discard %n records of {dir} that may have been acknowledged."),
@@ -67,14 +71,16 @@ constexpr FindingText kElectableVariant{
 constexpr FindingText kVoterVariant{
     .variant = "voter",
     .inService = CORE_TEXT(
-        "core", "A majority of the voters is intact, so this node also recovers by itself if you start it after them."),
+        "core",
+        "The repair is optional if you start this node last, because a majority of the controller quorum is intact."),
     .fix = kRestoreFix,
     .traits = Trait::Refetched,
-    .consequence = {CORE_TEXT("core", "At startup {broker} loses part of its metadata log, and must fetch it again.")}};
+    .consequence = {
+        CORE_TEXT("core", "The metadata log of {broker} is incomplete. The node must fetch the rest at startup.")}};
 constexpr FindingText kQuorumVariant{
     .variant = "quorum",
-    .inService =
-        CORE_TEXT("core", "The affected voters are a majority, so they can elect a leader with a shorter log."),
+    .inService = CORE_TEXT("core", "The affected nodes are a majority of the controller quorum, so they can elect a "
+                                   "leader that lacks metadata records."),
     .fix = kRestoreFix,
     .traits = Trait::MissingRecords,
     .consequence = {
@@ -82,33 +88,60 @@ constexpr FindingText kQuorumVariant{
 
 constexpr FindingText kAskOthersVariant{
     .variant = "ask-others",
-    .fix = {RepairVerb::Propose, false,
-            CORE_TEXT("core", "Do not start any broker yet. The records at {lost} may be on {others}, so add that log "
-                              "dir and check again. Only if it is gone, run seglens repair with --accept-loss.")}};
+    .fix = {
+        RepairVerb::Propose, false,
+        CORE_TEXT("core",
+                  "Do not start any broker yet. The records at {lost} may be on {others}, so add that log directory "
+                  "and check again. Run seglens repair with --accept-loss only if that directory is gone.")}};
 
 constexpr StepSpec kExportTail{
-    .text = CORE_TEXT("core", "Export the records that only {broker} has, from offset {offset} on."),
+    .text = CORE_TEXT("core", "Export the records that only {broker} has, starting at offset {offset}."),
     .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
     .kind = StepSpec::Export};
 constexpr StepSpec kProduceAgain{
-    .text = CORE_TEXT("core", "Start the brokers, and produce the exported records again if you still need them. They "
-                              "will get new offsets. Until the brokers have run, check keeps reporting them."),
+    .text = CORE_TEXT("core", "Start the brokers. If you still need the exported records, produce them again. They get "
+                              "new offsets. Until the brokers have run, the check still reports this problem."),
     .kind = StepSpec::OnCluster};
+
+constexpr StepSpec kExportOverlap{
+    .text = CORE_TEXT("core", "Export the overlapping segments of {broker}, because they may have records that no "
+                              "other replica has."),
+    .command = "seglens records {dirPath} --from {offset} --jsonl --payload base64 > {dir}-from-{offset}.jsonl",
+    .kind = StepSpec::Export};
+constexpr StepSpec kProduceIntoCompactedTopic{
+    .text = CORE_TEXT("core", "If you still need the exported records, produce them again. They get new offsets, and "
+                              "so replace any newer values of the same keys."),
+    .kind = StepSpec::OnCluster};
+
+constexpr StepSpec kCorrectClock{
+    CORE_TEXT("core", "Correct the clock on the host of {broker}, which was {clockLead} ahead. Otherwise retention "
+                      "deletes the restored records again."),
+    "date -u"};
+constexpr StepSpec kCompareClocks{
+    CORE_TEXT("core", "Compare the time on the host of {broker} with the time on the other hosts, and correct the "
+                      "clock. If the clock is ahead, retention deletes the restored records again."),
+    "date -u"};
 
 constexpr StepSpec kHoldEmptyBroker{
     .text = CORE_TEXT("core", "Do not start {broker} yet. If it is elected while it is empty, it erases the other "
                               "replicas."),
     .kind = StepSpec::Hold};
 constexpr const char* kFormatEmptyDir =
-    CORE_TEXT("core", "If its data is gone, format it with that broker's settings.");
+    CORE_TEXT("core", "If the data is gone, format the log directory with that broker's settings.");
+constexpr StepSpec kFormatForDynamicQuorum =
+    replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES "
+                                      "--ignore-formatted --no-initial-controllers"});
 constexpr StepSpec kCheckFormatted{
-    .text = CORE_TEXT("core", "Check again for the repair that copies its replicas back. Start {broker} only when the "
-                              "check says so."),
+    .text = CORE_TEXT("core", "Run seglens check again. It prints the command that restores the replicas of {broker}. "
+                              "Start {broker} only when the check says so."),
     .command = "seglens check {inputs}",
     .kind = StepSpec::Recheck};
 
-constexpr Sentence kOneDiskEmpty{
-    CORE_TEXT("core", "{folder} is empty, and {broker} had one more log dir than those that are here.")};
+constexpr const char* kCheckEmptyHost =
+    CORE_TEXT("core", "Check the mount. If the data is gone, check the files of all brokers together before this "
+                      "broker starts. Include their metadata log or the output of kafka-topics.sh --describe.");
+
+constexpr Sentence kOneDiskEmpty{CORE_TEXT("core", "{folder} is empty, and one log directory of {broker} is missing.")};
 
 const CheckRow kReplicaRows[] = {
     {.info = {"replica-incomplete", Depth::Walk, CORE_TEXT("core", "Replica lacks records"),
@@ -119,6 +152,7 @@ const CheckRow kReplicaRows[] = {
      .facts = {kReplicaBroker,
                kWhereIntact,
                kMetadataTime,
+               {"damage", FactKind::Words},
                {"places", FactKind::Words},
                {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
                {"missingOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets (at least)")},
@@ -127,14 +161,18 @@ const CheckRow kReplicaRows[] = {
                {"offset", FactKind::LogOffset},
                {"groups", FactKind::Words},
                {"others", FactKind::Words},
+               {"tieredOffsets", FactKind::Count, CORE_TEXT("core", "Offsets that only tiered storage has")},
+               {"adopters", FactKind::Words},
+               {"clockLead", FactKind::Duration, CORE_TEXT("core", "The broker's clock was ahead by")},
                {"stuck", FactKind::Words}},
-     .text = {.message = {CORE_TEXT("core", "Records are corrupt or missing at {places}. {intact}")},
+     .text = {.message = {CORE_TEXT("core", "{damage} {intact}")},
               .cause = CORE_TEXT("core", "A disk fault, a power failure or deleted files."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "Replication never repairs this, and the brokers do not notice it."),
               .fix = kRestoreFix},
      .variants =
          {kDiscardVariant,
+          kDiscardAtMostVariant,
           kUnconfirmedVariant,
           kElectableVariant,
           kVoterVariant,
@@ -142,35 +180,79 @@ const CheckRow kReplicaRows[] = {
           {.variant = "voter-gap",
            .inService = CORE_TEXT("core", "A node fetches only the end of its log, so it never fills this gap."),
            .fix = kRestoreFix,
-           .consequence = {CORE_TEXT("core", "A gap in its metadata log stops {broker} at startup.")}},
+           .consequence = {CORE_TEXT("core", "The metadata log of {broker} has a gap, so the node will not start.")}},
           {.variant = "corrupt",
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT(
-               "core", "Consumers of {dir} cannot get past offset {offset} while {broker} is the leader.")}},
+               "core", "Consumers of {dir} cannot get past offset {offset} whenever {broker} is the leader.")}},
           {.variant = "foreign",
            .cause =
                CORE_TEXT("core", "The disk wrote a page to the wrong file, or a file was copied to the wrong place."),
            .inService = CORE_TEXT(
-               "core", "Valid batches from another log are in their place, and the brokers do not notice it."),
+               "core",
+               "Valid batches from another log have replaced the original ones, and the brokers do not notice it."),
            .fix = {RepairVerb::Restore, false,
                    CORE_TEXT("core", "Replace the wrong batches with those of the other replicas.")},
-           .consequence = {CORE_TEXT("core", "Consumers of {dir} get errors or records of another log from offset "
-                                             "{offset} on while {broker} is the leader.")}},
+           .consequence = {CORE_TEXT("core", "Whenever {broker} is the leader, consumers of {dir} get errors or "
+                                             "another log's records, starting at offset {offset}.")}},
           {.variant = "replace-whole", .fix = kReplaceWholeFix},
+          {.variant = "overlap",
+           .title = CORE_TEXT("core", "Replica has overlapping segments"),
+           .message = {CORE_TEXT("core", "Segments overlap at {places} on {broker}. Another replica is intact.")},
+           .cause = CORE_TEXT("core", "The partition was copied over an older copy without deleting the old segments, "
+                                      "for example by rsync without --delete."),
+           .inService = CORE_TEXT("core", "Depending on where it starts, a fetch can read either segment, so consumers "
+                                          "and followers can miss records or receive deleted keys."),
+           .fix = kReplaceWholeFix,
+           .consequence = {CORE_TEXT(
+               "core",
+               "Consumers of {dir} can get different records for the same offsets whenever {broker} is the leader.")}},
+          {.variant = "overlap-own-records",
+           .fix = {RepairVerb::Restore, false, kReplaceWholeFix.how,
+                   CORE_TEXT("core", "The records that only the overlapping segments of {broker} have.")},
+           .steps = {kStopStep, kExportOverlap, kRepairStep, kCheckStep}},
+          {.variant = "tiered",
+           .fix = {RepairVerb::Restore, false,
+                   CORE_TEXT("core", "Make the local log start after the corrupt or missing data, so that the broker "
+                                     "serves the earlier records from tiered storage.")}},
           {.variant = "marker",
            .fix = {RepairVerb::Restore, false, CORE_TEXT("core", "Write the lost transaction marker again.")}},
           {.variant = "gap",
            .fix = kRestoreFix,
            .traits = Trait::MissingRecords,
-           .consequence = {CORE_TEXT_N("core", "Consumers miss %n records of {dir} while {broker} is the leader."),
-                           "Consumers miss %n record of {dir} while {broker} is the leader."}},
+           .consequence = {CORE_TEXT_N("core", "Consumers miss %n records of {dir} whenever {broker} is the leader."),
+                           "Consumers miss %n record of {dir} whenever {broker} is the leader."}},
+          {.variant = "gap-at-most",
+           .consequence = {CORE_TEXT_N("core",
+                                       "Consumers miss up to %n records of {dir} whenever {broker} is the leader."),
+                           "Consumers miss up to %n record of {dir} whenever {broker} is the leader."}},
           {.variant = "beginning",
            .cause = CORE_TEXT("core", "The oldest segments were deleted by hand."),
-           .inService = CORE_TEXT("core", "Once {broker} leads, the others adopt its log start offset and delete their "
-                                          "copies, which makes the loss permanent.")},
+           .inService = CORE_TEXT("core", "Once {broker} becomes the leader, the other replicas adopt its log start "
+                                          "offset and delete their copies, which makes the loss permanent."),
+           .traits = Trait::SpreadsIfLeader},
+          {.variant = "wrong-clock",
+           .cause = CORE_TEXT("core", "File timestamps show that the clock of {broker} was {clockLead} ahead, so "
+                                      "retention deleted records that have not expired."),
+           .steps = {kStopStep, kCorrectClock, kRepairStep, kCheckStep}},
+          {.variant = "not-due",
+           .cause = CORE_TEXT("core", "The records have not expired. Retention on {broker} ran with an incorrect clock "
+                                      "or different settings, or its oldest segments were deleted by hand."),
+           .steps = {kStopStep, kCompareClocks, kRepairStep, kCheckStep}},
+          {.variant = "never-expires",
+           .cause = CORE_TEXT("core", "The oldest segments were deleted by hand or left out of a copy. Kafka never "
+                                      "deletes the first segment of a topic that is only compacted.")},
+          {.variant = "adopted-start",
+           .cause = CORE_TEXT("core", "This replica adopted the log start offset of a leader that lacked the records, "
+                                      "and then deleted its own copy.")},
+          {.variant = "spreading",
+           .inService = CORE_TEXT("core", "Once {broker} becomes the leader, the other replicas adopt its log start "
+                                          "offset and delete their copies, which makes the loss permanent. That offset "
+                                          "has already reached {adopters}, but the records are still on disk."),
+           .traits = Trait::StopsAllReplicas},
           {.variant = "follower",
-           .inService = CORE_TEXT(
-               "core", "This replica cannot be elected, so it will also fetch the records by itself as a follower."),
+           .inService = CORE_TEXT("core", "The repair is optional for this replica: it cannot become the leader, and "
+                                          "fetches the missing records after startup."),
            .fix = kRestoreFix,
            .traits = Trait::Refetched,
            .consequence = {CORE_TEXT("core",
@@ -179,17 +261,17 @@ const CheckRow kReplicaRows[] = {
            .inService = CORE_TEXT("core", "The coordinator fails to load (NOT_COORDINATOR) or serves wrong offsets."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT("core", "The groups in {dir} can lose their coordinator or their committed "
-                                             "offsets while {broker} is the leader.")}},
+                                             "offsets whenever {broker} is the leader.")}},
           {.variant = "groups",
            .inService = CORE_TEXT("core", "The coordinator fails to load (NOT_COORDINATOR) or serves wrong offsets."),
            .fix = kRestoreFix,
            .consequence = {CORE_TEXT("core", "The groups in {dir} ({groups}) can lose their coordinator or their "
-                                             "committed offsets while {broker} is the leader.")}},
+                                             "committed offsets whenever {broker} is the leader.")}},
           {.variant = "transactions",
            .inService = CORE_TEXT("core", "The coordinator logs the error and continues with what it has read."),
            .fix = kRestoreFix,
-           .consequence = {CORE_TEXT("core", "Transactions in {dir} can hang or be forgotten while {broker} is the "
-                                             "leader.")}},
+           .consequence = {CORE_TEXT(
+               "core", "Transactions in {dir} can hang or be forgotten whenever {broker} is the leader.")}},
           {.variant = "lost",
            .fix = kRestorePartlyFix,
            .consequence = {CORE_TEXT_N("core", "%n records of {dir} are lost on all replicas."),
@@ -200,18 +282,20 @@ const CheckRow kReplicaRows[] = {
            .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from all of these replicas."),
                            "%n record of {dir} is missing from all of these replicas."}},
           {.variant = "stuck",
-           .inService = CORE_TEXT("core", "Replication to {stuck} is stuck at offset {offset}, so a copy from there "
-                                          "would lose all later records.")},
+           .inService = CORE_TEXT("core", "Replication to {stuck} is stuck at offset {offset}. Replacing a longer "
+                                          "replica with a stuck one would lose all later records.")},
           kAskOthersVariant,
           {.variant = "unclean-end", .cause = kUncleanEnd},
           {.variant = "copied-or-lost",
            .cause = kUncleanEnd,
            .confirm = {CORE_TEXT("core", "Confirm that the brokers were stopped when these files were copied. If not, "
                                          "check the brokers themselves instead.")}},
-          {.variant = "partly", .fix = kRestorePartlyFix}}},
+          {.variant = "partly", .fix = kRestorePartlyFix},
+          {.variant = "corrupt-bytes", .cause = CORE_TEXT("core", "A disk fault or a power failure.")}}},
     {.info = {"replica-absent", Depth::Walk, CORE_TEXT("core", "Replica is absent"),
-              CORE_TEXT("core", "The broker is assigned this partition but has no directory for it, so it creates an "
-                                "empty log. If it is then elected, the other replicas truncate to nothing."),
+              CORE_TEXT("core",
+                        "The broker is assigned this partition but has no directory for it, so it creates an empty "
+                        "log. If this replica is then elected, the other replicas truncate all their records."),
               "health checks 12"},
      .explains = {kEffectsOnReplicas, {Explains::SamePartition, {Trait::ForeignTopicId}}},
      .facts = {kReplicaBroker,
@@ -231,23 +315,24 @@ const CheckRow kReplicaRows[] = {
                   "The directory is missing on {broker}, which therefore lacks the records at {offsets}. {intact}")},
               .cause = CORE_TEXT("core", "The directory was moved away, or the disk was replaced."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "It cannot be elected until it has caught up."),
+              .inService = CORE_TEXT("core", "This replica cannot be elected until it has caught up."),
               .fix = {.how = CORE_TEXT(
                           "core",
                           "Nothing to repair: the broker fetches the partition from the leader once it runs.")},
               .consequence = {CORE_TEXT("core", "{dir} has one replica fewer until {broker} has fetched it again.")}},
      .variants = {kDiscardVariant,
+                  kDiscardAtMostVariant,
                   kUnconfirmedVariant,
                   kElectableVariant,
                   kVoterVariant,
                   kQuorumVariant,
                   kAskOthersVariant,
                   {.variant = "checkpointed",
-                   .message = {CORE_TEXT("core", "The directory is missing on {broker}. Its checkpoint shows that "
-                                                 "{lost} were acknowledged, and no other replica has them.")},
+                   .message = {CORE_TEXT("core", "The directory is missing on {broker}. That broker's checkpoint shows "
+                                                 "acknowledged records at {lost}, which no other replica has.")},
                    .fix = {RepairVerb::Restore, false,
-                           CORE_TEXT("core", "Copy what the other replicas have. If the directory still exists "
-                                             "somewhere, put it back instead."),
+                           CORE_TEXT("core", "If the directory still exists somewhere, put it back and check again. "
+                                             "Otherwise copy the records that the other replicas have."),
                            CORE_TEXT("core", "The records at {lost}.")}},
                   {.variant = "old-topic",
                    .message = {CORE_TEXT(
@@ -272,22 +357,23 @@ const CheckRow kReplicaRows[] = {
                    .consequence = {kAllRecordsMissing},
                    .confirm = kConfirmAbsence},
                   {.variant = "only-replica-new-disk",
-                   .message = {CORE_TEXT("core", "The only replica was on a disk of {broker} that has been replaced or "
-                                                 "formatted again.")},
+                   .message = {CORE_TEXT(
+                       "core", "The only replica was on a disk of {broker} that has been replaced or reformatted.")},
                    .cause = "",
                    .inService = kStartsEmpty,
-                   .fix = {.how = CORE_TEXT("core", "Before the broker starts, copy the directory from the old disk or "
-                                                    "a backup. Without either, the partition begins again empty.")},
+                   .fix = {.how = CORE_TEXT("core",
+                                            "Before the broker starts, copy the directory from the old disk or a "
+                                            "backup. If you have neither, the partition starts with an empty log.")},
                    .consequence = {CORE_TEXT("core", "All records of {dir} are lost.")}},
                   {.variant = "logged-end",
-                   .message = {CORE_TEXT("core", "A disk of {broker} has been replaced or formatted again. By the "
-                                                 "broker's log it held up to {total} records of {partitions}, which "
-                                                 "have no other replica.")},
+                   .message = {CORE_TEXT(
+                       "core", "A disk of {broker} has been replaced or reformatted. According to the server log, it "
+                               "held up to {total} records of {partitions}, which have no other replica.")},
                    .consequence = {CORE_TEXT_N("core", "All records of {dir} are lost, up to %n of them."),
                                    "All records of {dir} are lost, up to %n of them."}},
                   {.variant = "alone-new-disk",
-                   .message = {CORE_TEXT("core", "The replica was on a disk of {broker} that has been replaced or "
-                                                 "formatted again.")},
+                   .message = {CORE_TEXT(
+                       "core", "The replica was on a disk of {broker} that has been replaced or reformatted.")},
                    .cause = "",
                    .confirm = {""}},
                   {.variant = "everywhere",
@@ -296,127 +382,148 @@ const CheckRow kReplicaRows[] = {
                    .fix = kPutItBack,
                    .consequence = {kAllRecordsMissing},
                    .confirm = kConfirmAbsence},
+                  {.variant = "everywhere-checkpointed",
+                   .message = {CORE_TEXT("core", "The directory is missing on all brokers that it is assigned to. A "
+                                                 "checkpoint shows that its log had reached offset {highWatermark}.")}},
                   {.variant = "alone",
                    .message = {CORE_TEXT("core",
                                          "The directory is missing, although the partition is assigned to {broker} and "
                                          "its high watermark there is {highWatermark}.")},
                    .inService = kIfElected,
-                   .fix = {.how = CORE_TEXT("core", "If the leader of {dir} is running on {others}, start this broker "
-                                                    "and it will fetch the partition. Otherwise check the log dirs of "
-                                                    "all these brokers together before you start any of them.")},
+                   .fix = {.how =
+                               CORE_TEXT("core", "If the leader of {dir} is running on {others}, start this broker and "
+                                                 "it will fetch the partition. Otherwise check the log directories of "
+                                                 "all these brokers together before you start any of them.")},
                    .consequence = {CORE_TEXT("core", "Starting {broker} can empty {dir} on all replicas.")},
                    .confirm = kConfirmAbsence}}},
     {.info = {"replica-not-here", Depth::Walk, CORE_TEXT("core", "Replicas are lost or were not copied"),
-              CORE_TEXT("core", "The metadata or the checkpoints name replicas that are in none of the given log dirs. "
-                                "The files do not show whether the broker lacks them too."),
+              CORE_TEXT("core",
+                        "The metadata or the checkpoints list replicas that are not in any of the log directories "
+                        "provided. The files do not show whether these replicas are also missing on the broker."),
               "health checks 12"},
      .traits = Trait::Unsettled | Trait::LimitsCoverage,
      .facts = {kReplicaBroker,
                {"partitions", FactKind::Words},
                {"emptyFolder", FactKind::Name, CORE_TEXT("core", "Empty folder")},
                {"absentPartitions", FactKind::Count, CORE_TEXT("core", "Absent partitions")}},
-     .text = {.message = {CORE_TEXT_N("core", "%n partitions of {broker} are not here: {partitions}. Their records are "
-                                              "lost, unless they were only left out of this copy."),
-                          "%n partition of {broker} is not here: {partitions}. Its records are lost, unless it was "
-                          "only left out of this copy."},
+     .text = {.message = {CORE_TEXT_N("core", "%n partitions of {broker} were not found: {partitions}. Confirm that "
+                                              "they exist in the cluster. Otherwise their records are lost."),
+                          "%n partition of {broker} was not found: {partitions}. Confirm that it exists in the "
+                          "cluster. Otherwise its records are lost."},
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "Find or restore the absent partitions before the broker starts.")}},
+              .fix = {.how = CORE_TEXT("core", "Find or restore the missing partitions before the broker starts.")}},
      .variants = {{.variant = "checkpointed",
-                   .message = {CORE_TEXT_N("core", "The checkpoints of {broker} name %n partitions that are not here: "
-                                                   "{partitions}. They are lost, unless they were deleted, moved or "
-                                                   "left out of this copy."),
-                               "The checkpoints of {broker} name %n partition that is not here: {partitions}. It is "
-                               "lost, unless it was deleted, moved or left out of this copy."},
-                   .fix = {.how = CORE_TEXT("core", "Add the output of kafka-topics.sh --describe to the check, and "
-                                                    "look for the absent partitions on the broker.")}},
+                   .message =
+                       {CORE_TEXT_N("core",
+                                    "The checkpoints of {broker} list %n partitions that were not found: {partitions}. "
+                                    "If they were not deleted, moved or left out of this copy, they are lost."),
+                        "The checkpoints of {broker} list %n partition that was not found: {partitions}. If it was not "
+                        "deleted, moved or left out of this copy, it is lost."},
+                   .fix = {.how = CORE_TEXT("core",
+                                            "Add the output of kafka-topics.sh --describe to the check, and look for "
+                                            "the missing partitions on the broker.")}},
                   {.variant = "other-disk",
-                   .message = {CORE_TEXT_N("core", "%n partitions of {broker} are in none of these log dirs: "
-                                                   "{partitions}. If their disk is lost, format the new one and check "
-                                                   "again before its broker starts."),
-                               "%n partition of {broker} is in none of these log dirs: {partitions}. If its disk is "
-                               "lost, format the new one and check again before its broker starts."},
-                   .fix = {.how = CORE_TEXT("core", "Check with all log dirs of each broker, or add its "
-                                                    "server.properties if these are all.")}},
+                   .message =
+                       {CORE_TEXT_N(
+                            "core",
+                            "%n partitions of {broker} are in none of these log directories: {partitions}. If "
+                            "their disk is lost, format the new disk and check again before the broker starts."),
+                        "%n partition of {broker} is in none of these log directories: {partitions}. If its disk is "
+                        "lost, format the new disk and check again before the broker starts."},
+                   .fix = {.how = CORE_TEXT("core",
+                                            "Check all log directories of each broker together. If a broker has no "
+                                            "others, add its server.properties.")}},
                   {.variant = "others-not-sent",
                    .message = {CORE_TEXT("core", "These partitions have no directory on {broker}: {partitions}. If "
                                                  "such a replica is elected, the others delete their records.")},
-                   .fix = {.how = CORE_TEXT("core", "Do not start the brokers yet. Ask for these partitions from the "
-                                                    "other brokers, and check them together.")}},
+                   .fix = {.how =
+                               CORE_TEXT("core", "Do not start the brokers yet. Get the other brokers' copies of these "
+                                                 "partitions, and check them together.")}},
                   {.variant = "no-records",
-                   .message = {CORE_TEXT_N("core", "%n partitions have no directory on {broker}: {partitions}. The "
-                                                   "replicas that are here have no records either."),
-                               "%n partition has no directory on {broker}: {partitions}. The replicas that are here "
-                               "have no records either."},
-                   .fix = {.how = CORE_TEXT("core", "The broker creates the absent directories at startup.")}},
+                   .message =
+                       {CORE_TEXT_N("core",
+                                    "%n partitions have no directory on {broker}: {partitions}. Their other replicas "
+                                    "in this check are empty."),
+                        "%n partition has no directory on {broker}: {partitions}. Its other replicas in this check are "
+                        "empty."},
+                   .fix = {.how = CORE_TEXT("core", "The broker creates the missing directories at startup.")}},
                   {.variant = "empty-folder",
-                   .message = {CORE_TEXT("core", "{emptyFolder} is empty, and is named like the log dirs. If a broker "
-                                                 "uses it, its replicas there are missing.")},
+                   .message = {CORE_TEXT(
+                       "core", "{emptyFolder} is empty, and its name resembles those of the log directories. If a "
+                               "broker uses this folder, the replicas that it stored there are missing.")},
                    .fix = {.how = CORE_TEXT("core", "Check the mount, and add the output of kafka-topics.sh --describe "
                                                     "to the check.")}}}},
-    {.info = {"replica-not-checked", Depth::Walk, CORE_TEXT("core", "A broker's files are not here"),
-              CORE_TEXT("core", "The metadata assigns replicas to a broker whose log dir you did not give. If one of "
-                                "them is corrupt and becomes the leader, the others can lose records too."),
+    {.info = {"replica-not-checked", Depth::Walk, CORE_TEXT("core", "A broker's files were not provided"),
+              CORE_TEXT("core",
+                        "The metadata assigns replicas to a broker whose log directory was not included in the check. "
+                        "If one of those replicas is corrupt and becomes the leader, the others can lose records too."),
               "health checks 12"},
      .traits = Trait::LimitsCoverage | Trait::Routine,
      .facts = {{"others", FactKind::Words}, {"copy", FactKind::Name}},
      .text = {.message = {CORE_TEXT("core", "The replicas on {others} were not checked.")},
-              .cause = CORE_TEXT("core", "Only some log dirs of the cluster were collected."),
+              .cause = CORE_TEXT("core", "Only some log directories of the cluster were collected."),
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "Check the log dirs of all brokers together.")}},
+              .fix = {.how = CORE_TEXT("core", "Check the log directories of all brokers together.")}},
      .variants = {{.variant = "scrubbed",
-                   .message = {CORE_TEXT("core", "{copy} was scrubbed, so its records are filler. It is not compared "
-                                                 "with the other replicas, and no repair copies from it.")},
-                   .fix = {.how = CORE_TEXT("core", "Check with the original log dir of that broker instead.")}}}},
-    {.info = {"replica-log-dir-empty", Depth::Walk, CORE_TEXT("core", "Log dir of a broker is empty"),
-              CORE_TEXT("core", "The metadata assigns replicas to a broker, but the folder that should be its log dir "
-                                "is empty. Its volume is not mounted, or its disk was replaced."),
+                   .message = {CORE_TEXT("core",
+                                         "{copy} was scrubbed, so its records contain only filler data. It is not "
+                                         "compared with the other replicas or used as a source for repairs.")},
+                   .fix = {.how =
+                               CORE_TEXT("core", "Check with the original log directory of that broker instead.")}}}},
+    {.info = {"replica-log-dir-empty", Depth::Walk, CORE_TEXT("core", "Log directory of a broker is empty"),
+              CORE_TEXT("core", "The metadata assigns replicas to a broker, but the folder that should be its log "
+                                "directory is empty. Its volume is not mounted, or its disk was replaced."),
               "health checks 12"},
      .traits = Trait::ConcernsBroker,
      .facts = {kReplicaBroker,
                {"folder", FactKind::Name, CORE_TEXT("core", "Empty folder")},
+               {"source", FactKind::Name},
                {"erased", FactKind::Words},
+               {"erasingNode", FactKind::Number, CORE_TEXT("core", "Last in-sync broker")},
                {"partitions", FactKind::Words},
                {"clusterId", FactKind::Name, CORE_TEXT("core", "Cluster ID")}},
-     .text =
-         {.message = {CORE_TEXT_N("core", "{folder} is empty, and the metadata assigns %n replicas to {broker}."),
-                      "{folder} is empty, and the metadata assigns %n replica to {broker}."},
-          .cause = CORE_TEXT("core", "The volume is not mounted, or the disk was replaced."),
-          .effect = BrokerEffect::LeavesIt,
-          .fix =
-              {RepairVerb::Propose, false,
-               CORE_TEXT("core", "Check the mount. If the data is gone, format the log dir with the cluster ID "
-                                 "{clusterId}, and check again before the broker starts.")},
-          .consequence = {CORE_TEXT_N("core", "All %n replicas of {broker} are missing, and the broker cannot start."),
-                          "The only replica of {broker} is missing, and the broker cannot start."},
-          .confirm = {CORE_TEXT("core", "Confirm that the log dir is empty on {broker} too, and that its volume is "
-                                        "mounted.")},
-          .steps =
-              {kHoldEmptyBroker,
-               replacingLogDir(
-                   {kFormatEmptyDir,
-                    "kafka-storage.sh format --cluster-id {clusterId} --config SERVER_PROPERTIES --ignore-formatted"}),
-               kCheckFormatted}},
-     .variants = {{.variant = "dynamic-quorum",
-                   .steps = {kHoldEmptyBroker,
-                             replacingLogDir({kFormatEmptyDir,
-                                              "kafka-storage.sh format --cluster-id {clusterId} --config "
-                                              "SERVER_PROPERTIES --ignore-formatted --no-initial-controllers"}),
-                             kCheckFormatted}},
+     .text = {.message = {CORE_TEXT_N("core", "{folder} is empty, and the metadata assigns %n replicas to {broker}."),
+                          "{folder} is empty, and the metadata assigns %n replica to {broker}."},
+              .cause = CORE_TEXT("core", "The volume is not mounted, or the disk was replaced."),
+              .effect = BrokerEffect::LeavesIt,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Check the mount. If the data is gone, format the log directory with the "
+                                        "cluster ID {clusterId}, and check again before the broker starts.")},
+              .consequence = {CORE_TEXT_N("core",
+                                          "All %n replicas of {broker} are missing, and the broker cannot start."),
+                              "The only replica of {broker} is missing, and the broker cannot start."},
+              .confirm = {CORE_TEXT(
+                  "core", "Confirm on {broker} itself that the volume is mounted and the log directory is empty.")},
+              .steps = {kHoldEmptyBroker,
+                        replacingLogDir({kFormatEmptyDir, "kafka-storage.sh format --cluster-id {clusterId} --config "
+                                                          "SERVER_PROPERTIES --ignore-formatted"}),
+                        kCheckFormatted}},
+     .variants = {{.variant = "dynamic-quorum", .steps = {kHoldEmptyBroker, kFormatForDynamicQuorum, kCheckFormatted}},
+                  {.variant = "by-settings",
+                   .message = {CORE_TEXT("core", "{folder} is empty, but {source} names it as a log directory of "
+                                                 "{broker}.")},
+                   .inService = CORE_TEXT("core", "If the broker was the last in-sync replica of a partition, starting "
+                                                  "it erases that partition on the other replicas."),
+                   .fix = {RepairVerb::Propose, false, kCheckEmptyHost},
+                   .consequence = {CORE_TEXT("core", "The log directory of {broker} is empty. Starting {broker} can "
+                                                     "erase records on the other replicas.")},
+                   .steps = {kHoldEmptyBroker, {kCheckEmptyHost}}},
                   {.variant = "last-in-sync",
-                   .inService = CORE_TEXT("core", "It was the last in-sync replica, so it is elected as soon as it "
-                                                  "starts, and the other replicas truncate to its empty logs."),
+                   .inService = CORE_TEXT("core",
+                                          "The broker was the last in-sync replica, so it is elected as soon as it "
+                                          "starts. The other replicas then truncate to match its empty logs."),
                    .traits = Trait::MissingRecords,
-                   .consequence = {CORE_TEXT("core", "The log dir of {broker} is empty. Starting that broker erases "
+                   .consequence = {CORE_TEXT("core", "The log directory of {broker} is empty. Starting {broker} erases "
                                                      "{erased} on all replicas.")}},
                   {.variant = "one-disk",
                    .message = kOneDiskEmpty,
                    .effect = BrokerEffect::WillNotStart,
-                   .inService = CORE_TEXT("core", "A KRaft node exits if one of its log dirs is not formatted."),
+                   .inService = CORE_TEXT("core", "A KRaft node exits if one of its log directories is not formatted."),
                    .traits = Trait::ComesFirst,
-                   .consequence = {CORE_TEXT("core", "A disk of {broker} is empty, so it will not start.")}},
+                   .consequence = {CORE_TEXT("core", "A disk of {broker} is empty, so the broker will not start.")}},
                   {.variant = "one-disk-with-replicas",
-                   .consequence = {CORE_TEXT("core", "A disk of {broker} is empty, so it will not start. Before it "
-                                                     "does, restore what that disk held: {partitions}.")}},
+                   .consequence = {CORE_TEXT("core", "A disk of {broker} is empty, so the broker will not start. First "
+                                                     "restore the partitions that the disk held: {partitions}.")}},
                   {.variant = "one-disk-zookeeper",
                    .message = kOneDiskEmpty,
                    .consequence = {CORE_TEXT("core", "A disk of {broker} is empty. If that broker starts first, it can "
@@ -426,8 +533,8 @@ const CheckRow kReplicaRows[] = {
                            CORE_TEXT("core",
                                      "Check the mount. If the data is gone, start the other brokers first. Start "
                                      "this one only when each of its partitions has a leader.")},
-                   .consequence = {CORE_TEXT("core", "The log dir of {broker} is empty. If it starts first, it can be "
-                                                     "elected and erase the other replicas.")},
+                   .consequence = {CORE_TEXT("core", "The log directory of {broker} is empty. If that broker starts "
+                                                     "first, it can be elected and erase the other replicas.")},
                    .steps = {{.text = CORE_TEXT("core", "Keep {broker} stopped, and start the other brokers."),
                               .kind = StepSpec::Start},
                              {CORE_TEXT("core", "Start {broker} only when this command lists no partition."),
@@ -442,42 +549,81 @@ const CheckRow kReplicaRows[] = {
                kReplicaLogEnd,
                kMetadataTime,
                {"otherLogEnd", FactKind::LogOffset, CORE_TEXT("core", "Log end offset of the other replica")}},
-     .text = {.message = {CORE_TEXT(
-                  "core",
-                  "This replica lags behind {other}: its log end offset is {logEnd} instead of {otherLogEnd}.")},
-              .cause = CORE_TEXT("core", "This broker was out of sync, or was stopped or copied earlier."),
-              .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "This is safe if the replica is not in the ISR. To find out, add the "
-                                             "output of kafka-topics.sh --describe to the check."),
-              .fix = kRestoreFix,
-              .consequence = {CORE_TEXT("core", "If {broker} is elected, {dir} loses its records from offset {logEnd} "
-                                                "on.")}},
-     .variants = {kDiscardVariant,
-                  kUnconfirmedVariant,
-                  kElectableVariant,
-                  {.variant = "follower",
-                   .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
-                   .fix = {.how = CORE_TEXT("core", "Nothing to do: it cannot be elected until it has caught up.")},
-                   .traits = Trait::Routine},
-                  {.variant = "uncommitted",
-                   .inService = CORE_TEXT("core", "The files do not show that the missing records were acknowledged, "
-                                                  "because they are above every checkpointed high watermark."),
-                   .fix = {.how = CORE_TEXT("core", "Nothing to do, unless the hosts lost power. In that case, run "
-                                                    "seglens repair on all log dirs to keep these records.")},
-                   .traits = Trait::Routine},
-                  {.variant = "elected",
-                   .cause =
-                       CORE_TEXT("core", "It was elected while it was out of sync, and nothing was written since.")},
-                  {.variant = "power-loss",
-                   .cause = kUncleanEnd,
-                   .confirm = {CORE_TEXT("core", "Confirm that the brokers will start from these files. Ignore this "
-                                                 "warning if you copied them from brokers that are still running, or "
-                                                 "if only the processes were killed and all producers use acks=all.")}},
-                  {.variant = "metadata-log",
-                   .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
-                   .fix = {.how = CORE_TEXT(
-                               "core", "Nothing to do: the quorum never elects a voter that lacks committed records.")},
-                   .traits = Trait::Routine}}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core",
+              "The replica on {broker} lags behind {other}: its log end offset is {logEnd} instead of {otherLogEnd}.")},
+          .cause = CORE_TEXT("core", "This broker was out of sync, or was stopped or copied earlier."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "The lag is safe if {broker} is not in the ISR. To find out, add the output "
+                                         "of kafka-topics.sh --describe to the check."),
+          .fix = kRestoreFix,
+          .consequence = {CORE_TEXT("core",
+                                    "If {broker} is elected, {dir} loses its records at or after offset {logEnd}.")}},
+     .variants =
+         {kDiscardVariant,
+          kDiscardAtMostVariant,
+          kUnconfirmedVariant,
+          kElectableVariant,
+          {.variant = "follower",
+           .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
+           .fix = {.how = CORE_TEXT("core", "Nothing to do: this replica cannot be elected until it has caught up.")},
+           .traits = Trait::Routine},
+          {.variant = "uncommitted",
+           .inService = CORE_TEXT("core", "The missing records are above every checkpointed high watermark, so the "
+                                          "files do not show that they were acknowledged."),
+           .fix = {.how = CORE_TEXT("core", "Nothing to do, unless the hosts lost power. In that case, run seglens "
+                                            "repair on all log directories to keep these records.")},
+           .traits = Trait::Routine},
+          {.variant = "elected",
+           .cause = CORE_TEXT(
+               "core", "This replica was elected while it was out of sync, and nothing has been written since.")},
+          {.variant = "power-loss",
+           .cause = kUncleanEnd,
+           .confirm = {CORE_TEXT("core", "Confirm that these are the files that the brokers will use. Ignore this "
+                                         "warning if you copied them from brokers that are still running, or if only "
+                                         "the processes were killed and all producers use acks=all.")}},
+          {.variant = "metadata-log",
+           .inService = CORE_TEXT("core", "As a follower, it fetches the missing records from the leader."),
+           .fix = {.how = CORE_TEXT("core",
+                                    "Nothing to do: the quorum never elects a voter that lacks committed records.")},
+           .traits = Trait::Routine}}},
+    {.info = {"replica-starts-later", Depth::Walk, CORE_TEXT("core", "Replica starts later than another"),
+              CORE_TEXT("core", "Another replica still has older records that may not have expired. The files do not "
+                                "show whether they were deleted on purpose, so nothing is restored."),
+              "health checks 12"},
+     .facts = {kOtherReplica,
+               kReplicaBroker,
+               {"holder", FactKind::Words},
+               {"offsets", FactKind::Words},
+               {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
+               {"otherLogStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset of the other replica")}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core",
+              "The records at {offsets} are missing on {broker}, unless they were deleted on purpose. They have not "
+              "expired. They are still on {holder}, which may have been out of sync when they were deleted.")},
+          .cause = CORE_TEXT("core", "A DeleteRecords request or a temporary reduction in retention. Otherwise, an "
+                                     "incorrect clock or deleted files."),
+          .effect = BrokerEffect::LeavesIt,
+          .inService = CORE_TEXT("core", "Once {broker} becomes the leader, the other replicas adopt its log start "
+                                         "offset and delete their copies."),
+          .fix = {.how = CORE_TEXT("core", "If nobody deleted the records on purpose, copy {other} to a safe place "
+                                           "before {holder} becomes a follower again.")},
+          .consequence = {CORE_TEXT(
+              "core", "The oldest records of {dir} are missing on {broker}, unless they were deleted on purpose.")}},
+     .variants = {{.variant = "unknown-settings",
+                   .message = {CORE_TEXT("core", "The records at {offsets} are gone on {broker}, and {holder} still "
+                                                 "has them. The topic's retention is unknown, so they may have "
+                                                 "expired.")},
+                   .cause = CORE_TEXT("core", "Each broker applies retention on its own schedule."),
+                   .fix = {.how = CORE_TEXT("core", "To find out whether they had expired, check again with the "
+                                                    "brokers' server.properties, or with the output of "
+                                                    "kafka-topics.sh --describe.")},
+                   .consequence = {CORE_TEXT("core", "{dir} has a higher log start offset on {broker} than on "
+                                                     "{holder}, and its retention is unknown.")}},
+                  {.variant = "common", .traits = Trait::Routine},
+                  {.variant = "rare", .traits = Trait::Symptom}}},
     {.info = {"replica-diverged", Depth::Walk, CORE_TEXT("core", "Replicas have diverged"),
               CORE_TEXT("core", "Two brokers have different data for the same partition. What consumers read depends "
                                 "on which of them is the leader."),
@@ -488,7 +634,7 @@ const CheckRow kReplicaRows[] = {
                kMetadataTime,
                {"keys", FactKind::Words},
                {"offset", FactKind::LogOffset, CORE_TEXT("core", "First difference")}},
-     .text = {.message = {CORE_TEXT("core", "This replica differs from {other} at offset {offset}.")},
+     .text = {.message = {CORE_TEXT("core", "The replica on {broker} differs from {other} at offset {offset}.")},
               .cause =
                   CORE_TEXT("core", "A leader change before all records were replicated, or an incomplete restore."),
               .effect = BrokerEffect::LeavesIt,
@@ -500,16 +646,29 @@ const CheckRow kReplicaRows[] = {
          {{.variant = "only-copy",
            .cause = CORE_TEXT("core", "A replica that was out of sync was elected."),
            .inService = CORE_TEXT("core",
-                                  "The other replica has a newer leader epoch, so this one will truncate to "
+                                  "The other replica has a newer leader epoch, so {broker} will truncate to "
                                   "offset {offset} as its follower."),
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Export the records from offset {offset} on before this broker starts.")},
+                   CORE_TEXT("core", "Before this broker starts, export the records at or after offset {offset}.")},
+           .traits = Trait::DiscardsOwnRecords,
+           .consequence = {CORE_TEXT_N("core",
+                                       "Starting {broker} discards the only copy of %n acknowledged records of {dir}."),
+                           "Starting {broker} discards the only copy of %n acknowledged record of {dir}."},
+           .steps = {kStopStep, kExportTail, kProduceAgain}},
+          {.variant = "only-copy-at-most",
            .consequence = {CORE_TEXT_N(
                                "core",
-                               "Starting {broker} discards the only copy of %n records of {dir} that "
-                               "were acknowledged."),
-                           "Starting {broker} discards the only copy of %n record of {dir} that was acknowledged."},
-           .steps = {kStopStep, kExportTail, kProduceAgain}},
+                               "Starting {broker} discards the only copy of up to %n acknowledged records of {dir}."),
+                           "Starting {broker} discards the only copy of up to %n acknowledged record of {dir}."}},
+          {.variant = "compacted",
+           .message = {CORE_TEXT(
+               "core",
+               "The replica on {broker} differs from {other} at offset {offset}, and was compacted beyond that offset. "
+               "If it is only truncated, it rejoins the ISR without the keys whose older values compaction removed.")}},
+          {.variant = "replace-compacted",
+           .fix = {RepairVerb::Restore, false, kReplaceWholeFix.how,
+                   CORE_TEXT("core", "The records that only {broker} has, starting at offset {offset}.")},
+           .steps = {kStopStep, kExportTail, kRepairStep, kCheckStep, kProduceIntoCompactedTopic}},
           {.variant = "only-copy-unconfirmed",
            .cause = CORE_TEXT("core", "The leader failed, and the topic allows unclean elections."),
            .consequence =
@@ -518,35 +677,36 @@ const CheckRow kReplicaRows[] = {
                     "Starting {broker} discards the only copy of %n records of {dir} that may have been acknowledged."),
                 "Starting {broker} discards the only copy of %n record of {dir} that may have been acknowledged."}},
           kDiscardVariant,
+          kDiscardAtMostVariant,
           kUnconfirmedVariant,
           kElectableVariant,
           {.variant = "follow",
            .cause = CORE_TEXT("core", "This replica missed an election, or was restored from an old copy."),
            .fix = {RepairVerb::Restore, false,
                    CORE_TEXT("core", "Replace the end of this replica with the records of the newer leader epoch."),
-                   CORE_TEXT("core", "The records that only {broker} has, from offset {offset} on.")},
+                   CORE_TEXT("core", "The records that only {broker} has, starting at offset {offset}.")},
            .steps = {kStopStep, kExportTail, kRepairStep, kCheckStep, kProduceAgain}},
           {.variant = "deleted-keys",
            .message = {CORE_TEXT("core", "This replica has {keys} that the other replicas have deleted.")},
-           .cause =
-               CORE_TEXT("core", "It was away for longer than delete.retention.ms, or was restored from an old copy."),
+           .cause = CORE_TEXT(
+               "core",
+               "This replica was offline for longer than delete.retention.ms, or was restored from an old copy."),
            .inService = CORE_TEXT("core", "The others have removed the tombstones, so replication never repairs this."),
            .fix = kReplaceWholeFix,
-           .consequence = {CORE_TEXT("core", "Deleted keys of {dir} reappear while {broker} is the leader.")}},
+           .consequence = {CORE_TEXT("core", "Deleted keys of {dir} reappear whenever {broker} is the leader.")}},
           {.variant = "disputed-keys",
            .message = {CORE_TEXT("core", "This replica has {keys} that {other} lacks.")},
            .cause = CORE_TEXT("core", "Either this replica missed their tombstones, or the other one lost records. "
                                       "The files do not show which."),
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Back up both replicas. Check again with the log dir of a third replica, or ask "
-                                     "the topic's owner whether these keys were deleted.")}},
+                   CORE_TEXT("core", "Back up both replicas. Check again with the log directory of a third replica, or "
+                                     "ask the topic's owner whether these keys were deleted.")}},
           {.variant = "uncommitted",
            .cause = CORE_TEXT("core", "The leader changed before these records were replicated."),
            .inService = CORE_TEXT("core", "This replica will truncate to offset {offset} as a follower."),
-           .fix = {.how =
-                       CORE_TEXT("core",
-                                 "These records are above its high watermark, so at most producers with acks=1 had "
-                                 "them acknowledged. To keep them, export them with seglens records --from {offset}.")},
+           .fix = {.how = CORE_TEXT("core", "These records are above this replica's high watermark, so only producers "
+                                            "with acks=1 could have received an acknowledgement. To keep the records, "
+                                            "export them with seglens records --from {offset}.")},
            .traits = Trait::Routine},
           {.variant = "topic-id",
            .message = {CORE_TEXT("core", "This replica and {other} have different topic IDs.")},

@@ -34,17 +34,18 @@ constexpr FixSpec kCompressedLogsFix = {
 
 constexpr StepList kOwnDirectorySteps{
     kStopStep,
-    replacingLogDir(
-        {CORE_TEXT("core",
-                   "Move Kafka's data into a directory of its own. {file} is not Kafka's, so leave it where it is."),
-         "{move}"}),
-    {CORE_TEXT("core", "Point log.dirs to the new directory.")},
+    replacingLogDir({CORE_TEXT("core", "Move Kafka's data into a directory of its own. {file} does not belong to "
+                                       "Kafka, so leave it where it is."),
+                     "{move}"}),
+    {CORE_TEXT(
+        "core",
+        "In log.dirs, append /{subdirectory} to the path of this log directory, so that it becomes {newLogDir}.")},
     {.command = "{check}", .kind = StepSpec::Check}};
 
 const CheckRow kRootRows[] = {
     {.info = {"ck-malformed", Depth::Glance, CORE_TEXT("core", "Malformed checkpoint file"),
               CORE_TEXT("core", "A checkpoint file holds a version, an entry count and one entry per partition. Most "
-                                "parse errors take the log dir offline."),
+                                "parse errors take the log directory offline."),
               kRootSection},
      .traits = Trait::DecidedByPrediction | Trait::Routine,
      .facts = {{"line", FactKind::Number, CORE_TEXT("core", "Line")},
@@ -53,18 +54,33 @@ const CheckRow kRootRows[] = {
      .text = {.message = {CORE_TEXT("core", "{file} is malformed at line {line}. {reason}")},
               .cause = CORE_TEXT("core", "A power failure or a manual edit."),
               .effect = BrokerEffect::DirOffline,
-              .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the file."),
-                      CORE_TEXT("core", "The offsets in the file, but no records. If they were log start offsets, "
-                                        "deleted records can reappear.")}},
+              .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the recovery point checkpoint."),
+                      CORE_TEXT(
+                          "core",
+                          "Only the recovery points. All records are kept, but the next startup can be slower.")}},
      .variants =
          {{.variant = "read-later",
            .inService = CORE_TEXT(
-               "core", "The log dir goes offline when the broker first reads the file, after it has loaded the logs.")},
+               "core",
+               "The log directory goes offline when the broker first reads the file, after it has loaded the logs.")},
           {.variant = "ignored",
            .effect = BrokerEffect::LeavesIt,
            .inService =
                CORE_TEXT("core", "The broker logs a warning and uses offset 0 for every partition in this file."),
-           .consequence = {CORE_TEXT("core", "The broker ignores {file} and uses offset 0 for every partition.")}}}},
+           .consequence = {CORE_TEXT("core", "The broker ignores {file} and uses offset 0 for every partition.")}},
+          {.variant = "log-start-offsets",
+           .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the log start offset checkpoint."),
+                   CORE_TEXT("core",
+                             "Only the log start offsets. All records are kept, but deleted ones can reappear.")}},
+          {.variant = "high-watermarks",
+           .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the high watermark checkpoint."),
+                   CORE_TEXT(
+                       "core",
+                       "Only the unreadable high watermarks, which replication sets again. All records are kept.")}},
+          {.variant = "cleaner-offsets",
+           .fix = {RepairVerb::Checkpoint, false, CORE_TEXT("core", "Recreate the log cleaner checkpoint."),
+                   CORE_TEXT("core", "Only the log cleaner's progress, so each log is compacted again from the start. "
+                                     "All records are kept.")}}}},
     {.info = {"ck-missing-line", Depth::Glance, CORE_TEXT("core", "Partition missing from a checkpoint file"),
               CORE_TEXT("core", "The broker uses offset 0 for a partition without an entry. This is normal until the "
                                 "partition's first checkpoint."),
@@ -96,11 +112,11 @@ const CheckRow kRootRows[] = {
           .fix = {RepairVerb::Checkpoint, true,
                   CORE_TEXT("core", "If the data was restored, set the recovery point to the first segment's base "
                                     "offset, so that log recovery validates the whole log.")},
-          .consequence = {CORE_TEXT("core",
-                                    "The records of {dir} from offset {logEnd} on are missing from this replica.")}}},
+          .consequence = {CORE_TEXT(
+              "core", "The records of {dir} at or after offset {logEnd} are missing from this replica.")}}},
     {.info = {"ck-rp-ahead-of-damage", Depth::Walk, CORE_TEXT("core", "Corruption below the recovery point"),
-              CORE_TEXT("core", "Log recovery validates only the segments from the recovery point on. Corruption in "
-                                "older segments stays and reaches consumers."),
+              CORE_TEXT("core", "Log recovery validates segments only from the recovery point onwards. Corruption in "
+                                "older segments remains and reaches consumers."),
               kRootSection},
      .traits = Trait::Routine | Trait::SkippedByRecovery,
      .lesson = 11,
@@ -131,37 +147,38 @@ const CheckRow kRootRows[] = {
               .inService = CORE_TEXT("core", "The broker lowers the high watermark to the log end offset. If this "
                                              "replica becomes leader, its followers truncate the missing records too."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has "
-                                        "all acknowledged records. Fetching them is safe only while another in-sync "
-                                        "replica is the running leader.")},
+                      CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has all "
+                                        "acknowledged records. It is safe to let the broker fetch those records only "
+                                        "while another in-sync replica is running as the leader.")},
               .consequence = {CORE_TEXT_N("core", "%n acknowledged records of {dir} are missing from this replica."),
                               "%n acknowledged record of {dir} is missing from this replica."}}},
-    {.info = {"ck-hw-zero", Depth::Glance, CORE_TEXT("core", "High watermark is 0 or missing"),
-              CORE_TEXT("core",
-                        "The replica starts with its high watermark at the log start offset. Consumers see no records "
-                        "until it advances, and a follower without leader epochs truncates its log to it."),
-              kRootSection},
+    {.info =
+         {"ck-hw-zero", Depth::Glance, CORE_TEXT("core", "High watermark is 0 or missing"),
+          CORE_TEXT(
+              "core",
+              "The replica starts with its high watermark at the log start offset. Consumers see no records until the "
+              "high watermark advances, and a follower without leader epochs truncates its log to that offset."),
+          kRootSection},
      .traits = Trait::Routine,
      .facts = {kRootPartition, kRootLogEnd},
      .text = {.message = {CORE_TEXT(
                   "core", "The checkpointed high watermark of {partition} is 0, but the log end offset is {logEnd}.")},
-              .cause = CORE_TEXT(
-                  "core",
-                  "The checkpoint file was lost, or has not been written since the first records were committed."),
+              .cause = CORE_TEXT("core", "The checkpoint file was lost or not copied, or has not been written since "
+                                         "the first records were committed."),
               .effect = BrokerEffect::LeavesIt,
               .inService =
                   CORE_TEXT("core", "The high watermark stays at the log start offset until the leader advances it."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "This needs no repair. After the start, the leader advances the high watermark "
-                                        "as soon as the in-sync replicas have fetched from it.")},
+                      CORE_TEXT("core", "No repair is needed. After startup, the leader advances the high watermark as "
+                                        "soon as the in-sync replicas have fetched from it.")},
               .consequence = {CORE_TEXT("core",
                                         "Consumers cannot read {dir} until its leader advances the high watermark.")}},
      .variants = {{.variant = "missing",
                    .message = {CORE_TEXT(
                        "core", "{partition} has no checkpointed high watermark. Its log end offset is {logEnd}.")}}}},
     {.info = {"kraft-log-behind-hw", Depth::Glance, CORE_TEXT("core", "Metadata log is behind its snapshot"),
-              CORE_TEXT("core", "The node starts from the snapshot. Metadata committed after the snapshot is missing "
-                                "on this node until it fetches it from the quorum; on a single controller it is lost."),
+              CORE_TEXT("core", "The node starts from the snapshot, and must fetch any metadata committed after the "
+                                "snapshot from the quorum. With a single controller, that metadata is lost."),
               kRootSection},
      .traits = Trait::MissingRecords | Trait::BeyondPrediction,
      .facts = {kRootLogEnd, {"snapshotOffset", FactKind::LogOffset, CORE_TEXT("core", "Snapshot offset")}},
@@ -178,8 +195,8 @@ const CheckRow kRootRows[] = {
                           "Keep the snapshot: never empty or reformat a single controller. Start the other controllers "
                           "first; if there are none, restore the missing segments from a backup if you have one.")}}},
     {.info = {"ck-cleaner-out-of-range", Depth::Glance, CORE_TEXT("core", "Cleaner checkpoint out of range"),
-              CORE_TEXT("core", "The log cleaner resumes at its checkpointed offset, or at the log start offset if "
-                                "that is out of range. Some Kafka versions before 2.5 loop forever instead."),
+              CORE_TEXT("core", "The log cleaner resumes at its checkpointed offset, or at the log start offset if the "
+                                "checkpoint is out of range. Some Kafka versions before 2.5 loop forever instead."),
               kRootSection},
      .traits = Trait::Routine | Trait::DependsOnSettings,
      .resetsLineOf = kCleanerPointFile,
@@ -195,20 +212,18 @@ const CheckRow kRootRows[] = {
                   CORE_TEXT("core", "The log cleaner compacts the whole log again, from the log start offset."),
               .fix = {RepairVerb::Checkpoint, true, CORE_TEXT("core", "Remove the partition's entry from {file}.")}}},
     {.info = {"ck-stale-partition-line", Depth::Glance, CORE_TEXT("core", "Stale checkpoint entries"),
-              CORE_TEXT("core",
-                        "A checkpoint file lists partitions that are not in this log dir. The entries are harmless."),
+              CORE_TEXT(
+                  "core",
+                  "A checkpoint file lists partitions that are not in this log directory. The entries are harmless."),
               kRootSection},
      .traits = Trait::Routine,
      .facts = {kRootTopicPartition},
-     .text =
-         {.message =
-              {CORE_TEXT_N(
-                   "core",
-                   "{file} has %n entries for partitions that are not in this log dir, including {topicPartition}."),
-               "{file} has an entry for {topicPartition}, which is not in this log dir."},
-          .cause = CORE_TEXT("core", "Partitions were deleted or moved."),
-          .effect = BrokerEffect::Normal,
-          .inService = CORE_TEXT("core", "The broker drops stale entries the next time it writes the file.")}},
+     .text = {.message = {CORE_TEXT_N("core", "{file} has %n entries for partitions that are not in this log "
+                                              "directory, including {topicPartition}."),
+                          "{file} has an entry for {topicPartition}, which is not in this log directory."},
+              .cause = CORE_TEXT("core", "Partitions were deleted or moved."),
+              .effect = BrokerEffect::Normal,
+              .inService = CORE_TEXT("core", "The broker drops stale entries the next time it writes the file.")}},
     {.info = {"ck-tmp-left", Depth::Glance, CORE_TEXT("core", "Leftover temporary checkpoint file"),
               CORE_TEXT("core", "The broker writes each checkpoint to a temporary file and then renames it. A leftover "
                                 "temporary file is harmless."),
@@ -217,7 +232,8 @@ const CheckRow kRootRows[] = {
      .text = {.message = {CORE_TEXT("core", "Leftover temporary file {file}. The broker ignores it.")},
               .cause = CORE_TEXT("core", "A crash while the file was being written."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "The broker overwrites it the next time it saves the original file."),
+              .inService = CORE_TEXT(
+                  "core", "The broker overwrites the temporary file the next time it saves the original file."),
               .fix = {RepairVerb::Clean, true, CORE_TEXT("core", "Delete the file.")}}},
     {.info = {"marker-present-but-dirty", Depth::Glance, CORE_TEXT("core", "Clean shutdown file contradicts the logs"),
               CORE_TEXT("core", "The clean shutdown file tells the broker that all logs were flushed and closed. The "
@@ -235,8 +251,9 @@ const CheckRow kRootRows[] = {
      .text = {.message = {CORE_TEXT(
                   "core",
                   "The clean shutdown file is present, but the active segment of {partition} ends in corrupt data.")},
-              .cause = CORE_TEXT("core", "Files were changed or restored after shutdown, the clean shutdown file was "
-                                         "created by hand, or Kafka 2.7 or older stopped while loading logs."),
+              .cause =
+                  CORE_TEXT("core", "Files were changed or restored after shutdown, or the clean shutdown file was "
+                                    "created by hand. Alternatively, Kafka 2.7 or older stopped while loading logs."),
               .effect = BrokerEffect::DoesNotNotice,
               .fix = {RepairVerb::HandOver, true,
                       CORE_TEXT("core",
@@ -272,16 +289,16 @@ const CheckRow kRootRows[] = {
               .cause = CORE_TEXT("core", "An older Kafka version wrote the file."),
               .effect = BrokerEffect::Normal}},
     {.info = {"lock-held", Depth::Glance, CORE_TEXT("core", "A broker is running"),
-              CORE_TEXT("core", "A running broker locks its log dirs. Files can change during the check, and nothing "
-                                "can be repaired until the broker stops."),
+              CORE_TEXT("core", "A running broker locks its log directories. Files can change during the check, and "
+                                "nothing can be repaired until the broker stops."),
               kRootSection},
      .traits = Trait::BeyondPrediction,
-     .text = {.message = {CORE_TEXT("core", "This log dir is locked by a running broker.")},
+     .text = {.message = {CORE_TEXT("core", "This log directory is locked by a running broker.")},
               .cause = CORE_TEXT("core", "The broker is running."),
               .effect = BrokerEffect::Normal}},
     {.info = {"lock-not-writable", Depth::Glance, CORE_TEXT("core", "Lock file not writable by the broker"),
-              CORE_TEXT("core", "If the broker cannot open .lock for writing, the log dir goes offline. If it is the "
-                                "only log dir, the broker shuts down."),
+              CORE_TEXT("core", "If the broker cannot open .lock for writing, the log directory goes offline. If it is "
+                                "the only log directory, the broker shuts down."),
               kRootSection},
      .traits = Trait::BeyondPrediction,
      .facts = {{"user", FactKind::Number}, {"owner", FactKind::Number}},
@@ -290,124 +307,129 @@ const CheckRow kRootRows[] = {
               .cause = CORE_TEXT("core", "A tool was run as another user."),
               .effect = BrokerEffect::DirOffline,
               .fix = {RepairVerb::Permissions, true,
-                      CORE_TEXT("core", "Make .lock owned and writable by the broker's user.")}}},
-    {.info =
-         {"meta-missing", Depth::Glance, CORE_TEXT("core", "meta.properties is missing"),
-          CORE_TEXT(
-              "core",
-              "This file holds the cluster ID and node ID of the log dir. A KRaft broker does not start without it."),
-          kRootSection},
+                      CORE_TEXT("core", "Make the broker's user the owner of .lock, with write permission.")}}},
+    {.info = {"meta-missing", Depth::Glance, CORE_TEXT("core", "meta.properties is missing"),
+              CORE_TEXT("core", "This file holds the cluster ID and node ID of the log directory. A KRaft broker does "
+                                "not start without it."),
+              kRootSection},
      .traits = Trait::BeyondPrediction | Trait::Routine,
      .text = {.message = {CORE_TEXT("core",
-                                    "meta.properties is missing, so the log dir has no cluster ID or node ID.")},
+                                    "meta.properties is missing, so the log directory has no cluster ID or node ID.")},
               .cause = CORE_TEXT("core", "The wrong volume is mounted, or the file was not copied."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Restore the file. Never reformat a log dir that contains data.")}},
+                      CORE_TEXT("core", "Restore the file. Never reformat a log directory that contains data.")}},
      .variants = {{.variant = "partial-copy",
-                   .cause = CORE_TEXT("core", "Only some of the root files were copied."),
+                   .cause = CORE_TEXT("core", "Only some of the log directory's top-level files were copied."),
                    .effect = BrokerEffect::LeavesIt,
                    .inService = CORE_TEXT("core", "The prediction assumes that the broker has the file.")}}},
-    {.info = {"meta-mismatch", Depth::Glance, CORE_TEXT("core", "Log dirs belong to different brokers"),
-              CORE_TEXT("core", "All log dirs of a broker must have the same cluster ID and node ID. Otherwise the "
-                                "broker fails to start."),
+    {.info = {"meta-mismatch", Depth::Glance, CORE_TEXT("core", "Log directories belong to different brokers"),
+              CORE_TEXT("core", "All log directories of a broker must have the same cluster ID and node ID. Otherwise "
+                                "the broker fails to start."),
               kRootSection},
      .traits = Trait::BeyondPrediction,
      .facts = {{"key", FactKind::Name},
                {"configured"},
+               {"settings", FactKind::Words},
                {"here", FactKind::Name, CORE_TEXT("core", "This log dir")},
                {"there", FactKind::Name, CORE_TEXT("core", "Other log dir")},
                kRootOtherDir},
      .text = {.message = {CORE_TEXT(
-                  "core", "Inconsistent {key} in meta.properties: {here} in this log dir, but {there} in {other}.")},
-              .cause = CORE_TEXT("core", "Volumes were swapped, or a log dir was copied from another broker."),
+                  "core",
+                  "Inconsistent {key} in meta.properties: {here} in this log directory, but {there} in {other}.")},
+              .cause = CORE_TEXT("core", "Volumes were swapped, or a log directory was copied from another broker."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Mount each volume on its own broker. Edit meta.properties only if the log dir "
-                                        "was moved on purpose.")},
+                      CORE_TEXT("core", "Mount each volume on the broker that it belongs to. Edit meta.properties only "
+                                        "if the log directory was moved on purpose.")},
               .consequence = {CORE_TEXT(
-                  "core", "The broker will not start, because its log dirs belong to different brokers.")}},
+                  "core", "The broker will not start, because its log directories belong to different brokers.")}},
      .variants =
          {{.variant = "cluster",
-           .title = CORE_TEXT("core", "Log dirs belong to different clusters"),
+           .title = CORE_TEXT("core", "Log directories belong to different clusters"),
            .message = {CORE_TEXT(
                "core",
-               "Inconsistent cluster.id in meta.properties: {here} in this log dir, but {there} in {other}.")},
+               "Inconsistent cluster.id in meta.properties: {here} in this log directory, but {there} in {other}.")},
            .cause = CORE_TEXT(
-               "core",
-               "A volume is left over from another cluster, or one disk was formatted with a new cluster ID."),
-           .consequence = {CORE_TEXT("core",
-                                     "The broker will not start, because its log dirs belong to different clusters.")}},
+               "core", "A volume is left over from another cluster, or one disk was formatted with a new cluster ID."),
+           .consequence = {CORE_TEXT(
+               "core", "The broker will not start, because its log directories belong to different clusters.")}},
           {.variant = "configured",
-           .title = CORE_TEXT("core", "Log dir belongs to another broker"),
+           .title = CORE_TEXT("core", "Log directory belongs to another broker"),
            .message = {CORE_TEXT(
-               "core",
-               "meta.properties has node ID {here}, but the broker is configured with {configured}.")},
+               "core", "meta.properties has node ID {here}, but the broker is configured with {configured}.")},
            .cause =
                CORE_TEXT("core", "node.id or broker.id was changed, or the volume is mounted on the wrong broker."),
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core",
-                             "Configure the broker with node ID {here}, or mount the volume of broker {configured}.")},
+                   CORE_TEXT("core", "Set {settings}, or mount the volume of broker {configured}.")},
            .consequence = {CORE_TEXT(
-               "core", "Broker {configured} will not start, because the log dir belongs to broker {here}.")}}}},
+               "core", "Broker {configured} will not start, because the log directory belongs to broker {here}.")}}}},
     {.info = {"meta-dup-dirid", Depth::Glance, CORE_TEXT("core", "Duplicate directory ID"),
-              CORE_TEXT("core",
-                        "Each log dir needs a unique directory.id. The broker fails to start if two are the same."),
+              CORE_TEXT(
+                  "core",
+                  "Each log directory needs a unique directory.id. The broker fails to start if two are the same."),
               kRootSection},
      .traits = Trait::BeyondPrediction,
      .facts = {{"directoryId", FactKind::Name}, kRootOtherDir},
      .text = {.message = {CORE_TEXT("core", "Duplicate directory.id {directoryId}: {other} has the same ID.")},
-              .cause = CORE_TEXT("core", "A log dir was cloned."),
+              .cause = CORE_TEXT("core", "A log directory was cloned."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Remove the clone from log.dirs.")},
               .consequence = {CORE_TEXT(
-                  "core", "The broker will not start, because one of its log dirs is a clone of another.")}}},
+                  "core", "The broker will not start, because one of its log directories is a clone of another.")}}},
     {.info = {"dir-foreign-name", Depth::Glance, CORE_TEXT("core", "Not a partition directory"),
-              CORE_TEXT("core", "The broker treats the directories in a log dir as partitions. It fails to start if a "
-                                "name is not in the form TOPIC-PARTITION."),
+              CORE_TEXT("core", "The broker treats the subdirectories of a log directory as partitions. It fails to "
+                                "start if a name is not in the form TOPIC-PARTITION."),
               kRootSection},
      .traits = Trait::ForeignDirectory | Trait::BeyondPrediction | Trait::DecidedByPrediction | Trait::Routine,
      .explains = {{Explains::SameLogDir, {{}, "marker-present-but-dirty"}}},
      .facts = {{"logDir", FactKind::Name},
                {"move", FactKind::Name},
+               {"subdirectory", FactKind::Name},
+               {"newLogDir", FactKind::Name},
                {"check", FactKind::Name},
                {"formerName", FactKind::Name, CORE_TEXT("core", "Former name")}},
      .text = {.message = {CORE_TEXT("core",
                                     "{file} is not a valid partition directory name (expected TOPIC-PARTITION).")},
-              .cause = CORE_TEXT("core", "The log dir is the root of a file system, or contains a backup."),
+              .cause = CORE_TEXT("core", "The log directory is the root of a file system, or contains a backup."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Names, false,
-                      CORE_TEXT("core", "Move the directory out of the log dir, or move Kafka's data into a "
+                      CORE_TEXT("core", "Move the directory out of the log directory, or move Kafka's data into a "
                                         "subdirectory and point log.dirs to it.")}},
      .variants =
          {{.variant = "unpacked",
-           .cause = CORE_TEXT(
-               "core",
-               "Unpacking a ZIP file from macOS created it. The original log dir probably does not have it.")},
+           .cause = CORE_TEXT("core",
+                              "The directory was created when a ZIP file from macOS was unpacked. It is "
+                              "probably not in the original log directory.")},
           {.variant = "holds-segments",
            .cause = CORE_TEXT("core", "A partition directory was renamed or copied by hand."),
            .fix = {RepairVerb::Names, false,
                    CORE_TEXT("core",
-                             "If the broker should serve its records, rename the directory back instead. "
-                             "Otherwise move it out of the log dir."),
+                             "If the broker should serve the records in this directory, restore the original "
+                             "directory name instead. Otherwise move it out of the log directory."),
                    CORE_TEXT("core", "The records in {file}, which remain only in the backup.")}},
           {.variant = "renamed",
-           .cause = CORE_TEXT("core", "It was renamed: the checkpoints list {formerName}, which has no directory."),
+           .cause = CORE_TEXT(
+               "core",
+               "The directory was renamed. The checkpoints list {formerName}, but no directory has that name."),
            .fix = {RepairVerb::Names, true, CORE_TEXT("core", "Rename the directory back to {formerName}.")}},
           {.variant = "file-system",
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Move Kafka's data into a subdirectory and point log.dirs to it. lost+found "
-                                     "belongs to the file system.")},
+                   CORE_TEXT("core",
+                             "Move Kafka's data into a subdirectory and point log.dirs to it. lost+found "
+                             "belongs to the file system.")},
            .steps = kOwnDirectorySteps},
           {.variant = "other-program",
-           .cause = CORE_TEXT("core", "It holds files that are not Kafka's, so another program may use this volume."),
+           .cause = CORE_TEXT(
+               "core",
+               "The directory holds files that do not belong to Kafka, so another program may be using this volume."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Move Kafka's data into a subdirectory and point log.dirs to it. Leave {file} in "
-                                     "place, since its files are not Kafka's.")},
+                                     "place, since its files do not belong to Kafka.")},
            .steps = kOwnDirectorySteps},
           {.variant = "container",
            .message = {CORE_TEXT("core", "{file} contains a log directory or partitions, which were not checked.")},
-           .cause = CORE_TEXT("core", "The opened path is above the log directory, or contains a backup."),
+           .cause = CORE_TEXT("core", "The path you opened is above the log directory, or contains a backup."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Open {logDir} to check it. If that is the broker's log directory, leave it in "
                                      "place and point log.dirs to it: one log directory must not contain another.")}},
@@ -431,7 +453,7 @@ const CheckRow kRootRows[] = {
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Keep the directory with the cluster's topic ID and the higher log end offset. "
-                                        "Move the other out of the log dir.")},
+                                        "Move the other out of the log directory.")},
               .consequence = {CORE_TEXT(
                   "core", "The broker will not start, because it has two directories for {topicPartition}.")}},
      .variants = {kRootHoldsPartitions}},
@@ -443,19 +465,20 @@ const CheckRow kRootRows[] = {
      .facts = {kRootNested, kRootTopicId, kRootOtherDir, {"topic", FactKind::Name}},
      .text = {.message = {CORE_TEXT(
                   "core", "{dir} appears to be a copy of {other}: both have the same topic ID and partition number.")},
-              .cause = CORE_TEXT("core", "A backup copy was made inside the log dir."),
+              .cause = CORE_TEXT("core", "A backup copy was made inside the log directory."),
               .effect = BrokerEffect::LeavesIt,
-              .inService = CORE_TEXT("core", "The broker keeps it open as a log of topic {topic}."),
-              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Move the copy out of the log dir.")}},
+              .inService = CORE_TEXT("core", "The broker keeps the copy open as a log of topic {topic}."),
+              .fix = {RepairVerb::Propose, false, CORE_TEXT("core", "Move the copy out of the log directory.")}},
      .variants = {kRootHoldsPartitions}},
     {.info = {"dir-future", Depth::Glance, CORE_TEXT("core", "Future replica"),
-              CORE_TEXT("core", "A replica that moves between log dirs is copied to a -future directory. It replaces "
-                                "the current log once it has caught up."),
+              CORE_TEXT("core", "A replica that moves between log directories is copied to a -future directory. It "
+                                "replaces the current log once it has caught up."),
               kRootSection},
      .traits = Trait::BeyondPrediction | Trait::Routine,
      .facts = {kRootTopicPartition, kRootTopicId, kRootDirBytes, kRootLogEnd},
-     .text = {.message = {CORE_TEXT("core", "{topicPartition} is being moved to this log dir ({allocated} so far).")},
-              .cause = CORE_TEXT("core", "A move between log dirs is in progress or was abandoned."),
+     .text = {.message = {CORE_TEXT("core",
+                                    "{topicPartition} is being moved to this log directory ({allocated} so far).")},
+              .cause = CORE_TEXT("core", "A move between log directories is in progress or was abandoned."),
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The broker resumes the move if it is still requested."),
               .fix = {.how = CORE_TEXT("core", "Nothing to do.")}}},
@@ -515,20 +538,22 @@ const CheckRow kRootRows[] = {
                    .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
                                               "filter or .gitignore dropped *.log."),
                    .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "If this is a copy, copy it again with the .log files. Otherwise restore "
+                           CORE_TEXT("core", "If only your copy lacks the .log files, copy them too. Otherwise restore "
                                              "them from a replica or a backup before starting the broker.")},
                    .consequence = {CORE_TEXT("core", "All records of {dir} are missing from this replica.")}},
                   {.variant = "no-logs-at-all",
                    .consequence = {CORE_TEXT("core", "No partition here has a .log file: they were left out of the "
                                                      "copy, or deleted.")},
-                   .steps = {{CORE_TEXT("core", "If this is a copy, copy it again with the .log files, which hold the "
-                                                "records.")},
-                             {CORE_TEXT("core", "If the broker lacks them too, keep it stopped and restore them from a "
-                                                "backup, or from other replicas if there are any.")},
+                   .steps = {{CORE_TEXT(
+                                 "core",
+                                 "If only your copy lacks the .log files, copy them too: they hold the records.")},
+                             {CORE_TEXT("core",
+                                        "If the .log files are also missing on the broker, keep it stopped and restore "
+                                        "them from a backup, or from other replicas if there are any.")},
                              kCheckStep}},
                   {.variant = "compressed",
-                   .message = {CORE_TEXT("core", "All .log files were compressed, as {example}. The broker does not "
-                                                 "read such files.")},
+                   .message = {CORE_TEXT("core", "All .log files were compressed, for example to {example}. The broker "
+                                                 "does not read such files.")},
                    .cause = kCompressedLogsCause,
                    .fix = kCompressedLogsFix,
                    .consequence = {CORE_TEXT("core", "The broker cannot read any record of {dir}.")}}}},

@@ -8,9 +8,9 @@ namespace core {
 namespace {
 
 constexpr FactSpec kSegmentSetLogStart{"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")};
-constexpr Sentence kNotUploaded{CORE_TEXT("core",
-                                          "The first local segment starts at offset {firstBase}, but "
-                                          "__remote_log_metadata has no upload from offset {firstMissing} on.")};
+constexpr Sentence kNotUploaded{
+    CORE_TEXT("core", "The first local segment starts at offset {firstBase}, but __remote_log_metadata lists no upload "
+                      "at or after offset {firstMissing}.")};
 constexpr Sentence kNeitherLocalNorRemote{CORE_TEXT(
     "core", "Offsets {firstMissing} to {lastMissing} of {dir} are neither on this replica nor in tiered storage.")};
 
@@ -29,6 +29,7 @@ const CheckRow kSegmentSetRows[] = {
                {"lastMissing", FactKind::LogOffset, CORE_TEXT("core", "Last missing offset")},
                {"missingOffsets", FactKind::Count, CORE_TEXT("core", "Missing offsets")},
                {"epoch", FactKind::Number},
+               {"snapshotOffset", FactKind::LogOffset},
                {"logStart", FactKind::LogOffset}},
      .text = {.message = {CORE_TEXT("core", "Earlier segments are missing: the first segment starts at offset "
                                             "{firstBase}, above the high watermark {highWatermark}.")},
@@ -41,34 +42,45 @@ const CheckRow kSegmentSetRows[] = {
                       CORE_TEXT("core", "The records before the first segment.")},
               .consequence = {CORE_TEXT("core",
                                         "Consumers cannot read {dir} below offset {firstBase} from this replica.")}},
-     .variants = {{.variant = "leader-epoch",
-                   .message = {CORE_TEXT(
-                       "core", "Earlier segments are missing: the first segment starts at offset {firstBase}, but "
-                               "leader epoch {epoch} still starts at offset {firstEpochStart}.")}},
-                  {.variant = "after-crash",
-                   .confirm = {CORE_TEXT("core", "Confirm in the broker's log that it was not deleting these segments "
-                                                 "at the moment when it stopped.")}},
-                  {.variant = "unless",
-                   .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing, unless only the "
-                                                 "newest segments were copied or the topic is tiered.")},
-                   .fix = {.how = CORE_TEXT("core", "If these offsets matter, check the whole log dir.")},
-                   .traits = Trait::Unsettled,
-                   .consequence = {CORE_TEXT("core", "This copy of {dir} lacks its first segments.")}},
-                  {.variant = "not-uploaded", .message = kNotUploaded, .consequence = kNeitherLocalNorRemote},
-                  {.variant = "not-uploaded-inferred",
-                   .message = kNotUploaded,
-                   .consequence = kNeitherLocalNorRemote,
-                   .confirm = {CORE_TEXT("core", "Confirm that these offsets were not deleted shortly before the "
-                                                 "broker stopped. Its checkpoint of the log start offset can lag.")}},
-                  {.variant = "deleted",
-                   .message = {CORE_TEXT(
-                       "core",
-                       "Normal: the first segment starts at offset {firstBase}. Earlier records have been deleted.")},
-                   .cause = CORE_TEXT("core", "Retention or a DeleteRecords request."),
-                   .effect = BrokerEffect::Normal},
-                  {.variant = "tiered",
-                   .message = {CORE_TEXT("core", "Normal: the local log starts at offset {firstBase}. Earlier records, "
-                                                 "from offset {logStart}, are in tiered storage.")}}}},
+     .variants =
+         {{.variant = "leader-epoch",
+           .message = {CORE_TEXT("core",
+                                 "Earlier segments are missing: the first segment starts at offset {firstBase}, but "
+                                 "leader epoch {epoch} still starts at offset {firstEpochStart}.")}},
+          {.variant = "after-crash",
+           .confirm = {CORE_TEXT(
+               "core", "Confirm in the server log that the broker was not deleting these segments when it stopped.")}},
+          {.variant = "unless",
+           .message = {CORE_TEXT("core", "Offsets {firstMissing} to {lastMissing} are missing, unless only the "
+                                         "newest segments were copied or the topic is tiered.")},
+           .fix = {.how = CORE_TEXT("core", "If these offsets matter, check the whole log directory.")},
+           .traits = Trait::Unsettled,
+           .consequence = {CORE_TEXT("core", "This copy of {dir} lacks its first segments.")}},
+          {.variant = "not-uploaded", .message = kNotUploaded, .consequence = kNeitherLocalNorRemote},
+          {.variant = "not-uploaded-inferred",
+           .message = kNotUploaded,
+           .consequence = kNeitherLocalNorRemote,
+           .confirm = {CORE_TEXT("core", "Confirm that these offsets were not deleted shortly before the "
+                                         "broker stopped. Its checkpoint of the log start offset can lag.")}},
+          {.variant = "in-snapshot",
+           .message = {CORE_TEXT("core", "The segments below offset {firstBase} are gone, but the snapshot at "
+                                         "offset {snapshotOffset} has all of their metadata.")},
+           .effect = BrokerEffect::LeavesIt,
+           .inService = CORE_TEXT("core", "The node loads the snapshot and keeps its topics."),
+           .fix =
+               {.how = CORE_TEXT(
+                    "core",
+                    "Nothing needs to be repaired. Make sure that no cleanup job deletes files in the log directory.")},
+           .traits = Trait::Symptom,
+           .consequence = {CORE_TEXT("core", "Old segments of the metadata log were deleted without loss.")}},
+          {.variant = "deleted",
+           .message = {CORE_TEXT(
+               "core", "Normal: the first segment starts at offset {firstBase}. Earlier records have been deleted.")},
+           .cause = CORE_TEXT("core", "Retention or a DeleteRecords request."),
+           .effect = BrokerEffect::Normal},
+          {.variant = "tiered",
+           .message = {CORE_TEXT("core", "Normal: the local log starts at offset {firstBase}. Earlier records, "
+                                         "from offset {logStart}, are in tiered storage.")}}}},
     {.info =
          {"seg-active-missing", Depth::Walk, CORE_TEXT("core", "End of the log is missing"),
           CORE_TEXT(
@@ -78,7 +90,7 @@ const CheckRow kSegmentSetRows[] = {
               "replicas."),
           "health checks 6"},
      .traits = Trait::OtherFiles,
-     .explains = {{Explains::SameSegment, {Trait::DanglingEntry}},
+     .explains = {{Explains::SameSegment, {Trait::DanglingEntry, "tidx-last-too-high"}},
                   {Explains::SamePartition, {Trait::BeyondLogEnd, "idx-orphan"}},
                   {Explains::SameLogDir, {.ids = "fs-live-copy"}}},
      .facts = {kLogEndOffset,
@@ -91,14 +103,13 @@ const CheckRow kSegmentSetRows[] = {
                       "{expected}."},
           .cause = CORE_TEXT("core", "The last segment was lost or deleted, or older files were restored."),
           .effect = BrokerEffect::DoesNotNotice,
-          .inService = CORE_TEXT("core", "If this replica becomes leader, it reuses offsets from {logEnd}, and "
+          .inService = CORE_TEXT("core", "If this replica becomes leader, it reuses offsets starting at {logEnd}, and "
                                          "followers truncate their logs to match."),
           .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT(
-                      "core",
-                      "Before this broker starts, copy the partition from a replica that has the missing records. "
-                      "Fetching them is safe only while another in-sync replica is the running leader."),
-                  CORE_TEXT("core", "The missing records, unless another replica has them.")},
+                  CORE_TEXT("core", "Before this broker starts, copy the partition from a replica that has the missing "
+                                    "records. It is safe to let the broker fetch those records only while another "
+                                    "in-sync replica is running as the leader."),
+                  CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
           .consequence = {CORE_TEXT_N("core", "The last %n records of {dir} are missing from this replica."),
                           "The last record of {dir} is missing from this replica."}},
      .variants =
@@ -115,18 +126,17 @@ const CheckRow kSegmentSetRows[] = {
                        "offset {expected}."}},
           {.variant = "indexes",
            .message = {CORE_TEXT_N("core", "At least %n records are missing: the log end offset is {logEnd}, but the "
-                                           "indexes of the active segment show that it had reached {expected}."),
-                       "At least %n record is missing: the log end offset is {logEnd}, but the indexes of the "
-                       "active segment show that it had reached {expected}."},
+                                           "indexes of the active segment show that the log had reached {expected}."),
+                       "At least %n record is missing: the log end offset is {logEnd}, but the indexes of the active "
+                       "segment show that the log had reached {expected}."},
            .traits = Trait::BeyondLogEnd | Trait::ShownByIndexes,
            .confirm = {CORE_TEXT("core", "Confirm that the broker was stopped when these files were copied, and that "
                                          "the copy is complete.")}}}},
     {.info = {"seg-empty-middle", Depth::Glance, CORE_TEXT("core", "Empty segment"),
-              CORE_TEXT(
-                  "core",
-                  "A segment other than the active one is empty. Log compaction and forced rolls leave such segments, "
-                  "as did some older Kafka versions for every 2147483647 offsets of a compacted topic. If its indexes "
-                  "have entries, it was emptied and its records are lost."),
+              CORE_TEXT("core",
+                        "A segment other than the active one is empty. Log compaction and forced rolls leave such "
+                        "segments, and some older Kafka versions left one for every 2147483647 offsets of a compacted "
+                        "topic. If the segment's indexes have entries, it was emptied and its records are lost."),
               "health checks 6"},
      .traits = Trait::TitleNamesSegment | Trait::DependsOnSettings,
      .explains = {{Explains::SameGap, {.ids = "seg-gap batch-offset-gap"}},
@@ -140,22 +150,22 @@ const CheckRow kSegmentSetRows[] = {
      .text = {.message = {CORE_TEXT_N("core",
                                       "Normal: %n inactive segments are empty, starting with segment {segment}."),
                           "Normal: inactive segment {segment} is empty."},
-              .cause = CORE_TEXT("core", "Log compaction removed all its records, or it was rolled while empty."),
+              .cause = CORE_TEXT(
+                  "core", "Log compaction removed all records in the segment, or the segment was rolled while empty."),
               .effect = BrokerEffect::Normal,
               .inService = CORE_TEXT(
                   "core", "Fetches skip empty segments, and log compaction can merge them with adjacent ones.")},
      .variants = {{.variant = "emptied",
                    .message = {CORE_TEXT("core", "{files}, although other files show that offsets {firstMissing} to "
                                                  "{lastMissing} were written.")},
-                   .cause =
-                       CORE_TEXT("core", "Something that rotates or truncates *.log files, or an incomplete copy."),
+                   .cause = CORE_TEXT("core", "A tool that rotates or truncates *.log files, or an incomplete copy."),
                    .effect = BrokerEffect::DoesNotNotice,
                    .inService = CORE_TEXT("core", "Consumers skip the missing offsets without an error."),
                    .fix = {RepairVerb::Salvage, false,
                            CORE_TEXT("core",
                                      "Restore the .log files from a backup, or copy the partition from a replica that "
-                                     "has these offsets. If there is none, remove the empty segments."),
-                           CORE_TEXT("core", "The missing records, unless another replica has them.")},
+                                     "has these offsets. If neither exists, remove the empty segments."),
+                           CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")},
                    .traits = Trait::MissingRecords | Trait::OffsetGap,
                    .consequence = {CORE_TEXT_N("core", "%n records of {dir} are missing from this replica."),
                                    "%n record of {dir} is missing from this replica."}},
@@ -172,7 +182,7 @@ const CheckRow kSegmentSetRows[] = {
                            CORE_TEXT("core",
                                      "Restore the .log files from a backup, or copy the partition from a replica that "
                                      "has these offsets."),
-                           CORE_TEXT("core", "The missing records, unless another replica has them.")}}}},
+                           CORE_TEXT("core", "The missing records, but only if no replica or backup has them.")}}}},
     {.info = {"seg-empty-only", Depth::Glance, CORE_TEXT("core", "Empty partition"),
               CORE_TEXT("core", "The only segment of the partition is empty. Its base offset is the log end offset."),
               "health checks 6"},
@@ -182,13 +192,15 @@ const CheckRow kSegmentSetRows[] = {
               .effect = BrokerEffect::Normal}},
     {.info = {"seg-name-not-canonical", Depth::Glance, CORE_TEXT("core", "Invalid segment file name"),
               CORE_TEXT("core", "The broker treats every file with a segment suffix as a segment file and expects a "
-                                "20-digit base offset as its name. A non-numeric name makes startup fail. With a "
-                                "different number of digits, the broker ignores the data in the file."),
+                                "20-digit base offset as its name. A non-numeric name makes startup fail. If the name "
+                                "has a different number of digits, the broker ignores the data in the file."),
               "health checks 6"},
      .traits = Trait::Routine | Trait::TitleNamesSegment,
-     .explains = {{Explains::SameSegment, {Trait::OffsetGap | Trait::MissingRecords | Trait::DanglingEntry}}},
+     .explains = {{Explains::SameSegment, {Trait::OffsetGap | Trait::MissingRecords | Trait::DanglingEntry}},
+                  {Explains::SameGap, {.ids = "seg-gap seg-first-missing seg-active-missing"}}},
      .lesson = 4,
      .facts = {{"fileSize", FactKind::Size, CORE_TEXT("core", "File size")},
+               {"firstMissing", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
                {"canonicalName", FactKind::Name, CORE_TEXT("core", "Expected file name")}},
      .text = {.message = {CORE_TEXT("core", "{file} is not a valid segment file name (expected {canonicalName}). The "
                                             "broker does not read its data.")},
@@ -200,15 +212,20 @@ const CheckRow kSegmentSetRows[] = {
      .variants = {{.variant = "log",
                    .effect = BrokerEffect::MakesWorse,
                    .inService = CORE_TEXT(
-                       "core", "The broker serves {canonicalName} instead, and creates it empty if it is missing.")},
+                       "core",
+                       "The broker serves {canonicalName} instead, and creates it as an empty file if it is missing.")},
                   {.variant = "not-numeric",
                    .message = {CORE_TEXT(
                        "core",
                        "{file} is not a valid segment file name: the broker cannot parse a base offset from it.")},
                    .effect = BrokerEffect::WillNotStart},
                   {.variant = "renamed",
-                   .cause = CORE_TEXT("core", "It was renamed: {canonicalName} is gone, and its indexes are not."),
-                   .fix = {RepairVerb::Names, true, CORE_TEXT("core", "Give the file its former name back.")}}}},
+                   .cause = CORE_TEXT(
+                       "core", "The file was renamed: it contains the batches of {canonicalName}, which is missing."),
+                   .fix = {RepairVerb::Names, true, CORE_TEXT("core", "Restore the file's original name.")}},
+                  {.variant = "not-served",
+                   .consequence = {CORE_TEXT("core", "Segment {segment} of {dir} was renamed, so the broker does not "
+                                                     "serve its records.")}}}},
     {.info =
          {"seg-duplicate-base-swap", Depth::Glance, CORE_TEXT("core", "Interrupted segment swap"),
           CORE_TEXT(
@@ -256,18 +273,17 @@ const CheckRow kSegmentSetRows[] = {
                                         "the leader's server.log.")},
               .consequence = {CORE_TEXT("core",
                                         "Segment {segment} of {dir} uses local disk space until it is uploaded.")}},
-     .variants =
-         {{.variant = "partly",
-           .cause = CORE_TEXT(
-               "core",
-               "This replica rolled at other offsets than the leader, which uploads only its own closed segments."),
-           .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Do not delete the segment: the broker does that after the next upload. To make "
+     .variants = {{.variant = "partly",
+                   .cause = CORE_TEXT("core", "This replica rolled its segments at different offsets than the leader, "
+                                              "and the leader uploads only its own closed segments."),
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core",
+                                     "Do not delete the segment: the broker does that after the next upload. To make "
                                      "the leader roll and upload sooner, lower segment.ms and produce a record.")}},
-          {.variant = "unknown",
-           .message = {CORE_TEXT("core",
-                                 "The topic is tiered. Segment {segment} exceeds local retention and stays until it is "
-                                 "uploaded. This log dir has no readable record of its uploads.")}}}},
+                  {.variant = "unknown",
+                   .message = {CORE_TEXT(
+                       "core", "The topic is tiered. Segment {segment} exceeds local retention and stays until it is "
+                               "uploaded. This log directory has no readable record of its uploads.")}}}},
     {.info = {"log-start-inside-batch", Depth::Walk, CORE_TEXT("core", "Log start offset inside a batch"),
               CORE_TEXT("core", "Records below the log start offset count as deleted, but stay on disk if they share a "
                                 "batch with later records. A follower's log can also start at such an offset."),

@@ -33,23 +33,24 @@ const CheckRow kSnapshotRows[] = {
           .effect = BrokerEffect::Repairs,
           .inService = CORE_TEXT("core", "The broker deletes a corrupt snapshot when it tries to load it."),
           .fix = kPsnapRebuild},
-     .variants = {{.variant = "too-short",
-                   .message = {CORE_TEXT(
-                       "core", "Incomplete producer snapshot: {file} has {fileSize}; the minimum is {minimum}.")}},
-                  {.variant = "tiered",
-                   .effect = BrokerEffect::MakesWorse,
-                   .inService = CORE_TEXT("core", "Without it, log recovery forgets the transactions that began in "
-                                                  "tiered storage."),
-                   .fix = {.how = CORE_TEXT("core", "Before the broker starts, replace the file with a copy from "
-                                                    "another replica, or with the producer snapshot of the previous "
-                                                    "segment in tiered storage.")},
-                   .consequence = {CORE_TEXT("core", "read_committed consumers of {dir} can get aborted records.")}},
-                  {.variant = "version",
-                   .message = {CORE_TEXT("core",
-                                         "Corrupt producer snapshot: {file} has version {version} instead of 1.")}},
-                  {.variant = "entry-count",
-                   .message = {CORE_TEXT("core", "Corrupt producer snapshot: {file} has an entry count of {declared}, "
-                                                 "which does not match its size of {fileSize}.")}}}},
+     .variants =
+         {{.variant = "too-short",
+           .message = {CORE_TEXT(
+               "core", "Incomplete producer snapshot: the size of {file} is {fileSize}; the minimum is {minimum}.")}},
+          {.variant = "tiered",
+           .effect = BrokerEffect::MakesWorse,
+           .inService = CORE_TEXT(
+               "core",
+               "Without this snapshot, log recovery loses track of transactions that began in tiered segments."),
+           .fix = {.how = CORE_TEXT("core", "Before the broker starts, replace the file with a copy from "
+                                            "another replica, or with the producer snapshot of the previous "
+                                            "segment in tiered storage.")},
+           .consequence = {CORE_TEXT("core", "read_committed consumers of {dir} can get aborted records.")}},
+          {.variant = "version",
+           .message = {CORE_TEXT("core", "Corrupt producer snapshot: {file} has version {version} instead of 1.")}},
+          {.variant = "entry-count",
+           .message = {CORE_TEXT("core", "Corrupt producer snapshot: {file} has an entry count of {declared}, "
+                                         "which does not match its size of {fileSize}.")}}}},
     {.info = {"psnap-ahead-of-leo", Depth::Walk, CORE_TEXT("core", "Producer snapshot beyond the log end offset"),
               CORE_TEXT("core", "The broker discards snapshots beyond the log end offset. Such a snapshot shows that "
                                 "the log used to be longer."),
@@ -117,15 +118,17 @@ const CheckRow kSnapshotRows[] = {
               "core",
               "Without producer state the broker can accept duplicates and no longer tracks open transactions."),
           .fix = {RepairVerb::RebuildSnapshots, true,
-                  CORE_TEXT(
-                      "core",
-                      "Rebuild the snapshot at the log end offset, or force log recovery at the next startup.")}},
-     .variants = {{.variant = "markers-may-be-lost",
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Restore the missing end of the log first, because it may hold the "
-                                             "markers of the open transactions. Without those, a rebuilt snapshot "
-                                             "blocks read_committed consumers. With no snapshot, they get these "
-                                             "records even if they were aborted.")}}}},
+                  CORE_TEXT("core",
+                            "Rebuild the snapshot at the log end offset, or force log recovery at the next startup.")}},
+     .variants =
+         {{.variant = "markers-may-be-lost",
+           .fix =
+               {RepairVerb::Propose, false,
+                CORE_TEXT(
+                    "core",
+                    "Restore the missing end of the log first, because it may hold the markers of the open "
+                    "transactions. Without those markers, a rebuilt snapshot blocks read_committed consumers. Without "
+                    "a snapshot, these consumers get the records even if the transactions were aborted.")}}}},
     {.info = {"psnap-content-mismatch", Depth::Walk, CORE_TEXT("core", "Producer snapshot does not match the log"),
               CORE_TEXT("core", "The broker loads a snapshot without comparing it with the log. Wrong producer state "
                                 "breaks the checks of sequence numbers and epochs."),
@@ -161,14 +164,15 @@ const CheckRow kSnapshotRows[] = {
                     "{lastOffset} (%n producers affected)."),
                 "Producer snapshot {file} lacks producer {producerId}, which wrote up to offset {lastOffset}."}},
           {.variant = "not-in-log",
-           .message =
-               {CORE_TEXT_N("core", "Producer snapshot {file} lists producer {producerId}, which is not in the log up "
-                                    "to that offset (%n producers affected)."),
-                "Producer snapshot {file} lists producer {producerId}, which is not in the log up to that offset."}}}},
+           .message = {CORE_TEXT_N("core", "Producer snapshot {file} lists producer {producerId}, which is not in the "
+                                           "log up to the snapshot's offset (%n producers affected)."),
+                       "Producer snapshot {file} lists producer {producerId}, which is not in the log up to the "
+                       "snapshot's offset."}}}},
     {.info = {"psnap-open-txn-stale", Depth::Walk, CORE_TEXT("core", "Stale open transaction in a producer snapshot"),
-              CORE_TEXT("core",
-                        "A snapshot lists a transaction as open, but it has ended or started below the log start "
-                        "offset. The broker trusts the snapshot, so the last stable offset does not advance."),
+              CORE_TEXT(
+                  "core",
+                  "A snapshot lists a transaction as open, but the transaction has already ended, or it started below "
+                  "the log start offset. The broker trusts the snapshot, so the last stable offset does not advance."),
               kSnapshotSection},
      .traits = Trait::DependsOnSettings,
      .facts = {{"markerOffset", FactKind::LogOffset, CORE_TEXT("core", "Offset of the transaction marker")},

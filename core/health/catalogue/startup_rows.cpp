@@ -10,8 +10,8 @@ namespace {
 
 constexpr const char* kNodeSection = "health checks 10";
 constexpr const char* kReplaceBootstrap =
-    CORE_TEXT("core", "Restore bootstrap.checkpoint, or move it away if the metadata log has records: its content is "
-                      "used only for an empty log.");
+    CORE_TEXT("core", "Restore bootstrap.checkpoint, or move it out of the log directory if the metadata log has "
+                      "records. The file is used only if the metadata log is empty.");
 
 constexpr FixSpec kRaiseMetadataVersion{
     RepairVerb::Propose, false,
@@ -25,18 +25,18 @@ constexpr StepList kRaiseMetadataVersionSteps{
 constexpr const char* kSwitchedToKraft =
     CORE_TEXT("core", "The settings or the image were changed to KRaft without a migration.");
 constexpr const char* kStayWithZooKeeper =
-    CORE_TEXT("core", "Go back to the earlier Kafka version and settings: broker.id={node}, zookeeper.connect, and no "
+    CORE_TEXT("core", "Go back to the earlier Kafka version and settings: {brokerId}, zookeeper.connect, and no "
                       "process.roles. The topics are still in ZooKeeper.");
 constexpr StepSpec kMigrateOrAdopt{
-    CORE_TEXT("core", "To change to KRaft, follow Kafka's migration procedure with Kafka 3.9. If the data of ZooKeeper "
-                      "is gone, a new cluster can adopt the records: see seglens explain adoption.")};
+    CORE_TEXT("core", "To switch to KRaft, follow Kafka's migration procedure with Kafka 3.9. If the ZooKeeper data is "
+                      "gone, a new cluster can adopt the records: see seglens explain adoption.")};
 
-constexpr StepSpec kHoldAllNodes{.text = CORE_TEXT("core", "Do not start any node, and back up all log dirs."),
+constexpr StepSpec kHoldAllNodes{.text = CORE_TEXT("core", "Do not start any node, and back up all log directories."),
                                  .kind = StepSpec::Hold};
 
 constexpr const char* kOtherVotersFirst =
-    CORE_TEXT("core", "Start the other voters first, and node {node} when they have elected a leader. If it ends all "
-                      "the same, start it again.");
+    CORE_TEXT("core", "Start the other voters first. Once they have elected a leader, start node {node}. If it still "
+                      "exits with an IllegalStateException, start it again.");
 
 const CheckRow kStartupRows[] = {
     {.info = {"kraft-metadata-version", Depth::Glance, CORE_TEXT("core", "Unsupported metadata.version"),
@@ -93,8 +93,8 @@ const CheckRow kStartupRows[] = {
            .cause = CORE_TEXT("core", "Another Kafka version formatted the storage."),
            .fix = {RepairVerb::Propose, false, kReplaceBootstrap}}}},
     {.info = {"kraft-duplicate-topic", Depth::Glance, CORE_TEXT("core", "Contradictory metadata log"),
-              CORE_TEXT("core", "The metadata log creates a topic twice with different IDs. Since Kafka 3.6 a "
-                                "controller stops on the second record, at every restart."),
+              CORE_TEXT("core", "The metadata log creates a topic twice with different IDs. Since Kafka 3.6, a "
+                                "controller stops at the second of these records every time it starts."),
               kNodeSection},
      .facts = {{"topic", FactKind::Name},
                {"offset", FactKind::LogOffset},
@@ -105,19 +105,17 @@ const CheckRow kStartupRows[] = {
                {"wipe"},
                {"firstTopicId", FactKind::Name, CORE_TEXT("core", "First topic ID")},
                {"topicId", FactKind::Name, CORE_TEXT("core", "Second topic ID")}},
-     .text =
-         {.message = {kDuplicateTopicRecord},
-          .cause =
-              CORE_TEXT("core", "The controllers were formatted or started as separate quorums, and joined later."),
-          .effect = BrokerEffect::WillNotStart,
-          .fix =
-              {RepairVerb::Propose, false,
-               CORE_TEXT(
-                   "core",
-                   "Back up all nodes. Keep a controller whose log has only the topic ID found in partition.metadata "
-                   "of {topic}, and let the other nodes fetch the metadata log from it. Never wipe all copies.")},
-          .consequence = {CORE_TEXT("core",
-                                    "The node will not start, because its metadata log creates topic {topic} twice.")}},
+     .text = {.message = {kDuplicateTopicRecord},
+              .cause =
+                  CORE_TEXT("core", "The controllers were formatted or started as separate quorums, and joined later."),
+              .effect = BrokerEffect::WillNotStart,
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core",
+                                "Back up all nodes. Find a controller whose metadata log has only one ID for {topic}, "
+                                "and check that this ID matches partition.metadata. Keep that controller's metadata "
+                                "log, and let the other nodes fetch it. Never wipe all copies.")},
+              .consequence = {CORE_TEXT(
+                  "core", "The node will not start, because its metadata log creates topic {topic} twice.")}},
      .variants =
          {{.variant = "two-leaders",
            .message = {CORE_TEXT(
@@ -126,35 +124,45 @@ const CheckRow kStartupRows[] = {
                "the one at offset {firstOffset} (leader {firstLeader}), giving {topic} a different ID.")}},
           {.variant = "side-known",
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core",
-                             "The partitions here belong to the history of controller {keep}. Back up all nodes, "
-                             "restore a metadata log with only that history, then wipe the metadata log of controller "
-                             "{wipe} and all mixed copies. Topics created only under controller {wipe} are lost.")}}}},
+                   CORE_TEXT("core", "This node's partitions match the metadata of controller {keep}. Back up all "
+                                     "nodes. Restore a metadata log that only the quorum of controller {keep} wrote. "
+                                     "Then wipe the metadata log of controller {wipe}, and every copy that both "
+                                     "quorums wrote. Topics created only under controller {wipe} are lost.")}}}},
     {.info = {"kraft-file-corrupt", Depth::Glance, CORE_TEXT("core", "Corrupt KRaft file"),
               CORE_TEXT("core", "A KRaft node reads its newest snapshot, quorum-state and bootstrap.checkpoint before "
                                 "it loads any partition. It does not fall back to an older snapshot."),
               kNodeSection},
      .facts = {{"name", FactKind::Name}, {"topicId", FactKind::Name}},
-     .text = {.message = {kNodeFileCorrupt},
-              .cause = CORE_TEXT("core", "A power failure, a disk error or a faulty copy."),
-              .effect = BrokerEffect::WillNotStart,
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core",
-                                "Restore the snapshot. Move it away only if the metadata log starts at offset 0 or an "
-                                "older snapshot reaches its log start offset. Never reformat a single controller.")}},
-     .variants = {{.variant = "bootstrap", .fix = {RepairVerb::Propose, false, kReplaceBootstrap}},
-                  {.variant = "quorum-state",
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Move quorum-state away; the node recreates it. A controller forgets its "
-                                             "vote, so let any other controllers elect a leader first.")}},
-                  {.variant = "topic-id",
-                   .message = {kMetadataTopicIdWrong},
-                   .cause = CORE_TEXT("core", "The file was edited or copied from another partition."),
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Move this partition.metadata away; the node recreates it.")}}}},
+     .text =
+         {.message = {kNodeFileCorrupt},
+          .cause = CORE_TEXT("core", "A power failure, a disk error or a faulty copy."),
+          .effect = BrokerEffect::WillNotStart,
+          .fix =
+              {RepairVerb::Propose, false,
+               CORE_TEXT(
+                   "core",
+                   "Restore the snapshot. Move it out of the log directory only if the metadata log starts at offset 0 "
+                   "or an older snapshot reaches the log start offset. Never reformat a single controller.")}},
+     .variants =
+         {{.variant = "bootstrap", .fix = {RepairVerb::Propose, false, kReplaceBootstrap}},
+          {.variant = "quorum-state",
+           .fix =
+               {RepairVerb::Propose, false,
+                CORE_TEXT(
+                    "core",
+                    "Move quorum-state out of the log directory, and the node will recreate it. On a controller this "
+                    "erases its recorded vote, so if there are other controllers, let them elect a leader first.")}},
+          {.variant = "topic-id",
+           .message = {kMetadataTopicIdWrong},
+           .cause = CORE_TEXT("core", "The file was edited or copied from another partition."),
+           .fix =
+               {RepairVerb::Propose, false,
+                CORE_TEXT(
+                    "core",
+                    "Move this partition.metadata file out of the log directory, and the node will recreate it.")}}}},
     {.info = {"kraft-log-gap", Depth::Glance, CORE_TEXT("core", "Gap in the metadata log"),
-              CORE_TEXT("core", "A KRaft node replays its metadata log from the newest snapshot on. Later records "
-                                "depend on earlier ones, so none may be missing."),
+              CORE_TEXT("core", "A KRaft node replays its metadata log starting from the newest snapshot. Later "
+                                "records depend on earlier ones, so none may be missing."),
               kNodeSection},
      .traits = Trait::HealedByQuorum,
      .explains = {{Explains::SamePartition, {Trait::OffsetGap}}},
@@ -171,19 +179,19 @@ const CheckRow kStartupRows[] = {
      .facts = {{"offset", FactKind::LogOffset, CORE_TEXT("core", "First missing offset")},
                {"topicCount", FactKind::Count, CORE_TEXT("core", "Topics")},
                {"topics", FactKind::Words}},
-     .text = {.message = {CORE_TEXT("core", "No voter has offset {offset} of the metadata log intact, and startup "
-                                            "truncates the log there.")},
+     .text = {.message = {CORE_TEXT("core", "Offset {offset} of the metadata log is not intact on any voter, and the "
+                                            "log is truncated there at startup.")},
               .effect = BrokerEffect::MakesWorse,
               .inService =
                   CORE_TEXT("core", "The broker renames these partitions to -stray. Kafka 3.6 and older delete them."),
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "Do not start any node. Restore the metadata log from a backup, or let a new "
                                         "cluster adopt the records: see seglens explain adoption.")},
-              .consequence = {CORE_TEXT_N("core", "If the cluster starts now, %n topics vanish: {topics}."),
-                              "If the cluster starts now, %n topic vanishes: {topics}."},
+              .consequence = {CORE_TEXT_N("core", "If the cluster starts now, %n topics disappear: {topics}."),
+                              "If the cluster starts now, %n topic disappears: {topics}."},
               .steps = {kHoldAllNodes,
                         {CORE_TEXT("core", "If a backup or a broker that is not in this check has an intact "
-                                           "__cluster_metadata-0, add its log dir and check again.")},
+                                           "__cluster_metadata-0, add its log directory and check again.")},
                         {CORE_TEXT("core", "Otherwise a new cluster can adopt the records, which are still in the "
                                            "partition directories."),
                          "seglens explain adoption"}}},
@@ -195,16 +203,16 @@ const CheckRow kStartupRows[] = {
                              {CORE_TEXT("core", "A single flipped bit explains the corruption. Flip it back."),
                               "seglens repair {dirPath} --restore-bits"},
                              kCheckStep}}}},
-    {.info = {"kraft-metadata-unknown", Depth::Glance, CORE_TEXT("core", "Metadata that Seglens does not know"),
+    {.info = {"kraft-metadata-unknown", Depth::Glance, CORE_TEXT("core", "Metadata that Seglens does not recognise"),
               CORE_TEXT("core", "A newer Kafka version or another distribution wrote the metadata log. Seglens checks "
-                                "the files with what it understands, and does not predict the startup."),
+                                "the files using the metadata that it can read, and does not predict the startup."),
               kNodeSection},
      .traits = Trait::Unsettled | Trait::LimitsCoverage | Trait::ConcernsBroker | Trait::BeyondPrediction,
      .facts = {{"reason", FactKind::Words}},
      .text = {.message = {CORE_TEXT("core", "{reason}")},
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = CORE_TEXT("core", "Use a newer Seglens. To learn whether an older Kafka can start with "
-                                               "these files, name its version with --release.")}}},
+                                               "these files, specify its version with --release.")}}},
     {.info = {"kraft-record-unknown", Depth::Glance, CORE_TEXT("core", "Unknown record in the metadata log"),
               CORE_TEXT("core", "A KRaft node exits when it replays a metadata record of a type that its Kafka version "
                                 "does not know. A newer version wrote the record, or it is corrupt."),
@@ -225,26 +233,46 @@ const CheckRow kStartupRows[] = {
                         "them the node knows only what is in its newest snapshot, if it has one."),
               kNodeSection},
      .traits = Trait::ConcernsBroker,
-     .explains = {{Explains::SamePartition, {Trait::Snapshot | Trait::BeyondLogEnd, "idx-orphan"}},
+     .explains = {{Explains::SamePartition, {Trait::Snapshot | Trait::BeyondLogEnd, "idx-orphan kraft-log-behind-hw"}},
                   {Explains::SameLogDir, {Trait::ForeignTopicId, "kraft-metadata-reset startup-stray"}}},
-     .facts = {{"move", FactKind::Name}, {"newClusterId", FactKind::Name}, {"check", FactKind::Name}},
-     .text = {.message = {CORE_TEXT("core",
-                                    "__cluster_metadata-0 has indexes or producer snapshots, but no .log file.")},
-              .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
-                                         "filter or .gitignore dropped *.log."),
-              .effect = BrokerEffect::MakesWorse,
-              .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
-                                             "It stops serving their partitions, and can delete them."),
-              .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "If this is a copy, copy it again with the .log files. Otherwise restore them "
-                                        "from a backup, or start this node only while other controllers that have "
-                                        "the metadata are running.")},
-              .consequence = {CORE_TEXT("core", "The files of the metadata log are missing, so this node no longer "
-                                                "knows its topics.")}},
-     .variants = {kBeginAdoption}},
+     .facts = {{"move", FactKind::Name},
+               {"newClusterId", FactKind::Name},
+               {"check", FactKind::Name},
+               {"snapshotOffset", FactKind::LogOffset}},
+     .text =
+         {.message = {CORE_TEXT("core", "__cluster_metadata-0 has indexes or producer snapshots, but no .log file.")},
+          .cause = CORE_TEXT("core", "The files were mistaken for application logs and deleted, or a copy "
+                                     "filter or .gitignore dropped *.log."),
+          .effect = BrokerEffect::MakesWorse,
+          .inService = CORE_TEXT("core", "Unless other controllers have the metadata, the node forgets its topics. "
+                                         "It stops serving their partitions, and can delete them."),
+          .fix = {RepairVerb::Propose, false,
+                  CORE_TEXT(
+                      "core",
+                      "If only your copy lacks the .log files, copy them too. Otherwise restore them from a backup, or "
+                      "start this node only while other controllers that have the metadata are running.")},
+          .consequence = {CORE_TEXT("core", "The files of the metadata log are missing, so this node no longer "
+                                            "knows its topics.")}},
+     .variants = {kBeginAdoption,
+                  {.variant = "after-snapshot",
+                   .message = {CORE_TEXT("core", "__cluster_metadata-0 has no .log file. The node starts from its "
+                                                 "snapshot at offset {snapshotOffset}, and keeps the topics in it.")},
+                   .inService = CORE_TEXT("core",
+                                          "Unless other controllers have the later changes, the node stops serving the "
+                                          "topics and partitions that were created after the snapshot."),
+                   .fix = {RepairVerb::Propose, false,
+                           CORE_TEXT("core", "If only your copy lacks the .log files, copy them too. Otherwise keep "
+                                             "the snapshot: never empty or reformat a single controller. Start the "
+                                             "other controllers first, or restore the files from a backup.")},
+                   .traits = Trait::MissingRecords,
+                   .consequence = {CORE_TEXT(
+                       "core", "This node has lost the metadata changes at or after offset {snapshotOffset}.")}},
+                  {.variant = "no-logs-at-all",
+                   .consequence = {CORE_TEXT("core", "No partition here has a .log file: they were left out of the "
+                                                     "copy, or deleted.")}}}},
     {.info = {"kraft-metadata-reset", Depth::Glance, CORE_TEXT("core", "Metadata log is newer than the data"),
-              CORE_TEXT("core", "Topics exist only as long as the metadata log has them. After it is replaced, the "
-                                "broker treats every existing partition as a stray."),
+              CORE_TEXT("core", "A topic exists only as long as it is in the metadata log. If the metadata log is "
+                                "replaced, the broker treats every existing partition as a stray."),
               kNodeSection},
      .traits = Trait::ConcernsBroker,
      .explains = {{Explains::SameLogDir, {Trait::ForeignTopicId, "pmeta-missing dir-stray startup-stray"}}},
@@ -252,17 +280,18 @@ const CheckRow kStartupRows[] = {
                {"newClusterId", FactKind::Name},
                {"check", FactKind::Name},
                {"node", FactKind::Number},
+               {"brokerId", FactKind::Words},
                {"source", FactKind::Name},
                {"created", FactKind::Time},
                {"age", FactKind::Duration},
                {"topics", FactKind::Count}},
      .text =
-         {.message = {CORE_TEXT_N("core", "The metadata log was created at {created} ({age} ago), and does not know %n "
-                                          "older partitions here. Topics in the metadata: {topics}."),
-                      "The metadata log was created at {created} ({age} ago), and does not know %n older partition "
-                      "here. Topics in the metadata: {topics}."},
+         {.message = {CORE_TEXT_N("core", "The metadata log was created at {created} ({age} ago), and does not include "
+                                          "%n older partitions found here. Topics in the metadata: {topics}."),
+                      "The metadata log was created at {created} ({age} ago), and does not include %n older partition "
+                      "found here. Topics in the metadata: {topics}."},
           .cause =
-              CORE_TEXT("core", "The storage was formatted again, or the metadata log was not on a persistent volume."),
+              CORE_TEXT("core", "The storage was reformatted, or the metadata log was not on a persistent volume."),
           .effect = BrokerEffect::MakesWorse,
           .inService =
               CORE_TEXT("core", "The broker renames these partitions to -stray. Kafka 3.6 and older delete them."),
@@ -289,15 +318,14 @@ const CheckRow kStartupRows[] = {
                    CORE_TEXT(
                        "core",
                        "Keep the -stray directories. With the broker stopped, restore the old __cluster_metadata-0 and "
-                       "its meta.properties. Move any new directory of the same partition out of the log dir, and only "
-                       "then rename them back to TOPIC-PARTITION.")}},
+                       "its meta.properties. Move any new directory of the same partition out of the log directory. "
+                       "Only then rename the -stray directories back to TOPIC-PARTITION.")}},
           {.variant = "controllers-empty",
            .title = CORE_TEXT("core", "The controllers have lost the metadata"),
-           .message = {CORE_TEXT(
-               "core", "The controllers began a new metadata log at {created}. Only the copies of the "
-                       "brokers, such as {source}, still have the topics.")},
+           .message = {CORE_TEXT("core", "The controllers started a new metadata log at {created}. Only the brokers' "
+                                         "copies, such as {source}, still have the topics.")},
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Stop all nodes, and give the controllers the metadata log of a broker.")},
+                   CORE_TEXT("core", "Stop all nodes, and copy a broker's metadata log to the controllers.")},
            .traits = Trait::ComesFirst,
            .consequence = {CORE_TEXT("core",
                                      "All topics will be lost. A broker that joins these controllers stops serving its "
@@ -312,22 +340,22 @@ const CheckRow kStartupRows[] = {
                      "{move}",
                      CORE_TEXT("core", "Everything that was created since {created}, and any recent changes that this "
                                        "broker had not fetched.")}),
-                {CORE_TEXT("core", "Check again. Then start the controllers, and after them the brokers."),
+                {CORE_TEXT("core", "Check again. Then start the controllers, followed by the brokers."),
                  "seglens check {inputs}", "", StepSpec::Recheck}}},
           {.variant = "copy-unfit",
            .message = {CORE_TEXT("core", "The controllers began a new metadata log at {created}. {source} cannot "
                                          "replace it, because it is corrupt or already has records of the new log.")},
            .fix = {RepairVerb::Propose, false,
-                   CORE_TEXT("core", "Stop all nodes, and keep every partition directory, -stray too. Check again with "
-                                     "a backup of a controller, or with a broker that has stayed down. Without one, a "
-                                     "new cluster can adopt the records: see seglens explain adoption.")},
+                   CORE_TEXT("core",
+                             "Stop all nodes, and keep every partition directory, including -stray directories. Check "
+                             "again with a backup of a controller, or with a broker that has stayed down. If you have "
+                             "neither, a new cluster can adopt the records: see seglens explain adoption.")},
            .consequence = {CORE_TEXT(
                "core", "All topics are gone from the metadata, so the brokers stop serving their partitions.")}},
           {.variant = "zookeeper",
-           .title = CORE_TEXT("core", "Log dir from ZooKeeper mode, settings for KRaft"),
-           .message = {CORE_TEXT(
-               "core", "{source} sets process.roles, but broker {node} wrote this log dir in ZooKeeper "
-                       "mode, and no KRaft metadata knows its topics.")},
+           .title = CORE_TEXT("core", "Log directory from ZooKeeper mode, settings for KRaft"),
+           .message = {CORE_TEXT("core", "{source} sets process.roles, but broker {node} wrote this log directory in "
+                                         "ZooKeeper mode, and its topics are not in any KRaft metadata.")},
            .cause = kSwitchedToKraft,
            .fix = {RepairVerb::Propose, false, kStayWithZooKeeper},
            .traits = Trait::ComesFirst,
@@ -336,68 +364,74 @@ const CheckRow kStartupRows[] = {
                                     "and can delete them."),
                 "Starting in KRaft mode loses all topics: the broker stops serving %n partition and can delete it."},
            .steps = {kStopStep,
-                     {CORE_TEXT("core", "Do not start it in KRaft mode, not even with node.id={node}.")},
+                     {CORE_TEXT("core", "Do not start the broker in KRaft mode, not even with node.id={node}.")},
                      {kStayWithZooKeeper},
                      kMigrateOrAdopt,
                      kCheckStep}},
           {.variant = "zookeeper-set-aside",
-           .title = CORE_TEXT("core", "Log dir from ZooKeeper mode was started with KRaft"),
-           .message = {CORE_TEXT(
-               "core", "Broker {node} wrote this log dir in ZooKeeper mode, and was then started with "
-                       "KRaft metadata that knows none of its topics.")},
+           .title = CORE_TEXT("core", "Log directory from ZooKeeper mode was started with KRaft"),
+           .message = {CORE_TEXT("core", "Broker {node} wrote this log directory in ZooKeeper mode, and was then "
+                                         "started with KRaft metadata that contains none of its topics.")},
            .cause = kSwitchedToKraft,
            .inService = CORE_TEXT("core", "The broker keeps these directories, but does not serve them."),
            .fix = {RepairVerb::Propose, false,
                    CORE_TEXT("core", "Keep the -stray directories, rename them back, and start the broker in ZooKeeper "
                                      "mode again.")},
            .traits = Trait::ComesFirst,
-           .consequence = {CORE_TEXT_N("core", "All topics are gone since the start in KRaft mode. The records of %n "
-                                               "partitions are still in -stray directories."),
-                           "All topics are gone since the start in KRaft mode. The records of %n partition are still "
-                           "in a -stray directory."},
+           .consequence = {CORE_TEXT_N("core", "All topics disappeared when the broker started in KRaft mode. The "
+                                               "records of %n partitions are still in -stray directories."),
+                           "All topics disappeared when the broker started in KRaft mode. The records of %n partition "
+                           "are still in a -stray directory."},
            .steps =
-               {
-                   kStopStep,
-                   replacingLogDir(
-                       {CORE_TEXT("core",
-                                  "Move aside what KRaft has created, and rename the -stray directories back. Do "
-                                  "the same on every broker. Records that kafka-delete-records had hidden can "
-                                  "return."),
-                        "{move}"}),
-                   {kStayWithZooKeeper},
-                   kMigrateOrAdopt,
-                   kCheckStep}}}},
+               {kStopStep,
+                replacingLogDir(
+                    {CORE_TEXT(
+                         "core",
+                         "Move aside everything that KRaft created, and rename the -stray directories back. Do the "
+                         "same on every broker. Records that kafka-delete-records had hidden can reappear."),
+                     "{move}"}),
+                {kStayWithZooKeeper},
+                kMigrateOrAdopt,
+                kCheckStep}}}},
     {.info = {"kraft-log-dir-replaced", Depth::Glance, CORE_TEXT("core", "Replicas are on a new disk"),
-              CORE_TEXT("core", "The metadata places the replicas in a log dir that the broker no longer has. If it is "
-                                "their last known leader, the controller does not elect it at its first start."),
+              CORE_TEXT("core",
+                        "The metadata assigns the replicas to a log directory that the broker no longer has. If the "
+                        "broker is their last known leader, the controller does not elect it when it first starts."),
               kNodeSection},
      .facts = {{"node"}},
      .text = {.message = {CORE_TEXT("core", "Broker {node} has a new directory ID, so partitions can stay without a "
-                                            "leader after its first start.")},
-              .cause = CORE_TEXT("core", "The disk was replaced or formatted again."),
+                                            "leader after its first startup.")},
+              .cause = CORE_TEXT("core", "The disk was replaced or reformatted."),
               .effect = BrokerEffect::LeavesIt,
-              .fix = {.how = CORE_TEXT("core", "If that happens, restart broker {node} once.")}}},
-    {.info = {"kraft-quorum-state-missing", Depth::Glance, CORE_TEXT("core", "Last quorum leader has no quorum-state"),
-              CORE_TEXT("core", "The other voters may still know this node as their leader. If it hears that before "
-                                "they have elected another, it ends with an IllegalStateException."),
+              .fix = {.how = CORE_TEXT("core", "If partitions have no leader, restart broker {node} once.")}}},
+    {.info = {"kraft-quorum-state-missing", Depth::Glance,
+              CORE_TEXT("core", "Last quorum leader lost its election state"),
+              CORE_TEXT("core", "The other voters may still regard this node as their leader. If the node learns this "
+                                "before they have elected a new leader, it exits with an IllegalStateException."),
               kNodeSection},
-     .facts = {{"node"}},
+     .facts = {{"node"}, {"epoch"}},
      .text = {.message = {CORE_TEXT(
                   "core", "Node {node} was the last leader of the metadata quorum, but has no quorum-state file.")},
-              .cause = CORE_TEXT("core", "The metadata log was restored from another node, or the file was removed."),
+              .cause = CORE_TEXT("core", "The disk was replaced, or the file was removed."),
               .effect = BrokerEffect::LeavesIt,
               .fix = {.how = kOtherVotersFirst},
               .consequence = {CORE_TEXT("core", "Node {node} can fail to start if it starts before the other voters.")},
-              .steps = {{.text = kOtherVotersFirst, .kind = StepSpec::Start}}}},
+              .steps = {{.text = kOtherVotersFirst,
+                         .command = "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status",
+                         .kind = StepSpec::Start}}},
+     .variants = {{.variant = "outdated",
+                   .message = {CORE_TEXT("core", "Node {node} was the last leader of the metadata quorum, but its "
+                                                 "quorum-state file is from the earlier epoch {epoch}.")},
+                   .cause = CORE_TEXT("core", "The log directory was restored from an old backup.")}}},
     {.info = {"kraft-voter-replaced", Depth::Glance, CORE_TEXT("core", "Controller is no longer a voter"),
-              CORE_TEXT("core", "A dynamic quorum identifies a voter by node ID and directory ID. With another "
-                                "directory ID the controller is only an observer."),
+              CORE_TEXT("core", "A dynamic quorum identifies a voter by node ID and directory ID. If its directory ID "
+                                "changes, the controller is only an observer."),
               kNodeSection},
      .facts = {{"node"}, {"directoryId", FactKind::Name}, {"voterDirectoryId", FactKind::Name}},
      .text =
          {.message = {CORE_TEXT("core", "Voter {node} has directory ID {voterDirectoryId} in the quorum, but "
                                         "meta.properties has {directoryId}.")},
-          .cause = CORE_TEXT("core", "The disk was replaced or formatted again."),
+          .cause = CORE_TEXT("core", "The disk was replaced or reformatted."),
           .effect = BrokerEffect::LeavesIt,
           .inService = CORE_TEXT("core", "The controller runs as an observer, so the quorum has one vote fewer."),
           .fix =
@@ -410,11 +444,11 @@ const CheckRow kStartupRows[] = {
                      "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT remove-controller --controller-id {node} "
                      "--controller-directory-id={voterDirectoryId}",
                      "", StepSpec::OnCluster},
-                    {CORE_TEXT("core", "On that controller, add it again with its own settings."),
+                    {CORE_TEXT("core", "On that controller, use its own settings to add it back to the quorum."),
                      "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT --command-config SERVER_PROPERTIES "
                      "add-controller",
                      "", StepSpec::OnCluster},
-                    {CORE_TEXT("core", "Confirm that it is listed under CurrentVoters."),
+                    {CORE_TEXT("core", "Confirm that the controller is listed under CurrentVoters."),
                      "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT describe --status", "",
                      StepSpec::OnCluster}}},
      .variants = {{.variant = "no-majority",
@@ -438,79 +472,93 @@ const CheckRow kStartupRows[] = {
               .effect = BrokerEffect::LeavesIt,
               .inService = CORE_TEXT("core", "The controller rejects a higher metadata.version."),
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Upgrade broker {node}. If it is gone for good, unregister it.")},
-              .consequence = {CORE_TEXT("core", "Node {node} blocks raising metadata.version to {newestLevel}.")},
-              .steps = {{CORE_TEXT("core", "Upgrade broker {node}. If it is gone for good, unregister it."),
+                      CORE_TEXT("core", "Upgrade broker {node}. If it was permanently removed, unregister it.")},
+              .consequence = {CORE_TEXT("core",
+                                        "Node {node} prevents metadata.version from being raised to {newestLevel}.")},
+              .steps = {{CORE_TEXT("core", "Upgrade broker {node}. If it was permanently removed, unregister it."),
                          "kafka-cluster.sh unregister --bootstrap-server HOST:PORT --id {node}"},
                         kCheckStep}},
-     .variants = {{.variant = "controller",
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT(
-                               "core",
-                               "Start controller {node} with the new Kafka version, so that it registers again.")}},
-                  {.variant = "former-controller",
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "Upgrade controller {node}. If it is gone for good, unregister it.")},
-                   .steps = {{CORE_TEXT("core", "Upgrade controller {node}. If it is gone for good, unregister it."),
-                              "kafka-cluster.sh unregister-controller --bootstrap-server HOST:PORT --id {node}"},
-                             kCheckStep}}}},
+     .variants =
+         {{.variant = "controller",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "Start controller {node} with the new Kafka version, so that it registers again.")}},
+          {.variant = "former-controller",
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "Upgrade controller {node}. If it was permanently removed, unregister it.")},
+           .steps = {{CORE_TEXT("core", "Upgrade controller {node}. If it was permanently removed, unregister it."),
+                      "kafka-cluster.sh unregister-controller --bootstrap-server HOST:PORT --id {node}"},
+                     kCheckStep}}}},
     {.info = {"meta-invalid", Depth::Glance, CORE_TEXT("core", "Invalid meta.properties"),
-              CORE_TEXT("core", "A KRaft node validates meta.properties of all its log dirs before it loads any log. "
-                                "An invalid file stops it or takes that log dir offline."),
+              CORE_TEXT("core", "A KRaft node validates meta.properties in all its log directories before it loads any "
+                                "log. An invalid file stops the node or takes that log directory offline."),
               kNodeSection},
      .traits = Trait::DecidedByPrediction,
-     .text = {.message = {CORE_TEXT("core", "This Kafka version rejects meta.properties of the log dir.")},
+     .text = {.message = {CORE_TEXT("core", "This Kafka version rejects the log directory's meta.properties.")},
               .cause = CORE_TEXT("core", "The file is corrupt, was edited, or is from another Kafka version."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Correct or restore the file. Never reformat a log dir that contains data.")}},
-     .variants = {{.variant = "empty",
-                   .message = {kBlankMeta},
-                   .cause = CORE_TEXT("core", "A full disk or a power failure while the file was written."),
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core", "In ZooKeeper mode, set broker.id to the broker's old ID and delete the "
-                                             "file. In KRaft mode, write version=1, node.id and the cluster.id of "
-                                             "another node into it. Never reformat a log dir that contains data.")}},
-                  {.variant = "rewritten",
-                   .effect = BrokerEffect::Repairs,
-                   .inService = CORE_TEXT("core", "In ZooKeeper mode the broker rewrites the file at startup."),
-                   .fix = {.how = CORE_TEXT("core", "Make sure that broker.id is set to the broker's old ID. With a "
-                                                    "newly generated ID it would not serve these partitions.")}}}},
-    {.info = {"dir-left-behind", Depth::Glance, CORE_TEXT("core", "Log dir of an earlier setup"),
-              CORE_TEXT("core", "A broker reads only the directories in log.dirs. When that setting changes, it starts "
-                                "empty, and its earlier data stays on the disk unused."),
+                      CORE_TEXT("core",
+                                "Correct or restore the file. Never reformat a log directory that contains data.")}},
+     .variants =
+         {{.variant = "empty",
+           .message = {kBlankMeta},
+           .cause = CORE_TEXT("core", "A full disk or a power failure while the file was being written."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core",
+                             "In KRaft mode, write version=1, this node's node.id and the cluster.id that the other "
+                             "nodes have into the file. In ZooKeeper mode, set broker.id to the broker's old ID and "
+                             "delete the file. An ID above 1000 also needs broker.id.generation.enable=false. Never "
+                             "reformat a log directory that contains data.")}},
+          {.variant = "rewritten",
+           .effect = BrokerEffect::Repairs,
+           .inService = CORE_TEXT("core", "In ZooKeeper mode the broker rewrites the file at startup."),
+           .fix = {.how = CORE_TEXT("core", "Make sure that broker.id is set to the broker's old ID. With a newly "
+                                            "generated ID, the broker would not serve these partitions. An ID above "
+                                            "1000 also needs broker.id.generation.enable=false.")}}}},
+    {.info = {"dir-left-behind", Depth::Glance, CORE_TEXT("core", "Log directory of an earlier setup"),
+              CORE_TEXT("core", "A broker reads only the directories in log.dirs. When that setting changes, the "
+                                "broker starts with no data, and its earlier data stays on the disk unused."),
               kNodeSection},
      .facts = {{"earlier", FactKind::Name},
+               {"settings", FactKind::Words},
                {"current", FactKind::Name, CORE_TEXT("core", "Newer log dir")},
                {"partitions", FactKind::Count, CORE_TEXT("core", "Partitions")}},
      .text = {.message = {CORE_TEXT("core", "{earlier} and {current} have the same node ID, but different metadata "
                                             "logs. The one in {current} is newer.")},
               .cause = CORE_TEXT("core", "The cluster was set up again in other directories."),
               .inService = CORE_TEXT("core", "A broker that uses {current} does not read these files."),
-              .fix = {.how = CORE_TEXT("core", "Never list both in log.dirs, and do not copy topic IDs between them.")},
+              .fix = {.how = CORE_TEXT(
+                          "core", "Never list both directories in log.dirs, and do not copy topic IDs between them.")},
               .consequence = {CORE_TEXT("core", "{earlier} is probably left over from an earlier cluster.")},
-              .confirm = {CORE_TEXT("core", "Confirm that log.dirs of the broker names {current}.")}},
+              .confirm = {CORE_TEXT("core", "Confirm that the broker's log.dirs lists {current}.")}},
      .variants = {{.variant = "container",
                    .message = {CORE_TEXT("core", "{earlier} and {current} are named after two containers, and "
                                                  "{current} was written later.")},
                    .cause = CORE_TEXT("core", "log.dirs contains the host name, which changes with each container."),
-                   .fix = {.how = CORE_TEXT("core", "Set log.dirs (KAFKA_LOG_DIRS) and the broker's ID to fixed "
-                                                    "values: those of the directory whose records you need. Never "
-                                                    "list both, and keep the other as a backup.")},
-                   .consequence = {CORE_TEXT_N("core", "A new container started with an empty log dir, and left the "
-                                                       "records of %n partitions behind in {earlier}."),
-                                   "A new container started with an empty log dir, and left the records of %n "
-                                   "partition behind in {earlier}."}}}},
+                   .fix = {.how = CORE_TEXT("core", "Set log.dirs (KAFKA_LOG_DIRS) and the broker's ID to fixed values "
+                                                    "that match the directory whose records you need. Keep the other "
+                                                    "directory as a backup, and never list both.")},
+                   .consequence = {CORE_TEXT_N("core", "A new container started with an empty log directory, and left "
+                                                       "the records of %n partitions behind in {earlier}."),
+                                   "A new container started with an empty log directory, and left the records of %n "
+                                   "partition behind in {earlier}."}},
+                  {.variant = "container-with-id",
+                   .fix = {.how = CORE_TEXT("core",
+                                            "To serve these records again, stop the broker, point log.dirs "
+                                            "(KAFKA_LOG_DIRS) to {earlier} only, and set {settings}. Move {current}, "
+                                            "which holds the records written since then, to a backup location.")}}}},
     {.info = {"dir-unknown-to-version", Depth::Glance, CORE_TEXT("core", "Directory from a newer Kafka version"),
-              CORE_TEXT("core",
-                        "Kafka knows -delete directories since 0.10.2, -future since 1.1, remote-log-index-cache since "
-                        "3.5 and -stray since 3.6.1. Older versions fail to start on them."),
+              CORE_TEXT(
+                  "core",
+                  "Kafka has supported -delete directories since 0.10.2, -future since 1.1, remote-log-index-cache "
+                  "since 3.5 and -stray since 3.6.1. Older versions fail to start if they find one."),
               kNodeSection},
      .text = {.message = {CORE_TEXT("core", "{file} was created by a newer Kafka version.")},
               .cause = CORE_TEXT("core", "Kafka was downgraded."),
               .effect = BrokerEffect::WillNotStart,
               .fix = {RepairVerb::Propose, false,
-                      CORE_TEXT("core", "Move the directory out of the log dir before the downgrade.")}}},
+                      CORE_TEXT("core", "Move the directory out of the log directory before the downgrade.")}}},
 };
 
 } // namespace

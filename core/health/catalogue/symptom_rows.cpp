@@ -28,18 +28,20 @@ const CheckRow kSymptomRows[] = {
      .text = {.message = {CORE_TEXT("core", "Group {group} has committed offset {committedOffset} of {dir} again and "
                                             "again for {time}, with a lag of {lag}.")},
               .fix = {.how = CORE_TEXT(
-                          "core", "Look in the consumer's log for a record that it retries, or a paused partition.")}},
+                          "core",
+                          "Check the consumer's log for a record that it keeps retrying, or for a paused partition.")}},
      .variants =
          {{.variant = "transaction",
            .message = {CORE_TEXT("core",
                                  "Group {group} is at offset {committedOffset} of {dir}, where a transaction has been "
                                  "open for {time}. read_committed consumers wait there, with a lag of {lag}.")},
-           .fix = {.how = CORE_TEXT(
-                       "core", "If that is too long, find its producer with seglens txns and let it commit sooner.")}},
+           .fix = {.how = CORE_TEXT("core", "If that wait is too long, find the transaction's producer with seglens "
+                                            "txns and make it commit sooner.")}},
           {.variant = "large",
            .message = {CORE_TEXT(
-               "core", "Group {group} is at offset {committedOffset} of {dir}, with a lag of {lag}. The batch there "
-                       "has {bytes}, far more than the others, which may exceed the fetch size of an old client.")},
+               "core",
+               "Group {group} is at offset {committedOffset} of {dir}, with a lag of {lag}. The batch at that offset "
+               "is {bytes}, far larger than the others, and may exceed the fetch size of an old client.")},
            .fix = {.how = CORE_TEXT(
                        "core",
                        "Raise max.partition.fetch.bytes or fetch.message.max.bytes in the consumer above that size.")}},
@@ -47,18 +49,17 @@ const CheckRow kSymptomRows[] = {
            .message = {CORE_TEXT(
                "core", "Group {group} has been at offset {committedOffset} of {dir} for {time}, with a lag of {lag}. "
                        "Log compaction removed that offset, and some clients get stuck at such a gap.")},
-           .fix = {.how = CORE_TEXT("core", "Update its client library, or stop the group and reset it to offset "
-                                            "{offset}, which skips no record.")}},
+           .fix = {.how = CORE_TEXT("core", "Update the group's client library, or stop the group and reset it to "
+                                            "offset {offset}. That reset skips no records.")}},
           {.variant = "rebalances",
            .message = {CORE_TEXT(
                "core", "Group {group} has rebalanced {rebalances} times in {time} without getting past offset "
                        "{committedOffset} of {dir}, so it reads the same records again. Its lag is {lag}.")},
-           .fix = {.how = CORE_TEXT(
-                       "core",
-                       "Unless its consumers crash there, lower max.poll.records or raise max.poll.interval.ms.")}}}},
+           .fix = {.how = CORE_TEXT("core", "Unless its consumers crash at that offset, lower max.poll.records or "
+                                            "raise max.poll.interval.ms.")}}}},
     {.info = {"group-went-back", Depth::Walk, CORE_TEXT("core", "Committed offset went back"),
-              CORE_TEXT("core", "The coordinator accepts any offset from a member of the group, also one below the "
-                                "last. The records in between are then processed again."),
+              CORE_TEXT("core", "The coordinator accepts any offset from a group member, even one below the last "
+                                "committed offset. The records in between are then processed again."),
               kSymptomSection},
      .traits = Trait::Symptom,
      .facts = {kSymptomGroup,
@@ -67,14 +68,13 @@ const CheckRow kSymptomRows[] = {
                {"committedAt", FactKind::Time, CORE_TEXT("core", "Committed at")}},
      .text = {.message = {CORE_TEXT("core", "Group {group} went back from offset {offset} to {committedOffset} of "
                                             "{dir} at {committedAt}, so it reads those records again.")},
-              .fix = {.how = CORE_TEXT("core", "Look in its consumers' logs at that time for a seek, an offset reset, "
-                                               "or a late commit after a rebalance.")}},
+              .fix = {.how = CORE_TEXT("core", "Check the consumers' logs around that time for a seek, an offset "
+                                               "reset, or a late commit after a rebalance.")}},
      .variants = {{.variant = "from-outside",
-                   .message = {CORE_TEXT("core",
-                                         "Group {group} was set back from offset {offset} to {committedOffset} of "
-                                         "{dir} at {committedAt}, while it had no members.")},
-                   .fix = {.how = CORE_TEXT("core", "If nobody reset it, look for a tool or a consumer with assign() "
-                                                    "that uses the same group.id.")}}}},
+                   .message = {CORE_TEXT("core", "Group {group} was rewound from offset {offset} to {committedOffset} "
+                                                 "of {dir} at {committedAt}, while it had no members.")},
+                   .fix = {.how = CORE_TEXT("core", "If nobody reset the group, look for a tool or a consumer with "
+                                                    "assign() that uses the same group.id.")}}}},
     {.info = {"group-lag", Depth::Walk, CORE_TEXT("core", "Largest lag of a group"),
               CORE_TEXT("core", "The lag is the distance from the committed offset of a group to the end of the "
                                 "partition. It matters if it keeps growing."),
@@ -86,19 +86,19 @@ const CheckRow kSymptomRows[] = {
                {"committedAt", FactKind::Time, CORE_TEXT("core", "Committed at")}},
      .text = {.message = {CORE_TEXT("core", "Group {group} has the largest lag: {lag} on {dir}. It reached offset "
                                             "{committedOffset} at {committedAt}.")},
-              .fix = {.how = CORE_TEXT("core",
-                                       "If it grows, read the consumer's log. seglens groups lists all offsets.")}},
+              .fix = {.how = CORE_TEXT(
+                          "core", "If the lag grows, check the consumer's log. seglens groups lists all offsets.")}},
      .variants = {{.variant = "stopped",
                    .message = {CORE_TEXT("core",
                                          "Group {group} has the largest lag: {lag} on {dir}. It has no running "
                                          "consumer, and reached offset {committedOffset} at {committedAt}.")}}}},
     {.info = {"group-idle-members", Depth::Walk, CORE_TEXT("core", "More consumers than partitions"),
               CORE_TEXT("core",
-                        "Within a group, each partition is read by one consumer. Further consumers only stand by."),
+                        "Within a group, each partition is read by one consumer. Any additional consumers stay idle."),
               kSymptomSection},
      .facts = {kSymptomGroup, {"members", FactKind::Count}, {"topic", FactKind::Name}, {"partitions", FactKind::Count}},
      .text = {.message = {CORE_TEXT("core", "Group {group} has {members} consumers, but the partition count of {topic} "
-                                            "is {partitions}, so some of them get no records.")},
+                                            "is {partitions}, so some consumers get no records.")},
               .fix = {.how = CORE_TEXT("core", "Add partitions to share the work. If each consumer needs all records, "
                                                "give each its own group.id.")}}},
     {.info = {"group-lag-is-markers", Depth::Walk, CORE_TEXT("core", "Lag without unread records"),
@@ -106,43 +106,45 @@ const CheckRow kSymptomRows[] = {
                                 "commits the offset after its last record therefore always shows a lag."),
               kSymptomSection},
      .facts = {kSymptomGroup, kSymptomCommitted, {"lag", FactKind::Count}},
-     .text = {.message = {CORE_TEXT("core", "Group {group} shows a lag of {lag} on {dir}, but it has read every "
-                                            "record. Only transaction markers follow its offset {committedOffset}.")},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Group {group} shows a lag of {lag} on {dir}, but it has read every record. Only "
+                                    "transaction markers follow its committed offset, {committedOffset}.")},
               .fix = {.how = CORE_TEXT(
                           "core",
-                          "Allow for this in lag alerts, or let the application commit the consumer's position().")}}},
+                          "Allow for this in lag alerts, or have the application commit the consumer's position().")}}},
     {.info =
          {"group-behind-cleaner", Depth::Walk, CORE_TEXT("core", "Log compaction overtook a group"),
           CORE_TEXT(
               "core",
-              "The log cleaner does not wait for consumers. One that is behind gets only the last record of each key."),
+              "The log cleaner does not wait for consumers. A lagging consumer gets only the last record of each key."),
           kSymptomSection},
      .traits = Trait::Symptom,
      .facts = {kSymptomGroup, kSymptomCommitted, kSymptomOffset, {"removed", FactKind::Count}},
      .text = {.message = {CORE_TEXT("core",
                                     "Group {group} probably missed records of {dir}. Log compaction removed {removed} "
                                     "records between its committed offset {committedOffset} and offset {offset}.")},
-              .fix = {.how = CORE_TEXT("core", "If it needs every record, raise min.compaction.lag.ms above its "
-                                               "longest delay, or use a topic that is not compacted.")}}},
+              .fix = {.how = CORE_TEXT("core", "If the group needs every record, raise min.compaction.lag.ms above the "
+                                               "group's longest delay, or use a topic that is not compacted.")}}},
     {.info = {"partition-skew", Depth::Walk, CORE_TEXT("core", "One partition gets most records"),
-              CORE_TEXT("core", "A producer chooses the partition by the key, unless the application names one. Few "
-                                "keys therefore fill few partitions, and keep few consumers busy."),
+              CORE_TEXT("core", "A producer chooses the partition by the key, unless the application specifies a "
+                                "partition. With few distinct keys, only a few partitions and consumers get records."),
               kSymptomSection},
      .facts = {{"percent"}, {"partitions", FactKind::Count}, {"keyPercent"}},
-     .text = {.message = {CORE_TEXT("core", "{dir} got {percent}% of the records in the {partitions} partitions of its "
-                                            "topic here, and {keyPercent}% of a sample have the same key.")},
+     .text = {.message = {CORE_TEXT("core",
+                                    "{dir} received {percent}% of the records in the topic's {partitions} partitions "
+                                    "found here. In a sample, {keyPercent}% of the records have the same key.")},
               .fix =
                   {.how = CORE_TEXT(
                        "core",
-                       "Use keys that vary more, or none if the order does not matter. More partitions do not help.")}},
+                       "Use more varied keys, or no key if order does not matter. Adding partitions will not help.")}},
      .variants = {{.variant = "chosen",
-                   .message = {CORE_TEXT("core", "{dir} got {percent}% of the records in the {partitions} partitions "
-                                                 "of its topic here, although no single key causes that.")},
+                   .message = {CORE_TEXT("core", "{dir} received {percent}% of the records in the topic's {partitions} "
+                                                 "partitions found here. The skew is not caused by a single key.")},
                    .fix = {.how = CORE_TEXT("core", "Unless the other partitions are newer, check the producer's "
-                                                    "partitioner and whether it names a partition.")}}}},
+                                                    "partitioner and whether the producer specifies a partition.")}}}},
     {.info = {"retention-size-exceeded", Depth::Walk, CORE_TEXT("core", "Partition far above retention.bytes"),
-              CORE_TEXT("core", "retention.bytes deletes a segment only if the rest of the partition still reaches the "
-                                "limit. It applies only if cleanup.policy includes delete."),
+              CORE_TEXT("core", "retention.bytes deletes a segment only if the rest of the partition would still be at "
+                                "or above the limit. The setting applies only if cleanup.policy includes delete."),
               kSymptomSection},
      .traits = Trait::Symptom | Trait::DependsOnSettings,
      .facts = {{"bytes", FactKind::Size, CORE_TEXT("core", "Log size")},
@@ -155,13 +157,13 @@ const CheckRow kSymptomRows[] = {
                kSymptomOffset},
      .text = {.message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. Retention "
                                             "deletes only whole segments, and segment.bytes is {segmentBytes}.")},
-              .fix = {.how = CORE_TEXT("core", "Set segment.bytes of the topic well below retention.bytes.")}},
+              .fix = {.how = CORE_TEXT("core", "Set the topic's segment.bytes well below retention.bytes.")}},
      .variants =
          {
              {.variant = "per-partition",
               .message = {CORE_TEXT("core",
-                                    "Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. That "
-                                    "limit applies to each of its {partitions} partitions, plus a segment of "
+                                    "Topic {topic} holds {topicBytes} here although retention.bytes is {limit}. Each "
+                                    "of its {partitions} partitions can hold that much plus a segment of "
                                     "{segmentBytes}, so the topic can reach {most}. The largest partition is {dir}.")},
               .fix = {.how = CORE_TEXT("core", "Set retention.bytes to the size that you want for the topic, divided "
                                                "by its number of partitions. Set segment.bytes well below that.")}},
@@ -171,29 +173,29 @@ const CheckRow kSymptomRows[] = {
               .fix =
                   {.how =
                        CORE_TEXT("core",
-                                 "Find the follower that does not fetch. Producers with acks=1 do not wait for it.")}},
+                                 "Find the follower that is not fetching. Producers with acks=1 do not wait for it.")}},
              {.variant = "compacted",
               .message = {CORE_TEXT("core", "{dir} holds {bytes} although retention.bytes is {limit}. That limit "
                                             "does not apply with cleanup.policy=compact, which keeps every key.")},
-              .fix = {.how = CORE_TEXT("core", "Delete old keys with tombstones. Only if their last values may be "
-                                               "lost, set cleanup.policy=compact,delete.")}}}},
+              .fix = {.how = CORE_TEXT("core", "Delete old keys with tombstones. Set cleanup.policy=compact,delete "
+                                               "only if you can afford to lose their last values.")}}}},
     {.info = {"deleted-keys-stay", Depth::Walk, CORE_TEXT("core", "Deleted keys stay in a compacted topic"),
-              CORE_TEXT("core", "Only a null value deletes a key. The log cleaner never touches the active segment, "
-                                "and it removes a tombstone only in a later pass than the key's values."),
+              CORE_TEXT("core", "Only a null value deletes a key. The log cleaner never touches the active segment. It "
+                                "removes the key's values first, and the tombstone only in a later pass."),
               kSymptomSection},
      .traits = Trait::Symptom | Trait::DependsOnSettings,
      .facts = {kSymptomRecords, kSymptomOffset, {"time", FactKind::Duration}, {"limit", FactKind::Duration}},
      .text = {.message = {CORE_TEXT(
                   "core", "The tombstone at offset {offset} of {dir} is {time} old, although delete.retention.ms is "
                           "{limit}. It is removed only after its segment has rolled and been compacted twice.")},
-              .fix = {.how = CORE_TEXT("core", "Lower segment.ms and keep writing: an idle partition does not roll, "
-                                               "and before Kafka 3.1 is not cleaned again.")}},
+              .fix = {.how = CORE_TEXT("core", "Lower segment.ms and keep producing records. An idle partition does "
+                                               "not roll, and versions before Kafka 3.1 do not compact it again.")}},
      .variants = {{.variant = "not-null",
                    .message = {CORE_TEXT(
                        "core", "{dir} has no tombstones, so log compaction keeps all its keys. It does have {records} "
                                "values that are empty or the text \"null\", the first at offset {offset}.")},
-                   .fix = {.how = CORE_TEXT("core", "If those are meant to delete their keys, make the producer or its "
-                                                    "serializer send a real null value.")}}}},
+                   .fix = {.how = CORE_TEXT("core", "If those values are meant to delete their keys, make the producer "
+                                                    "or its serializer send a real null value.")}}}},
 };
 
 } // namespace

@@ -30,7 +30,7 @@ constexpr const char* kTidxUsesFileTime = CORE_TEXT(
     "core",
     "Retention and timestamp lookups use the modification time of the .log file as the segment's largest timestamp.");
 constexpr const char* kTidxRace = CORE_TEXT(
-    "core", "A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or mixed files from two replicas.");
+    "core", "A race condition fixed in Kafka 4.0.1 and 4.1.0 (KAFKA-19407), or a mix of files from two replicas.");
 constexpr Sentence kTidxZeros = {CORE_TEXT("core", "The time index of segment {segment} ends in zeros, which the "
                                                    "broker reads as 1970. Timestamp lookups can skip the segment.")};
 
@@ -71,9 +71,10 @@ constexpr FindingText kTidxNoTimestamps = {
 
 const CheckRow kTimeIndexRows[] = {
     {.info = {"tidx-missing", Depth::Walk, CORE_TEXT("core", "Missing time index"),
-              CORE_TEXT("core",
-                        "Outside log recovery the broker replaces a missing .timeindex with an empty file. Retention "
-                        "then uses the modification time of the .log file, which copying can change."),
+              CORE_TEXT(
+                  "core",
+                  "Unless it runs log recovery, the broker replaces a missing .timeindex with an empty file. Retention "
+                  "then uses the modification time of the .log file, which can change when the file is copied."),
               kTimeIndexSection},
      .traits = Trait::MissingIndex,
      .facts = {kTidxMaxTimestamp, kTidxLogModified, kTidxRetention},
@@ -245,23 +246,24 @@ const CheckRow kTimeIndexRows[] = {
                                 "it. If the log disagrees, timestamp lookups can return wrong offsets."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, {"logTimestamp", FactKind::Time}},
-     .text =
-         {.message = {CORE_TEXT_N("core",
-                                  "Time index mismatch: entry {entry} has {entryTimestamp} for offset {entryOffset}, "
-                                  "but the largest timestamp up to there is {logTimestamp}. %n entries are affected."),
-                      "Time index mismatch: entry {entry} has {entryTimestamp} for offset {entryOffset}, but the "
-                      "largest timestamp up to there is {logTimestamp}."},
-          .cause = CORE_TEXT("core", "A stale index from another version of the segment, or an edited log."),
-          .effect = BrokerEffect::DoesNotNotice,
-          .inService = kTidxTrusted,
-          .fix = kTidxRebuild}},
+     .text = {.message =
+                  {CORE_TEXT_N(
+                       "core",
+                       "Time index mismatch: entry {entry} has timestamp {entryTimestamp} for offset {entryOffset}, "
+                       "but the largest timestamp up to that point is {logTimestamp}. %n entries are affected."),
+                   "Time index mismatch: entry {entry} has timestamp {entryTimestamp} for offset {entryOffset}, but "
+                   "the largest timestamp up to that point is {logTimestamp}."},
+              .cause = CORE_TEXT("core", "A stale index from another version of the segment, or an edited log."),
+              .effect = BrokerEffect::DoesNotNotice,
+              .inService = kTidxTrusted,
+              .fix = kTidxRebuild}},
     {.info = {"tidx-last-too-low", Depth::Walk, CORE_TEXT("core", "Time index ends too early"),
               CORE_TEXT("core", "Time-based retention uses a rolled segment's last time index entry. If that is older "
                                 "than the newest record, the segment can be deleted too early."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
-     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too early: at {entryTimestamp}, "
-                                            "but the largest record timestamp is {maxTimestamp}.")},
+     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too early. It ends at "
+                                            "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
               .cause = CORE_TEXT("core", "The last entry was lost in a crash, or the index is older than the log."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kTidxTrusted,
@@ -272,8 +274,8 @@ const CheckRow kTimeIndexRows[] = {
                                 "every record, this and all later segments can be kept too long."),
               kTimeIndexSection},
      .facts = {kTidxEntry, kTidxEntryTimestamp, kTidxEntryOffset, kTidxMaxTimestamp},
-     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too late: at {entryTimestamp}, "
-                                            "but the largest record timestamp is {maxTimestamp}.")},
+     .text = {.message = {CORE_TEXT("core", "The time index of segment {segment} ends too late. It ends at "
+                                            "{entryTimestamp}, but the largest record timestamp is {maxTimestamp}.")},
               .cause = CORE_TEXT("core", "The log was truncated without its index, or the index is corrupt."),
               .effect = BrokerEffect::LeavesIt,
               .fix = kTidxRebuild},

@@ -10,7 +10,7 @@ constexpr FactSpec kAgeLargest{"maxTimestamp", FactKind::Time, CORE_TEXT("core",
 constexpr FactSpec kAgeValue{"maxTimestampValue", FactKind::Number, CORE_TEXT("core", "Raw timestamp")};
 constexpr FactSpec kAgeOffset{"offset", FactKind::LogOffset, CORE_TEXT("core", "Offset of that record")};
 constexpr FactSpec kAgeProducer{"producerId", FactKind::Number, CORE_TEXT("core", "Producer ID")};
-constexpr FactSpec kAgeExpiry{"deletableFrom", FactKind::Time, CORE_TEXT("core", "Eligible for deletion from")};
+constexpr FactSpec kAgeExpiry{"deletableFrom", FactKind::Time, CORE_TEXT("core", "Earliest deletion time")};
 constexpr FactSpec kAgeNow{"now", FactKind::Time, CORE_TEXT("core", "Reference time")};
 constexpr FactSpec kAgeRetention{"retention", FactKind::Duration};
 constexpr FactSpec kAgeIntended{"intended", FactKind::Time};
@@ -48,20 +48,20 @@ const CheckRow kTimestampRows[] = {
                kAgeRetention,
                kAgeIntended,
                {"year", FactKind::Number}},
-     .text =
-         {.message = {CORE_TEXT("core", "Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
-          .cause = CORE_TEXT("core", "A producer has a wrong clock. Kafka before 4.0 accepts this by default."),
-          .effect = BrokerEffect::LeavesIt,
-          .inService =
-              CORE_TEXT("core", "Time-based retention does not apply to this partition, but segments can roll early."),
-          .fix = {RepairVerb::Propose, false,
-                  CORE_TEXT(
-                      "core",
-                      "Correct the producer, or set message.timestamp.type=LogAppendTime on the topic. To free space, "
-                      "set retention.bytes temporarily, or run kafka-delete-records past the last such record."),
-                  CORE_TEXT("core", "The deleted records.")},
-          .consequence = {CORE_TEXT("core",
-                                    "Retention can keep segment {segment} of {dir} and all later ones too long.")}},
+     .text = {.message = {CORE_TEXT("core",
+                                    "Future timestamp in segment {segment} at offset {offset}: {maxTimestamp}.")},
+              .cause = CORE_TEXT("core",
+                                 "A producer's clock is wrong. Kafka before 4.0 accepts such timestamps by default."),
+              .effect = BrokerEffect::LeavesIt,
+              .inService = CORE_TEXT(
+                  "core", "Time-based retention does not apply to this partition, but segments can roll early."),
+              .fix = {RepairVerb::Propose, false,
+                      CORE_TEXT("core", "Correct the producer, or set message.timestamp.type=LogAppendTime on the "
+                                        "topic. To free space, set retention.bytes temporarily, or run "
+                                        "kafka-delete-records with an offset past the last such record."),
+                      CORE_TEXT("core", "The deleted records.")},
+              .consequence = {CORE_TEXT("core",
+                                        "Retention can keep segment {segment} of {dir} and all later ones too long.")}},
      .variants = {{.variant = "microseconds",
                    .message = {CORE_TEXT(
                        "core", "Future timestamp (year {year}) in segment {segment} at offset {offset}: "
@@ -104,7 +104,7 @@ const CheckRow kTimestampRows[] = {
                {"size", FactKind::Size},
                {"segmentBytes", FactKind::Size}},
      .text = {.message = {CORE_TEXT_N("core",
-                                      "%n segments are past the retention time, starting with segment {segment}. Its "
+                                      "%n segments are past the retention time. The first is segment {segment}, whose "
                                       "newest record (offset {offset}) has timestamp {maxTimestamp}."),
                           "Segment {segment} is past the retention time. Its newest record (offset {offset}) has "
                           "timestamp {maxTimestamp}."},
@@ -113,54 +113,47 @@ const CheckRow kTimestampRows[] = {
               .fix = {RepairVerb::Propose, false,
                       CORE_TEXT("core", "To keep the records, increase retention.ms before starting the broker.")},
               .consequence = {CORE_TEXT("core", "Retention will delete segment {segment} of {dir}.")}},
-     .variants = {kAgeLoss,
-                  kAgeExpired,
-                  kAgeExpiredByDefault,
-                  kAgeExpiredUnlessCompacted,
-                  {.variant = "seconds",
-                   .message =
-                       {CORE_TEXT_N(
-                            "core",
-                            "Timestamps from 1970 in %n segments, starting with segment {segment}: {maxTimestampValue} "
-                            "at offset {offset} looks like seconds instead of milliseconds ({intended})."),
-                        "Timestamps from 1970 in segment {segment}: {maxTimestampValue} at offset {offset} looks like "
-                        "seconds instead of milliseconds ({intended})."},
-                   .cause = kAgeWrongUnit},
-                  {.variant = "blocked",
-                   .message = {CORE_TEXT_N("core",
-                                           "Segment {blocker} blocks the deletion of %n expired segments, starting "
+     .variants =
+         {kAgeLoss,
+          kAgeExpired,
+          kAgeExpiredByDefault,
+          kAgeExpiredUnlessCompacted,
+          {.variant = "seconds",
+           .message =
+               {CORE_TEXT_N(
+                    "core",
+                    "%n segments have timestamps from 1970, starting with segment {segment}: {maxTimestampValue} at "
+                    "offset {offset} looks like seconds instead of milliseconds ({intended})."),
+                "Segment {segment} has timestamps from 1970: {maxTimestampValue} at offset {offset} looks like seconds "
+                "instead of milliseconds ({intended})."},
+           .cause = kAgeWrongUnit},
+          {.variant = "blocked",
+           .message = {CORE_TEXT_N("core", "Segment {blocker} blocks the deletion of %n expired segments, starting "
                                            "with segment {segment} (largest timestamp {maxTimestamp})."),
-                               "Segment {blocker} blocks the deletion of expired segment {segment} (largest timestamp "
-                               "{maxTimestamp})."},
-                   .cause = CORE_TEXT("core", "An earlier segment has newer timestamps than the segments after it."),
-                   .inService =
-                       CORE_TEXT("core", "Retention deletes segments in offset order and stops at segment {blocker}, "
-                                         "which is dated {blockedByTimestamp}."),
-                   .fix = {RepairVerb::Propose, false,
-                           CORE_TEXT("core",
-                                     "To delete the records sooner, use kafka-delete-records or retention.bytes.")}},
-                  {.variant = "retained",
-                   .message = {CORE_TEXT("core",
-                                         "Normal: segment {segment} retains expired records from {oldestTimestamp}, "
+                       "Segment {blocker} blocks the deletion of expired segment {segment} (largest timestamp "
+                       "{maxTimestamp})."},
+           .cause = CORE_TEXT("core", "An earlier segment has newer timestamps than the segments after it."),
+           .inService = CORE_TEXT("core", "Retention deletes segments in offset order and stops at segment {blocker}, "
+                                          "which is dated {blockedByTimestamp}."),
+           .fix = {RepairVerb::Propose, false,
+                   CORE_TEXT("core", "To delete the records sooner, use kafka-delete-records or retention.bytes.")}},
+          {.variant = "retained",
+           .message = {CORE_TEXT("core", "Normal: segment {segment} retains expired records from {oldestTimestamp}, "
                                          "because its newest record (offset {offset}) has timestamp {maxTimestamp}.")},
-                   .cause = "",
-                   .effect = BrokerEffect::Normal,
-                   .inService =
-                       CORE_TEXT("core", "Retention deletes whole segments. With retention.ms = {retention}, this one "
-                                         "expires at {deletableFrom}.")},
-                  {.variant = "overdue",
-                   .title = CORE_TEXT("core", "Expired records stay"),
-                   .message = {CORE_TEXT("core",
-                                         "{dir} still has records from {oldestTimestamp}, although retention.ms is "
+           .cause = "",
+           .effect = BrokerEffect::Normal,
+           .inService = CORE_TEXT("core", "Retention deletes whole segments. With retention.ms = {retention}, this one "
+                                          "expires at {deletableFrom}.")},
+          {.variant = "overdue",
+           .title = CORE_TEXT("core", "Expired records are not deleted"),
+           .message = {CORE_TEXT("core", "{dir} still has records from {oldestTimestamp}, although retention.ms is "
                                          "{retention}. A segment is deleted only when its newest record has expired.")},
-                   .cause = "",
-                   .fix = {.how = CORE_TEXT(
-                               "core",
-                               "Set segment.ms of the topic to about its retention.ms, so that segments roll sooner.")},
-                   .traits = Trait::Symptom},
-                  {.variant = "active",
-                   .inService = CORE_TEXT("core",
-                                          "Retention deletes whole segments. This active segment holds {size}, and "
+           .cause = "",
+           .fix = {.how = CORE_TEXT(
+                       "core", "Set the topic's segment.ms close to its retention.ms, so that segments roll sooner.")},
+           .traits = Trait::Symptom},
+          {.variant = "active",
+           .inService = CORE_TEXT("core", "Retention deletes whole segments. This active segment holds {size}, and "
                                           "rolls at {segmentBytes} (segment.bytes) or after segment.ms.")}}},
     {.info = {"ts-missing", Depth::Walk, CORE_TEXT("core", "Records without timestamps"),
               CORE_TEXT("core", "No record in the segment has a timestamp, so time-based retention uses the "

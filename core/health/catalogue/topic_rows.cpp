@@ -9,7 +9,7 @@ namespace core {
 namespace {
 
 constexpr const char* kMismatchCause =
-    CORE_TEXT("core", "The producer wrote the value with one schema, but gave the ID of another.");
+    CORE_TEXT("core", "The producer serialized the value with one schema but wrote the ID of a different schema.");
 constexpr const char* kTopicSection = "internal topics 4";
 
 constexpr FactSpec kTopicGroup = {"group", FactKind::Name, CORE_TEXT("core", "Group")};
@@ -31,12 +31,13 @@ constexpr FindingText kTopicToEarliest = {
     .variant = "to-earliest",
     .inService = CORE_TEXT("core", "Kafka Streams and Connect sinks then start again at the earliest offset.")};
 constexpr StepSpec kTopicConfirmOwner = {
-    CORE_TEXT("core", "Confirm that {owner} uses {topic}, and which settings apply to it."),
+    CORE_TEXT("core", "Confirm that {owner} uses {topic}, and check the topic's settings."),
     "kafka-configs.sh --bootstrap-server HOST:PORT --describe --all --entity-type topics --entity-name {topic}"};
 constexpr StepSpec kTopicVerifyGroup = {
     CORE_TEXT("core", "Once group {group} runs again, verify that its committed offsets advance.")};
-constexpr StepSpec kTopicVerifyOwner = {CORE_TEXT("core", "Verify that {owner} has all its state. A running process "
-                                                          "may hold the only copy, so export that before a restart.")};
+constexpr StepSpec kTopicVerifyOwner = {
+    CORE_TEXT("core", "Verify that {owner} has all its state. A running process may hold the only copy, so export the "
+                      "state before a restart.")};
 constexpr const char* kTopicAutoCreated =
     CORE_TEXT("core", "The topic was created automatically or by hand, not by its application.");
 constexpr FindingText kTopicDefaultRetention = {
@@ -68,7 +69,8 @@ const CheckRow kTopicRows[] = {
           {.variant = "recreated",
            .message = {CORE_TEXT("core", "Group {group} committed offset {committedOffset}, but {dir} ends at "
                                          "{logEnd}. The log was probably lost, or the topic was recreated.")},
-           .cause = CORE_TEXT("core", "The commit was made at {committedAt}, for an earlier log with this name."),
+           .cause =
+               CORE_TEXT("core", "The offset was committed at {committedAt} for an earlier log with the same name."),
            .fix = {.how = CORE_TEXT("core", "Stop group {group} and reset it to the earliest offset.")}},
           {.variant = "may-lag",
            .message = {CORE_TEXT(
@@ -84,8 +86,8 @@ const CheckRow kTopicRows[] = {
            .cause =
                CORE_TEXT("core", "The offset was set by hand or copied from another cluster, or records were lost.")}}},
     {.info = {"group-offset-below-start", Depth::Walk, CORE_TEXT("core", "Committed offset below the log start"),
-              CORE_TEXT("core", "Records were deleted before the group committed them. A fetch at its offset fails "
-                                "with OFFSET_OUT_OF_RANGE."),
+              CORE_TEXT("core", "Records were deleted before the group committed past them. A fetch at the committed "
+                                "offset fails with OFFSET_OUT_OF_RANGE."),
               kTopicSection},
      .lesson = 8,
      .facts = {kTopicGroup,
@@ -95,19 +97,21 @@ const CheckRow kTopicRows[] = {
                {"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
                {"lastMissed", FactKind::LogOffset}},
      .verify = kTopicVerifyGroup,
-     .text = {.message = {CORE_TEXT(
-                  "core", "Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Offsets "
-                          "{committedOffset} to {lastMissed} were probably deleted before it read them.")},
-              .cause = CORE_TEXT(
-                  "core", "Retention or a DeleteRecords request deleted records while the group was slow or stopped."),
-              .inService = kTopicResets,
-              .fix = {.how = CORE_TEXT("core", "If the running cluster shows the same offsets, stop the group and "
-                                               "reset it to the earliest offset. Consider a longer retention.")},
-              .consequence = {CORE_TEXT("core", "Group {group} missed offsets {committedOffset} to {lastMissed} of "
-                                                "{dir}, which are deleted.")}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core", "Group {group} committed offset {committedOffset}, but {dir} starts at {logStart}. Offsets "
+                      "{committedOffset} to {lastMissed} were probably deleted before it read them.")},
+          .cause = CORE_TEXT(
+              "core", "Retention or a DeleteRecords request deleted records while the group was slow or stopped."),
+          .inService = kTopicResets,
+          .fix = {.how = CORE_TEXT("core", "If the running cluster shows the same offsets, stop the group and "
+                                           "reset it to the earliest offset.")},
+          .consequence = {CORE_TEXT(
+              "core",
+              "Group {group} missed offsets {committedOffset} to {lastMissed} of {dir}, which have been deleted.")}},
      .variants = {kTopicToEarliest}},
     {.info = {"group-blocked", Depth::Walk, CORE_TEXT("core", "Group is stuck on corrupt data"),
-              CORE_TEXT("core", "A consumer fails on a corrupt batch and fetches the same offset again. That goes on "
+              CORE_TEXT("core", "A consumer fails on a corrupt batch and fetches the same offset again. This continues "
                                 "until the partition is repaired or the group is moved past the batch."),
               kTopicSection},
      .facts = {kTopicGroup,
@@ -145,8 +149,9 @@ const CheckRow kTopicRows[] = {
                   "core",
                   "The group was inactive for longer than offsets.retention.minutes, or its offsets were deleted."),
               .inService = kTopicResets,
-              .fix = {.how = CORE_TEXT("core", "To resume from there, reset the group to the expired offsets that "
-                                               "seglens groups lists. Increase offsets.retention.minutes.")},
+              .fix = {.how =
+                          CORE_TEXT("core", "To resume where the group stopped, reset the group to the expired offsets "
+                                            "that seglens groups lists. Increase offsets.retention.minutes.")},
               .consequence = {CORE_TEXT("core",
                                         "Group {group} lost its position in {partition} while it was inactive.")},
               .steps = {{CORE_TEXT("core", "Look up the group's current offsets."), "seglens groups {logDir}", "",
@@ -154,17 +159,17 @@ const CheckRow kTopicRows[] = {
                         {CORE_TEXT("core", "If the group should continue at offset {committedOffset} instead, stop it "
                                            "and reset it. Do the same for its other partitions."),
                          "{command}"},
-                        {CORE_TEXT("core", "Set offsets.retention.minutes on the brokers above the longest pause of a "
-                                           "group.")}}},
+                        {CORE_TEXT("core", "On the brokers, set offsets.retention.minutes to more than the longest "
+                                           "time that a group stays inactive.")}}},
      .variants =
          {kTopicToEarliest,
           {.variant = "started-over",
-           .inService = CORE_TEXT("core", "Without an offset, the consumers started where auto.offset.reset says."),
-           .consequence = {CORE_TEXT("core", "Group {group} lost its offsets and reads {partition} again: it went "
+           .inService = CORE_TEXT("core", "With no committed offset, the consumers fell back to auto.offset.reset."),
+           .consequence = {CORE_TEXT("core", "Group {group} lost its offsets and is rereading {partition}: it went "
                                              "back from offset {committedOffset} to {resumed} or below.")}}}},
     {.info = {"group-never-committed", Depth::Walk, CORE_TEXT("core", "Group without committed offsets"),
-              CORE_TEXT("core", "A group without offsets starts where auto.offset.reset says, every time. That is "
-                                "intended only if the application stores its position elsewhere."),
+              CORE_TEXT("core", "A group without committed offsets falls back to auto.offset.reset every time it "
+                                "starts. This is expected only if the application stores its position elsewhere."),
               kTopicSection},
      .facts = {kTopicGroup,
                {"generation", FactKind::Number, CORE_TEXT("core", "Generation")},
@@ -176,19 +181,19 @@ const CheckRow kTopicRows[] = {
               "core",
               "enable.auto.commit is false and the application does not commit, or it stops before its first commit."),
           .inService = kTopicResets,
-          .fix = {.how = CORE_TEXT("core", "Make the application commit its offsets, unless it stores them elsewhere. "
-                                           "Set auto.offset.reset=earliest to read the skipped records.")},
+          .fix = {.how = CORE_TEXT("core", "Unless the application stores its position elsewhere, make it commit its "
+                                           "offsets. To read the skipped records, set auto.offset.reset=earliest.")},
           .consequence = {CORE_TEXT("core", "Group {group} probably loses its position at every restart.")},
           .confirm = {CORE_TEXT("core", "Confirm that the application of group {group} does not store its offsets "
                                         "elsewhere, as Flink and Spark do.")}},
      .variants = {{.variant = "restarted",
-                   .message = {CORE_TEXT("core",
-                                         "Group {group} ran {stops} times and never committed an offset. Each time, it "
-                                         "probably starts at the log end and skips what was sent in between.")}},
+                   .message = {CORE_TEXT("core", "Group {group} ran {stops} times and never committed an offset, so it "
+                                                 "probably misses the records produced between runs.")}},
                   kTopicToEarliest}},
     {.info = {"group-offsets-orphaned", Depth::Walk, CORE_TEXT("core", "Group offsets in the wrong partition"),
-              CORE_TEXT("core", "The hash of the group ID modulo the partition count of __consumer_offsets selects the "
-                                "coordinator. Offsets do not move when that count changes (KAFKA-14418)."),
+              CORE_TEXT("core",
+                        "A group's coordinator is determined by the hash of the group ID, modulo the partition count "
+                        "of __consumer_offsets. Offsets do not move when that count changes (KAFKA-14418)."),
               kTopicSection},
      .facts = {kTopicGroup,
                kTopicPartition,
@@ -196,27 +201,30 @@ const CheckRow kTopicRows[] = {
                kTopicPartitions,
                {"coordinatorPartition", FactKind::Name, CORE_TEXT("core", "Coordinator partition")}},
      .verify = kTopicVerifyGroup,
-     .text = {.message = {CORE_TEXT(
-                  "core",
-                  "__consumer_offsets now has {partitions} partitions, so group {group} is looked up in "
-                  "{coordinatorPartition}. Its earlier offsets are in {dir} ({partition} at {committedOffset}).")},
-              .cause = CORE_TEXT("core", "Partitions were added to __consumer_offsets."),
-              .inService = kTopicResets,
-              .fix = {.how = CORE_TEXT(
-                          "core",
-                          "Restart any broker that has run since before the change. To resume from the earlier "
-                          "offsets, stop the group and reset it to those that seglens groups lists as Orphaned.")},
-              .consequence = {CORE_TEXT("core", "Group {group} no longer finds its committed offsets.")}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core", "__consumer_offsets now has {partitions} partitions, so group {group} is looked up in "
+                      "{coordinatorPartition}. Its earlier offsets are in {dir} ({partition} at {committedOffset}).")},
+          .cause = CORE_TEXT("core", "Partitions were added to __consumer_offsets."),
+          .inService = kTopicResets,
+          .fix =
+              {.how = CORE_TEXT(
+                   "core",
+                   "Restart each broker that has not been restarted since the partitions were added. To resume where "
+                   "the group left off, stop it and reset it to the offsets that seglens groups lists as Orphaned.")},
+          .consequence = {CORE_TEXT("core", "Group {group} no longer finds its committed offsets.")}},
      .variants = {{.variant = "inferred",
                    .message = {CORE_TEXT(
                        "core", "Group {group} now uses {coordinatorPartition}, but its earlier offsets are in {dir} "
                                "({partition} at {committedOffset}). The partition count has probably changed.")}}}},
-    {.info = {"groups-partly-read", Depth::Walk, CORE_TEXT("core", "Groups not fully checked"),
-              CORE_TEXT("core", "A check reads a limited part of large internal topics. Groups that have not written "
-                                "recently can be missed."),
-              kTopicSection},
+    {.info =
+         {"groups-partly-read", Depth::Walk, CORE_TEXT("core", "Groups not fully checked"),
+          CORE_TEXT(
+              "core",
+              "A check reads only part of large internal topics. Groups that have not written recently can be missed."),
+          kTopicSection},
      .text = {.message = {CORE_TEXT("core", "Only part of {dir} was read for the group checks.")},
-              .cause = CORE_TEXT("core", "The internal topic is larger than the limit of the check."),
+              .cause = CORE_TEXT("core", "The internal topic exceeds the check's size limit."),
               .fix = {.how = CORE_TEXT("core", "Run seglens groups to read all of it.")}}},
     {.info = {"share-records-archived", Depth::Walk, CORE_TEXT("core", "Share group gave up on records"),
               CORE_TEXT("core", "A share group archives a record that reaches the delivery count limit or is rejected. "
@@ -250,18 +258,19 @@ const CheckRow kTopicRows[] = {
               .confirm = kTopicConfirmOwner},
      .variants = {kTopicDefaultRetention,
                   {.variant = "expires",
-                   .message = {CORE_TEXT("core",
-                                         "{dir} probably belongs to {owner} and needs {required}. Retention now "
-                                         "deletes its records after {retention}, the last of them at {expiresAt}.")}},
+                   .message = {CORE_TEXT(
+                       "core", "{dir} probably belongs to {owner} and needs {required}. Retention now deletes its "
+                               "records after {retention}; the last one expires at {expiresAt}.")}},
                   {.variant = "partitions",
                    .message = {CORE_TEXT("core", "{dir} probably belongs to {owner} and needs a single partition, but "
                                                  "the topic has at least {partitions}.")},
                    .fix = {.how = CORE_TEXT(
                                "core", "Stop the application and move its records to a topic with one partition.")}}}},
     {.info = {"topic-state-deleted", Depth::Walk, CORE_TEXT("core", "Application state was deleted"),
-              CORE_TEXT("core",
-                        "The application rebuilds its state by reading this topic from the beginning, which has been "
-                        "deleted. The application is inferred from the topic name or the first records."),
+              CORE_TEXT(
+                  "core",
+                  "The application rebuilds its state by reading this topic from the beginning, but the oldest records "
+                  "have been deleted. The application is inferred from the topic name or the first records."),
               kTopicSection},
      .traits = Trait::DependsOnSettings,
      .facts = {kTopicOwner,
@@ -272,7 +281,7 @@ const CheckRow kTopicRows[] = {
                {"lastDeleted", FactKind::LogOffset, CORE_TEXT("core", "Last deleted offset")}},
      .verify = kTopicVerifyOwner,
      .text = {.message = {CORE_TEXT("core", "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 "
-                                            "to {lastDeleted} are deleted.")},
+                                            "to {lastDeleted} have been deleted.")},
               .cause = kTopicAutoCreated,
               .consequence = {CORE_TEXT("core", "{owner} has probably lost state that it kept in {topic}.")},
               .confirm = kTopicConfirmOwner},
@@ -281,25 +290,24 @@ const CheckRow kTopicRows[] = {
           {.variant = "expires",
            .message = {CORE_TEXT(
                "core",
-               "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} are "
-               "deleted, and a retention of {retention} deletes the rest by {expiresAt}.")}},
+               "{dir} probably belongs to {owner}, which needs its old records. Offsets 0 to {lastDeleted} have been "
+               "deleted, and retention ({retention}) will delete the rest by {expiresAt}.")}},
           {.variant = "state",
-           .fix = {.how =
-                       CORE_TEXT("core",
-                                 "Set {required} on the topic, or retention keeps deleting state that has "
-                                 "not changed recently. Then restore what the application is missing.")}},
+           .fix = {.how = CORE_TEXT("core", "Retention keeps deleting older state. Before you restore what the "
+                                            "application is missing, set {required} on the topic.")}},
           {.variant = "history",
-           .fix = {.how =
-                       CORE_TEXT("core",
-                                 "Set {required} on the topic. Then take a new snapshot, or rebuild the history "
-                                 "with snapshot.mode=recovery if no schema changed since the connector stopped.")}},
+           .fix = {.how = CORE_TEXT(
+                       "core",
+                       "The history has to be rebuilt: with snapshot.mode=recovery if no schema changed since the "
+                       "connector stopped, otherwise with a new snapshot. Before that, set {required} on the topic.")}},
           {.variant = "corrected",
            .fix = {.how = CORE_TEXT("core", "Retention is unlimited now. If the connector reports a missing history, "
                                             "rebuild it or take a new snapshot.")}}}},
     {.info = {"record-poison", Depth::Walk, CORE_TEXT("core", "Record in an unexpected format"),
-              CORE_TEXT("core", "A value does not match its schema, or has another format than those around it. A "
-                                "deserializer fails on it, for example with \"Unknown magic byte\", and the consumer "
-                                "retries the same offset."),
+              CORE_TEXT(
+                  "core",
+                  "A value does not match its schema, or its format differs from the values around it. A deserializer "
+                  "fails on it, for example with \"Unknown magic byte\", and the consumer retries the same offset."),
               kTopicSection},
      .facts = {kTopicOffset,
                kTopicGroup,
@@ -309,7 +317,7 @@ const CheckRow kTopicRows[] = {
                {"valuePosition", FactKind::Byte, CORE_TEXT("core", "Position in the value")},
                {"nextOffset", FactKind::LogOffset}},
      .verify = kTopicVerifyGroup,
-     .text = {.cause = CORE_TEXT("core", "A producer with another serializer, such as the console producer."),
+     .text = {.cause = CORE_TEXT("core", "A producer that uses a different serializer, such as the console producer."),
               .fix = {.how = CORE_TEXT("core", "Fix the producer, and let consumers handle or skip such records (in "
                                                "Kafka Connect: errors.tolerance=all with a dead letter queue).")},
               .consequence = {CORE_TEXT("core", "Consumers probably fail on record {offset} of {dir}.")},
@@ -394,7 +402,7 @@ const CheckRow kTopicRows[] = {
            .message = {CORE_TEXT(
                "core",
                "The partition has {records} records for {keys} keys, because the active segment is never compacted. It "
-               "rolls with the first write after {rollsAt}, or at {segmentBytes}.")}},
+               "rolls on the first write after {rollsAt}, or on reaching {segmentBytes}.")}},
           {.variant = "ratio",
            .message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys. Its dirty ratio is "
                                          "{dirtyPercent}%, and compaction starts only above {minPercent}%.")},
@@ -402,7 +410,7 @@ const CheckRow kTopicRows[] = {
                                     "To compact sooner, lower min.cleanable.dirty.ratio or max.compaction.lag.ms.")}},
           {.variant = "lag",
            .message = {CORE_TEXT("core", "The partition has {records} records for {keys} keys, because "
-                                         "min.compaction.lag.ms ({minLag}) protects them until {cleanableAt}.")},
+                                         "min.compaction.lag.ms ({minLag}) delays compaction until {cleanableAt}.")},
            .fix = {.how = CORE_TEXT("core", "To compact sooner, lower min.compaction.lag.ms.")}},
           {.variant = "disabled",
            .message = {CORE_TEXT(
@@ -424,17 +432,17 @@ const CheckRow kTopicRows[] = {
            .message = {CORE_TEXT(
                "core", "The partition has {records} records for {keys} keys. The log cleaner has probably stopped: it "
                        "is at offset {offset}, although compaction has been due since {cleanableAt}.")},
-           .cause = CORE_TEXT("core", "The cleaner thread died or marked the partition uncleanable, unless these "
-                                      "records arrived recently with old timestamps."),
-           .fix = {.how = CORE_TEXT("core", "Remove that cause and restart the broker, which starts the log "
-                                            "cleaner again. If its offset map was too small, increase "
-                                            "log.cleaner.dedupe.buffer.size.")},
+           .cause = CORE_TEXT("core", "The cleaner thread died or marked the partition uncleanable. Alternatively, "
+                                      "these records arrived recently with old timestamps."),
+           .fix = {.how = CORE_TEXT("core",
+                                    "Fix the cause, then restart the broker to restart the log cleaner. If the "
+                                    "cleaner's offset map was too small, increase log.cleaner.dedupe.buffer.size.")},
            .confirm = {CORE_TEXT("core", "Confirm that log-cleaner.log ends with an error, or that "
                                          "log.cleaner.enable is false.")}},
           {.variant = "backlog",
            .message = {CORE_TEXT(
                "core", "The partition has {records} records for {keys} keys. The log cleaner is still at offset "
-                       "{offset}, although {segments} segments have rolled since compaction was due.")},
+                       "{offset}, although {segments} segments have rolled since compaction became due.")},
            .cause = CORE_TEXT("core", "The cleaner thread died, is disabled, or marked the partition uncleanable.")},
           {.variant = "grows",
            .consequence = {CORE_TEXT("core", "{dir} keeps growing because it is no longer compacted.")}},
@@ -447,21 +455,21 @@ const CheckRow kTopicRows[] = {
               kTopicSection},
      .traits = Trait::DependsOnSettings,
      .facts = {{"topic", FactKind::Name},
-               {"minIsr", FactKind::Number, CORE_TEXT("core", "Minimum of in-sync replicas")},
+               {"minIsr", FactKind::Number, CORE_TEXT("core", "Minimum in-sync replicas")},
                {"replicas", FactKind::Count, CORE_TEXT("core", "Replicas")},
                kTopicCommand},
-     .verify = {CORE_TEXT("core", "Verify that the broker logs no new NotEnoughReplicasException.")},
-     .text =
-         {.message = {CORE_TEXT("core", "{topic} has a replication factor of {replicas}, but min.insync.replicas is "
-                                        "{minIsr}.")},
-          .cause = CORE_TEXT("core", "min.insync.replicas was raised without adding replicas."),
-          .inService = CORE_TEXT("core", "Writes fail with NOT_ENOUGH_REPLICAS."),
-          .fix = {.how = CORE_TEXT("core", "Lower min.insync.replicas of {topic} to {replicas}. If there are enough "
-                                           "brokers, add replicas afterwards and raise it again.")},
-          .consequence = {CORE_TEXT("core", "Producers with acks=all cannot write to {topic}.")}},
+     .verify = {CORE_TEXT("core", "Verify that the broker no longer logs NotEnoughReplicasException.")},
+     .text = {.message = {CORE_TEXT("core",
+                                    "{topic} has a replication factor of {replicas}, but min.insync.replicas is "
+                                    "{minIsr}.")},
+              .cause = CORE_TEXT("core", "min.insync.replicas was raised without adding replicas."),
+              .inService = CORE_TEXT("core", "Writes fail with NOT_ENOUGH_REPLICAS."),
+              .fix = {.how = CORE_TEXT("core", "Lower min.insync.replicas of {topic} to {replicas}. If there are "
+                                               "enough brokers, add replicas afterwards and raise the setting again.")},
+              .consequence = {CORE_TEXT("core", "Producers with acks=all cannot write to {topic}.")}},
      .variants = {{.variant = "offsets",
-                   .consequence = {CORE_TEXT("core", "No group can join or commit offsets, so its consumers receive "
-                                                     "nothing.")}},
+                   .consequence = {CORE_TEXT(
+                       "core", "No group can join or commit offsets, so consumers in groups receive no records.")}},
                   {.variant = "by-settings",
                    .message = {CORE_TEXT("core",
                                          "{topic} is created with a replication factor of {replicas} "
@@ -469,22 +477,22 @@ const CheckRow kTopicRows[] = {
                    .confirm = {CORE_TEXT("core", "Confirm the replication factor and min.insync.replicas of {topic}."),
                                "kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic {topic}"}}}},
     {.info = {"topic-seems-empty", Depth::Walk, CORE_TEXT("core", "No records to consume"),
-              CORE_TEXT("core", "Consumers get neither records below the log start offset nor transaction markers. A "
-                                "partition can therefore be empty for them although its files are not."),
+              CORE_TEXT("core", "Consumers do not receive transaction markers or records below the log start offset. A "
+                                "partition can therefore look empty to them although its files contain data."),
               kTopicSection},
      .lesson = 8,
      .facts = {{"logStart", FactKind::LogOffset, CORE_TEXT("core", "Log start offset")},
                {"logEnd", FactKind::LogOffset},
                {"bytes", FactKind::Size, CORE_TEXT("core", "Log size")}},
-     .text = {.message = {CORE_TEXT(
-                  "core",
-                  "{dir} has {bytes} on disk, but all its records are below the log start offset, {logStart}.")},
-              .cause = CORE_TEXT("core",
-                                 "A DeleteRecords request, as from kafka-delete-records.sh or an admin tool's purge."),
-              .fix = {.how = CORE_TEXT("core", "If the records are needed, copy {dir} now: the next retention check "
-                                               "deletes its files. seglens records still lists them.")},
-              .consequence = {CORE_TEXT("core",
-                                        "Consumers see {dir} as empty because its records were deleted on request.")}},
+     .text =
+         {.message = {CORE_TEXT(
+              "core", "{dir} has {bytes} on disk, but all its records are below the log start offset, {logStart}.")},
+          .cause = CORE_TEXT(
+              "core", "A DeleteRecords request, for example from kafka-delete-records.sh or an admin tool's purge."),
+          .fix = {.how = CORE_TEXT("core", "If the records are needed, copy {dir} now: the next retention check "
+                                           "deletes its files. seglens records still lists them.")},
+          .consequence = {CORE_TEXT("core",
+                                    "Consumers see {dir} as empty because its records were deleted on request.")}},
      .variants = {{.variant = "markers",
                    .message = {CORE_TEXT("core",
                                          "From its log start offset {logStart} to its log end offset {logEnd}, {dir} "
@@ -496,29 +504,30 @@ const CheckRow kTopicRows[] = {
                   {.variant = "emptied",
                    .message = {CORE_TEXT("core", "{dir} is empty: all its records, up to the log start offset "
                                                  "{logStart}, have been deleted.")},
-                   .cause = CORE_TEXT("core", "Retention, which also deletes the last segment once its newest record "
-                                              "is older than retention.ms, or a DeleteRecords request."),
+                   .cause = CORE_TEXT("core", "Retention or a DeleteRecords request. Retention deletes even the last "
+                                              "segment once its newest record is older than retention.ms."),
                    .fix = {.how = CORE_TEXT("core", "To keep records longer, raise the topic's retention.ms.")},
                    .consequence = {CORE_TEXT("core", "All records of {dir} have been deleted.")}}}},
     {.info = {"compaction-removed-records", Depth::Walk, CORE_TEXT("core", "Compaction has removed most records"),
-              CORE_TEXT("core", "Log compaction keeps only the last record of each key. That suits a topic of states, "
-                                "and loses the history in a topic of events."),
+              CORE_TEXT("core", "Log compaction keeps only the last record of each key. This suits a topic that stores "
+                                "state, but a topic that stores events loses its history."),
               kTopicSection},
      .lesson = 9,
      .facts = {{"removed", FactKind::Count, CORE_TEXT("core", "Removed records")},
                {"written", FactKind::Count, CORE_TEXT("core", "Offsets since the log start")}},
      .text = {.message = {CORE_TEXT("core", "Compaction removed {removed} of the {written} records of {dir}.")},
               .cause = CORE_TEXT("core", "cleanup.policy includes compact, and later records have the same keys."),
-              .fix = {.how = CORE_TEXT("core", "If consumers need every record, set cleanup.policy=delete. The removed "
-                                               "records do not come back.")}},
+              .fix = {.how = CORE_TEXT("core", "If consumers need every record, set cleanup.policy=delete. This does "
+                                               "not restore the removed records.")}},
      .variants = {{.variant = "inferred",
                    .message = {CORE_TEXT("core", "{removed} of the {written} offsets of {dir} have no record, probably "
                                                  "because of compaction.")},
                    .cause = CORE_TEXT("core", "The topic's cleanup.policy is unknown, but only compaction leaves "
                                               "this many gaps between intact batches.")}}},
     {.info = {"keys-moved", Depth::Walk, CORE_TEXT("core", "Keys moved to other partitions"),
-              CORE_TEXT("core", "Adding partitions changes where a key is written, but its old records stay. Consumers "
-                                "can see them out of order, and compaction never removes the last old value."),
+              CORE_TEXT("core", "Adding partitions changes which partition a key is written to, but existing records "
+                                "are not moved. Consumers can see a key's records out of order, and compaction never "
+                                "removes its last value from the old partition."),
               kTopicSection},
      .facts = {{"earlierPartitions", FactKind::Count, CORE_TEXT("core", "Earlier partition count")},
                kTopicPartitions,
@@ -529,7 +538,7 @@ const CheckRow kTopicRows[] = {
                   "core", "The topic probably grew from {earlierPartitions} to {partitions} partitions: {movedKeys} of "
                           "the {keys} keys in {dir} up to offset {offset} now go to another partition.")},
               .cause = CORE_TEXT("core", "Partitions were added to a topic with keyed records."),
-              .fix = {.how = CORE_TEXT("core", "If the order per key matters, consume the old records first. For a "
+              .fix = {.how = CORE_TEXT("core", "If per-key ordering matters, consume the old records first. For a "
                                                "compacted topic, copy the latest value of each key to a new topic.")},
               .consequence = {CORE_TEXT("core", "Consumers of {topic} can see the records of a key out of order.")},
               .confirm = {CORE_TEXT("core",

@@ -69,6 +69,15 @@ enum class Trait : std::uint8_t {
     Unsettled, // as information, it keeps the exit code but replaces the all-clear, because a fact is unknown
 
     ShownByIndexes, // nothing else shows this loss, so they are rebuilt only by a repair that names it
+
+    NamesSource, // the note that says how the files got here, which every answer shows
+
+    // What a start of the cluster discards. The finding's plural is the number of the records.
+    DiscardsIfElected,  // the other replicas truncate their logs if this one is elected
+    DiscardsOwnRecords, // this replica truncates the only copy of records when it follows
+
+    StopsAllReplicas, // the other replicas are about to delete what a restore needs, and the restore changes them too
+    SpreadsIfLeader,  // the other replicas delete their copies of the missing records once this one leads
 };
 
 class Traits {

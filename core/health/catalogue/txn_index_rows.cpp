@@ -99,11 +99,12 @@ const CheckRow kTxnIndexRows[] = {
                                 "consumers can see aborted records."),
               kTxnIndexSection},
      .facts = {kXidxEntry, kXidxProducerId, kXidxFirstOffset, kXidxLastOffset, kXidxLastStableOffset},
-     .text = {.message = {CORE_TEXT_N("core",
-                                      "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
-                                      "{firstOffset}, after it ends at {lastOffset}. %n entries are affected."),
+     .text = {.message = {CORE_TEXT_N(
+                              "core",
+                              "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
+                              "{firstOffset}, but ends at the lower offset {lastOffset}. %n entries are affected."),
                           "Corrupt transaction index in segment {segment}: entry {entry} starts at offset "
-                          "{firstOffset}, after it ends at {lastOffset}."},
+                          "{firstOffset}, but ends at the lower offset {lastOffset}."},
               .cause = CORE_TEXT("core", "Disk corruption."),
               .effect = BrokerEffect::DoesNotNotice,
               .inService = kXidxTrusted,
@@ -138,8 +139,8 @@ const CheckRow kTxnIndexRows[] = {
                         "{firstOffset}, but it starts at {expectedFirstOffset}. read_committed consumers can skip "
                         "committed records."}}}},
     {.info = {"xidx-missing-entry", Depth::Walk, CORE_TEXT("core", "Aborted transaction missing from the index"),
-              CORE_TEXT("core", "Consumers learn about aborted transactions only from the transaction index. They read "
-                                "a transaction that is missing there as committed, without any error."),
+              CORE_TEXT("core", "Consumers learn about aborted transactions only from the transaction index. If a "
+                                "transaction is missing from the index, they read it as committed, without any error."),
               kTxnIndexSection},
      .traits = Trait::OutlivesFetching,
      .facts = {kXidxProducerId,
@@ -178,7 +179,7 @@ const CheckRow kTxnIndexRows[] = {
               CORE_TEXT(
                   "core",
                   "An entry's last stable offset tells the broker when to stop searching for aborted transactions. If "
-                  "it is too high, some can be missed; if it is too low, the search only takes longer."),
+                  "it is too high, some transactions can be missed; if it is too low, the search only takes longer."),
               kTxnIndexSection},
      .facts = {kXidxEntry,
                kXidxProducerId,

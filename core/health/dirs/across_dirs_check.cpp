@@ -6,6 +6,7 @@
 #include "core/base/escape.h"
 #include "core/base/kafka_names.h"
 #include "core/base/release_rules.h"
+#include "core/health/catalogue/node_id_settings.h"
 #include "core/health/dirs/dir_glance.h"
 #include "core/health/dirs/root_check.h"
 #include "core/input/frozen_dir.h"
@@ -157,6 +158,8 @@ private:
             if (stored && stored != configured) {
                 FindingDraft finding = draftOfLogDir("meta-mismatch", Severity::Fatal, {}, kMetaPropertiesFile);
                 finding.variant("configured").fact("here", std::to_string(*stored)).fact("configured", *configured);
+                const bool zookeeper = identityOf(*logDirs_[i].directory, options_.settings.release).zookeeper;
+                finding.phrase("settings", nodeIdSettings(*stored, !zookeeper));
                 sink_(i, std::move(finding).finish());
             }
         }
@@ -319,9 +322,8 @@ private:
         if (stray) {
             finding.variant("stray");
         }
-        if (options_.cluster->quorum.deletedTopicIds.contains(id) &&
-            options_.cluster->topicNamed(partition.name->topic) == nullptr) {
-            finding.variant("deleted-topic");
+        if (options_.cluster->isDeletedForGood(id, partition.name->topic)) {
+            finding.variant("deleted-topic").severity = Severity::Info;
         }
         sink_(here.logDir, std::move(finding).finish());
     }

@@ -1,4 +1,5 @@
-// What a node reads at startup besides its partitions (start-up 2.3 and 2.8).
+// Checks what a node reads at startup besides its partitions (start-up 2.3 and 2.8): the names of the directories in
+// each log dir, and for a KRaft node its metadata log and its place in the quorum.
 
 #include <algorithm>
 
@@ -6,6 +7,7 @@
 #include "core/base/kafka_names.h"
 #include "core/health/dirs/root_check.h"
 #include "core/payload/cluster_state.h"
+#include "core/segment/metadata_snapshots.h"
 #include "core/segment/missing_logs.h"
 #include "core/start/start_node.h"
 
@@ -13,6 +15,7 @@ namespace core {
 
 namespace {
 
+/// `metadataDir` is the index of the log dir that has the metadata log. All findings go to that one.
 class KraftCheck {
 public:
     KraftCheck(const std::vector<LogDirFacts>& logDirs, std::size_t metadataDir, const ClusterState& cluster,
@@ -25,15 +28,19 @@ public:
     {
     }
 
-    void faults(const Settings& settings, const StartIdentity& identity) const
+    /// Reports the reasons for which the startup model refuses the node.
+    void checkStartupFaults(const Settings& settings, const StartIdentity& identity) const
     {
         for (const NodeFault& fault : nodeFaults(cluster_, settings, identity.nodeId)) {
             FindingDraft finding(fault.check, Severity::Fatal);
             finding.dir = fault.file == kBootstrapFile ? "" : kClusterMetadataDir;
             finding.file = fault.file;
             for (const TextArg& value : fault.reason.args.list()) {
-                value.kind == FactKind::Name ? finding.fact(value.key, value.text)
-                                             : finding.fact(value.key, value.number);
+                if (value.kind == FactKind::Name) {
+                    finding.fact(value.key, value.text);
+                } else {
+                    finding.fact(value.key, value.number);
+                }
             }
             if (!fault.variant.empty()) {
                 finding.variant(fault.variant);
@@ -47,28 +54,37 @@ public:
     }
 
     /// Kafka creates and deletes an index together with its .log file.
-    void missingLog() const
+    void checkMissingLog() const
     {
         const LogDirFacts& logDir = logDirs_[metadataDir_];
         const Result<PartitionDir> log = glancePartition(logDir.directory, kClusterMetadataDir, logDir.root);
         if (log && lacksItsLogs(log.value())) {
-            report(draftOfLogDir("kraft-log-missing", Severity::Loss, kClusterMetadataDir, {}));
+            FindingDraft finding = draftOfLogDir("kraft-log-missing", Severity::Loss, kClusterMetadataDir, {});
+            // The node keeps the topics of its snapshot, provided that this could be read completely.
+            if (const Offset covered = coveredBySnapshot(log.value()); covered > Offset{0} && cluster_.isWhole()) {
+                finding.variant("after-snapshot").fact("snapshotOffset", covered);
+            }
+            report(std::move(finding));
         }
     }
 
     /// Most of the data is older than the metadata log and unknown to it. A single such partition beside known
     /// topics is more likely a copy from another cluster.
-    void reset(TimestampMs now) const
+    void checkMetadataReset(TimestampMs now) const
     {
+        // `created` is the time of offset 0, and is unknown once the log has lost its beginning. If records are corrupt
+        // or missing, it proves nothing that the metadata lacks a topic.
         const bool empty = cluster_.asOf == Offset{0};
         if (cluster_.lacksRecords() || (!empty && !quorum_.created)) {
             return;
         }
-        const std::int64_t live = countOlder(PartitionDirState::Live, false);
-        const std::int64_t unknown = live + countOlder(PartitionDirState::Stray, false);
-        if (unknown < (cluster_.topics.empty() ? 1 : 2) || countOlder(PartitionDirState::Live, true) > 0) {
+
+        const std::int64_t live = countOlder(PartitionDirState::Live, /*known=*/false);
+        const std::int64_t unknown = live + countOlder(PartitionDirState::Stray, /*known=*/false);
+        if (unknown < (cluster_.topics.empty() ? 1 : 2) || countOlder(PartitionDirState::Live, /*known=*/true) > 0) {
             return;
         }
+
         FindingDraft finding = draftOfLogDir("kraft-metadata-reset", Severity::Loss, kClusterMetadataDir, {});
         finding.plural(unknown).fact("topics", cluster_.topics.size());
         if (empty) {
@@ -82,16 +98,23 @@ public:
         report(std::move(finding));
     }
 
-    void voter(const StartIdentity& identity) const
+    /// A dynamic quorum knows a voter by node ID and directory ID. With a new disk, the controller is only an observer.
+    void checkVoterDirectory(const StartIdentity& identity) const
     {
         const auto own = quorum_.voters.find(identity.nodeId.value_or(-1));
-        if (own == quorum_.voters.end() || own->second.empty() || own->second == kMigratingDirectory ||
-            identity.directoryId.empty() || own->second == identity.directoryId) {
+        if (own == quorum_.voters.end()) {
             return;
         }
+        const auto& [node, directoryInQuorum] = *own;
+        const bool isNamedInQuorum = !directoryInQuorum.empty() && directoryInQuorum != kMigratingDirectory;
+        if (!isNamedInQuorum || identity.directoryId.empty() || directoryInQuorum == identity.directoryId) {
+            return;
+        }
+
         FindingDraft finding = draftOfLogDir("kraft-voter-replaced", Severity::Degraded, {}, kMetaPropertiesFile);
-        finding.fact("node", own->first).fact("voterDirectoryId", own->second);
+        finding.fact("node", node).fact("voterDirectoryId", directoryInQuorum);
         finding.fact("directoryId", escapeName(identity.directoryId));
+        // Of one or two voters, none can be spared for a majority.
         if (quorum_.voters.size() <= 2) {
             finding.severity = Severity::Offline;
             finding.variant("no-majority");
@@ -99,12 +122,15 @@ public:
         report(std::move(finding));
     }
 
-    /// The controller holds its election when the broker is unfenced, which can be before it learns the new directory.
-    void replacedLogDir(const StartIdentity& identity) const
+    /// The metadata places replicas on a disk that the broker no longer has. They can stay without a leader, because
+    /// the controller holds its election when the broker is unfenced, which can be before it learns the new directory.
+    void checkReplacedLogDir(const StartIdentity& identity) const
     {
+        // The election in question, that of the last known leader, exists only with eligible leader replicas.
         if (!cluster_.features.contains("eligible.leader.replicas.version")) {
             return;
         }
+
         std::set<std::string, std::less<>> usable{"", std::string(kMigratingDirectory),
                                                   std::string(kUnassignedDirectory)};
         std::set<std::string> present;
@@ -117,6 +143,7 @@ public:
             usable.insert(*id);
             std::ranges::transform(logDir.partitions, std::inserter(present, present.end()), &PartitionFacts::dir);
         }
+
         const std::int32_t node = identity.nodeId.value_or(-1);
         const bool moved = std::ranges::any_of(cluster_.assignedTo(node), [&](const AssignedPartition& each) {
             return !usable.contains(each.directory) &&
@@ -128,22 +155,8 @@ public:
         }
     }
 
-    /// A voter that hears of itself as the leader of an epoch, and does not remember that, ends with an exception.
-    void forgottenLeadership(const StartIdentity& identity) const
-    {
-        const LogDirFacts& logDir = logDirs_[metadataDir_];
-        if (!identity.nodeId || quorum_.leader != identity.nodeId || quorum_.voters.size() < 3 ||
-            logDir.root->lock == LockState::Held) {
-            return;
-        }
-        const auto file = logDir.directory->find(std::string(kClusterMetadataDir) + '/' + kQuorumStateFile);
-        if (file && !file.value()) {
-            FindingDraft finding = draftOfLogDir("kraft-quorum-state-missing", Severity::Degraded, {}, {});
-            report(std::move(finding.fact("node", *identity.nodeId)));
-        }
-    }
-
-    void registrations(const ReleaseRules& rules) const
+    /// metadata.version can be raised only to a level that all registered nodes support, even those that are gone.
+    void checkRegistrations(const ReleaseRules& rules) const
     {
         int newest = 0;
         for (const auto* const nodes : {&quorum_.brokers, &quorum_.controllers}) {
@@ -151,12 +164,13 @@ public:
                 newest = std::max(newest, node.second.newestLevel);
             }
         }
+
         for (const auto& [id, broker] : quorum_.brokers) {
-            oldRegistration(id, broker, newest, nullptr);
+            checkRegistration(id, broker, newest, nullptr);
         }
         for (const auto& [id, controller] : quorum_.controllers) {
             const bool removable = rules.unregistersControllers && !quorum_.voters.contains(id);
-            oldRegistration(id, controller, newest, removable ? "former-controller" : "controller");
+            checkRegistration(id, controller, newest, removable ? "former-controller" : "controller");
         }
     }
 
@@ -164,13 +178,17 @@ private:
     void report(FindingDraft finding) const { sink_(metadataDir_, std::move(finding).finish()); }
 
     /// `controller`: the variant for a controller; null for a broker.
-    void oldRegistration(std::int32_t id, const NodeRegistration& node, int newest, const char* controller) const
+    void checkRegistration(std::int32_t id, const NodeRegistration& node, int newest, const char* controller) const
     {
         if (node.newestLevel == 0 || node.newestLevel >= newest) {
             return;
         }
-        // An active node with an older version is normal during a rolling upgrade.
-        const bool gone = controller != nullptr ? !quorum_.voters.empty() && !quorum_.voters.contains(id) : node.fenced;
+        // A node with an older version is normal during a rolling upgrade, also while it is down for its turn.
+        constexpr std::int64_t kLongestUpgradeMs = 86'400'000;
+        const bool staysDown =
+            node.fenced && (!cluster_.lastTime || *cluster_.lastTime - node.since >= kLongestUpgradeMs);
+        // A controller is gone if the voters are known and it is not among them.
+        const bool gone = controller != nullptr ? !quorum_.voters.empty() && !quorum_.voters.contains(id) : staysDown;
         FindingDraft finding = draftOfLogDir("kraft-old-registration", gone ? Severity::Degraded : Severity::Info,
                                              kClusterMetadataDir, {});
         finding.fact("node", id).fact("level", node.newestLevel).fact("newestLevel", newest);
@@ -187,6 +205,7 @@ private:
         });
     }
 
+    /// If two quorum leaders each created the topic, the side to keep is the one whose topic ID has partitions here.
     void addSides(FindingDraft& finding, const DuplicateTopic& duplicate) const
     {
         const TopicCreation& first = duplicate.first;
@@ -219,6 +238,7 @@ private:
         std::int64_t count = 0;
         for (const LogDirFacts& logDir : logDirs_) {
             count += std::ranges::count_if(logDir.partitions, [&](const PartitionFacts& partition) {
+                // A partition without a topic ID counts only if the metadata does not know its topic's name either.
                 const std::string& id = partition.topicId;
                 return partition.name && partition.name->state == state && partition.dir != kClusterMetadataDir &&
                        known == (cluster_.topics.contains(id) || quorum_.deletedTopicIds.contains(id)) &&
@@ -243,11 +263,12 @@ void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& opti
 {
     const Release& release = options.settings.release;
     const ReleaseRules rules = rulesOf(release);
-    bool kraftChecked = options.cluster == nullptr;
     if (const Text unknown = unknownInMetadata(options.cluster.get()); !unknown.empty()) {
         FindingDraft finding = draftOfLogDir("kraft-metadata-unknown", Severity::Info, {}, {});
         sink(0, std::move(finding.phrase("reason", unknown)).finish());
     }
+
+    bool isKraftCheckDue = options.cluster != nullptr; // it runs once, for the first log dir with a metadata log
     for (std::size_t i = 0; i < logDirs.size(); ++i) {
         const Result<std::vector<DirEntry>> entries = logDirs[i].directory->names("");
         if (!entries) {
@@ -258,17 +279,17 @@ void checkNode(const std::vector<LogDirFacts>& logDirs, const CheckOptions& opti
                 sink(i, draftOfLogDir("dir-unknown-to-version", Severity::Fatal, {}, entry.name).finish());
             }
         }
+
         const StartIdentity identity = identityOf(*logDirs[i].directory, release);
-        if (!kraftChecked && identity.metadataLog && !identity.zookeeper) {
-            kraftChecked = true;
+        if (isKraftCheckDue && identity.metadataLog && !identity.zookeeper) {
+            isKraftCheckDue = false;
             const KraftCheck check(logDirs, i, *options.cluster, sink);
-            check.faults(options.settings, identity);
-            check.missingLog();
-            check.reset(now);
-            check.voter(identity);
-            check.replacedLogDir(identity);
-            check.forgottenLeadership(identity);
-            check.registrations(rules);
+            check.checkStartupFaults(options.settings, identity);
+            check.checkMissingLog();
+            check.checkMetadataReset(now);
+            check.checkVoterDirectory(identity);
+            check.checkReplacedLogDir(identity);
+            check.checkRegistrations(rules);
         }
     }
 }

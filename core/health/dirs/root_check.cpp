@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <limits>
 #include <set>
 
 #include "core/base/escape.h"
@@ -19,8 +18,6 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kSlackBytes = std::uint64_t{16} << 20;
-constexpr std::uint64_t kUnknownRoom = std::numeric_limits<std::uint64_t>::max();
 constexpr std::uint64_t kNotableTopicBytes = std::uint64_t{32} << 20; // on a disk that is not full
 constexpr std::size_t kMany = 3;
 
@@ -29,12 +26,13 @@ struct CheckpointFile {
     const char* name;
     OffsetCheckpoint RootState::*content;
     bool readAtStart;
+    const char* fixVariant; // of the finding about a malformed file; null for the row's own fix
 };
 constexpr std::array<CheckpointFile, 4> kCheckpoints{
-    {{FileKind::RecoveryPointCheckpoint, kRecoveryPointFile, &RootState::recoveryPoints, true},
-     {FileKind::LogStartCheckpoint, kLogStartFile, &RootState::logStarts, true},
-     {FileKind::ReplicationCheckpoint, kHighWatermarkFile, &RootState::highWatermarks, false},
-     {FileKind::CleanerCheckpoint, kCleanerPointFile, &RootState::cleanerPoints, false}}};
+    {{FileKind::RecoveryPointCheckpoint, kRecoveryPointFile, &RootState::recoveryPoints, true, nullptr},
+     {FileKind::LogStartCheckpoint, kLogStartFile, &RootState::logStarts, true, "log-start-offsets"},
+     {FileKind::ReplicationCheckpoint, kHighWatermarkFile, &RootState::highWatermarks, false, "high-watermarks"},
+     {FileKind::CleanerCheckpoint, kCleanerPointFile, &RootState::cleanerPoints, false, "cleaner-offsets"}}};
 
 class RootCheck {
 public:
@@ -101,6 +99,9 @@ private:
             finding.variant("ignored");
         } else if (!each.readAtStart) {
             finding.variant("read-later");
+        }
+        if (each.fixVariant != nullptr) {
+            finding.variant(each.fixVariant);
         }
         sink_(std::move(finding));
     }
@@ -207,7 +208,7 @@ private:
             FindingDraft finding = draftOfLogDir("dir-foreign-name", Severity::Fatal, {}, dir);
             if (dir == "__MACOSX") {
                 finding.variant("unpacked");
-            } else if (dir == "lost+found") {
+            } else if (dir == kLostAndFoundDir) {
                 finding.variant("file-system");
             } else if (std::ranges::count(facts_.partitions, dir, &PartitionFacts::dir) > 0) {
                 const std::string former = formerNameOf(dir);
@@ -229,22 +230,22 @@ private:
 
     void diskRoom()
     {
-        const std::optional<std::string> path = facts_.directory->diskPath();
-        const std::uint64_t room = path ? freeBytesAt(*path).value_or(kUnknownRoom) : kUnknownRoom;
+        const std::optional<FreeSpaceFacts>& space = facts_.space;
         std::uint64_t needed = 0;
         for (const PartitionFacts& partition : facts_.partitions) {
             needed += partition.indexRoom;
         }
-        largestTopic(room < kSlackBytes || facts_.loggedFull ? 1 : kNotableTopicBytes);
-        if (!root_.known || room >= needed + kSlackBytes) {
+        // The index files have holes: what lacks room for all of them can still start, what has no room at all cannot.
+        const bool full = space && space->freeBytes < space->neededBytes;
+        largestTopic(full || facts_.loggedFull ? 1 : kNotableTopicBytes);
+        if (!root_.known || !space || space->freeBytes >= needed + space->neededBytes) {
             return;
         }
-        // The index files have holes: what lacks room for all of them can still start, what has no room at all cannot.
-        const bool full = room < kSlackBytes;
         const bool empties = full && rulesOf(release()).ioIsInvalidOffset && !root_.cleanMarker;
         const Severity severity = empties ? Severity::Loss : full ? Severity::Offline : Severity::Info;
         FindingDraft finding = draftOfLogDir("fs-disk-full", severity, {}, {});
-        finding.fact("freeBytes", room).fact("indexBytes", needed);
+        finding.fact("freeBytes", space->freeBytes).fact("indexBytes", needed);
+        finding.fact("neededBytes", space->neededBytes).phrase("use", space->use);
         if (empties) {
             finding.variant("empties-segment");
         } else if (!full) {

@@ -30,6 +30,13 @@ struct PartitionFacts {
     std::uint64_t indexRoom = 0; // bytes that a start allocates for the active segment's indexes
 };
 
+/// The free space of a log dir's disk.
+struct FreeSpaceFacts {
+    std::uint64_t freeBytes = 0;
+    std::uint64_t neededBytes = 0; // for a startup
+    Text use = {};                 // what fills the disk; only if it is full
+};
+
 struct LogDirFacts {
     std::shared_ptr<const Directory> directory;
     std::shared_ptr<const RootState> root;
@@ -39,6 +46,7 @@ struct LogDirFacts {
     std::vector<PartitionFacts> partitions = {};           // all of the log dir
     bool whole = true;                                     // all of it is checked
     bool loggedFull = false;                               // the broker's log says that a disk was full
+    std::optional<FreeSpaceFacts> space = {};              // nothing: unknown, as in an archive
     std::optional<std::uint32_t> brokerUid = {};
     std::optional<PartitionDir> onlyPartition = {}; // if `dirs` is just that, which saves listing it again
     std::string shownPath() const;                  // escaped; empty in memory

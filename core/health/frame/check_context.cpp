@@ -11,6 +11,8 @@
 #include "core/offsets/replica_facts.h"
 #include "core/offsets/witnesses.h"
 #include "core/payload/cluster_state.h"
+#include "core/segment/metadata_snapshots.h"
+#include "core/segment/open_copy.h"
 
 namespace core {
 
@@ -36,10 +38,10 @@ StartKind startKind(const PartitionDir& partition, const CheckOptions& options)
 }
 
 constexpr FindingText kCorruptGraylogJournal{
-    .inService = CORE_TEXT("core", "Its JournalReader fails there, and new messages pile up unprocessed."),
-    .consequence = {CORE_TEXT("core", "Graylog cannot read its journal, a log in Kafka's format, past the corrupt "
-                                      "bytes in segment {segment}.")},
-    .steps = {{CORE_TEXT("core", "Stop Graylog. Do not delete the journal: it has the unprocessed messages.")},
+    .inService = CORE_TEXT("core", "Graylog's JournalReader fails there, and new messages pile up unprocessed."),
+    .consequence = {CORE_TEXT(
+        "core", "Graylog cannot read its journal (a Kafka-format log) past the corrupt bytes in segment {segment}.")},
+    .steps = {{CORE_TEXT("core", "Stop Graylog. Do not delete the journal: it contains the unprocessed messages.")},
               kRepairStep,
               kCheckStep}};
 
@@ -59,6 +61,15 @@ bool lacksRecords(const Finding& finding)
     return removes && finding.has(Trait::CorruptLog) && !isOneBit;
 }
 
+constexpr FindingText kGapBelowMetadataSnapshot{
+    .effect = BrokerEffect::LeavesIt,
+    .inService = CORE_TEXT("core", "The node loads the snapshot and keeps its topics."),
+    .fix = {.how = CORE_TEXT(
+                "core",
+                "Nothing needs to be repaired. Make sure that no cleanup job deletes files in the log directory.")},
+    .traits = Trait::Symptom,
+    .consequence = {CORE_TEXT("core", "Old segments of the metadata log were deleted without loss.")}};
+
 /// A node replays the metadata log from its newest snapshot on, and cannot skip a record. So the usual repair of a
 /// corrupt batch, which leaves a gap, would stop the node.
 void adviseOnMetadataLog(const PartitionDir& partition, FindingDraft& finding)
@@ -73,12 +84,12 @@ void adviseOnMetadataLog(const PartitionDir& partition, FindingDraft& finding)
     for (const FindingPlace& place : finding.places) {
         gapEnd = std::max(gapEnd, place.offset.value_or(gapEnd));
     }
-    if (std::ranges::none_of(partition.files, [&](const NamedFile& file) {
-            return file.name.kind == FileKind::KraftSnapshot && file.name.state == FileState::Live &&
-                   file.name.base >= gapEnd;
-        })) {
+    if (coveredBySnapshot(partition) < gapEnd) {
         finding.severity = Severity::Fatal;
         finding.advise(kGapInMetadataLog);
+    } else if (!finding.has(Trait::CorruptLog | Trait::CorruptHeader)) { // startup verifies all segments that exist
+        finding.severity = Severity::Info;
+        finding.advise(kGapBelowMetadataSnapshot);
     }
 }
 
@@ -367,6 +378,10 @@ void CheckContext::report(FindingDraft finding)
         if (const Status listed = partition_.frozen->confirm(*finding.segment); !listed) {
             return keepError(listed.error());
         }
+    }
+    const bool isOfCorruptLog = finding.has(Trait::CorruptLog | Trait::CorruptHeader) && finding.file.ends_with(".log");
+    if (isOfCorruptLog && finding.severity != Severity::Info) {
+        recordIfAlteredInTransit(*partition_.directory, joinPath(partition_.dir, finding.file));
     }
     // Also where nobody asked: another row may depend on it.
     reported_.emplace(std::pair(finding.id, finding.file), !recording_);

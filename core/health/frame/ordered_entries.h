@@ -1,7 +1,8 @@
 #pragma once
 // Walks an index that may be out of order. An entry is odd where it falls back behind the last good one, or where the
 // two after it both fall back behind it while they go on from the good one before: so a single damaged entry is the
-// one that is named, whether its value became too small or too large. Constant memory, one pass.
+// one that is named, whether its value became too small or too large. Where only two entries disagree, either could
+// be the damaged one, and the log decides. Constant memory, one pass.
 
 #include <array>
 #include <functional>
@@ -40,13 +41,16 @@ public:
     using Usable = std::function<bool(const Slot&)>;
     /// The odd entry, and the two neighbours in file order, it being one of them, that don't go together.
     using Odd = std::function<void(const Slot& slot, const Entry& before, const Entry& after)>;
+    using Confirmation = std::function<bool(const Entry&)>;
 
-    /// Looks at slots [0, end). Entries that are not `usable` are left out silently.
-    OrderedEntries(const IndexView<Entry>& view, std::size_t end, Usable usable, Odd odd)
+    /// Looks at slots [0, end). Entries that are not `usable` are left out silently. Without `isConfirmed`, the later of
+    /// two entries that disagree is the odd one.
+    OrderedEntries(const IndexView<Entry>& view, std::size_t end, Usable usable, Odd odd, Confirmation isConfirmed = {})
         : view_(view)
         , end_(end)
         , usable_(std::move(usable))
         , odd_(std::move(odd))
+        , isConfirmed_(std::move(isConfirmed))
     {
         fetch();
     }
@@ -62,6 +66,11 @@ public:
             if (good_ && fallsBack(*good_, slot.entry)) {
                 odd_(slot, *good_, slot.entry);
             } else if (standsOut(slot.entry)) {
+                odd_(slot, slot.entry, ahead_[first_].entry);
+            } else if (losesAgainstNext(slot.entry)) {
+                if (hasOnlyWrongTime(slot.entry, ahead_[first_].entry)) {
+                    return slot;
+                }
                 odd_(slot, slot.entry, ahead_[first_].entry);
             } else {
                 good_ = slot.entry;
@@ -101,10 +110,30 @@ private:
         return true;
     }
 
+    /// Such an entry can still be compared with its batch, which also tells the right timestamp.
+    static bool hasOnlyWrongTime([[maybe_unused]] const Entry& entry, [[maybe_unused]] const Entry& following)
+    {
+        if constexpr (std::is_same_v<Entry, TimeEntry>) {
+            return entry.offset < following.offset;
+        }
+        return false;
+    }
+
+    bool losesAgainstNext(const Entry& entry)
+    {
+        if (first_ == count_ || !fallsBack(entry, ahead_[first_].entry) || !isConfirmed_ || disputesLeft_ == 0) {
+            return false;
+        }
+        --disputesLeft_;
+        return isConfirmed_(ahead_[first_].entry) && !isConfirmed_(entry);
+    }
+
     IndexView<Entry> view_;
     std::size_t end_;
     Usable usable_;
     Odd odd_;
+    Confirmation isConfirmed_;
+    std::size_t disputesLeft_ = 256; // each reads the log, and an index of garbage has one at every other entry
     std::size_t next_ = 0;
     std::array<Slot, kFetched> ahead_ = {}; // usable slots from first_ to count_
     std::size_t first_ = 0;

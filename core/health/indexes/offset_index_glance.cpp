@@ -3,6 +3,7 @@
 #include <set>
 
 #include "core/health/frame/index_findings.h"
+#include "core/segment/entry_confirmation.h"
 
 namespace core {
 
@@ -32,6 +33,18 @@ void reportLastEntry(CheckContext& context, const Segment& segment, const Offset
     reportIndexFault(context, segment, std::move(finding), seenByOld ? OldStart::Repairs : OldStart::Ignores);
 }
 
+/// Lets the finding say which position the entry in `slot` should have, if the log tells.
+void addRightPosition(FindingDraft& finding, const CheckContext& context, const Segment& segment,
+                      const OffsetIndexView& view, std::size_t slot)
+{
+    const OffsetEntry wrong = view.at(slot);
+    const std::optional<std::int64_t> right = rightPositionOf(context.partition(), segment, view, slot);
+    if (right && *right != wrong.position) {
+        finding.variant("right-position-known").fact("rightPosition", *right);
+        finding.fact("wrongOffset", wrong.offset).fact("wrongPosition", wrong.position);
+    }
+}
+
 void reportOrder(CheckContext& context, const Segment& segment, const OffsetIndexView& view,
                  const OffsetIndexFaults& faults)
 {
@@ -51,7 +64,8 @@ void reportOrder(CheckContext& context, const Segment& segment, const OffsetInde
                 odd.after = after;
             }
             odd.places.addEntry(entryPlace(slot.slot, slot.entry, kOffsetEntryBytes));
-        });
+        },
+        offsetEntryConfirmation(context.partition(), segment));
     while (entries.next()) {
     }
     const auto report = [&](const char* id, Odd& odd) {
@@ -62,6 +76,9 @@ void reportOrder(CheckContext& context, const Segment& segment, const OffsetInde
         finding.fact("entry", odd.places.first.front().filePos / kOffsetEntryBytes);
         finding.fact("offsetBefore", odd.before.offset).fact("offsetAfter", odd.after.offset);
         finding.fact("positionBefore", odd.before.position).fact("positionAfter", odd.after.position);
+        if (&odd == &positions && odd.places.first.size() == 1) {
+            addRightPosition(finding, context, segment, view, odd.places.first.front().filePos / kOffsetEntryBytes);
+        }
         addPlaces(finding, std::move(odd.places));
         reportIndexFault(context, segment, std::move(finding));
     };

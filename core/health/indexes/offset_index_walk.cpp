@@ -135,6 +135,8 @@ void OffsetIndexCheck::startSegment(const Segment& segment)
     }
     at_.view = OffsetIndexView(*at_.content, segment.base);
     at_.faults.emplace(at_.view, segment.log.size);
+    // Of two entries that disagree, the walk takes the first even if it is the wrong one: its batch tells what a fetch
+    // gets from it.
     at_.entries.emplace(
         at_.view, at_.faults->entries(), [this](const Slot& slot) { return at_.faults->isUsable(slot); },
         [](const Slot&, const OffsetEntry&, const OffsetEntry&) {}); // the glance tells of order
@@ -363,13 +365,17 @@ void OffsetIndexCheck::reportDensity()
         context_.report(std::move(finding));
     };
     const bool regularUntilItsEnd = at_.sparse.places.empty() && at_.faults->entries() > 1;
-    if (at_.faults->entries() > 0 && at_.due && at_.indexed &&
-        at_.end - *at_.due + interval_ > kSparseIntervals * interval_) {
+    const bool endsInGap = at_.faults->entries() > 0 && at_.due && at_.indexed &&
+                           at_.end - *at_.due + interval_ > kSparseIntervals * interval_;
+    if (endsInGap) {
         at_.sparse.add(*at_.indexed, static_cast<std::int64_t>(at_.end - at_.indexedPos));
     }
     if (!at_.sparse.places.empty()) {
         FindingDraft finding = entryFinding("idx-too-sparse", Severity::Degraded, at_.sparse);
         finding.fact("stretchBytes", at_.sparse.other);
+        if (endsInGap) {
+            finding.fact("entryBeforeGap", at_.indexed->slot);
+        }
         if (regularUntilItsEnd) {
             finding.variant("cut-off");
         }

@@ -6,6 +6,7 @@
 #include "core/health/frame/index_findings.h"
 #include "core/health/frame/walk_check.h"
 #include "core/health/indexes/time_index_glance.h"
+#include "core/segment/entry_confirmation.h"
 
 namespace core {
 
@@ -112,7 +113,8 @@ void TimeIndexCheck::startSegment(const Segment& segment)
             }
             return slot.entry.relative >= 0;
         },
-        [this](const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after) { odd(slot, before, after); });
+        [this](const TimeSlot& slot, const TimeEntry& before, const TimeEntry& after) { odd(slot, before, after); },
+        timeEntryConfirmation(context_.partition(), segment));
     takeNext();
 }
 
@@ -268,7 +270,10 @@ bool TimeIndexCheck::reportLast()
     const char* id = belowFirst ? "tidx-last-ts-below-first" : tooLow ? "tidx-last-too-low" : "tidx-last-too-high";
     const Severity severity = early ? Severity::Loss : belowFirst || tooLow ? Severity::Wrong : Severity::Degraded;
     FindingDraft finding = entryFinding(id, severity, last);
-    finding.places = {entryPlace(last.slot, last.entry, kTimeEntryBytes)};
+    // If the log confirms the last entry, the fault is the absence of those that should follow it.
+    const bool isCutOff = tooLow && !belowFirst && at_.lastFault == Fault::None && last.entry.relative >= 0;
+    finding.places = {isCutOff ? FindingPlace{at_.count * kTimeEntryBytes, 0, last.entry.offset}
+                               : entryPlace(last.slot, last.entry, kTimeEntryBytes)};
     finding.fact("maxTimestamp", at_.largest);
     if (belowFirst) {
         finding.fact("firstTimestamp", first);

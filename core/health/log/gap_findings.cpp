@@ -1,3 +1,11 @@
+// Reports the gaps of one replica in three steps: those inside a segment, those between segments (holes), and as a last
+// resort any missing offsets if no check has found a problem.
+//
+// The account divides the replica's offsets into ranges with a state, such as readable, compacted or missing. A witness
+// is a file or fact that supports the state, and an orphan is an index or snapshot whose .log file is gone. The tally
+// is the raw record of where batches and gaps are, in parts of segments. A finding's texts are in core/health/catalogue
+// under its ID: fact() supplies their values, and variant() selects another wording.
+
 #include "core/health/log/gap_findings.h"
 
 #include <algorithm>
@@ -24,6 +32,9 @@ void reportAsExplained(CheckContext& context, FindingDraft finding, const Accoun
         Reason{Witness::Kind::NoOverride, "not-overridden"}, Reason{Witness::Kind::SequenceGap, "inferred"},
         Reason{Witness::Kind::NullKey, "null-key"}, Reason{Witness::Kind::RepeatedKey, "repeated-key"},
         Reason{Witness::Kind::NotCleaned, "not-cleaned"}};
+
+    // `unless` is one unknown fact that would explain the gap, such as that the topic is compacted. Tiered offsets in a
+    // gap are not lost, but the broker reads from tiered storage only below its first local segment.
     if (range.unless != AccountRange::Unless::Nothing) {
         finding.variant("unless").severity = Severity::Info;
     } else if (range.state == OffsetState::Tiered) {
@@ -31,11 +42,15 @@ void reportAsExplained(CheckContext& context, FindingDraft finding, const Accoun
     } else if (offersVariant(finding, "lost")) {
         finding.variant("lost");
     }
+
+    // Where variants overlap, the last one wins, so a later reason replaces an earlier one.
     for (const auto& [kind, variant] : kReasons) {
         if (const Witness* const witness = range.witness(kind)) {
             finding.variant(variant).fact("witness", witness->offset);
         }
     }
+
+    // GivenUp: a repair has announced the loss of these offsets.
     if (range.state == OffsetState::GivenUp) {
         context.report(FindingDraft(expectedAfterRepair(std::move(finding).finish())));
     } else {
@@ -43,10 +58,17 @@ void reportAsExplained(CheckContext& context, FindingDraft finding, const Accoun
     }
 }
 
+/// A gap between two batches of a segment, and the range of the account that says what became of its offsets.
+struct AccountedGap {
+    const InnerGap* gap = nullptr;
+    const AccountRange* range = nullptr;
+};
+
 /// One finding for the gaps of a segment that have the worst state among them.
 void reportInnerGaps(CheckContext& context, const Account& account, std::span<const SegmentPart> ofSegment)
 {
-    std::vector<std::pair<const InnerGap*, const AccountRange*>> gaps;
+    // A part lists only its first gaps, but its totals include all of them.
+    std::vector<AccountedGap> gaps;
     std::uint64_t count = 0;
     std::int64_t offsets = 0;
     for (const SegmentPart& part : ofSegment) {
@@ -54,16 +76,22 @@ void reportInnerGaps(CheckContext& context, const Account& account, std::span<co
         offsets = (Offset{offsets} + part.gapOffsets).value;
         for (const InnerGap& gap : part.gaps) {
             if (const AccountRange* const range = account.at(gap.offsets.to + -1)) {
-                gaps.emplace_back(&gap, range);
+                gaps.push_back({.gap = &gap, .range = range});
             }
         }
     }
-    const auto stateOf = [](const auto& each) { return each.second->state; };
-    const OffsetState worst =
-        gaps.empty() ? OffsetState::Deleted : stateOf(std::ranges::max(gaps, isLessSerious, stateOf));
+    if (gaps.empty()) {
+        return;
+    }
+
+    // A gap from compaction lies inside a readable range.
+    const auto stateOf = [](const AccountedGap& each) { return each.range->state; };
+    const OffsetState worst = stateOf(std::ranges::max(gaps, isLessSerious, stateOf));
     if (worst != OffsetState::Readable && worst != OffsetState::GivenUp && worst != OffsetState::Missing) {
         return;
     }
+
+    // The finding is only about the gaps in the worst state, so the others are taken out of the totals.
     PlaceList places;
     for (const auto& [gap, range] : gaps) {
         if (range->state == worst) {
@@ -74,6 +102,7 @@ void reportInnerGaps(CheckContext& context, const Account& account, std::span<co
         }
     }
     places.count = count;
+
     const auto& [first, range] = *std::ranges::find(gaps, worst, stateOf);
     const Segment* const segment = context.partition().segment(ofSegment.front().segment);
     FindingDraft finding = context.draft("batch-offset-gap", Severity::Loss, segment, segment->log.name);
@@ -88,6 +117,8 @@ void reportInnerGaps(CheckContext& context, const Account& account, std::span<co
     }
 }
 
+/// For offsets that are missing between two segments. The finding points at the best evidence: a segment that has lost
+/// its end, else a file that is left of a missing segment, else the segment after the gap.
 FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
 {
     const PartitionDir& partition = context.partition();
@@ -98,6 +129,7 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
         finding.variant("cut-off").places = {{segment->log.size, 0, range.offsets.from}};
         return finding;
     }
+
     if (const auto orphan = std::ranges::find_if(range.witnesses, &Witness::isOrphan);
         orphan != range.witnesses.end()) {
         FindingDraft finding = context.draft("seg-missing", Severity::Loss, nullptr, orphan->fileName());
@@ -106,6 +138,7 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
         finding.fact("traces", std::ranges::count_if(range.witnesses, &Witness::isOrphan));
         return finding;
     }
+
     const Segment* const after = partition.segmentOf(range.offsets.to);
     const Segment* const before = partition.segmentOf(range.offsets.from + -1);
     FindingDraft finding = context.draft("seg-gap", Severity::Loss, after, after->log.name);
@@ -115,6 +148,7 @@ FindingDraft draftOfHole(CheckContext& context, const AccountRange& range)
     return finding;
 }
 
+/// A hole is left out if problems that were found before any batch was read have already named all of its offsets.
 bool isHoleToReport(const CheckContext& context, const AccountRange& range)
 {
     const bool explained = range.state == OffsetState::Compacted || range.state == OffsetState::Readable;
@@ -122,6 +156,7 @@ bool isHoleToReport(const CheckContext& context, const AccountRange& range)
            !(OffsetSet({range.offsets}) - context.reportedMissing()).empty();
 }
 
+/// The last resort: offsets are certainly unexplained, and no check has reported any problem.
 void reportUnexplained(CheckContext& context, const Account& account)
 {
     const auto range = std::ranges::find_if(account.ranges, [](const AccountRange& each) {
@@ -148,7 +183,7 @@ void addMissing(FindingDraft& finding, OffsetSpan offsets)
 Finding expectedAfterRepair(Finding finding)
 {
     static constexpr FindingText kAnnounced{
-        .cause = CORE_TEXT("core", "A repair removed these offsets. seglens history lists it."),
+        .cause = CORE_TEXT("core", "A repair removed these offsets. seglens history lists that repair."),
         .fix = {.how = CORE_TEXT("core", "Nothing to do.")},
         .confirm = {""}};
     FindingDraft draft(std::move(finding));
@@ -161,12 +196,14 @@ Finding expectedAfterRepair(Finding finding)
 
 void reportGaps(CheckContext& context, const Account& account)
 {
+    // The parts of one segment are adjacent in the tally.
     for (std::span<const SegmentPart> rest = context.tally().parts(); !rest.empty();) {
         const auto next =
             std::ranges::find_if(rest, [&](const SegmentPart& each) { return each.segment != rest[0].segment; });
         reportInnerGaps(context, account, {rest.begin(), next});
         rest = {next, rest.end()};
     }
+
     std::vector<const AccountRange*> holes;
     for (const AccountRange& range : account.ranges) {
         if (isHoleToReport(context, range)) {

@@ -277,6 +277,9 @@ void LeaderEpochCheck::reportAbsurd(const Point& point, std::int32_t neighbour)
     finding.fact("leaderEpoch", point.epoch())
         .fact("neighbourEpoch", neighbour)
         .fact("batchPosition", point.header.pos);
+    if (std::int64_t{point.epoch()} - neighbour <= kAbsurdStep) { // elections could have reached such an epoch
+        finding.variant("inferred");
+    }
     if (onlyFlipBetween(point.epoch(), neighbour, neighbour)) { // else it may have been a later epoch
         setPatches(finding, {{finding.places.front().filePos, fixedSize(FieldType::Int32), point.epoch(), neighbour}});
     } else {

@@ -303,7 +303,8 @@ void LogDamageCheck::reportHeader(const char* id, RangeFault& fault, bool length
     if (fault.places.empty()) {
         return;
     }
-    FindingDraft finding = rangeFinding(id, Severity::Loss, fault);
+    // A wrong length alone only stops readers. It becomes a loss where the predicted startup truncates the log.
+    FindingDraft finding = rangeFinding(id, lengthOnly ? Severity::Wrong : Severity::Loss, fault);
     finding.fact("lengthField", fault.first.sizeField).fact("end", fault.first.end());
     if (lengthOnly) {
         finding.variant("length-only")

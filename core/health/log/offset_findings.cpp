@@ -27,6 +27,9 @@ void reportBackwards(CheckContext& context, const Segment& segment, OffsetFaults
         .fact("leaderEpochBefore", faults.epochBefore)
         .fact("leaderEpoch", first.partitionLeaderEpoch)
         .fact("firstOffset", context.firstOffset(first).value_or(first.baseOffset));
+    if (faults.repeatsUpTo) {
+        finding.fact("repeatsUpTo", *faults.repeatsUpTo);
+    }
     if (missingIndex) {
         finding.variant("no-index");
     } else if (context.recovers(segment) == Tri::Yes) {

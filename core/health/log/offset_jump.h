@@ -1,4 +1,5 @@
 #pragma once
+// A batch's CRC does not cover its base offset, so a flipped bit there looks like a gap in the offsets.
 
 #include <algorithm>
 #include <bit>

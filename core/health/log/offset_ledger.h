@@ -1,6 +1,7 @@
 #pragma once
 // Findings of the offset ledger, apart from how they are come by (health checks 5 and 6).
 
+#include <optional>
 #include <span>
 
 #include "core/health/frame/batch_places.h"
@@ -13,6 +14,7 @@ struct OffsetFaults {
     BatchPlaces places;
     Offset before = {};
     std::int32_t epochBefore = -1;
+    std::optional<Offset> repeatsUpTo; // the last offset of a valid batch that repeats `before` and goes beyond it
     void add(const BatchHeader& header, Offset last, std::int32_t epoch)
     {
         if (places.empty()) {

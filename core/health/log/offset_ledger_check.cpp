@@ -83,8 +83,9 @@ private:
         OffsetFaults belowBase;
         OffsetFaults overflow;
         std::optional<Untallied> untallied;
-        bool any = false;      // a good batch was there
-        bool misnamed = false; // its first batches lie below the base offset
+        std::optional<OffsetSpan> newInRepeat; // the new offsets of the first batch that also repeats earlier ones
+        bool any = false;                      // a good batch was there
+        bool misnamed = false;                 // its first batches lie below the base offset
         bool lastOverflows = false;
     };
     struct Before { // the last segment with batches
@@ -176,6 +177,9 @@ void OffsetLedgerCheck::batch(const WalkedBatch& batch, bool inSequence)
         at_.untallied = {header, context_.firstOffset(header), header.maxTimestamp};
     } else {
         context_.tally().addCorruptBytes();
+        if (!at_.newInRepeat && at_.last && header.baseOffset <= *at_.last && header.lastOffset > *at_.last) {
+            at_.newInRepeat = OffsetSpan{*at_.last + 1, header.nextOffset()};
+        }
     }
     at_.lastOverflows = at_.odd && at_.odd->kind == Kind::Overflow;
     at_.any = true;
@@ -233,6 +237,9 @@ void OffsetLedgerCheck::endSegment(const WalkSummary& /*summary*/)
     settle();
     checkOverlap();
     if (!at_.backwards.places.empty()) {
+        if (at_.newInRepeat && at_.newInRepeat->from == at_.backwards.before + 1) {
+            at_.backwards.repeatsUpTo = at_.newInRepeat->to + -1;
+        }
         reportBackwards(context_, *at_.segment, std::move(at_.backwards));
     }
     if (!at_.belowBase.places.empty()) {

@@ -1,16 +1,17 @@
 #include "core/health/log/segment_set_glance.h"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "core/health/log/gap_findings.h"
+#include "core/health/log/renamed_logs.h"
 #include "core/io/content_parts.h"
 #include "core/offsets/log_beginning.h"
 #include "core/offsets/witnesses.h"
 #include "core/segment/emptied_log.h"
 #include "core/segment/file_roles.h"
 #include "core/segment/lookup.h"
+#include "core/segment/metadata_snapshots.h"
 #include "core/segment/walk.h"
 
 namespace core {
@@ -30,6 +31,13 @@ void reportStart(CheckContext& context)
     FindingDraft finding =
         context.draft("seg-first-missing", missing ? Severity::Loss : Severity::Info, &first, first.log.name);
     finding.fact("firstBase", first.base);
+    // Kafka deletes the indexes with a segment, so those that are left show a deletion by hand.
+    const Offset covered = coveredBySnapshot(partition);
+    if (covered >= first.base && indexOfLostSegment(partition, Offset{0}, first.base) != nullptr) {
+        finding.variant("in-snapshot").fact("snapshotOffset", covered);
+        context.report(std::move(finding));
+        return;
+    }
     if (!missing) {
         finding.variant("deleted");
         if (range != nullptr) {
@@ -74,7 +82,7 @@ void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
     finding.places = {{0, 0, from}};
     addMissing(finding.variant("emptied"), {from, to});
     finding.plural(to - from).phrase(
-        "files", {{CORE_TEXT_N("core", "The .log files of %n segments, from segment %1 on, are empty"),
+        "files", {{CORE_TEXT_N("core", "The .log files of %n segments, starting with segment %1, are empty"),
                    "The .log file of segment %1 is empty"},
                   {arg::offset(first.base.value)},
                   static_cast<std::int64_t>(finding.count)});
@@ -84,7 +92,8 @@ void reportEmptied(CheckContext& context, std::span<const Segment> emptied)
     if (partition.logBytes() == 0 || !isEmptied(partition, first)) {
         finding.variant("restore-only");
     }
-    if (context.gapCauses().uploadedTo >= to) {
+    const OffsetSpan uploaded = context.gapCauses().inTieredStorage();
+    if (uploaded.contains(from) && to <= uploaded.to) {
         finding.variant("uploaded").severity = Severity::Wrong;
     }
     context.report(std::move(finding));
@@ -144,43 +153,32 @@ std::set<Offset> basesOf(const PartitionDir& partition, FileState state)
     return bases;
 }
 
-/// The base offset of the segment whose .log file got this name, as in "…554-old.log" or "…554.log.bak". Its offset
-/// index is still there, which retention would have deleted too.
-std::optional<Offset> formerBaseOf(CheckContext& context, const NamedFile& file)
-{
-    constexpr std::size_t kDigits = 20;
-    const std::string& name = file.entry.name;
-    // Other endings can be those of a compressed file, which has a finding of its own.
-    constexpr std::array kSetAside{".bak", ".backup", ".old", ".orig", ".save", ".corrupt", "~"};
-    const bool unusable = file.name.breaksStart ||
-                          std::ranges::any_of(kSetAside, [&name](const char* each) { return name.ends_with(each); });
-    const std::optional<Offset> base = unusable && name.find(".log") != std::string::npos
-                                           ? parseFileName(name.substr(0, kDigits) + ".log").base
-                                           : std::nullopt;
-    const PartitionDir& partition = context.partition();
-    if (!base || partition.segment(*base) != nullptr ||
-        std::ranges::count(orphansOf(partition), Witness{Witness::Kind::OffsetIndex, *base}) == 0) {
-        return std::nullopt;
-    }
-    const std::optional<FileContent> log = context.open(name);
-    const std::optional<BatchHeader> first = log ? batchAt(log->bytes(), 0) : std::nullopt;
-    if (!first || first->baseOffset < *base || first->end() > log->size()) {
-        return std::nullopt;
-    }
-    const bool isValid = findNextBatch(partOf(*log, 0, first->size), 0, {}) == 0;
-    return isValid ? base : std::nullopt;
-}
-
 void reportRenamed(CheckContext& context, const NamedFile& file, Offset base)
 {
     const Severity severity = file.name.breaksStart ? Severity::Fatal : Severity::Loss;
     FindingDraft finding = context.draft("seg-name-not-canonical", severity, nullptr, file.entry.name);
     finding.segment = base;
     finding.fact("fileSize", file.entry.size).fact("canonicalName", segmentFileName(base, ".log"));
+    finding.fact("firstMissing", base);
     if (file.name.breaksStart) {
         finding.variant("not-numeric");
+    } else {
+        finding.variant("not-served");
     }
-    context.report(std::move(finding.variant("renamed")));
+    finding.variant("renamed");
+    context.report(std::move(finding));
+}
+
+/// Whether a .log file with too few or too many digits has batches for a segment that has none.
+bool takesPlaceOfSegment(const PartitionDir& partition, const NamedFile& file)
+{
+    const Segment* const served = partition.segment(*file.name.base);
+    if (served != nullptr && served->log.size > 0) {
+        return false;
+    }
+    const Result<FileContent> log = openFile(partition, file.entry.name);
+    const std::optional<BatchHeader> first = log ? batchAt(log.value().bytes(), 0) : std::nullopt;
+    return first && first->lastOffset >= *file.name.base;
 }
 
 void reportBadName(CheckContext& context, const NamedFile& file)
@@ -197,6 +195,9 @@ void reportBadName(CheckContext& context, const NamedFile& file)
         if (log) {
             finding.variant("log");
         }
+        if (log && takesPlaceOfSegment(context.partition(), file)) {
+            finding.fact("firstMissing", *file.name.base).variant("not-served");
+        }
     }
     context.report(std::move(finding));
 }
@@ -205,10 +206,11 @@ void reportNames(CheckContext& context)
 {
     const PartitionDir& partition = context.partition();
     const std::set<Offset> logs = basesOf(partition, FileState::Live);
+    const std::map<std::string, Offset> renamed = renamedLogsOf(context);
     for (const NamedFile& file : partition.files) {
         const bool snapshot = file.entry.name.ends_with(".snapshot"); // has a row of its own
-        if (const std::optional<Offset> base = formerBaseOf(context, file)) {
-            reportRenamed(context, file, *base);
+        if (renamed.contains(file.entry.name)) {
+            reportRenamed(context, file, renamed.at(file.entry.name));
         } else if (file.name.breaksStart && !snapshot) {
             reportBadName(context, file);
         } else if (isSegmentKind(file.name.kind) && file.name.base && file.name.state == FileState::Live &&

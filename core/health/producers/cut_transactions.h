@@ -11,6 +11,7 @@ namespace core {
 
 inline constexpr Offset kNoEnd{INT64_MAX};
 
+/// Consecutive offsets for which the log has no valid batch.
 struct LogHole {
     Offset from = {};
     Offset to = {};       // exclusive
@@ -35,26 +36,26 @@ struct CutTransaction {
     TimestampMs timestamp = {-1};
     std::int32_t leaderEpoch = -1; // of the last batch
     std::int32_t coordinatorEpoch = 0;
-    std::size_t firstHole = 0; // all holes before `next`
-    std::size_t endHole = 0;
-    Offset next = kNoEnd; // of the producer's next batch
+    std::size_t firstHole = 0; // the holes between `last` and `next`, as indexes into CutTransactions::holes
+    std::size_t endHole = 0;   // exclusive
+    Offset next = kNoEnd;      // of the producer's next batch
     bool nextIsMarker = false;
     std::optional<std::size_t> successor = {}; // the records from `next` on, if a hole cuts them too
     // The producer's markers on both sides, in log order, as far as no other hole lies between.
     std::vector<TxnMarker> markersBefore = {};
     std::vector<TxnMarker> markersAfter = {};
-    bool isProducersFirst = false;
+    bool isProducersFirst = false; // the log starts at offset 0, and has no earlier transaction of the producer
 
-    // What is known so far.
-    bool wentOn = false;
-    bool ended = false;
+    // What the evidence has shown so far.
+    bool wentOn = false;   // it continued after the holes, so they had no marker of it
+    bool ended = false;    // its marker was in the holes
     Offset notBefore = {}; // the marker's bounds
     Offset before = kNoEnd;
     TxnEnd outcome = TxnEnd::Unknown;
     MarkerProof proof = MarkerProof::None;
     std::optional<Offset> markerOffset = {};
-    std::optional<TxnMarker> original = {};
-    bool neverAborted = false; // a reliable transaction index has no entry for it in the holes
+    std::optional<TxnMarker> original = {}; // the marker itself, from a copy or restored by its CRC
+    bool neverAborted = false;              // a reliable transaction index has no entry for it in the holes
 
     /// It ended before `offset`, which is at most `next`.
     void endedBefore(Offset offset)

@@ -1,3 +1,10 @@
+// The search has three stages:
+//   1. cut_transactions.h finds the holes of the log, and the transactions that were open when one began ("cuts").
+//   2. marker_evidence.h asks the replica's own files, the other replicas and then the coordinator whether each cut
+//      ended in a hole, where, and how.
+//   3. This file decides. A cut is reported if it may have ended in a hole and the log would give it another end
+//      without the marker. If its outcome is known, it gets a marker that a repair can write.
+
 #include "core/health/producers/lost_markers.h"
 
 #include <algorithm>
@@ -9,10 +16,26 @@ namespace core {
 
 namespace {
 
+/// Only two different topic IDs say no. Before Kafka 2.8 there is no partition.metadata to compare.
 bool isSameTopic(const PartitionDir& a, const PartitionDir& b)
 {
     return !a.metadata || !b.metadata || a.metadata->fault || b.metadata->fault ||
            a.metadata->topicId == b.metadata->topicId;
+}
+
+TxnEnd outcomeOfMarker(const TxnMarker& marker)
+{
+    return marker.abort ? TxnEnd::Abort : TxnEnd::Commit;
+}
+
+/// The outcome that the log gives the transaction if nothing is written into its holes. `ends` are the outcomes of the
+/// later cuts, by index.
+TxnEnd outcomeWithoutMarker(const CutTransaction& cut, const std::vector<TxnEnd>& ends)
+{
+    if (cut.successor) {
+        return ends[*cut.successor];
+    }
+    return cut.markersAfter.empty() ? TxnEnd::Unknown : outcomeOfMarker(cut.markersAfter.front());
 }
 
 class MarkerDecision {
@@ -30,6 +53,7 @@ public:
         if (cuts_.list.empty()) {
             return {};
         }
+
         consultCopies();
         askCoordinator();
         for (const CutTransaction& cut : cuts_.list) {
@@ -37,15 +61,13 @@ public:
                 taken_.insert(*cut.markerOffset);
             }
         }
+
         // What becomes of a transaction depends on the next one, so they are decided backwards.
         std::vector<std::optional<LostMarker>> decided(cuts_.list.size());
         std::vector<TxnEnd> ends(cuts_.list.size(), TxnEnd::Unknown);
         for (std::size_t i = cuts_.list.size(); i-- > 0;) {
             const CutTransaction& cut = cuts_.list[i];
-            const TxnEnd otherwise = cut.successor                    ? ends[*cut.successor]
-                                     : cut.markersAfter.empty()       ? TxnEnd::Unknown
-                                     : cut.markersAfter.front().abort ? TxnEnd::Abort
-                                                                      : TxnEnd::Commit;
+            const TxnEnd otherwise = outcomeWithoutMarker(cut, ends);
             decided[i] = decide(cut, otherwise);
             ends[i] = decided[i] && decided[i]->marker ? decided[i]->outcome : otherwise;
         }
@@ -53,22 +75,23 @@ public:
     }
 
 private:
-    const PartitionDir& own() const
+    /// The files of this replica that have the most evidence: those from before a change, if there are any.
+    const PartitionDir& ownFiles() const
     {
         return search_.before && isSameTopic(*search_.before, log_) ? *search_.before : log_;
     }
 
     void consultCopies()
     {
-        consultCopy(cuts_, own(), true, context_);
+        consultCopy(cuts_, ownFiles(), /*own=*/true, context_);
         for (const PartitionDir& replica : search_.witnesses.replicas) {
             if (isSameTopic(replica, log_)) {
-                consultCopy(cuts_, replica, false, context_);
+                consultCopy(cuts_, replica, /*own=*/false, context_);
             }
         }
     }
 
-    /// The holes in which its marker can have been.
+    /// The holes in which the transaction's marker can have been, narrowed to the bounds that the evidence gives.
     std::vector<LogHole> placesOf(const CutTransaction& cut) const
     {
         std::vector<LogHole> places;
@@ -83,6 +106,8 @@ private:
         return places;
     }
 
+    /// Whether a marker may be lost. A hole that compaction can explain counts only if the transaction is known to have
+    /// ended in it.
     bool isInDoubt(const CutTransaction& cut) const
     {
         const std::vector<LogHole> places = placesOf(cut);
@@ -105,8 +130,9 @@ private:
         if (producerIds.empty() || !log_.name) {
             return;
         }
+
         std::vector<std::shared_ptr<const Directory>> logDirs = search_.witnesses.logDirs;
-        logDirs.push_back(own().directory);
+        logDirs.push_back(ownFiles().directory);
         for (const PartitionDir& replica : search_.witnesses.replicas) {
             logDirs.push_back(replica.directory);
         }
@@ -119,36 +145,55 @@ private:
         }
     }
 
+    /// Returns nothing if the log needs no marker for this cut. `otherwise` is its outcome without one.
     std::optional<LostMarker> decide(const CutTransaction& cut, TxnEnd otherwise)
     {
         if (!isInDoubt(cut)) {
             return std::nullopt;
         }
         const std::vector<LogHole> places = placesOf(cut);
-        LostMarker lost{cut.producerId,   cut.first,           cut.last,  cut.records, places.front().from,
-                        places.back().to, places.back().atEnd, cut.ended, cut.outcome, cut.proof,
-                        otherwise};
+        LostMarker lost{.producerId = cut.producerId,
+                        .firstOffset = cut.first,
+                        .lastOffset = cut.last,
+                        .records = cut.records,
+                        .holeFrom = places.front().from,
+                        .holeTo = places.back().to,
+                        .atEnd = places.back().atEnd,
+                        .ended = cut.ended,
+                        .outcome = cut.outcome,
+                        .proof = cut.proof,
+                        .otherwise = otherwise};
+
+        // If the producer's next marker has the opposite outcome, it belongs to another transaction.
         if (lost.outcome != TxnEnd::Unknown && otherwise != TxnEnd::Unknown) {
             lost.ended = lost.ended || lost.outcome != otherwise;
         }
+
+        // A transaction that was not aborted in the holes was either committed there, or went on to the next marker.
+        // `neverAborted` says nothing about the endless hole beyond the log end, which no index covers.
         if (lost.outcome == TxnEnd::Unknown && cut.neverAborted && places.back().to != kNoEnd &&
             (lost.ended || otherwise == TxnEnd::Commit)) {
             lost.outcome = TxnEnd::Commit;
             lost.proof = MarkerProof::NoAbortEntry;
         }
-        if (lost.outcome != TxnEnd::Unknown && lost.outcome == otherwise && !lost.ended) {
-            return std::nullopt;
+
+        if (lost.outcome == TxnEnd::Unknown) {
+            return lost;
         }
-        if (lost.outcome != TxnEnd::Unknown) {
-            lost.marker = markerFor(cut, lost.outcome, places);
-            lost.exactOffset = cut.markerOffset || (places.size() == 1 && lost.holeTo - lost.holeFrom == 1);
+        if (lost.outcome == otherwise && !lost.ended) {
+            return std::nullopt; // it may have gone on, and ends the same either way
         }
+        lost.marker = markerFor(cut, lost.outcome, places);
+        lost.exactOffset = cut.markerOffset || (places.size() == 1 && lost.holeTo - lost.holeFrom == 1);
         return lost;
     }
 
+    /// Puts the marker at its known offset, or else at the first free offset of `places`. Returns nothing if there is
+    /// no such offset, or if no segment can hold it: an index stores offsets as 32 bits relative to the base offset.
     std::optional<TxnMarker> markerFor(const CutTransaction& cut, TxnEnd outcome, const std::vector<LogHole>& places)
     {
         for (const LogHole& hole : places) {
+            // If the marker's offset is known, placesOf() has narrowed the hole to it.
             Offset offset = hole.from;
             while (!cut.markerOffset && offset < hole.to && !taken_.insert(offset).second) {
                 offset = offset + 1;
@@ -158,18 +203,19 @@ private:
                 !written_.insert(offset).second) {
                 continue;
             }
-            TxnMarker marker = cut.original.value_or(TxnMarker{{},
-                                                               -1,
-                                                               cut.producerId,
-                                                               cut.producerEpoch,
-                                                               cut.coordinatorEpoch,
-                                                               outcome == TxnEnd::Abort,
-                                                               cut.timestamp});
+
+            TxnMarker marker = cut.original.value_or(TxnMarker{.producerId = cut.producerId,
+                                                               .producerEpoch = cut.producerEpoch,
+                                                               .coordinatorEpoch = cut.coordinatorEpoch,
+                                                               .abort = outcome == TxnEnd::Abort,
+                                                               .timestamp = cut.timestamp});
             marker.offset = offset;
+
             // Before the first local batch, and without the checkpoint, only the batch after the hole has an epoch.
             const bool onlyNextBatchTells = hole.epochBefore < 0 && !hole.atEnd;
             const std::int32_t neighbourEpoch = onlyNextBatchTells ? hole.epochAfter : hole.epochBefore;
-            const std::int32_t epoch = checkpointedEpoch(own(), offset).value_or(neighbourEpoch);
+            const std::int32_t epoch = checkpointedEpoch(ownFiles(), offset).value_or(neighbourEpoch);
+            // Leader epochs never fall along a log, so the marker's must lie between those of its neighbours.
             marker.leaderEpoch = std::max(hole.epochBefore, std::min(epoch, hole.epochAfter));
             return marker;
         }
@@ -201,49 +247,65 @@ private:
     const MarkerSearch& search_;
     const RunContext& context_;
     CutTransactions cuts_;
-    std::set<Offset> taken_;
-    std::set<Offset> written_;
+    std::set<Offset> taken_;   // known offsets of markers, and those that were tried for the others
+    std::set<Offset> written_; // offsets that have got a marker, so that two with the same known offset get only one
 };
+
+Text placeOfLostMarker(const LostMarker& lost)
+{
+    const bool isOneOffset = lost.exactOffset || lost.holeTo - lost.holeFrom == 1;
+    const TextArg from = arg::offset((isOneOffset && lost.marker ? lost.marker->offset : lost.holeFrom).value);
+    if (isOneOffset) {
+        return sentence(CORE_TEXT("core", "at offset %1"), {from});
+    }
+    if (lost.holeTo == kNoEnd) {
+        return sentence(CORE_TEXT("core", "at or after offset %1"), {from});
+    }
+    return sentence(CORE_TEXT("core", "between offsets %1 and %2"), {from, arg::offset(lost.holeTo.value - 1)});
+}
+
+const char* patternOfLostMarker(const LostMarker& lost)
+{
+    if (lost.outcome == TxnEnd::Abort) {
+        return CORE_TEXT("core", "%1 lacks the ABORT marker of producer %2 %3.");
+    }
+    if (lost.outcome == TxnEnd::Commit) {
+        return CORE_TEXT("core", "%1 lacks the COMMIT marker of producer %2 %3.");
+    }
+    if (lost.ended) {
+        return CORE_TEXT("core",
+                         "%1 lacks a marker of producer %2 %3, and nothing shows whether it was COMMIT or ABORT.");
+    }
+    return CORE_TEXT("core", "%1 may lack a COMMIT or ABORT marker of producer %2 %3.");
+}
 
 Text whatIsLost(const LostMarker& lost, const std::string& dir)
 {
-    const bool one = lost.exactOffset || lost.holeTo - lost.holeFrom == 1;
-    const TextArg from = arg::offset((one && lost.marker ? lost.marker->offset : lost.holeFrom).value);
-    const Text place = one                     ? sentence(CORE_TEXT("core", "at offset %1"), {from})
-                       : lost.holeTo == kNoEnd ? sentence(CORE_TEXT("core", "at or after offset %1"), {from})
-                                               : sentence(CORE_TEXT("core", "between offsets %1 and %2"),
-                                                          {from, arg::offset(lost.holeTo.value - 1)});
-    const char* const pattern =
-        lost.outcome == TxnEnd::Abort    ? CORE_TEXT("core", "%1 lacks the ABORT marker of producer %2 %3.")
-        : lost.outcome == TxnEnd::Commit ? CORE_TEXT("core", "%1 lacks the COMMIT marker of producer %2 %3.")
-        : lost.ended
-            ? CORE_TEXT("core",
-                        "%1 lacks a marker of producer %2 %3, and nothing shows whether it was COMMIT or ABORT.")
-            : CORE_TEXT("core", "%1 may lack a COMMIT or ABORT marker of producer %2 %3.");
-    return sentence(pattern, {arg::path(dir), arg::number(lost.producerId), arg::text(place)});
+    return sentence(patternOfLostMarker(lost),
+                    {arg::path(dir), arg::number(lost.producerId), arg::text(placeOfLostMarker(lost))});
 }
 
 const char* withoutMarker(const LostMarker& lost)
 {
     if (lost.otherwise == TxnEnd::Unknown) {
-        return CORE_TEXT("core", "Without it, the transaction with %1 stays open and blocks read_committed consumers, "
-                                 "until the producer's next marker decides it.");
+        return CORE_TEXT("core", "Without the marker, the transaction with %1 stays open and blocks read_committed "
+                                 "consumers until the producer's next marker decides its outcome.");
     }
     if (lost.outcome == lost.otherwise) {
-        return CORE_TEXT("core",
-                         "Without it, the transaction with %1 merges into the next one, which has the same outcome.");
+        return CORE_TEXT(
+            "core",
+            "Without the marker, the transaction with %1 merges into the next one, which has the same outcome.");
     }
     if (lost.otherwise == TxnEnd::Commit) {
         return lost.outcome == TxnEnd::Abort
-                   ? CORE_TEXT("core", "Without it, read_committed consumers get an aborted transaction: %1.")
-                   : CORE_TEXT(
-                         "core",
-                         "Without it, read_committed consumers get a transaction that may have been aborted: %1.");
+                   ? CORE_TEXT("core", "Without the marker, read_committed consumers get an aborted transaction: %1.")
+                   : CORE_TEXT("core", "Without the marker, read_committed consumers get a transaction that may have "
+                                       "been aborted: %1.");
     }
     return lost.outcome == TxnEnd::Commit
-               ? CORE_TEXT("core", "Without it, read_committed consumers skip a committed transaction: %1.")
-               : CORE_TEXT("core",
-                           "Without it, read_committed consumers skip a transaction that may have been committed: %1.");
+               ? CORE_TEXT("core", "Without the marker, read_committed consumers skip a committed transaction: %1.")
+               : CORE_TEXT("core", "Without the marker, read_committed consumers skip a transaction that may have been "
+                                   "committed: %1.");
 }
 
 } // namespace
@@ -268,11 +330,13 @@ OffsetSet regainedOffsets(std::span<const LostMarker> markers, const OffsetSet& 
             (each.exactOffset ? exact : guessed).push_back({each.marker->offset, each.marker->offset + 1});
         }
     }
+
     const OffsetSet certain(std::move(exact));
     const OffsetSet taken(std::move(guessed));
     std::vector<OffsetSpan> stillLost;
     for (const OffsetSet gaps = lost - certain; const OffsetSpan gap : gaps.spans()) {
-        // A later check recognises what is left of an announced gap only by its end (GivenUp::covers).
+        // A later check recognises what is left of an announced gap only by its end (GivenUp::covers). So the whole gap
+        // stays lost only if the guessed markers leave one range with that end. Otherwise their offsets are taken out.
         const OffsetSet rest = OffsetSet({gap}) - taken;
         if (rest.spans().size() == 1 && rest.spans().front().to == gap.to) {
             stillLost.push_back(gap);

@@ -1,6 +1,6 @@
 #pragma once
 // Transactions whose marker may have been in offsets that a log lacks (replication 8). Without its marker, a
-// transaction takes the outcome of its producer's next one, so each is held against what else tells how it ended.
+// transaction takes the outcome of its producer's next one, so other files are searched for how it really ended.
 
 #include <memory>
 #include <span>

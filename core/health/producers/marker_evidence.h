@@ -11,9 +11,10 @@ namespace core {
 /// offsets that the log may simply not have fetched. What cannot be read proves nothing. Throws Error if cancelled.
 void consultCopy(CutTransactions& cuts, const PartitionDir& copy, bool own, const RunContext& context);
 
+/// `history` is that of the cut's producer in this partition. Changes nothing if the cut cannot be located in it.
 void consultCoordinator(CutTransaction& cut, const TransactionHistory& history);
 
-/// By the copy's leader-epoch-checkpoint.
+/// The leader epoch of this offset by the copy's leader-epoch-checkpoint.
 std::optional<std::int32_t> checkpointedEpoch(const PartitionDir& copy, Offset offset);
 
 } // namespace core

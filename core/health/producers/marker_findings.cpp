@@ -7,6 +7,7 @@ namespace core {
 
 namespace {
 
+/// One finding counts all lost markers of a segment. It describes an undecided one if there is any.
 void reportMarkersOf(CheckContext& context, const Segment& segment, const std::vector<const LostMarker*>& markers)
 {
     const auto undecided = std::ranges::find_if(markers, [](const LostMarker* each) { return !each->marker; });
@@ -50,7 +51,10 @@ void reportLostMarkers(CheckContext& context, const RunContext& run)
     if (!context.wants("txn-marker-lost") || (partition.name && partition.name->state != PartitionDirState::Live)) {
         return;
     }
-    context.relyOn([](const CheckContext&) { return false; }); // on the coordinator's whole log
+
+    // The result depends on the coordinator's whole log, so the cache must never replay this walk.
+    context.relyOn([](const CheckContext&) { return false; });
+
     // A running broker writes its files one after the other, and a follower fetches its end again.
     const bool beyondEnd = partition.root->lock != LockState::Held && context.isReplicated() != true;
     const Result<std::vector<LostMarker>> found = findLostMarkers(
@@ -59,6 +63,7 @@ void reportLostMarkers(CheckContext& context, const RunContext& run)
         context.keepError(found.error());
         return;
     }
+
     std::map<const Segment*, std::vector<const LostMarker*>> bySegment;
     for (const LostMarker& lost : found.value()) {
         // Nobody reads what is below the log start offset, and an open end is the subject of other findings.

@@ -1,3 +1,7 @@
+// An open transaction holds back the last stable offset, and with it all read_committed consumers. Normally its
+// coordinator ends it. It hangs if __transaction_state shows that no marker will come to this partition, or if that
+// topic tells nothing and the broker has run on for longer than any transaction may last.
+
 #include "core/health/producers/open_transactions.h"
 
 #include <tuple>
@@ -30,9 +34,11 @@ OpenTransaction transactionOf(const ProducerReplay& replay, const ProducerState:
             std::max(producer.entry.timestamp, trace.dataNotBefore)};
 }
 
+/// The facts are those of the first of `producerIds`, and the others add their places.
 FindingDraft describeOpen(const CheckContext& context, const ProducerReplay& replay, const Segment& segment,
                           const std::vector<std::int64_t>& producerIds, std::optional<Offset> end)
 {
+    // The open transactions are ordered by first offset, and the oldest one sets the last stable offset.
     const Offset stable = replay.state().openTransactions().begin()->first;
     const ProducerState::Producer& producer = *replay.state().find(producerIds.front());
     const ProducerEntry& entry = producer.entry;
@@ -89,30 +95,32 @@ bool replaySegment(const PartitionDir& partition, const Segment& segment, const 
         intact = false;
     };
     const Result<FileContent> log = openFile(partition, segment.log.name);
-    std::uint64_t next = 0;
+    std::uint64_t nextPos = 0; // where the next batch begins unless bytes are skipped
     open.end = segment.base;
+
     const auto take = [&](const WalkBlock& block) {
         for (const WalkedBatch& batch : block.batches) {
-            if (!batch.crcValid() || static_cast<std::uint64_t>(batch.header.pos.value) != next) {
+            if (!batch.crcValid() || static_cast<std::uint64_t>(batch.header.pos.value) != nextPos) {
                 lose();
             }
             if (batch.crcValid()) {
                 const ReplayStep step = replay.take(log.value().bytes(), batch.header);
-                const ReplayStep::Kind kind = step.kind;
                 if (step.closed && ended) {
                     ended(segment, batch.header, step);
                 }
-                intact =
-                    intact && kind != ReplayStep::Kind::UnreadableMarker && kind != ReplayStep::Kind::UnknownMarker;
+                if (step.kind == ReplayStep::Kind::UnreadableMarker || step.kind == ReplayStep::Kind::UnknownMarker) {
+                    intact = false;
+                }
                 open.end = batch.header.nextOffset();
                 open.newestRecord = std::max(open.newestRecord, batch.header.maxTimestamp);
             }
-            next = batch.header.end();
+            nextPos = batch.header.end();
         }
         return true;
     };
+
     // Log recovery truncates an incomplete tail of the active segment.
-    if (!log || !walkLog(log.value(), {}, context, take) || (next != log.value().size() && !segment.isActive())) {
+    if (!log || !walkLog(log.value(), {}, context, take) || (nextPos != log.value().size() && !segment.isActive())) {
         lose();
     }
     return intact && !replay.isOverLimit();
@@ -160,6 +168,7 @@ OpenTransactions findOpenTransactions(const PartitionDir& partition, const RunCo
     OpenTransactions open;
     ProducerReplay replay;
     for (const Segment& segment : partition.segments) {
+        // A snapshot supplies the state from before the first segment, or the state that corrupt bytes have lost.
         if (!replay.isExact() && (open.firstCorrupt || &segment == &partition.segments.front())) {
             loadSnapshotOf(partition, segment, replay);
         }
@@ -183,6 +192,9 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
     if ((partition.name && partition.name->state != PartitionDirState::Live) || context.now().value < 0) {
         return;
     }
+
+    // Transactions share a finding if they begin in the same segment, have the same fate, and agree in whether they
+    // hang.
     const std::int64_t timeoutMs = longestTransaction(context.settings());
     std::map<std::tuple<const Segment*, TransactionFate, bool>, std::vector<std::int64_t>> groups;
     for (const auto& [first, producerId] : replay.state().openTransactions()) {
@@ -196,12 +208,16 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
         if (entry.currentTxnFirstOffset != first || entry.timestamp.value < 0) {
             continue;
         }
+
         const TransactionFate fate =
             partition.name ? context.transactionLog().fateOf(entry, *partition.name) : TransactionFate::Unknown;
+        // The fate comes from outside the partition, so a recording of this walk holds only while it stays the same.
         context.relyOn([entry, fate](const CheckContext& other) {
             return !other.partition().name || other.transactionLog().fateOf(entry, *other.partition().name) == fate;
         });
-        // A young transaction matters only for the note that the coordinator will abort it after startup.
+
+        // A young transaction matters only for the note that the coordinator will abort it after startup. A held lock
+        // means that the broker is running.
         const bool willBeAborted = fate == TransactionFate::TimesOut && partition.root->lock != LockState::Held;
         if (context.now() - entry.timestamp <= timeoutMs && !willBeAborted) {
             continue;
@@ -211,6 +227,7 @@ void reportOpenTransactions(CheckContext& context, const ProducerReplay& replay,
                     context.settings());
         groups[{segment, fate, hangs}].push_back(producerId);
     }
+
     for (const auto& [key, producerIds] : groups) {
         const auto& [segment, fate, hangs] = key;
         FindingDraft finding = describeOpen(context, replay, *segment, producerIds, end);

@@ -105,7 +105,7 @@ private:
     /// that log dir too, so the lack of an entry does not show that it is new.
     static bool mayNotExistYet(const Broker& broker, const Absence& absence)
     {
-        const bool mayBeCreatedNow = broker.running && absence.kind != Kind::Elsewhere;
+        const bool mayBeCreatedNow = broker.wasRunning() && absence.kind != Kind::Elsewhere;
         return !hadRecords(absence) && (absence.isBeingAdded || mayBeCreatedNow);
     }
 

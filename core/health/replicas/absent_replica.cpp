@@ -83,9 +83,9 @@ void warnOfEmptyLeader(FindingDraft& draft, const ComparedPartition& compared, s
 
     // The high watermark checkpoint outlives the directory, and gives an absent replica its `formerEnd`. If that is 900
     // and the other replicas end at 850 (`comparison().end`), acknowledged records are on no replica. `needs.lost` has
-    // the offsets that no replica can supply.
+    // the offsets that no replica can supply. It is empty if the checkpoint is that of an earlier, longer topic.
     const OffsetSet lost(needs.lost);
-    if (compared.state(replica).formerEnd > compared.comparison().end) {
+    if (compared.state(replica).formerEnd > compared.comparison().end && !lost.empty()) {
         draft.variant("checkpointed").phrase("lost", offsetsPhrase(lost)).fact("lostOffsets", lost.size());
     }
 

@@ -17,14 +17,18 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
 #include "core/base/escape.h"
 #include "core/health/frame/check_context.h"
+#include "core/health/replicas/copied_replica.h"
 #include "core/health/replicas/replica_accounts.h"
 #include "core/health/replicas/replica_contents.h"
 #include "core/health/replicas/replica_peers.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/offsets/gap_causes.h"
 #include "core/payload/cluster_settings.h"
+#include "core/replicas/early_deletion.h"
 #include "core/segment/scrubbed.h"
 
 namespace core {
@@ -99,32 +103,16 @@ std::optional<EarlierSurvey> earlierSurveyOf(std::size_t logDir, const std::stri
     return reusable;
 }
 
-/// Tells whether only the other replicas can show that this one has lost its oldest segments. Normally its leader
-/// epochs show that, by beginning before its first segment. But on a running broker they also do so just after
-/// retention has deleted a segment, and a replica without leader-epoch-checkpoint has no epochs to ask.
-bool isLogStartInDoubt(const ReplicaFiles& replica)
+/// Tells whether one replica has a segment that begins before the first one of another.
+bool startAtDifferentOffsets(const std::vector<ReplicaState>& replicas)
 {
-    const bool isRunning = replica.files.root->lock == LockState::Held;
-    return isRunning || hasLostItsEpochs(replica.files);
-}
-
-/// Returns the last time at which one of the brokers ran, by the newest of their root files. Retention is judged as of
-/// then, because it has deleted nothing since, however long ago the files were copied. A running broker writes its high
-/// watermarks every few seconds, so its files are current.
-///
-/// Copying can make the files look newer than they are. That error is the safe one: more records then seem old enough
-/// for retention, so fewer missing segments are called a loss.
-TimestampMs lastRunAmong(const std::vector<ReplicaFiles>& replicas)
-{
-    TimestampMs last{0};
-    for (const ReplicaFiles& replica : replicas) {
-        for (const NamedFile& file : replica.files.root->files) {
-            if (file.name.kind != FileKind::Lock) { // other programs take the lock too
-                last = std::max(last, TimestampMs{file.entry.mtimeMs});
-            }
+    std::set<Offset> firstBases;
+    for (const ReplicaState& replica : replicas) {
+        if (!replica.segments.empty()) {
+            firstBases.insert(replica.segments.front());
         }
     }
-    return last;
+    return firstBases.size() > 1;
 }
 
 /// Returns the indexes of the replicas in the order that they get in the survey. Among equally good sources, a restore
@@ -177,9 +165,9 @@ SurveyedPartition ClusterSurvey::survey(const std::string& dir, const std::vecto
     // Any replica serves to find the partition's earlier survey, which has one span of offsets for all of them.
     keepEarlierDigestedOffsets(options, {locations.front().logDir, dir}, earlier);
     surveyed.digested = options.digested;
-    readReplicas(surveyed, std::move(opened), options, settings, earlier);
+    readReplicas(surveyed, std::move(opened), options, earlier);
 
-    confirmBeginnings(surveyed.partition.replicas);
+    judgeBeginnings(surveyed, topic);
     addMissingUploads(surveyed, *uploads_, settings, context_);
     compareAndReportConflicts(surveyed, options);
     explainHoles(surveyed, case_, *uploads_, settings, context_);
@@ -247,17 +235,9 @@ void ClusterSurvey::leaveOutScrubbed(OpenedReplicas& opened)
 
 /// Adds each replica that can be read to `surveyed`.
 void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas opened, const SurveyOptions& options,
-                                 const Settings& settings, const EarlierReading* earlier)
+                                 const EarlierReading* earlier)
 {
     PartitionReplicas& partition = surveyed.partition;
-
-    // If the start of one log is in doubt, addRetentionFacts() notes for each replica where its log may have begun, and
-    // whether retention would spare its first segment. confirmBeginnings() later makes a hole of the offsets that one
-    // replica lacks at its start and that retention has spared on another.
-    const bool isAnyStartInDoubt = std::ranges::any_of(opened.files, isLogStartInDoubt);
-    const TimestampMs lastRetention = isAnyStartInDoubt ? lastRunAmong(opened.files) : TimestampMs{};
-    const bool isTopicKnown = partition.assignment.has_value();
-
     for (const std::size_t i : orderOfPreferenceAsSource(opened.files, options.facts.compacted)) {
         ReplicaFiles& replica = opened.files[i];
         const std::size_t logDir = opened.locations[i].logDir;
@@ -275,12 +255,41 @@ void ClusterSurvey::readReplicas(SurveyedPartition& surveyed, OpenedReplicas ope
 
         state->logDir = logDir;
         state->cleanShutdown = cleanShutdownOf(logDir);
-        if (isAnyStartInDoubt) {
-            addRetentionFacts(*state, replica.files, settings, isTopicKnown, lastRetention);
+        state->possibleEarlierStart = possibleEarlierStartOf(*state, replica.files, options.facts.tiered);
+        if (const Broker& broker = case_.brokerOf(logDir); broker.source == BrokerSource::LiveCopy) {
+            leaveOutEffectsOfCopy(*state, replica.files, CopyWindow(replica.files, broker));
         }
         partition.replicas.push_back(std::move(*state));
         surveyed.files.push_back(std::move(replica));
     }
+}
+
+/// Makes a hole of the records that a replica lacks before its first segment, unless they were due for deletion.
+void ClusterSurvey::judgeBeginnings(SurveyedPartition& surveyed, const std::string& topic) const
+{
+    PartitionReplicas& partition = surveyed.partition;
+    if (!startAtDifferentOffsets(partition.replicas)) {
+        return;
+    }
+
+    const bool isTopicKnown = partition.assignment.has_value();
+    for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+        // Each broker deletes by its own defaults. Its copy of the metadata only serves to compare the clocks.
+        const Broker& broker = case_.brokerOf(partition.replicas[i].logDir);
+        const Settings settings = settingsOfTopic(broker.settings, cluster_.metadata.get(), topic, broker.nodeId);
+        const std::optional<TimestampMs> metadataTime = broker.cluster ? broker.cluster->lastTime : std::nullopt;
+        partition.replicas[i].retention =
+            retentionFactsOf(surveyed.files[i].files, settings, isTopicKnown, metadataTime);
+    }
+
+    // Retention has deleted nothing since the brokers last ran, however long ago the files were copied.
+    const TimestampMs now = case_.given().now.value_or(lastRetentionTimeOf(partition));
+    for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
+        if (std::optional<RetentionFacts>& facts = partition.replicas[i].retention) {
+            findFirstKeptRecord(*facts, surveyed.files[i].files, now, context_);
+        }
+    }
+    findEarlyDeletions(partition, now);
 }
 
 /// The other findings about replicas are made later, from `surveyed.comparison`. A conflict of records that no majority
@@ -290,7 +299,11 @@ void ClusterSurvey::compareAndReportConflicts(SurveyedPartition& surveyed, const
     for (const ContentConflict& conflict : compareContents(surveyed, options, context_)) {
         FindingDraft draft = draftOfLogDir("replica-diverged", Severity::Wrong, surveyed.partition.name, /*file=*/{});
         draft.fact("other", escapeName(surveyed.files[conflict.other].shown)).fact("offset", conflict.offset);
-        sink_(surveyed.partition.replicas[conflict.replica].logDir, std::move(draft).finish());
+
+        const ReplicaState& state = surveyed.partition.replicas[conflict.replica];
+        const Text path = sentence("%1", {arg::name(escapeName(surveyed.files[conflict.replica].shown))});
+        draft.phrase("broker", state.node ? nodesPhrase({*state.node}) : path);
+        sink_(state.logDir, std::move(draft).finish());
     }
 }
 

@@ -34,7 +34,8 @@ private:
     OpenedReplicas openReplicas(const std::string& dir, const std::vector<ReplicaLocation>& locations) const;
     void leaveOutScrubbed(OpenedReplicas& opened);
     void readReplicas(SurveyedPartition& surveyed, OpenedReplicas opened, const SurveyOptions& options,
-                      const Settings& settings, const EarlierReading* earlier);
+                      const EarlierReading* earlier);
+    void judgeBeginnings(SurveyedPartition& surveyed, const std::string& topic) const;
     void compareAndReportConflicts(SurveyedPartition& surveyed, const SurveyOptions& options) const;
     std::optional<std::int64_t> cleanShutdownOf(std::size_t logDir);
 

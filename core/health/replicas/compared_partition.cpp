@@ -47,8 +47,8 @@ ComparedPartition::ComparedPartition(const PartitionReplicas& partition, const R
 
 bool ComparedPartition::isDamaged(std::size_t replica) const
 {
-    // An absent replica, and one whose diverged end a restore must replace, have findings of their own.
-    if (startsEmpty(replica) || needs(replica).mustReplaceDivergedEnd) {
+    // An absent replica, and one whose diverged end or overlapping log a restore replaces, have findings of their own.
+    if (startsEmpty(replica) || needs(replica).mustReplaceDivergedEnd || needs(replica).mustReplaceOverlappingLog) {
         return false;
     }
     // The finding about damage offers a restore, so there must be one to offer. There is none for a follower that will
@@ -75,6 +75,7 @@ bool ComparedPartition::isDamaged(std::size_t replica) const
 OffsetSet ComparedPartition::lackedBy(std::size_t replica) const
 {
     std::vector<OffsetSpan> spans = needs(replica).lost;
+    std::ranges::copy(needs(replica).tiered, std::back_inserter(spans));
     std::ranges::transform(needs(replica).fills, std::back_inserter(spans), &ReplicaFill::offsets);
     return OffsetSet(std::move(spans));
 }
@@ -83,6 +84,33 @@ Offset ComparedPartition::firstLackedBy(std::size_t replica) const
 {
     const OffsetSet lacked = lackedBy(replica);
     return lacked.empty() ? state(replica).end : lacked.first();
+}
+
+ComparedPartition::RecordCount ComparedPartition::recordsAt(std::size_t replica, OffsetSpan offsets) const
+{
+    if (offsets.from >= state(replica).facts.cleanedBelow()) {
+        return {.count = offsets.size()};
+    }
+    if (!details_.countRecords) {
+        return {.count = offsets.size(), .isExact = false};
+    }
+    return {.count = details_.countRecords(replica, offsets)};
+}
+
+/// Each replica is compacted on its own, so each has another number. That of the first which has them all is taken.
+ComparedPartition::RecordCount ComparedPartition::recordsOfHistoryAt(const OffsetSet& offsets) const
+{
+    RecordCount total;
+    for (const OffsetSpan& span : offsets.spans()) {
+        RecordCount ofSpan{.count = span.size(), .isExact = span.from >= partition_.cleanedBelowOnAny()};
+        for (std::size_t replica = 0; replica < partition_.replicas.size() && !ofSpan.isExact; ++replica) {
+            if (!needs(replica).otherTopic && hasIntact(replica, span)) {
+                ofSpan = recordsAt(replica, span);
+            }
+        }
+        total = {.count = total.count + ofSpan.count, .isExact = total.isExact && ofSpan.isExact};
+    }
+    return total;
 }
 
 Text ComparedPartition::brokersPhrase(const std::vector<std::size_t>& replicas) const
@@ -144,9 +172,10 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
     const auto getsNothing = [this](std::size_t target) { return needs(target).fills.empty(); };
     if (std::ranges::all_of(targets, getsNothing)) {
         if (hasRewritableMarkers_ && recordsIntactNowhere.empty()) {
-            return sentence(CORE_TEXT("core", "These are transaction markers, and other files show their outcome."));
+            return sentence(
+                CORE_TEXT("core", "Only transaction markers are affected, and other files show their outcome."));
         }
-        return sentence(CORE_TEXT("core", "No other replica has them intact."));
+        return sentence(CORE_TEXT("core", "No other replica has intact copies."));
     }
 
     // `targets` are either the damaged replicas or one replica that starts empty, so the first tells which. The offsets
@@ -159,9 +188,10 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
     //   - But if damaged replicas have also lost offsets for good, the finding about the empty one names the same
     //     offsets as theirs, so that the two agree.
     const bool asksWholePartition = lostForGood_.empty() && startsEmpty(targets.front());
-    const OffsetSet exceptions = asksWholePartition ? outcome_.lost() : recordsIntactNowhere;
+    const OffsetSet exceptions =
+        (asksWholePartition ? outcome_.lost() : recordsIntactNowhere) | onlyInTieredStorage(targets);
     if (!exceptions.empty()) {
-        return sentence(CORE_TEXT("core", "Other replicas have them intact, except for %1."),
+        return sentence(CORE_TEXT("core", "Other replicas have intact copies, except for %1."),
                         {arg::text(offsetsPhrase(exceptions))});
     }
 
@@ -174,11 +204,25 @@ Text ComparedPartition::whatOthersHave(const std::vector<std::size_t>& targets) 
 
 Text ComparedPartition::whereIntact(const std::vector<std::size_t>& targets) const
 {
-    if (correctable_.empty()) {
-        return whatOthersHave(targets);
+    Text text = whatOthersHave(targets);
+    if (const OffsetSet tiered = onlyInTieredStorage(targets); !tiered.empty()) {
+        text = sentence(CORE_TEXT("core", "%1 Tiered storage has %2."),
+                        {arg::text(text), arg::text(offsetsPhrase(tiered))});
     }
-    return sentence(CORE_TEXT("core", "%1 A repair can correct %2."),
-                    {arg::text(whatOthersHave(targets)), arg::text(offsetsPhrase(correctable_))});
+    if (!correctable_.empty()) {
+        text = sentence(CORE_TEXT("core", "%1 A repair can correct %2."),
+                        {arg::text(text), arg::text(offsetsPhrase(correctable_))});
+    }
+    return text;
+}
+
+OffsetSet ComparedPartition::onlyInTieredStorage(const std::vector<std::size_t>& targets) const
+{
+    OffsetSet tiered;
+    for (const std::size_t target : targets) {
+        tiered = tiered | OffsetSet(needs(target).tiered);
+    }
+    return tiered;
 }
 
 FindingDraft ComparedPartition::draftAbout(std::size_t replica, const char* id, Severity severity) const
@@ -199,7 +243,11 @@ void ComparedPartition::warnOfDiscard(FindingDraft& draft, std::size_t replica, 
     if (acknowledged.empty()) {
         draft.variant("discard-unconfirmed").plural(discarded.size());
     } else {
-        draft.variant("discard").plural(acknowledged.size());
+        const RecordCount records = recordsOfHistoryAt(acknowledged);
+        draft.variant("discard").plural(records.count);
+        if (!records.isExact) {
+            draft.variant("discard-at-most");
+        }
     }
 
     // The callers have ruled out a replica that cannot be elected, so `electable` is either true or unknown. The

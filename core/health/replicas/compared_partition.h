@@ -37,6 +37,16 @@ public:
     /// Tells whether some offsets that no replica has are transaction markers which a repair can write again.
     bool hasRewritableMarkers() const { return hasRewritableMarkers_; }
 
+    /// A compacted log has fewer records than offsets. Without its files, the offsets are only an upper bound.
+    struct RecordCount {
+        std::int64_t count = 0;
+        bool isExact = true;
+    };
+    /// Counts the records that this replica has at these offsets.
+    RecordCount recordsAt(std::size_t replica, OffsetSpan offsets) const;
+    /// Counts the records of the partition's history at these offsets, which must be intact on some replica.
+    RecordCount recordsOfHistoryAt(const OffsetSet& offsets) const;
+
     /// Names the brokers of these replicas, or their directories if a node ID is unknown.
     Text brokersPhrase(const std::vector<std::size_t>& replicas) const;
     /// Counts the keys, and names the first.
@@ -57,6 +67,7 @@ private:
     bool hasIntact(std::size_t replica, OffsetSpan offsets) const;
     std::vector<std::size_t> completeSourcesFor(const std::vector<std::size_t>& targets) const;
     Text whatOthersHave(const std::vector<std::size_t>& targets) const;
+    OffsetSet onlyInTieredStorage(const std::vector<std::size_t>& targets) const;
     bool lacksMajorityOfVoters() const;
 
     const PartitionReplicas& partition_;

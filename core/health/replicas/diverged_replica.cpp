@@ -86,7 +86,20 @@ void judgeDivergedRecords(FindingDraft& draft, const ComparedPartition& compared
     } else {
         // Only a checkpoint proves that the records were acknowledged.
         draft.severity = state.highWatermark ? Severity::Loss : Severity::Wrong;
-        draft.variant("only-copy").plural(acknowledgedEnd - divergedAt);
+        const ComparedPartition::RecordCount records = compared.recordsAt(replica, {divergedAt, acknowledgedEnd});
+        draft.variant("only-copy").plural(records.count);
+        if (!records.isExact) {
+            draft.variant("only-copy-at-most");
+        }
+    }
+
+    // The replica must then not be left to truncate by itself. Only a whole replica can replace it.
+    const ReplicaNeeds& needs = compared.needs(replica);
+    if (needs.wasCompactedPastDivergence) {
+        draft.variant("compacted");
+    }
+    if (needs.wasCompactedPastDivergence && needs.mustReplaceDivergedEnd) {
+        draft.variant("replace-compacted");
     }
 }
 

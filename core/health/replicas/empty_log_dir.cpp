@@ -5,7 +5,9 @@
 #include "core/health/replicas/empty_log_dir.h"
 
 #include <algorithm>
+#include <filesystem>
 
+#include "core/base/escape.h"
 #include "core/health/catalogue/finding_draft.h"
 #include "core/health/catalogue/named_facts.h"
 #include "core/health/dirs/root_check.h"
@@ -22,14 +24,6 @@ const std::vector<std::int32_t>& leaderCandidatesOf(const ClusterPartition& stat
         return state.isr;
     }
     return state.elr.empty() ? state.lastKnownElr : state.elr;
-}
-
-/// Tells whether the partition waits for this node and elects it whatever its log has, and has other replicas that
-/// would then truncate. Only this certain case counts. With several candidates, the empty node may still win, but that
-/// depends on the order in which the brokers stop and start, and the finding does not claim a loss.
-bool erasesOtherReplicas(const ClusterPartition& state, std::int32_t node)
-{
-    return state.replicas.size() > 1 && leaderCandidatesOf(state) == std::vector{node};
 }
 
 /// Names the topics of which a start of the empty node erases a partition. The internal topics come last.
@@ -53,6 +47,17 @@ std::vector<Text> topicsErasedBy(std::int32_t node, const ClusterState& cluster)
     return erased;
 }
 
+/// Returns "orders and pay", or "6 topics (including orders and pay)".
+Text erasedTopicsPhrase(const std::vector<Text>& topics)
+{
+    constexpr std::size_t kMostNamed = 3;
+    if (topics.size() <= kMostNamed) {
+        return listPhrase(topics);
+    }
+    return sentence(CORE_TEXT("core", "%1 topics (including %2 and %3)"),
+                    {arg::count(std::ssize(topics)), arg::text(topics.at(0)), arg::text(topics.at(1))});
+}
+
 } // namespace
 
 Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
@@ -74,6 +79,13 @@ Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const s
     return std::move(draft).finish();
 }
 
+std::string fileOfEmptyFolder(const std::string& folder, const std::string& logDir)
+{
+    // There is no way if only one of the paths is absolute, or if the case has no log dir.
+    const std::string way = std::filesystem::path(folder).lexically_relative(logDir).string();
+    return escapeName(way.starts_with("../") ? way : "../" + lastName(folder));
+}
+
 Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* cluster)
 {
     if (cluster == nullptr || !isAboutKraftNode(finding)) {
@@ -90,9 +102,14 @@ Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* c
     }
     if (const std::vector<Text> erased = topicsErasedBy(node, *cluster); !erased.empty()) {
         draft.severity = Severity::Loss;
-        draft.variant("last-in-sync").phrase("erased", listPhrase(erased));
+        draft.variant("last-in-sync").phrase("erased", erasedTopicsPhrase(erased)).fact("erasingNode", node);
     }
     return std::move(draft).finish();
+}
+
+bool erasesOtherReplicas(const ClusterPartition& state, std::int32_t node)
+{
+    return state.replicas.size() > 1 && leaderCandidatesOf(state) == std::vector{node};
 }
 
 bool hasDynamicQuorum(const ClusterState& cluster)

@@ -12,9 +12,18 @@ namespace core {
 Finding emptyLogDirFinding(std::int32_t node, const std::string& folder, const std::string& clusterId,
                            std::int64_t replicas);
 
+/// Returns the file of such a finding: the way to `folder` from the log dir that the finding belongs to. Both are
+/// display paths, and may be on different hosts. The result is escaped.
+std::string fileOfEmptyFolder(const std::string& folder, const std::string& logDir);
+
 /// Adds to such a finding what the cluster metadata says: how the log dir must be formatted, and which topics a start
 /// of `node` would erase. Returns it unchanged if `cluster` is null, or for a ZooKeeper broker.
 Finding withEmptyStart(Finding finding, std::int32_t node, const ClusterState* cluster);
+
+/// Tells whether the partition waits for this node and elects it whatever its log has, and has other replicas that
+/// would then truncate. Only this certain case counts. With several candidates, the empty node may still win, but that
+/// depends on the order in which the brokers stop and start, and the finding does not claim a loss.
+bool erasesOtherReplicas(const ClusterPartition& state, std::int32_t node);
 
 /// Tells whether the voters are listed in the metadata log. A new disk is then formatted with --no-initial-controllers.
 bool hasDynamicQuorum(const ClusterState& cluster);

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/format/file_name.h"
+#include "core/health/replicas/missing_beginning.h"
 
 namespace core {
 
@@ -33,10 +34,74 @@ bool keepsDamageDespiteFetching(const ReplicaState& state)
            std::ranges::any_of(state.holes, &SurveyedHole::survivesRecovery);
 }
 
-/// Tells whether the first hole lies before the first segment, as when the oldest segments were deleted by hand.
-bool lacksOldestSegments(const ReplicaState& state)
+/// Returns the offsets that the replica lacks through damage. A running one may end before the others only because it
+/// was read or copied before them.
+OffsetSet damagedOffsetsOf(const ComparedPartition& compared, std::size_t replica)
 {
-    return !state.holes.empty() && !state.segments.empty() && state.holes.front().offsets.from < state.segments.front();
+    const ReplicaState& state = compared.state(replica);
+    const OffsetSpan beyondEnd{state.end, compared.comparison().end};
+    const bool isMerelyBehind = state.running && !state.tail.isCorrupt() && beyondEnd.from < beyondEnd.to;
+    if (!isMerelyBehind || compared.firstLackedBy(replica) >= state.end) {
+        return compared.lackedBy(replica);
+    }
+    return compared.lackedBy(replica) - OffsetSet(std::vector<OffsetSpan>{beyondEnd});
+}
+
+/// Returns "offsets 5 to 9 on broker 1 and offset 20 on brokers 2 and 3". Replicas that lack the same offsets are named
+/// together.
+Text damagedPlacesPhrase(const ComparedPartition& compared)
+{
+    struct Place {
+        OffsetSet offsets;
+        std::vector<std::size_t> replicas;
+    };
+    std::vector<Place> places;
+    for (const std::size_t replica : compared.damagedReplicas()) {
+        const OffsetSet offsets = damagedOffsetsOf(compared, replica);
+        const auto same = std::ranges::find(places, offsets, &Place::offsets);
+        if (same == places.end()) {
+            places.push_back({.offsets = offsets, .replicas = {replica}});
+        } else {
+            same->replicas.push_back(replica);
+        }
+    }
+
+    std::vector<Text> phrases;
+    phrases.reserve(places.size());
+    for (const Place& place : places) {
+        phrases.push_back(sentence(CORE_TEXT("core", "%1 on %2"), {arg::text(offsetsPhrase(place.offsets)),
+                                                                   arg::text(compared.brokersPhrase(place.replicas))}));
+    }
+    return listPhrase(phrases);
+}
+
+/// Returns the sentence that says where the records are corrupt or missing. It names both only if both occur.
+Text damageSentence(const ComparedPartition& compared, const Text& places)
+{
+    bool isAnyCorrupt = false;
+    bool isAnyMissing = false;
+    for (const std::size_t replica : compared.damagedReplicas()) {
+        const ReplicaState& state = compared.state(replica);
+        std::vector<SurveyedHole> holes = state.holes;
+        holes.push_back(state.tail);
+
+        std::vector<OffsetSpan> corrupt;
+        for (const SurveyedHole& hole : holes) {
+            isAnyCorrupt = isAnyCorrupt || hole.isCorrupt();
+            if (hole.isCorrupt() && hole.offsets.from < hole.offsets.to) {
+                corrupt.push_back(hole.offsets);
+            }
+        }
+        const OffsetSet missing = damagedOffsetsOf(compared, replica) - OffsetSet(std::move(corrupt));
+        isAnyMissing = isAnyMissing || !missing.empty();
+    }
+
+    if (isAnyCorrupt == isAnyMissing) {
+        return sentence(CORE_TEXT("core", "Records are corrupt or missing at %1."), {arg::text(places)});
+    }
+    return sentence(isAnyCorrupt ? CORE_TEXT("core", "Records are corrupt at %1.")
+                                 : CORE_TEXT("core", "Records are missing at %1."),
+                    {arg::text(places)});
 }
 
 class IncompleteReplicaDraft {
@@ -62,24 +127,34 @@ public:
     }
 
 private:
+    /// Tells whether the title counts the records that an election discards, and compaction has left fewer of them than
+    /// the offsets in the message suggest.
+    bool countsCompactedRecords() const
+    {
+        const std::optional<Offset> cut = compared_.outcome().cutIfElected(replica_);
+        return cut && *cut < compared_.partition().cleanedBelowOnAny() && !compared_.partition().isMetadataLog();
+    }
+
     void addFacts()
     {
-        std::vector<Text> damages;
-        for (const std::size_t each : compared_.damagedReplicas()) {
-            const Text offsets = offsetsPhrase(compared_.lackedBy(each));
-            const Text broker = compared_.brokersPhrase({each});
-            damages.push_back(sentence(CORE_TEXT("core", "%1 on %2"), {arg::text(offsets), arg::text(broker)}));
+        Text intact = compared_.whereIntact(compared_.damagedReplicas());
+        if (countsCompactedRecords()) {
+            intact = sentence(CORE_TEXT("core", "%1 The topic is compacted, so not every offset has a record."),
+                              {arg::text(intact)});
         }
 
         // A damaged replica gets no finding of its own about its keys, so this message names them.
-        Text intact = compared_.whereIntact(compared_.damagedReplicas());
         if (state_.holdsKeysOthersDeleted()) {
-            intact = sentence(CORE_TEXT("core", "%1 This replica also has %2 that the others have deleted."),
-                              {arg::text(intact), arg::text(compared_.keysPhrase(*state_.extraKeys))});
+            intact = sentence(
+                CORE_TEXT("core",
+                          "%1 The replica on %2 also missed the tombstones of %3, so it still serves deleted values."),
+                {arg::text(intact), arg::text(compared_.brokersPhrase({replica_})),
+                 arg::text(compared_.keysPhrase(*state_.extraKeys))});
         }
 
-        draft_.phrase("places", listPhrase(damages)).phrase("intact", std::move(intact));
-        draft_.fact("firstMissing", firstLacked_).fact("missingOffsets", compared_.lackedBy(replica_).size());
+        draft_.phrase("damage", damageSentence(compared_, damagedPlacesPhrase(compared_)));
+        draft_.phrase("intact", std::move(intact));
+        draft_.fact("firstMissing", firstLacked_).fact("missingOffsets", damagedOffsetsOf(compared_, replica_).size());
     }
 
     /// Names the .log file if the first damage consists of corrupt bytes. Missing offsets are in no file.
@@ -90,6 +165,7 @@ private:
         if (nextSegment != state_.segments.begin() && firstDamage.isCorrupt()) {
             draft_.segment = *std::prev(nextSegment);
             draft_.file = segmentFileName(*draft_.segment, ".log");
+            draft_.variant("corrupt-bytes"); // deleted files are then no likely cause
         }
     }
 
@@ -189,6 +265,10 @@ private:
         } else {
             describeGap();
         }
+
+        if (lacksOldestSegments(state_) && !needs_.fills.empty()) {
+            describeMissingBeginning(draft_, compared_, replica_);
+        }
     }
 
     void describeAffectedGroups()
@@ -209,9 +289,12 @@ private:
     void describeGap()
     {
         draft_.severity = Severity::Loss;
-        draft_.variant("gap").plural(compared_.lackedBy(replica_).size());
-        if (lacksOldestSegments(state_)) {
-            draft_.variant("beginning");
+        const OffsetSet missing = damagedOffsetsOf(compared_, replica_);
+        draft_.variant("gap").plural(missing.size());
+
+        // Compaction has left fewer records than offsets, and another number on each replica.
+        if (!missing.below(compared_.partition().cleanedBelowOnAny()).empty()) {
+            draft_.variant("gap-at-most");
         }
     }
 
@@ -237,6 +320,11 @@ private:
         // That fix announces no loss. If records are lost for good, the fix that names them must therefore stay.
         if (state_.holdsKeysOthersDeleted() && lost_.empty()) {
             draft_.variant("replace-whole");
+        }
+
+        // The same goes for the fix that leaves records to tiered storage.
+        if (!needs_.tiered.empty() && lost_.empty()) {
+            draft_.variant("tiered").fact("tieredOffsets", OffsetSet(needs_.tiered).size());
         }
 
         compared_.askForUnreadReplicas(draft_, lost_);

@@ -1,6 +1,7 @@
 // A log dir that is not in the case was either not collected, which only limits the check, or has lost its data, which
 // endangers the other replicas (empty_log_dir.h). An empty folder beside the given log dirs is the sign of the latter.
-// It has no meta.properties, so only its name and the number of such folders can tell whose it is.
+// It has no meta.properties, so the settings of its host tell whose it is, or else its name and the number of such
+// folders.
 
 #include "core/health/replicas/missing_log_dirs.h"
 
@@ -8,6 +9,7 @@
 
 #include "core/base/escape.h"
 #include "core/case/broker_disks.h"
+#include "core/case/case_evidence.h"
 #include "core/health/replicas/empty_log_dir.h"
 #include "core/health/replicas/replica_phrases.h"
 
@@ -119,24 +121,37 @@ void reportUnseenBrokers(const Case& openedCase, const ListedCluster& cluster, c
 {
     const ClusterState* const metadata = cluster.metadata.get();
     const std::map<std::int32_t, std::int64_t> replicasByNode = replicaCounts(openedCase, metadata);
-    const std::vector<std::int32_t> unseen = unseenNodesOf(cluster, replicasByNode);
     const std::vector<std::string> emptyFolders = emptyFoldersNamedLikeLogDirs(openedCase, cluster);
     const Broker& firstBroker = *cluster.brokers.front();
     const std::size_t logDir = firstBroker.logDirs.front();
+    const auto findingOfEmpty = [&](std::int32_t node, const std::string& folder) {
+        Finding finding =
+            emptyLogDirFinding(node, escapeName(folder), clusterIdToFormatWith(firstBroker), replicasByNode.at(node));
+        return withEmptyStart(std::move(finding), node, metadata);
+    };
 
-    // The empty folders are taken for the log dirs of the unseen brokers if the numbers fit: there is one for each, or
-    // as many for each as another broker has log dirs. No folders and no unseen brokers fit too, and give no finding.
+    std::vector<std::int32_t> unseen;
+    for (const std::int32_t node : unseenNodesOf(cluster, replicasByNode)) {
+        if (const Host* const host = emptyHostOfNode(openedCase.evidence().hosts, node)) {
+            const std::string& folder = host->emptyDirs.front();
+            Finding finding = findingOfEmpty(node, folder);
+            finding.file = fileOfEmptyFolder(folder, openedCase.logDirs()[logDir].directory->displayPath(""));
+            sink(logDir, std::move(finding));
+        } else {
+            unseen.push_back(node);
+        }
+    }
+
+    // The other empty folders are taken for the log dirs of the unseen brokers if the numbers fit: there is one for
+    // each, or as many for each as another broker has log dirs. No folders and no unseen brokers fit too, and give no
+    // finding.
     const std::size_t foldersPerBroker = emptyFolders.size() == unseen.size() ? 1 : firstBroker.logDirs.size();
     const bool foldersFitBrokers = unseen.size() * foldersPerBroker == emptyFolders.size();
     if (foldersFitBrokers) {
         // The pairing is a guess: the nodes are in the order of their IDs, and the folders as the case found them. A
         // wrong guess names the folder of another unseen broker.
         for (std::size_t i = 0; i < unseen.size(); ++i) {
-            const std::int32_t node = unseen[i];
-            const std::string folder = escapeName(emptyFolders[i * foldersPerBroker]);
-            Finding finding =
-                emptyLogDirFinding(node, folder, clusterIdToFormatWith(firstBroker), replicasByNode.at(node));
-            sink(logDir, withEmptyStart(std::move(finding), node, metadata));
+            sink(logDir, findingOfEmpty(unseen[i], emptyFolders[i * foldersPerBroker]));
         }
         return;
     }

@@ -71,7 +71,8 @@ bool liesBetweenSegments(const ReplicaFiles& replica, Offset offset)
 bool followsPartitionHistory(const SurveyedPartition& surveyed, std::size_t replica)
 {
     const ReplicaNeeds& needs = surveyed.comparison.needs[replica];
-    return !needs.otherTopic && !needs.divergedAt && !surveyed.files[replica].runs.empty();
+    const bool hasOneLog = !surveyed.files[replica].runs.empty() && !needs.mustReplaceOverlappingLog;
+    return !needs.otherTopic && !needs.divergedAt && hasOneLog;
 }
 
 bool hasSeenCleanedTombstones(const SurveyedPartition& surveyed, std::size_t replica)
@@ -97,6 +98,74 @@ RecordComparisons::Lack RecordComparisons::lackOf(Roles roles)
 {
     const std::size_t side = roles.lacking < roles.holder ? 0 : 1;
     return pairOf(roles.lacking, roles.holder).lackOfSide[side];
+}
+
+std::optional<ExtraKeys> RecordComparisons::keysAtRiskOfReplacement(Roles roles)
+{
+    const ReplicaNeeds& needs = surveyed_.comparison.needs[roles.holder];
+    if (needs.mustReplaceOverlappingLog) {
+        return keysAtRiskInOverlappingLog(roles);
+    }
+
+    Lack lack = lackOf(roles);
+    if (needs.mustReplaceDivergedEnd) {
+        // The restore announces all records from the divergence on as lost, so only the earlier ones are in question.
+        const Offset divergedAt = *needs.divergedAt;
+        const bool agreeUpToDivergence = conflictOf(roles.lacking, roles.holder).value_or(divergedAt) >= divergedAt;
+        lack.isComplete = lack.isCompleteBeforeConflict && agreeUpToDivergence;
+        if (lack.keys && lack.keys->firstOffset >= divergedAt) {
+            lack.keys.reset();
+        }
+    }
+    return keysInDoubt(lack, roles);
+}
+
+/// A segment that is missing from a compacted log can look like the cleaner's work, so a log without holes can still
+/// lack keys. It is proven complete if it has every key of the holder. It is also proven if a third replica has the
+/// same keys as it: two replicas then agree that the holder's extra keys were deleted.
+std::optional<ExtraKeys> RecordComparisons::keysInDoubt(const Lack& lack, Roles roles)
+{
+    // If the two logs could not be compared in full, finding no key proves nothing, and the whole log is in doubt.
+    const ExtraKeys keys = lack.keys.value_or(
+        ExtraKeys{.firstOffset = surveyed_.partition.replicas[roles.lacking].start, .replicaWithout = roles.lacking});
+    const bool hasEveryKey = lack.isComplete && !lack.keys;
+    if (hasEveryKey || thirdReplicaSidesWith(roles.lacking, roles.holder, keys.firstOffset)) {
+        return std::nullopt;
+    }
+    return keys;
+}
+
+/// A comparison skips batches whose offsets step back, and so would miss those of the later segments. The holder's log
+/// is therefore cut before each of them, and each part is compared on its own.
+std::optional<ExtraKeys> RecordComparisons::keysAtRiskInOverlappingLog(Roles roles)
+{
+    const std::vector<Offset>& cuts = surveyed_.partition.replicas[roles.holder].overlap->laterSegments;
+    const auto beginsPart = [&cuts](const Segment& segment) { return std::ranges::binary_search(cuts, segment.base); };
+    const std::span<const Segment> ofSource = surveyed_.files[roles.lacking].files.segments;
+
+    std::optional<ExtraKeys> atRisk;
+    std::span<const Segment> rest = surveyed_.files[roles.holder].files.segments;
+    while (!rest.empty()) {
+        const std::span<const Segment> part(rest.begin(), std::find_if(rest.begin() + 1, rest.end(), beginsPart));
+        rest = rest.subspan(part.size());
+
+        // The source's later segments are needed too, because their records can supersede those of the part.
+        const auto after = std::ranges::upper_bound(ofSource, part.front().base, {}, &Segment::base);
+        const std::span<const Segment> fromPartOn(after == ofSource.begin() ? after : after - 1, ofSource.end());
+        const ComparedPair pair = compare({roles.lacking, roles.holder}, {fromPartOn, part});
+
+        // No vote explains other records at the same offsets away, as it does keys that were deleted.
+        const std::optional<ExtraKeys> ofPart =
+            pair.conflict ? ExtraKeys{.firstOffset = *pair.conflict, .replicaWithout = roles.lacking}
+                          : keysInDoubt(pair.lackOfSide.front(), roles);
+        if (ofPart && atRisk) {
+            atRisk->count += ofPart->count;
+            atRisk->firstOffset = std::min(atRisk->firstOffset, ofPart->firstOffset);
+        } else if (ofPart) {
+            atRisk = ofPart;
+        }
+    }
+    return atRisk;
 }
 
 std::optional<Offset> RecordComparisons::conflictOf(std::size_t a, std::size_t b)
@@ -158,15 +227,19 @@ const RecordComparisons::ComparedPair& RecordComparisons::pairOf(std::size_t a, 
     return pairs_.at(sides);
 }
 
-/// If a file cannot be read, the result has no difference, and neither side's lack is complete.
 RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) const
+{
+    return compare(sides, {surveyed_.files[sides[0]].files.segments, surveyed_.files[sides[1]].files.segments});
+}
+
+/// If a file cannot be read, the result has no difference, and neither side's lack is complete.
+RecordComparisons::ComparedPair
+RecordComparisons::compare(const Sides& sides, const std::array<std::span<const Segment>, 2>& segments) const
 {
     const auto filesOfSide = [&](std::size_t side) -> const PartitionDir& {
         return surveyed_.files[sides[side]].files;
     };
-    const auto inputOfSide = [&](std::size_t side) {
-        return CompareInput{&filesOfSide(side), filesOfSide(side).segments};
-    };
+    const auto inputOfSide = [&](std::size_t side) { return CompareInput{&filesOfSide(side), segments[side]}; };
     bool readable = true;
     const Result<Comparison> compared = compareLogs({inputOfSide(0), inputOfSide(1)}, context_.withoutProgress(),
                                                     [&readable](const Error&) { readable = false; });
@@ -192,8 +265,8 @@ RecordComparisons::ComparedPair RecordComparisons::compare(const Sides& sides) c
         // skips batches that are out of order, and counts nothing after a conflict. `copies` has the counters of the
         // two logs. Only the other log's skipped batches matter here, because they can hide records that this side
         // lacks.
-        lack.isComplete =
-            missing.looked == missing.records && result.copies[otherSide].outOfOrder == 0 && !pair.conflict;
+        lack.isCompleteBeforeConflict = missing.looked == missing.records && result.copies[otherSide].outOfOrder == 0;
+        lack.isComplete = lack.isCompleteBeforeConflict && !pair.conflict;
 
         if (!missing.firstUnexplained) {
             continue;

@@ -5,12 +5,14 @@
 
 #include <array>
 #include <map>
+#include <span>
 
 #include "core/health/replicas/surveyed_partition.h"
 
 namespace core {
 
 /// Whether the replica has intact batches of the current topic, and has not diverged from the partition's history.
+/// One that is to be replaced for its overlapping segments does not count, since it mixes two states of the log.
 bool followsPartitionHistory(const SurveyedPartition& surveyed, std::size_t replica);
 
 /// Whether the replica's log is long enough to have had every tombstone that any replica may have removed since.
@@ -36,6 +38,8 @@ public:
         bool isComplete = false;
         /// The lacking keys that neither a later record nor an aborted transaction explains.
         std::optional<ExtraKeys> keys = {};
+        /// Like `isComplete`, for the offsets before the first conflict. Nothing is counted from there on.
+        bool isCompleteBeforeConflict = false;
     };
     /// The direction in which two replicas are compared.
     struct Roles {
@@ -45,6 +49,10 @@ public:
     /// What the replica `lacking` lacks of the records of the replica `holder`.
     Lack lackOf(Roles roles);
 
+    /// What may be lost if the whole log of `holder` is replaced with that of `lacking`. Nothing if it is proven that
+    /// no key is. A count of 0 stands for an unknown number. The records after a divergence are not included.
+    std::optional<ExtraKeys> keysAtRiskOfReplacement(Roles roles);
+
     /// The first offset at which both replicas have a record, and not the same.
     std::optional<Offset> conflictOf(std::size_t a, std::size_t b);
 
@@ -53,7 +61,7 @@ public:
     bool thirdReplicaSidesWith(std::size_t replica, std::size_t against, Offset offset);
 
 private:
-    /// The indexes of two replicas, the lower one first.
+    /// The indexes of two replicas. In `pairs_`, the lower one comes first.
     using Sides = std::array<std::size_t, 2>;
     struct ComparedPair {
         std::array<Lack, 2> lackOfSide = {};
@@ -61,6 +69,9 @@ private:
     };
     const ComparedPair& pairOf(std::size_t a, std::size_t b);
     ComparedPair compare(const Sides& sides) const;
+    ComparedPair compare(const Sides& sides, const std::array<std::span<const Segment>, 2>& segments) const;
+    std::optional<ExtraKeys> keysAtRiskInOverlappingLog(Roles roles);
+    std::optional<ExtraKeys> keysInDoubt(const Lack& lack, Roles roles);
     bool haveSameKeys(std::size_t a, std::size_t b);
 
     const SurveyedPartition& surveyed_;

@@ -91,7 +91,9 @@ private:
             const bool hasBatchesOfTopic =
                 !surveyed_.comparison.needs[i].otherTopic && !surveyed_.files[i].runs.empty();
             const bool isSound = followsPartitionHistory(surveyed_, i) && isUndamaged(i);
-            if (compacted ? hasBatchesOfTopic : isSound) {
+            // Overlapping segments are compared one by one, when their replica is replaced.
+            const bool overlaps = surveyed_.comparison.needs[i].mustReplaceOverlappingLog;
+            if ((compacted ? hasBatchesOfTopic : isSound) && !overlaps) {
                 comparable.push_back(i);
             }
         }

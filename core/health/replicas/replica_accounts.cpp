@@ -1,3 +1,11 @@
+// A survey reads every batch of a partition's replicas to compare them. For each replica it has runs, which are
+// sequences of intact batches, and holes, which are the missing or corrupt offsets that it treats as damage.
+// `surveyed.files`, `partition.replicas` and `comparison.needs` share one index. A restore later fills the holes from
+// other replicas, so a hole that is added or excused here changes what gets copied.
+//
+// The cleaner point is the offset below which a log is compacted, and a witness is a file or fact behind a range of an
+// account. The case is everything that the user gave.
+
 #include "core/health/replicas/replica_accounts.h"
 
 #include <algorithm>
@@ -100,6 +108,46 @@ std::vector<AccountRange> explainedPartsOfHoles(const ReplicaFiles& replica, con
     return explained;
 }
 
+/// A survey makes a hole of the offsets before the first segment if log-start-offset-checkpoint does not show that the
+/// log is tiered, and after a crash that file can lag. Recorded uploads are the better proof. Without this, a restore
+/// would copy records back that local retention has rightly deleted.
+void excuseUploadedBeginning(ReplicaState& state, const PartitionDir& files, RemoteUploads& uploads,
+                             const RunContext& context)
+{
+    if (state.holes.empty() || files.segments.empty() || state.start >= files.segments.front().base) {
+        return;
+    }
+    const Offset localStart = std::min(tieredEndOf(files, uploads, context), files.segments.front().base);
+    SurveyedHole& first = state.holes.front();
+    if (first.offsets.from != state.start || localStart <= state.start) {
+        return;
+    }
+
+    state.start = localStart;
+    first.offsets.from = localStart;
+    if (first.offsets.empty() && !first.isCorrupt()) {
+        state.holes.erase(state.holes.begin());
+    }
+}
+
+/// Looks up how far tiered storage has each replica's log, if offsets would otherwise count as lost. Returns whether it
+/// has any of it.
+bool addTieredEnds(SurveyedPartition& surveyed, RemoteUploads& uploads, const RunContext& context)
+{
+    const auto hasLoss = [](const ReplicaNeeds& needs) { return !needs.lost.empty(); };
+    if (std::ranges::none_of(surveyed.comparison.needs, hasLoss)) {
+        return false;
+    }
+
+    bool foundAny = false;
+    for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
+        ReplicaFacts& facts = surveyed.partition.replicas[i].facts;
+        facts.tieredEnd = tieredEndOf(surveyed.files[i].files, uploads, context);
+        foundAny = foundAny || facts.tieredEnd > Offset{};
+    }
+    return foundAny;
+}
+
 } // namespace
 
 void addMissingSegments(SurveyedPartition& surveyed, const RunContext& context)
@@ -135,6 +183,8 @@ void addMissingUploads(SurveyedPartition& surveyed, RemoteUploads& uploads, cons
     for (std::size_t i = 0; i < surveyed.files.size(); ++i) {
         const PartitionDir& files = surveyed.files[i].files;
         ReplicaState& state = surveyed.partition.replicas[i];
+        excuseUploadedBeginning(state, files, uploads, context);
+
         // The cluster metadata would only help to rule out tiering and compaction, and this log is known to be tiered.
         GapCauses causes = gapCausesOf(files, settings, /*cluster=*/nullptr);
         addUploads(causes, files, uploads, context);
@@ -173,6 +223,9 @@ void explainHoles(SurveyedPartition& surveyed, const Case& openedCase, RemoteUpl
     }
 
     if (explainedAny) {
+        surveyed.comparison = compareReplicas(surveyed.partition);
+    }
+    if (addTieredEnds(surveyed, uploads, context)) {
         surveyed.comparison = compareReplicas(surveyed.partition);
     }
 }

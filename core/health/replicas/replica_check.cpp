@@ -6,7 +6,7 @@
 //      (absence_findings.h), and the topics that a corrupt metadata log forgets (metadata_findings.h).
 // A single broker has nothing for steps 1 to 3, but step 4 can still find that it lacks replicas.
 //
-// surveyPartition() and surveyWithPeers() take only the first two steps, for one partition. The first is for the
+// surveyPartition() and surveyWithPeers() take only the first two steps, for chosen partitions. The first is for the
 // window's comparison of replicas, where one replica alone has nothing to show. The second is for the repair planner,
 // which also needs the survey of a replica without peers.
 
@@ -19,6 +19,7 @@
 #include "core/health/replicas/cluster_survey.h"
 #include "core/health/replicas/metadata_findings.h"
 #include "core/health/replicas/missing_log_dirs.h"
+#include "core/health/replicas/overlapping_replica.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/insight/group_table.h"
 
@@ -29,12 +30,12 @@ namespace {
 /// How much of a partition of __consumer_offsets is read only to name its groups in a finding.
 constexpr std::uint64_t kMostGroupBytes = std::uint64_t{64} << 20;
 
-/// Tells whether a replica lacks offsets, has diverged, has the ID of another topic of this name, or still holds keys
-/// whose tombstones it has missed.
+/// Tells whether a replica lacks offsets, has diverged, has the ID of another topic of this name, has overlapping
+/// segments, or still holds keys whose tombstones it has missed.
 bool hasReplicaThatDiffers(const SurveyedPartition& surveyed)
 {
     const auto differs = [](const ReplicaNeeds& needs) {
-        return needs.lacksAny() || needs.divergedAt || needs.otherTopic;
+        return needs.lacksAny() || needs.divergedAt || needs.otherTopic || needs.mustReplaceOverlappingLog;
     };
     return std::ranges::any_of(surveyed.comparison.needs, differs) ||
            std::ranges::any_of(surveyed.partition.replicas, &ReplicaState::holdsKeysOthersDeleted);
@@ -177,6 +178,12 @@ private:
         details.correctable = correctableLostOffsets(surveyed);
         details.groups = groupsAffectedByHoles(surveyed, cluster_, context_);
         details.showsKeys = options_.showsKeys;
+        details.countRecords = [&surveyed](std::size_t replica, OffsetSpan offsets) {
+            return countRecordsIn(surveyed.files[replica], offsets);
+        };
+        details.overlapHasOwnRecords = [&](std::size_t replica) {
+            return !hasLosslessReplacement(surveyed, replica, context_);
+        };
 
         reportReplicas(surveyed.partition, surveyed.comparison, details, [&](std::size_t replica, Finding finding) {
             const std::size_t logDir = surveyed.partition.replicas[replica].logDir;
@@ -227,13 +234,38 @@ ListedCluster listClusterOfLogDir(const Case& openedCase, std::size_t logDir, co
     return listCluster(openedCase, std::move(brokers), context);
 }
 
-SurveyedPartition surveyWithoutFindings(const Case& openedCase, const ListedCluster& cluster, const std::string& dir,
-                                        const std::vector<ReplicaLocation>& locations, const RunContext& context,
-                                        const EarlierReading* earlier)
-{
-    const RootSink ignore = [](std::size_t, const Finding&) {};
-    return ClusterSurvey(openedCase, cluster, context, ignore).survey(dir, locations, earlier);
-}
+/// Surveys partitions in the cluster of one log dir, which is listed only once. It reports nothing.
+class SilentSurvey {
+public:
+    SilentSurvey(const Case& openedCase, std::size_t logDir, const RunContext& context)
+        : logDir_(logDir)
+        , cluster_(listClusterOfLogDir(openedCase, logDir, context))
+        , located_(locateReplicas(openedCase, cluster_))
+        , survey_(openedCase, cluster_, context, ignoreFindings_)
+    {
+    }
+
+    /// locateReplicas() leaves out a partition that has only one replica in the case.
+    bool hasPeers(const std::string& dir) const { return located_.contains(dir); }
+
+    SurveyedPartition survey(const std::string& dir, const EarlierReading* earlier)
+    {
+        if (hasPeers(dir)) {
+            return survey_.survey(dir, located_.at(dir), earlier);
+        }
+        if (cluster_.listings.at(logDir_).has(dir)) {
+            return survey_.survey(dir, {{.logDir = logDir_}}, earlier);
+        }
+        return {};
+    }
+
+private:
+    const std::size_t logDir_;
+    const ListedCluster cluster_;
+    const LocationsByPartition located_;
+    const RootSink ignoreFindings_ = [](std::size_t, const Finding&) {};
+    ClusterSurvey survey_;
+};
 
 } // namespace
 
@@ -263,27 +295,27 @@ std::vector<SurveyedPartition> checkReplicas(const Case& openedCase, const Repli
 SurveyedPartition surveyPartition(const Case& openedCase, const std::string& dir, const RunContext& context)
 {
     // Without an argument, indexOf() returns the first log dir in view.
-    const ListedCluster cluster = listClusterOfLogDir(openedCase, openedCase.indexOf(), context);
-    const LocationsByPartition located = locateReplicas(openedCase, cluster);
-    if (!located.contains(dir)) {
-        return {};
-    }
-    return surveyWithoutFindings(openedCase, cluster, dir, located.at(dir), context, /*earlier=*/nullptr);
+    SilentSurvey survey(openedCase, openedCase.indexOf(), context);
+    return survey.hasPeers(dir) ? survey.survey(dir, /*earlier=*/nullptr) : SurveyedPartition();
 }
 
-SurveyedPartition surveyWithPeers(const Case& openedCase, std::size_t logDir, const std::string& dir,
-                                  const RunContext& context, const EarlierReading* earlier)
+std::vector<SurveyedPartition> surveyWithPeers(const Case& openedCase, const std::vector<ReplicaKey>& replicas,
+                                               const RunContext& context, const EarlierReading* earlier)
 {
-    const ListedCluster cluster = listClusterOfLogDir(openedCase, logDir, context);
-    const LocationsByPartition located = locateReplicas(openedCase, cluster);
-    if (located.contains(dir)) {
-        return surveyWithoutFindings(openedCase, cluster, dir, located.at(dir), context, earlier);
+    std::map<std::size_t, SilentSurvey> surveyByLogDir;
+    std::set<ReplicaKey> covered; // one survey serves all replicas of its partition
+    std::vector<SurveyedPartition> surveys;
+    for (const auto& [logDir, dir] : replicas) {
+        if (covered.contains({logDir, dir})) {
+            continue;
+        }
+        SilentSurvey& ofLogDir = surveyByLogDir.try_emplace(logDir, openedCase, logDir, context).first->second;
+        surveys.push_back(ofLogDir.survey(dir, earlier));
+        for (const ReplicaState& peer : surveys.back().partition.replicas) {
+            covered.insert({peer.logDir, dir});
+        }
     }
-    // locateReplicas() leaves out a partition that has only one replica in the case.
-    if (cluster.listings.at(logDir).has(dir)) {
-        return surveyWithoutFindings(openedCase, cluster, dir, {{.logDir = logDir}}, context, earlier);
-    }
-    return {};
+    return surveys;
 }
 
 } // namespace core

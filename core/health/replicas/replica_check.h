@@ -24,9 +24,9 @@ std::vector<SurveyedPartition> checkReplicas(const Case& openedCase, const Repli
 /// replicas if the case has only one.
 SurveyedPartition surveyPartition(const Case& openedCase, const std::string& dir, const RunContext& context);
 
-/// Does the same in the cluster of this log dir, with whatever peers there are. Unlike surveyPartition(), it also gives
-/// a result if there are none: it then reads the replica in `logDir` alone.
-SurveyedPartition surveyWithPeers(const Case& openedCase, std::size_t logDir, const std::string& dir,
-                                  const RunContext& context, const EarlierReading* earlier = nullptr);
+/// Does the same once for the partition of each of these replicas, which must be in view, with whatever peers there are
+/// in its cluster. Unlike surveyPartition(), it also gives a result if there are none: it then reads the replica alone.
+std::vector<SurveyedPartition> surveyWithPeers(const Case& openedCase, const std::vector<ReplicaKey>& replicas,
+                                               const RunContext& context, const EarlierReading* earlier);
 
 } // namespace core

@@ -40,7 +40,7 @@ public:
     std::vector<ContentConflict> run()
     {
         compareOffsetsAndEpochs();
-        if (surveyed_.comparison.needs.size() < 2) {
+        if (surveyed_.comparison.needs.size() < 2) { // there is only one replica, or all are absent
             return {};
         }
 
@@ -166,7 +166,7 @@ private:
     }
 
     /// Replaces the whole state of the replica, with its holes. That is a known limit: what step 2 did to them is not
-    /// done again, and the holes from confirmBeginnings() and addMissingUploads() are gone too. So an outvoted replica
+    /// done again, and the holes from findEarlyDeletions() and addMissingUploads() are gone too. So an outvoted replica
     /// keeps only the holes that a survey finds by itself.
     void surveyAgain(std::size_t replica)
     {

@@ -1,10 +1,12 @@
-// Asks three questions about each replica of a compared partition, each of which gives at most one finding:
+// Asks four questions about each replica of a compared partition, each of which gives at most one finding:
 //   1. Does it have records that are not in the partition's history?   replica-diverged (diverged_replica.h)
 //   2. Does it lack records? Then it is one of these:
+//        its segments overlap, and hide each other's records           replica-incomplete (overlapping_replica.h)
 //        damaged: it has holes, or has lost its end                    replica-incomplete (incomplete_replica.h)
 //        it starts empty: it has no directory, or an earlier topic's   replica-absent (absent_replica.h)
 //        it is intact, but shorter than another                        replica-behind (lagging_replica.h)
 //   3. Does it have keys that another replica has deleted?             replica-diverged (diverged_replica.h)
+//   4. Does it start later for a reason that the files cannot tell?    replica-starts-later (missing_beginning.h)
 
 #include "core/health/replicas/replica_findings.h"
 
@@ -12,6 +14,8 @@
 #include "core/health/replicas/diverged_replica.h"
 #include "core/health/replicas/incomplete_replica.h"
 #include "core/health/replicas/lagging_replica.h"
+#include "core/health/replicas/missing_beginning.h"
+#include "core/health/replicas/overlapping_replica.h"
 
 namespace core {
 
@@ -19,6 +23,9 @@ namespace {
 
 std::optional<FindingDraft> lackedRecordsFinding(const ComparedPartition& compared, std::size_t replica)
 {
+    if (compared.needs(replica).mustReplaceOverlappingLog) {
+        return overlappingReplicaFinding(compared, replica);
+    }
     if (compared.isDamaged(replica)) {
         return incompleteReplicaFinding(compared, replica);
     }
@@ -53,6 +60,7 @@ void reportReplicas(const PartitionReplicas& partition, const ReplicaComparison&
         report(divergedReplicaFinding(compared, replica));
         report(lackedRecordsFinding(compared, replica));
         report(extraKeysFinding(compared, replica));
+        report(laterStartFinding(compared, replica));
     }
 }
 

@@ -140,12 +140,10 @@ bool hasLostItsEpochs(const PartitionDir& partition)
            !hasEpochFileWithContent(partition);
 }
 
-void addRetentionFacts(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
-                       TimestampMs now)
+std::optional<Offset> possibleEarlierStartOf(const ReplicaState& state, const PartitionDir& partition, Tri tiered)
 {
-    // `possibleEarlierStart` is a suspicion: the log may have lost the offsets from there to its first segment. It
-    // becomes a hole only if another replica `keepsItsStart`, which means that retention would spare its first segment,
-    // and that replica has those offsets.
+    // This is a suspicion: the log may have lost the offsets from there to its first segment. findEarlyDeletions()
+    // makes a hole of them if another replica has those records, and they have not expired.
     //
     // The replica is            Its log may have begun
     // running                   at its first leader epoch, unless the epochs just lag behind a deletion by retention;
@@ -153,16 +151,14 @@ void addRetentionFacts(ReplicaState& state, const PartitionDir& partition, const
     // stopped, with epochs      nowhere else: a survey has already made its missing beginning a hole
     // stopped, without epochs   at its log start checkpoint, unless tiered storage may have the first offsets
     // absent                    nowhere, running or not: its whole log is missing, and neither branch applies
-    const Tri tiered = tieringOf(settings, topicKnown);
     if (state.running && !state.absent) {
-        state.possibleEarlierStart = claimedLogStartOf(partition, tiered);
-    } else if (tiered == Tri::No && hasLostItsEpochs(partition)) {
-        // Nothing tells where this log began, so it may have had everything from its checkpointed log start offset on.
-        state.possibleEarlierStart = partition.logStartCheckpoint.value_or(Offset{});
+        return claimedLogStartOf(partition, tiered);
     }
-
-    // Without the topic's own settings its retention is unknown, so the replica proves nothing about the others.
-    state.keepsItsStart = topicKnown && !state.absent && keepsFirstSegment(partition, settings, now);
+    if (tiered == Tri::No && hasLostItsEpochs(partition)) {
+        // Nothing tells where this log began, so it may have had everything from its checkpointed log start offset on.
+        return partition.logStartCheckpoint.value_or(Offset{});
+    }
+    return std::nullopt;
 }
 
 } // namespace core

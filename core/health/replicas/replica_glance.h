@@ -32,13 +32,8 @@ std::optional<Offset> claimedLogStartOf(const PartitionDir& partition, Tri tiere
 /// Whether leader-epoch-checkpoint is gone or empty. Then only another replica can show that first segments are
 /// missing.
 bool hasLostItsEpochs(const PartitionDir& partition);
-/// Sets `possibleEarlierStart` and `keepsItsStart` of `state`, from which confirmBeginnings() tells whether a replica
-/// has lost its first segments. For example, the first segment of a running broker begins at 500, and its leader epochs
-/// at 0. It gets the possible start 0. If another replica has offsets 0 to 499, and they are too young for retention,
-/// that one keeps its start, which proves the loss.
-///
-/// `topicKnown` says that `settings` has all the topic's own settings. Retention is judged as of `now`.
-void addRetentionFacts(ReplicaState& state, const PartitionDir& partition, const Settings& settings, bool topicKnown,
-                       TimestampMs now);
+/// Returns ReplicaState::possibleEarlierStart for the replica in `state`. For example, the first segment of a running
+/// broker begins at 500, and its leader epochs at 0. Its possible start is 0.
+std::optional<Offset> possibleEarlierStartOf(const ReplicaState& state, const PartitionDir& partition, Tri tiered);
 
 } // namespace core

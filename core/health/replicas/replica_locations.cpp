@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/case/unsent_files.h"
 #include "core/offsets/partial_copy.h"
 #include "core/payload/cluster_state.h"
 
@@ -67,7 +68,7 @@ void addReplicasOfBroker(LocationsByPartition& located, const Broker& broker, co
     for (const auto& [dir, logDir] : logDirByAbsentPartition) {
         add(dir, {.logDir = logDir, .absent = true});
     }
-    if (isVoterWithoutMetadataLog(cluster, broker)) {
+    if (isVoterWithoutMetadataLog(cluster, broker) && !isMetadataLogNotSent(openedCase, broker)) {
         add(kClusterMetadataDir, {.logDir = broker.logDirs.front(), .absent = true});
     }
 }

@@ -1,3 +1,10 @@
+// The case is everything that the user gave: log dirs (`logDir` is an index into them), their brokers, and evidence
+// such as the output of kafka-topics.sh --describe. A peer is another broker of the same cluster in it. The checks ask
+// here before they call records lost or propose a fix, because a replica elsewhere can change both.
+//
+// RootState has the files directly in a log dir, and `cleanMarker` is its clean shutdown file. A scrubbed copy comes
+// from `seglens scrub`. A finding's row has its texts and its fix, and a variant of the row replaces some of them.
+
 #include "core/health/replicas/replica_peers.h"
 
 #include <algorithm>

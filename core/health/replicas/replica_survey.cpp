@@ -4,6 +4,7 @@
 //   2. If that has proven batches to be of another log, start again and take those for corrupt bytes.
 //   3. Hold the leader epochs of the runs against leader-epoch-checkpoint, and drop what is wrong (survey_epochs.h).
 //   4. Record what lies between the remaining runs as holes, and find the end of the log (survey_holes.h).
+//   5. Find out whether rejected batches are those of segments that overlap (survey_overlap.h).
 //
 // A valid CRC does not make a batch intact. The CRC covers neither the base offset nor the leader epoch, and a page
 // that a disk wrote to the wrong place has valid batches too. Steps 1 to 3 each catch one of these cases.
@@ -15,6 +16,7 @@
 #include "core/health/producers/cut_transactions.h"
 #include "core/health/replicas/survey_epochs.h"
 #include "core/health/replicas/survey_holes.h"
+#include "core/health/replicas/survey_overlap.h"
 #include "core/health/replicas/survey_runs.h"
 
 namespace core {
@@ -98,6 +100,7 @@ std::optional<ReplicaState> surveyReplica(ReplicaFiles& replica, const SurveyOpt
     reconcileLeaderEpochs(state, replica.runs, misplaced);
     std::ranges::sort(misplaced);
     findHolesBetweenRuns(replica, state, misplaced);
+    state.overlap = findSegmentOverlap(replica, state.facts, misplaced, context);
 
     // A transaction that began in tiered storage may have no batch in the local segments.
     // openBeforeFirstSegment() gives the transactions that were open at that point.

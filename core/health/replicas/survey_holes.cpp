@@ -75,7 +75,7 @@ private:
     /// Say that this is 500, and the leader epochs begin at 100. Retention would have cut the epochs too, so segments
     /// may be gone. On a stopped broker, 100 to 499 therefore become a hole, which is filled as far as another replica
     /// still has it. On a running broker the epochs can lag behind retention, so the start stays, and
-    /// confirmBeginnings() adds the hole later if another replica bears it out.
+    /// findEarlyDeletions() adds the hole later if another replica bears it out.
     Offset firstOffsetItShouldHave() const
     {
         if (state_.running) {

@@ -80,6 +80,10 @@ struct SurveyedPartition {
 /// That is the cautious answer: a gap is only accepted as harmless if no replica has a batch in it.
 bool hasBatchIn(const ReplicaFiles& replica, OffsetSpan offsets);
 
+/// Counts the records of the replica's intact batches that end at these offsets. This reads batch headers where the
+/// cleaner has been. Offsets whose file cannot be read count as one record each, so the result is never too low.
+std::int64_t countRecordsIn(const ReplicaFiles& replica, OffsetSpan offsets);
+
 /// The replicas in which a lost transaction marker can be looked up: all that have a segment. Those of another topic or
 /// of a diverged history are not filtered out here.
 MarkerWitnesses witnessesOf(const SurveyedPartition& surveyed);

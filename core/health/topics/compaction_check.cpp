@@ -1,4 +1,8 @@
 // Why a compacted topic still has several records for a key, by the rules of LogCleanerManager.
+//
+// Either the cleaner is waiting: the dirty ratio is too low, the records are too young, or they are in the active
+// segment. Or it is blocked: it is disabled, a segment is corrupt, a transaction is open, or its thread has stalled.
+// Neither is reported unless a sample of the records has duplicate keys.
 
 #include <algorithm>
 #include <cmath>
@@ -15,6 +19,7 @@ namespace core {
 namespace {
 
 constexpr std::uint64_t kMinSuperseded = 10;
+/// The cleaner counts as stalled if the broker has run this long after compaction became due.
 constexpr std::int64_t kCleanerOverdueMs = 86'400'000;
 constexpr std::int64_t kFirstCleaningOverdueMs = 3 * kCleanerOverdueMs;
 // A working cleaner lets neither this many segments roll nor this many records pile up for each key.
@@ -40,11 +45,14 @@ public:
         if (root.cleanerPoints.fault || (!root.known && topic_.partition.segments.size() > 1)) {
             return;
         }
+
         measureSegments();
         const bool waits = explainWaiting();
+        // `owned`: a known application keeps its state in the topic, and expects ordinary waiting for the cleaner.
         if ((waits && owned) || !hasDuplicates()) {
             return;
         }
+
         if (waits || explainBlocked()) {
             if (finding_.severity != Severity::Info) {
                 finding_.variant(topic_.key.topic == kOffsetsTopic ? "offsets-grow" : "grows");
@@ -55,6 +63,7 @@ public:
     }
 
 private:
+    /// Samples the whole log if it is small, or else its dirty part. Also adds the counts to the finding.
     bool hasDuplicates()
     {
         DistinctCounter keys;
@@ -72,11 +81,14 @@ private:
                             }
                             return true;
                         });
+
         recordsPerKey_ = records / std::max<std::uint64_t>(keys.count(), 1);
         deletesOften_ = 3 * tombstones > records && !internalTopicOf(topic_.key.topic);
         finding_.fact("records", records).fact("keys", keys.count());
+
         // Some duplicates are normal between two runs of the cleaner.
-        return records >= keys.count() + std::max(kMinSuperseded, records / (wasCleaned() ? 3 : 10));
+        const std::uint64_t normalDuplicates = wasCleaned() ? records / 3 : records / 10;
+        return records >= keys.count() + std::max(kMinSuperseded, normalDuplicates);
     }
 
     void measureSegments()
@@ -87,6 +99,7 @@ private:
                                 std::max(ranUntil_, topic_.check.brokerRanUntil()));
     }
 
+    /// The number of segments that have rolled since the dirty ratio passed its minimum.
     std::int64_t rolledSinceDue() const
     {
         return std::ranges::count_if(topic_.partition.segments, [this](const Segment& segment) {
@@ -106,6 +119,7 @@ private:
     /// Returns whether the cleaner has no reason to pick this log yet.
     bool explainWaiting()
     {
+        // `dueFrom` is the roll that took the dirty ratio over its minimum. max.compaction.lag.ms overrides the ratio.
         if (!cleaner_.enabled || range_.dueFrom || (range_.dirtyBytes > 0 && exceedsMaxLag())) {
             return false;
         }
@@ -114,7 +128,7 @@ private:
             finding_.fact("minPercent", std::lround(cleaner_.minDirtyRatio * 100));
         } else if (range_.tooYoungUntil) {
             finding_.variant("lag").fact("minLag", cleaner_.minLagMs).fact("cleanableAt", *range_.tooYoungUntil);
-        } else {
+        } else { // the uncompacted records are in the active segment
             const TimestampMs first = glanceSegment(topic_.partition, active_).firstTimestamp.value_or(TimestampMs{-1});
             const TimestampMs rollsAt = first + segmentMsOf(settings_);
             if (first.value >= 0 && rollsAt > first) {
@@ -131,12 +145,15 @@ private:
             finding_.variant("disabled").severity = Severity::Degraded;
             return true;
         }
+
+        // The cleaner fails on a corrupt segment, and stops at the last stable offset.
         const OpenTransactions open =
             findOpenTransactions(topic_.partition, {.stop = topic_.run.stop, .threads = topic_.run.threads});
         if (open.firstCorrupt && *open.firstCorrupt < active_.base) {
             finding_.variant("corrupt").fact("segment", *open.firstCorrupt);
             return true;
         }
+        // The oldest open transaction is the first. It blocks only if it keeps the log from becoming due.
         if (!open.list.empty() &&
             open.list.front().producer.currentTxnFirstOffset < range_.dueFrom.value_or(active_.base)) {
             const ProducerEntry& producer = open.list.front().producer;
@@ -144,6 +161,8 @@ private:
             finding_.fact("offset", producer.currentTxnFirstOffset);
             return true;
         }
+
+        // Two signs show a stalled cleaner: a backlog of segments, or compaction that has been due for long.
         const bool offsets = topic_.key.topic == kOffsetsTopic;
         if (rolledSinceDue() >= kBacklogSegments && recordsPerKey_ >= kBacklogRecordsPerKey &&
             (offsets || wasCleaned())) {
@@ -151,10 +170,13 @@ private:
             finding_.fact("segments", rolledSinceDue()).severity = Severity::Degraded;
             return true;
         }
+
         const std::optional<TimestampMs> due =
             timestampAt(topic_.partition, range_.dueFrom.value_or(active_.base), topic_.run);
         // A log that was never cleaned may just have been loaded with old records.
         const std::int64_t overdueMs = wasCleaned() ? kCleanerOverdueMs : kFirstCleaningOverdueMs;
+        // The wait starts after min.compaction.lag.ms. A policy that is not `known` is only inferred from the cleaner
+        // checkpoint, which is too little to call the cleaner stalled.
         if (!due || !topic_.policy.known || ranUntil_ - (*due + overdueMs) < cleaner_.minLagMs) {
             return false;
         }
@@ -169,9 +191,9 @@ private:
     FindingDraft finding_ = topic_.draft("compaction-pending", Severity::Info);
     CleanerSettings cleaner_ = cleanerSettingsOf(settings_);
     CleanableRange range_;
-    TimestampMs ranUntil_;
+    TimestampMs ranUntil_; // the broker certainly ran until then
     std::uint64_t recordsPerKey_ = 0;
-    bool deletesOften_ = false;
+    bool deletesOften_ = false; // more than a third of the records of a user's topic are tombstones
 };
 
 } // namespace

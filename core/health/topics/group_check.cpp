@@ -1,4 +1,7 @@
-// Groups against the partitions that they read.
+// Checks the committed offsets of groups from two sides:
+//   - For a partition that groups read: an offset beyond its end, below its start, or at corrupt bytes.
+//   - For a partition that stores groups: offsets that have expired, were never committed, or lie in a partition that
+//     the coordinator no longer reads.
 
 #include <algorithm>
 
@@ -21,7 +24,8 @@ bool isFinalCopy(const TopicContext& topic)
            known->partitions.at(topic.key.partition).replicas.size() == 1;
 }
 
-/// The groups of a running broker can have been read later than the partition.
+/// Whether the log has reached `offset` by now. The files of a running broker are `frozen` as they were listed, and its
+/// groups can have been read later than that.
 bool hasGrownTo(const TopicContext& topic, Offset offset)
 {
     const std::optional<PartitionDir> now =
@@ -29,6 +33,8 @@ bool hasGrownTo(const TopicContext& topic, Offset offset)
     return now && glanceLogEnd(*now) >= offset;
 }
 
+/// The finding is only a note if this replica may merely lag, or if an administrator may have set the offset. A commit
+/// that is `fromConsumer` has a leader epoch, which an administrator's lacks.
 FindingDraft beyondEnd(const TopicContext& topic, const Group& group, const GroupOffset& at)
 {
     FindingDraft finding = topic.draft("group-offset-beyond-end", Severity::Degraded);
@@ -62,7 +68,8 @@ FindingDraft archivedRecords(const TopicContext& topic, const PartitionKey& key,
     return finding;
 }
 
-/// A commit follows the records that it covers, so these cannot be newer than its removal.
+/// Whether the topic was deleted and created again, which removes its offsets too. A commit follows the records that it
+/// covers, so the records of the same topic cannot be newer than the removal of that commit.
 bool wasRecreatedSince(const TopicContext& topic, const PartitionKey& key, const GroupOffset::Expiry& expiry)
 {
     const std::optional<PartitionDir> log = topic.replicas.open(key);
@@ -74,6 +81,7 @@ bool wasRecreatedSince(const TopicContext& topic, const PartitionKey& key, const
            (glanceLogEnd(*log) == Offset{0} || timestampAt(*log, start, topic.run) >= expiry.removed);
 }
 
+/// Reports the first expired offset of the group.
 void checkExpiry(const TopicContext& topic, const Group& group, GroupFindings& findings)
 {
     for (const auto& [key, at] : group.offsets) {
@@ -82,6 +90,8 @@ void checkExpiry(const TopicContext& topic, const Group& group, GroupFindings& f
             wasRecreatedSince(topic, key, *at.expiry)) {
             continue;
         }
+
+        // The expiry does harm only once the group is back and has committed again.
         const bool returned = at.offset.value >= 0;
         FindingDraft finding = topic.draft("group-offsets-expired", returned ? Severity::Degraded : Severity::Info);
         finding.fact("partition", key.shown()).fact("committedOffset", at.expiry->offset);
@@ -98,6 +108,7 @@ void checkExpiry(const TopicContext& topic, const Group& group, GroupFindings& f
     }
 }
 
+/// Partitions were added to __consumer_offsets, so the group's ID now hashes to another one than that with its offsets.
 void checkOrphaned(const TopicContext& topic, const Group& group, GroupFindings& findings)
 {
     const auto kept =
@@ -105,9 +116,11 @@ void checkOrphaned(const TopicContext& topic, const Group& group, GroupFindings&
     if (kept == group.offsets.end()) {
         return;
     }
+    const auto& [key, at] = *kept;
+
     FindingDraft finding = topic.draft("group-offsets-orphaned", Severity::Degraded);
     finding.fact("coordinatorPartition", PartitionKey{kOffsetsTopic, *group.movedTo}.shown());
-    finding.fact("partition", kept->first.shown()).fact("committedOffset", kept->second.offset);
+    finding.fact("partition", key.shown()).fact("committedOffset", at.offset);
     if (const ClusterTopic* const known = topic.replicas.metadataOf(kOffsetsTopic)) {
         finding.fact("partitions", known->partitions.size());
     } else {
@@ -116,7 +129,7 @@ void checkOrphaned(const TopicContext& topic, const Group& group, GroupFindings&
     findings.add(group, std::move(finding));
 }
 
-/// The topic is here, and nothing was ever written to it.
+/// Whether all partitions of the topic are on this broker, and nothing was ever written to them.
 bool neverHadRecords(const LocalReplicas& replicas, const std::string& name)
 {
     const std::vector<std::int32_t> here = replicas.partitionsOf(name);
@@ -130,14 +143,16 @@ bool neverHadRecords(const LocalReplicas& replicas, const std::string& name)
            });
 }
 
-void checkCommits(const TopicContext& topic, const Group& group, GroupFindings& findings)
+void checkNeverCommitted(const TopicContext& topic, const Group& group, GroupFindings& findings)
 {
-    // Joining and leaving once takes two generations.
+    // Only consumers commit offsets, unlike Connect workers, and a partial read may have missed the commit. Joining and
+    // leaving once takes two generations.
     if (group.everCommitted || group.removed || group.protocol != "consumer" || !group.read.complete ||
         group.generation <= 2) {
         return;
     }
-    // There was nothing to commit, and nothing to skip.
+    // With only empty topics there was nothing to commit, and nothing to skip. A list that has reached kMostSubscribed
+    // may lack some topics.
     if (!group.subscribed.empty() && group.subscribed.size() < Group::kMostSubscribed &&
         std::ranges::all_of(group.subscribed,
                             [&](const std::string& name) { return neverHadRecords(topic.replicas, name); })) {
@@ -158,6 +173,8 @@ void checkGroupOffsets(const TopicContext& topic)
 {
     GroupFindings findings;
     for (const auto& [group, at] : topic.positions) {
+        // `exhausted` are the records that a share group gave up after several deliveries. Such a group has only a
+        // start offset instead of a committed one, so the other checks skip it.
         if (!at->exhausted.empty()) {
             findings.add(*group, archivedRecords(topic, topic.key, *at));
         }
@@ -184,6 +201,8 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
             damage.places.empty()) {
             continue;
         }
+
+        // The offsets from `first` on and below `next` cannot be read.
         const Offset first = damage.places.front().offset.value_or(segment->base);
         const std::optional<TextArg> nextGood = damage.evidence.find("nextGoodOffset");
         const std::optional<Offset> next = nextGood ? Offset{nextGood->number} : segment->nextBase;
@@ -192,7 +211,8 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
             continue;
         }
         for (const auto& [group, at] : topic.positions) {
-            if (group->type == "share" || (at->offset != first && (at->offset < first || at->offset >= *next))) {
+            const bool isAtDamage = at->offset == first || (at->offset > first && at->offset < *next);
+            if (group->type == "share" || !isAtDamage) {
                 continue;
             }
             FindingDraft finding = topic.check.draft("group-blocked", Severity::Degraded, segment, segment->log.name);
@@ -210,6 +230,7 @@ void checkBlockedGroups(const TopicContext& topic, const std::vector<Finding>& f
 
 void checkStoredGroups(const TopicContext& topic)
 {
+    // The first internal partition that was too large to read completely reports for all of them.
     const auto isPartial = [](const auto& source) { return !source.second.complete; };
     const auto partial = std::ranges::find_if(topic.groups.sources, isPartial);
     if (partial != topic.groups.sources.end() && partial->first == topic.key) {
@@ -217,17 +238,21 @@ void checkStoredGroups(const TopicContext& topic)
         finding.count = static_cast<std::uint64_t>(std::ranges::count_if(topic.groups.sources, isPartial));
         topic.check.report(std::move(finding));
     }
+
     GroupFindings findings;
     for (const Group& group : topic.groups.groups) {
         if (group.source != topic.key || !group.read.intact || isDisposable(group)) {
             continue;
         }
+        // The coordinator looks for this group in another partition (`movedTo`), so what is stored here has no effect.
         if (group.movedTo) {
             checkOrphaned(topic, group, findings);
             continue;
         }
         checkExpiry(topic, group, findings);
-        checkCommits(topic, group, findings);
+        checkNeverCommitted(topic, group, findings);
+
+        // checkGroupOffsets() reports the archived records of the partitions that are here.
         for (const auto& [key, at] : group.offsets) {
             if (!at.exhausted.empty() && !topic.replicas.contains(key)) {
                 findings.add(group, archivedRecords(topic, key, at));

@@ -45,6 +45,7 @@ inline bool isDisposable(const Group& group)
            id.starts_with("anonymous.") || id.ends_with("-schemahistory") || id.ends_with("-dbhistory");
 }
 
+/// Whether the offset was committed for a topic of this name that has been deleted since.
 inline bool isOfEarlierTopic(const TopicContext& topic, const GroupOffset& at)
 {
     const std::optional<PartitionMetadata>& metadata = topic.partition.metadata;

@@ -1,4 +1,10 @@
 // Why a group gets fewer records than its owner expects, or the same ones again, although its offset is valid.
+// checkGroupProgress() runs four checks for each group with an offset in one partition: why it lags, whether it went
+// back, whether compaction overtook it, and whether it has idle members. All results are notes, and no problems.
+//
+// `at` is the group's committed offset with its history from __consumer_offsets, `topic` the partition with its log
+// start and end offsets, and `found` what the check of its files has reported. The texts of a finding are in
+// core/health/catalogue under its ID: fact() supplies their values, and variant() selects another wording.
 
 #include <algorithm>
 
@@ -8,15 +14,17 @@ namespace core {
 
 namespace {
 
-constexpr std::int64_t kNoticedMs = 10'000;
+constexpr std::int64_t kNoticedMs = 10'000; // a shorter wait is not worth a note
 
 /// What follows the committed offset.
 struct Unread {
-    std::optional<Offset> first = {}; // of a record with data
+    // Of the first record with data, and of its batch.
+    std::optional<Offset> first = {};
     TimestampMs time = {};
     std::uint64_t batchBytes = 0;
     bool transactional = false;
-    bool onlyMarkers = false;
+
+    bool onlyMarkers = false; // nothing but transaction markers follows
 };
 
 Unread unreadFrom(const TopicContext& topic, Offset committed)
@@ -36,7 +44,8 @@ Unread unreadFrom(const TopicContext& topic, Offset committed)
     return unread;
 }
 
-/// A transaction that hangs is a problem of its own.
+/// Whether a transaction in progress begins at this offset. One that hangs does not count, since it is a problem of its
+/// own.
 bool startsOpenTransaction(const std::vector<Finding>& found, Offset offset)
 {
     return std::ranges::any_of(found, [&](const Finding& each) {
@@ -46,40 +55,57 @@ bool startsOpenTransaction(const std::vector<Finding>& found, Offset offset)
     });
 }
 
+/// Returns the first reason that explains why the group stays at its offset although a record follows.
 std::optional<FindingDraft> notAdvancing(const TopicContext& topic, const Group& group, const GroupOffset& at,
                                          const Unread& unread, const std::vector<Finding>& found)
 {
-    constexpr std::int64_t kFewestGenerations = 6; // joining and leaving once takes two
-    constexpr std::int64_t kRetryingMs = 60'000;
-    const std::int64_t generations = group.generation - at.generation;
-    const TimestampMs since = std::max(at.reachedAt, unread.time);
-    const std::int64_t waited = topic.check.now() - since;
-    FindingDraft finding = topic.draft("group-not-advancing", Severity::Info);
-    const auto lasting = [&finding](std::int64_t ms) { return finding.fact("time", ms / 1000 * 1000); };
-    const auto isLater = [&at](const auto& other) {
-        return other.second.generation > at.generation + kFewestGenerations / 2;
-    };
+    // `reachedAt` is the time of the first commit of this offset, and `time` that of the latest.
     if (at.reachedAt.value < 0) {
         return std::nullopt;
     }
+    const TimestampMs since = std::max(at.reachedAt, unread.time); // from then on it had something to read
+    const std::int64_t waited = topic.check.now() - since;
+    FindingDraft finding = topic.draft("group-not-advancing", Severity::Info);
+    // The duration is rounded down to whole seconds.
+    const auto lasting = [&finding](std::int64_t ms) { return finding.fact("time", ms / 1000 * 1000); };
+
+    // read_committed consumers wait at the start of an open transaction.
     if (unread.transactional && waited >= kNoticedMs && startsOpenTransaction(found, *unread.first)) {
         return lasting(topic.check.now() - unread.time).variant("transaction");
     }
-    // Clients that commit a leader epoch are new enough to get any batch, and to step over gaps.
+
+    // An old client cannot fetch a batch above its fetch size. Clients that commit a leader epoch (`fromConsumer`) are
+    // new enough to get any batch, and to step over gaps.
     constexpr std::uint64_t kUsualFetchBytes = std::uint64_t{1} << 20;
-    if (unread.batchBytes > kUsualFetchBytes && !at.fromConsumer &&
-        unread.batchBytes > topic.partition.logBytes() / static_cast<std::uint64_t>(*topic.end - topic.start) * 100) {
-        return finding.variant("large").fact("bytes", unread.batchBytes);
+    constexpr std::uint64_t kTimesAverageRecord = 100;
+    if (unread.batchBytes > kUsualFetchBytes && !at.fromConsumer) {
+        const std::uint64_t average = topic.partition.logBytes() / static_cast<std::uint64_t>(*topic.end - topic.start);
+        if (unread.batchBytes > average * kTimesAverageRecord) {
+            return finding.variant("large").fact("bytes", unread.batchBytes);
+        }
     }
-    // Records that came later leave open whether it rebalanced while there was nothing to read.
+
+    // The group keeps rebalancing, and advances in no partition. Records that came after the commit leave open whether
+    // it rebalanced while there was nothing to read.
+    constexpr std::int64_t kFewestGenerations = 6; // joining and leaving once takes two
+    const std::int64_t generations = group.generation - at.generation;
+    const auto hasAdvancedSince = [&at](const auto& entry) {
+        const auto& [partition, other] = entry;
+        return other.generation > at.generation + kFewestGenerations / 2;
+    };
     if (generations >= kFewestGenerations && at.generation > 0 && unread.time <= at.reachedAt &&
-        std::ranges::none_of(group.offsets, isLater)) {
+        std::ranges::none_of(group.offsets, hasAdvancedSince)) {
         return lasting(group.lastWrite - since).variant("rebalances").fact("rebalances", generations);
     }
+
+    // Compaction has removed the committed offset, and some old clients get stuck at such a gap.
     if (topic.policy.compacts && !unread.transactional && unread.first > at.offset && group.members > 0U &&
         !at.fromConsumer && waited >= kNoticedMs) {
         return lasting(waited).variant("gap").fact("offset", *unread.first);
     }
+
+    // The group commits the same offset again and again, as when it retries a record.
+    constexpr std::int64_t kRetryingMs = 60'000;
     if (!unread.transactional && at.time - since >= kRetryingMs) {
         return lasting(at.time - since);
     }
@@ -97,6 +123,7 @@ void checkLag(const TopicContext& topic, const Group& group, const GroupOffset& 
     if (unread.onlyMarkers) {
         finding = topic.draft("group-lag-is-markers", Severity::Info);
     } else if (!finding && &at == topic.furthestBehind) {
+        // Plain lag is reported only for the position that is furthest behind in the log dir.
         finding = topic.draft("group-lag", Severity::Info).fact("committedAt", at.reachedAt);
         if (group.members == 0U) {
             finding->variant("stopped");
@@ -116,6 +143,7 @@ void checkRewind(const TopicContext& topic, const Group& group, const GroupOffse
     }
     FindingDraft finding = topic.draft("group-went-back", Severity::Info);
     finding.fact("offset", at.rewind->from).fact("committedOffset", at.rewind->to).fact("committedAt", at.rewind->time);
+    // The group was empty then, as it must be for a reset of its offsets.
     if (!at.rewind->byMember) {
         finding.variant("from-outside");
     }
@@ -131,6 +159,8 @@ void checkBehindCleaner(const TopicContext& topic, const Group& group, const Gro
     if (!topic.policy.compacts || group.resetsToEarliest() || from < topic.start || cleaned - from < kFewestRemoved) {
         return;
     }
+
+    // Counts the records that are left between there and the cleaner checkpoint. The other offsets were removed.
     std::int64_t kept = 0;
     Offset reached = from;
     const RangeRead read = readRecordRange(topic.partition, {from, topic.sampleBytes}, topic.run,
@@ -145,16 +175,22 @@ void checkBehindCleaner(const TopicContext& topic, const Group& group, const Gro
     }
 }
 
-/// Once for a group that reads only this topic.
+/// Reports a group that reads only this topic and has more members than the topic has partitions. Its first partition
+/// speaks for all.
 void checkIdleMembers(const TopicContext& topic, const Group& group, GroupFindings& findings)
 {
-    if (group.members <= group.offsets.size() || group.offsets.begin()->first != topic.key ||
-        group.offsets.rbegin()->first.topic != topic.key.topic) {
+    // An unknown number of members compares as less, so it returns too.
+    if (group.members <= group.offsets.size()) {
         return;
     }
-    const ClusterTopic* const known = topic.replicas.metadataOf(topic.key.topic);
-    const std::size_t partitions =
-        known != nullptr ? known->partitions.size() : topic.replicas.leastPartitionCount(topic.key.topic);
+    // The offsets are ordered by topic and partition, so the first and the last show whether there is only one topic.
+    const PartitionKey& firstRead = group.offsets.begin()->first;
+    const PartitionKey& lastRead = group.offsets.rbegin()->first;
+    if (firstRead != topic.key || lastRead.topic != topic.key.topic) {
+        return;
+    }
+
+    const std::size_t partitions = topic.partitionCount();
     if (group.offsets.size() == partitions) {
         FindingDraft finding = topic.draft("group-idle-members", Severity::Info);
         findings.add(group, finding.fact("topic", escapeName(topic.key.topic))
@@ -163,7 +199,7 @@ void checkIdleMembers(const TopicContext& topic, const Group& group, GroupFindin
     }
 }
 
-bool isFollowed(const Group& group, const GroupOffset& at)
+bool isProgressChecked(const Group& group, const GroupOffset& at)
 {
     return group.type != "share" && at.offset.value >= 0 && !isDisposable(group);
 }
@@ -172,12 +208,13 @@ bool isFollowed(const Group& group, const GroupOffset& at)
 
 const GroupOffset* furthestBehind(const GroupPositions& positions, const OffsetCheckpoint& highWatermarks)
 {
-    std::int64_t largest = 99; // less is no news
+    constexpr std::int64_t kLargestUnreportedLag = 99;
+    std::int64_t largest = kLargestUnreportedLag;
     const GroupOffset* furthest = nullptr;
     for (const auto& [key, stored] : positions) {
         const std::optional<Offset> end = highWatermarks.find(key.topic, key.partition);
         for (const auto& [group, at] : stored) {
-            if (isFollowed(*group, *at) && end > at->offset && *end - at->offset > largest) {
+            if (isProgressChecked(*group, *at) && end > at->offset && *end - at->offset > largest) {
                 largest = *end - at->offset;
                 furthest = at;
             }
@@ -191,7 +228,7 @@ void checkGroupProgress(const TopicContext& topic, const std::vector<Finding>& f
     constexpr std::size_t kMostGroups = 100; // each reads some records
     GroupFindings findings;
     for (const auto& [group, at] : topic.positions.first(std::min(topic.positions.size(), kMostGroups))) {
-        if (isFollowed(*group, *at) && at->offset >= topic.start && !isOfEarlierTopic(topic, *at)) {
+        if (isProgressChecked(*group, *at) && at->offset >= topic.start && !isOfEarlierTopic(topic, *at)) {
             checkLag(topic, *group, *at, found, findings);
             checkRewind(topic, *group, *at, findings);
             checkBehindCleaner(topic, *group, *at, findings);

@@ -1,4 +1,5 @@
-// Topics of known applications against the settings that these require.
+// Compares the topics of known applications (core/segment/topic_owners.h) with the settings that these require. The
+// owner is recognised by the topic's name, or else by its first records.
 
 #include <algorithm>
 
@@ -35,8 +36,10 @@ const TopicOwner* ownerOf(const TopicContext& topic)
             return &owner;
         }
     }
+
+    constexpr int kSampledRecords = 4;
     const TopicOwner* found = nullptr;
-    int recordsLeft = 4;
+    int recordsLeft = kSampledRecords;
     topic.sample({}, [&](const BatchHeader&, const Record& record) {
         const std::string key = matchableText(record.key);
         for (const TopicOwner& owner : topicOwners()) {
@@ -49,7 +52,12 @@ const TopicOwner* ownerOf(const TopicContext& topic)
     return found;
 }
 
-/// The settings that the owner requires, if the topic has others.
+bool hasLimitedRetentionTime(const CleanupPolicy& policy)
+{
+    return policy.retentionMs >= 0 && policy.retentionMs < kFiveYearsMs;
+}
+
+/// Returns the settings that the owner requires, or null if the topic has them.
 const char* unmetSettings(const TopicContext& topic, OwnerNeeds requirement)
 {
     const CleanupPolicy& policy = topic.policy;
@@ -62,54 +70,72 @@ const char* unmetSettings(const TopicContext& topic, OwnerNeeds requirement)
         return policy.compacts ? "cleanup.policy=delete" : nullptr;
     case OwnerNeeds::KeepForever:
     case OwnerNeeds::KeepCommands:
-        return policy.compacts || (policy.retentionMs >= 0 && policy.retentionMs < kFiveYearsMs) ||
-                       givenNumber(topic.check.settings(), {"retention.bytes", "log.retention.bytes"}) >= 0
-                   ? "retention.ms=-1,retention.bytes=-1,cleanup.policy=delete"
-                   : nullptr;
+        if (policy.compacts || hasLimitedRetentionTime(policy) ||
+            givenNumber(topic.check.settings(), {"retention.bytes", "log.retention.bytes"}) >= 0) {
+            return "retention.ms=-1,retention.bytes=-1,cleanup.policy=delete";
+        }
+        break;
     case OwnerNeeds::None:
         break;
     }
     return nullptr;
 }
 
+/// Adds when retention deletes the last record of the partition.
+void addRetentionDeadline(const TopicContext& topic, FindingDraft& finding)
+{
+    const std::optional<TimestampMs> last = topic.lastRecordTime();
+    if (!last) {
+        return;
+    }
+    const std::int64_t retentionMs = topic.policy.retentionMs;
+    finding.variant("expires").fact("retention", retentionMs).fact("expiresAt", *last + retentionMs);
+    if (!topic.check.isRetentionGiven()) {
+        finding.variant("default-retention");
+    }
+}
+
 void checkOwnerSettings(const TopicContext& topic, const TopicOwner& owner)
 {
-    const bool history = owner.requirement == OwnerNeeds::KeepForever;
+    // KeepForever is Debezium's schema history, and KeepCommands the command topic of ksqlDB.
+    const bool isHistory = owner.requirement == OwnerNeeds::KeepForever;
+    const bool needsAllRecords = isHistory || owner.requirement == OwnerNeeds::KeepCommands;
     const char* const unmet = unmetSettings(topic, owner.requirement);
-    const bool keeps = history || owner.requirement == OwnerNeeds::KeepCommands;
-    // A broker's default says nothing about a topic whose own settings are unknown.
-    const bool known =
-        topic.replicas.knowsOverrides(topic.key.topic) ||
-        topic.check.settings().sourceOf(keeps ? "retention.ms" : "cleanup.policy") > SettingSource::BrokerFile;
-    const bool streams = owner.requirement == OwnerNeeds::Compact || owner.requirement == OwnerNeeds::NoCompaction;
-    if (streams && (!known || topic.replicas.overrideOf(topic.key.topic, "cleanup.policy"))) {
+
+    // A broker's default says nothing about a topic whose own settings are unknown. The sources above BrokerFile are
+    // the cluster metadata and what the user has given.
+    const char* const decisiveSetting = needsAllRecords ? "retention.ms" : "cleanup.policy";
+    const bool knowsSettings = topic.replicas.knowsOverrides(topic.key.topic) ||
+                               topic.check.settings().sourceOf(decisiveSetting) > SettingSource::BrokerFile;
+
+    // Kafka Streams chooses other policies for some kinds of store, so a policy that the topic sets itself is accepted.
+    const bool isOfStreams = owner.requirement == OwnerNeeds::Compact || owner.requirement == OwnerNeeds::NoCompaction;
+    if (isOfStreams && (!knowsSettings || topic.replicas.overrideOf(topic.key.topic, "cleanup.policy"))) {
         return;
     }
-    // A replica of a compacted topic can start above 0, and without root files nothing tells that it is one.
-    const bool lost = topic.start.value > 0 &&
-                      (history || (unmet != nullptr && topic.policy.deletes && (known || topic.partition.root->known) &&
-                                   owner.requirement != OwnerNeeds::NoCompaction));
-    if (!lost && (unmet == nullptr || !known)) {
+
+    // A log start offset above 0 shows lost state if retention applies. But a replica of a compacted topic can start
+    // above 0 too, and without the topic's settings or the root files nothing tells whether it is compacted.
+    const bool retentionHarms =
+        unmet != nullptr && topic.policy.deletes && owner.requirement != OwnerNeeds::NoCompaction;
+    const bool lost =
+        topic.start.value > 0 && (isHistory || (retentionHarms && (knowsSettings || topic.partition.root->known)));
+    if (!lost && (unmet == nullptr || !knowsSettings)) {
         return;
     }
+
     FindingDraft finding = topic.draft(lost ? "topic-state-deleted" : "topic-owner-settings", Severity::Degraded);
     finding.fact("owner", owner.name);
     if (lost) {
-        finding.fact("lastDeleted", topic.start + -1).variant(history ? "history" : "state");
+        finding.fact("lastDeleted", topic.start + -1).variant(isHistory ? "history" : "state");
     }
     if (unmet != nullptr) {
         finding.fact("required", unmet);
         finding.fact("command", alterTopicCommand(topic.key.topic, unmet));
-        const std::int64_t retentionMs = topic.policy.retentionMs;
-        const std::optional<TimestampMs> last = topic.lastRecordTime();
-        if (known && last && topic.policy.deletes && retentionMs >= 0 && retentionMs < kFiveYearsMs &&
-            owner.requirement != OwnerNeeds::NoCompaction) {
-            finding.variant("expires").fact("retention", retentionMs).fact("expiresAt", *last + retentionMs);
-            if (!topic.check.isRetentionGiven()) {
-                finding.variant("default-retention");
-            }
+        if (knowsSettings && retentionHarms && hasLimitedRetentionTime(topic.policy)) {
+            addRetentionDeadline(topic, finding);
         }
-    } else {
+    } else { // records were deleted, but the settings are right by now
         finding.severity = Severity::Info;
         finding.variant("corrected");
     }
@@ -124,15 +150,20 @@ bool checkTopicOwner(const TopicContext& topic)
     if (owner == nullptr) {
         return false;
     }
+
+    // The first local partition speaks for the topic. The others do so only if they ever had records.
     const std::vector<std::int32_t> local = topic.replicas.partitionsOf(topic.key.topic);
-    const bool first = local.empty() || local.front() == topic.key.partition;
-    if (first || topic.end > Offset{0}) {
-        checkOwnerSettings(topic, *owner);
+    const bool isFirst = local.empty() || local.front() == topic.key.partition;
+    const bool isWorthReporting = isFirst || topic.end > Offset{0};
+    if (!isWorthReporting) {
+        return true;
     }
+    checkOwnerSettings(topic, *owner);
+
     const ClusterTopic* const known = topic.replicas.metadataOf(topic.key.topic);
-    const std::int64_t partitions =
-        known != nullptr ? std::ssize(known->partitions) : std::int64_t{local.empty() ? 0 : local.back()} + 1;
-    if (owner->singlePartition && partitions > 1 && (first || topic.end > Offset{0})) {
+    const std::int64_t highestLocal = local.empty() ? 0 : local.back();
+    const std::int64_t partitions = known != nullptr ? std::ssize(known->partitions) : highestLocal + 1;
+    if (owner->singlePartition && partitions > 1) {
         FindingDraft finding = topic.draft("topic-owner-settings", Severity::Degraded);
         finding.variant("partitions").fact("owner", owner->name).fact("partitions", partitions);
         topic.check.report(std::move(finding));

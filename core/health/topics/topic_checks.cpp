@@ -1,3 +1,11 @@
+// The entry point of the checks in this folder. For each partition, TopicChecks::check() reads the groups and schemas
+// if it has not yet, gathers all that a check needs in a TopicContext, and calls the checks that apply. A new one is
+// added there.
+//
+// A position is one group's committed offset in one partition, and a group's `source` is the partition of
+// __consumer_offsets that stores it. An owner is a known application that manages the topic (topic_owners.h). In view
+// is what the user asked about. The account says what became of every offset, and a row describes one kind of finding.
+
 #include "core/health/topics/topic_checks.h"
 
 #include <algorithm>
@@ -12,7 +20,9 @@ namespace core {
 
 namespace {
 
+// Of a larger internal topic, only the newest records are read.
 constexpr std::uint64_t kGroupLogBytes = std::uint64_t{32} << 20;
+// The local partitions share this budget equally, but each sample stays between the two limits below.
 constexpr std::uint64_t kAllSamplesBytes = std::uint64_t{128} << 20;
 constexpr std::uint64_t kMinSampleBytes = std::uint64_t{64} << 10;
 constexpr std::uint64_t kMaxSampleBytes = std::uint64_t{8} << 20;
@@ -24,27 +34,27 @@ void checkOffsetsElsewhere(const TopicContext& source, const GroupPositions& pos
                            const FindingSink& sink)
 {
     for (auto [key, stored] : positions) {
-        std::erase_if(stored, [&](const GroupPosition& position) {
-            const auto& [group, at] = position;
-            return group->source != source.key;
-        });
-        const std::optional<PartitionDir> target =
-            stored.empty() || source.run.stopRequested() ? std::nullopt : source.replicas.open(key);
-        if (target && !target->segments.empty() &&
-            target->directory->displayPath("") == source.partition.directory->displayPath("") &&
-            std::ranges::count(checkedDirs, target->dir) == 0) {
+        std::erase_if(stored, [&](const GroupPosition& position) { return position.group->source != source.key; });
+        if (stored.empty() || source.run.stopRequested()) {
+            continue;
+        }
+
+        const std::optional<PartitionDir> target = source.replicas.open(key);
+        const bool isInSameLogDir = target && !target->segments.empty() &&
+                                    target->directory->displayPath("") == source.partition.directory->displayPath("");
+        if (isInSameLogDir && std::ranges::count(checkedDirs, target->dir) == 0) {
             CheckContext context(*target, options, source.run.clock(), sink);
-            checkGroupOffsets({context,
-                               source.run,
-                               source.replicas,
-                               source.groups,
-                               *target,
-                               key,
-                               stored,
-                               {},
-                               source.replicas.fetchableFrom(*target),
-                               glanceLogEnd(*target),
-                               source.sampleBytes});
+            checkGroupOffsets({.check = context,
+                               .run = source.run,
+                               .replicas = source.replicas,
+                               .groups = source.groups,
+                               .partition = *target,
+                               .key = key,
+                               .positions = stored,
+                               .policy = {},
+                               .start = source.replicas.fetchableFrom(*target),
+                               .end = glanceLogEnd(*target),
+                               .sampleBytes = source.sampleBytes});
         }
     }
 }
@@ -54,6 +64,12 @@ void checkOffsetsElsewhere(const TopicContext& source, const GroupPositions& pos
 std::optional<TimestampMs> TopicContext::lastRecordTime() const
 {
     return end ? timestampAt(partition, *end + -1, run) : std::nullopt;
+}
+
+std::size_t TopicContext::partitionCount() const
+{
+    const ClusterTopic* const known = replicas.metadataOf(key.topic);
+    return known != nullptr ? known->partitions.size() : replicas.leastPartitionCount(key.topic);
 }
 
 RangeRead TopicContext::sample(Offset from, const RangeSink& sink) const
@@ -68,14 +84,31 @@ std::string TopicContext::resetCommand(const Group& group, const std::string& ta
     return resetGroupCommand(group.id, group.type == "streams", key.topic, key.partition, target);
 }
 
-/// A group seems to be below the log start offset, but the running broker changed the log after the groups were read.
+/// Whether the groups must be read again: one seems to be below the log start offset, but the running broker (`frozen`)
+/// changed the log after the groups were read.
 bool TopicChecks::mayHaveCommittedSince(const PartitionDir& partition, const PartitionKey& key)
 {
     return partition.frozen != nullptr && partition.frozen->changed() >= groupsReadAt_ &&
-           std::ranges::any_of(positions_[key], [&](const auto& position) {
-               const auto& [group, at] = position;
-               return at->offset < partition.logStart();
+           std::ranges::any_of(positions_[key], [&](const GroupPosition& position) {
+               return position.at->offset < partition.logStart();
            });
+}
+
+void TopicChecks::readSharedState(const PartitionDir& partition, const PartitionKey& key, const CheckOptions& options,
+                                  const RunContext& context)
+{
+    if (!replicas_) {
+        replicas_.emplace(logDirs_, options.cluster, given_);
+        schemas_ = storedSchemas(logDirs_);
+    }
+    if (groups_ == nullptr || mayHaveCommittedSince(partition, key)) {
+        groupsReadAt_ = systemTime();
+        GroupTable groups = readGroups(*replicas_, {.maxBytes = kGroupLogBytes}, context);
+        markOutdatedGroups(groups, *replicas_, options.cluster.get(), givenUpOf_, context);
+        groups_ = std::make_unique<const GroupTable>(std::move(groups));
+        positions_ = positionsOf(*groups_);
+        furthestBehind_ = furthestBehind(positions_, partition.root->highWatermarks);
+    }
 }
 
 void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding>& found, const Account& account,
@@ -84,21 +117,14 @@ void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding
 {
     CheckContext checkContext(partition, options, context.clock(), sink);
     const std::optional<PartitionKey> key = liveKeyOf(partition.name);
+    // The user may have asked only for other findings, or for a glance, which scans no log.
     const auto isWanted = [&](const CheckRow& row) { return checkContext.wants(row.info.id); };
     if (!key || options.depth == Depth::Glance || partition.segments.empty() || checkContext.isMetadataLog() ||
         (std::ranges::none_of(topicRows(), isWanted) && std::ranges::none_of(symptomRows(), isWanted))) {
         return;
     }
-    if (!replicas_) {
-        replicas_.emplace(logDirs_, options.cluster, given_);
-        schemas_ = storedSchemas(logDirs_);
-    }
-    if (groups_ == nullptr || mayHaveCommittedSince(partition, *key)) {
-        groupsReadAt_ = systemTime();
-        groups_ = std::make_unique<const GroupTable>(readGroups(*replicas_, {.maxBytes = kGroupLogBytes}, context));
-        positions_ = positionsOf(*groups_);
-        furthestBehind_ = furthestBehind(positions_, partition.root->highWatermarks);
-    }
+
+    readSharedState(partition, *key, options, context);
     const auto stored = positions_.find(*key);
     const GroupPositions::mapped_type none;
     const TopicContext topic{
@@ -115,6 +141,8 @@ void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding
         .sampleBytes = std::clamp(kAllSamplesBytes / (replicas_->size() + 1), kMinSampleBytes, kMaxSampleBytes),
         .furthestBehind = furthestBehind_,
         .sizes = &sizes_};
+
+    // For every topic. The owner of a topic expects it to be compacted or emptied, and gets no notes about that.
     checkBlockedGroups(topic, found);
     checkGroupOffsets(topic);
     const bool owned = checkTopicOwner(topic);
@@ -124,6 +152,8 @@ void TopicChecks::check(const PartitionDir& partition, const std::vector<Finding
         checkSeemsEmpty(topic);
         checkRemovedRecords(topic, account);
     }
+
+    // For the partitions that store groups, and for the topics of users.
     if (groups_->sources.contains(*key)) {
         checkStoredGroups(topic);
         if (onlyDirs) {

@@ -3,6 +3,7 @@
 // They read bounded samples, and the internal topics once for all partitions.
 
 #include "core/health/frame/check_options.h"
+#include "core/health/topics/outdated_commits.h"
 #include "core/insight/group_table.h"
 
 namespace core {
@@ -16,9 +17,11 @@ class SchemaSet;
 
 class TopicChecks {
 public:
-    explicit TopicChecks(std::vector<std::shared_ptr<const Directory>> logDirs = {}, Settings given = {})
+    explicit TopicChecks(std::vector<std::shared_ptr<const Directory>> logDirs = {}, Settings given = {},
+                         GivenUpOf givenUpOf = {})
         : logDirs_(std::move(logDirs))
         , given_(std::move(given))
+        , givenUpOf_(std::move(givenUpOf))
     {
     }
 
@@ -30,10 +33,15 @@ public:
                const RunContext& context, const FindingSink& sink);
 
 private:
+    void readSharedState(const PartitionDir& partition, const PartitionKey& key, const CheckOptions& options,
+                         const RunContext& context);
     bool mayHaveCommittedSince(const PartitionDir& partition, const PartitionKey& key);
 
     std::vector<std::shared_ptr<const Directory>> logDirs_;
     Settings given_;
+    GivenUpOf givenUpOf_;
+
+    // Read for the first partition that needs them.
     std::optional<LocalReplicas> replicas_;
     std::unique_ptr<const GroupTable> groups_;
     std::shared_ptr<const SchemaSet> schemas_;

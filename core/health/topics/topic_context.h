@@ -15,16 +15,18 @@ struct TopicContext {
     const GroupTable& groups;
     const PartitionDir& partition;
     PartitionKey key;
-    std::span<const GroupPosition> positions;
+    std::span<const GroupPosition> positions; // of the groups that have an offset in this partition
     CleanupPolicy policy;
-    Offset start;
-    std::optional<Offset> end;
-    std::uint64_t sampleBytes; // what one check may decode
-    const GroupOffset* furthestBehind = nullptr;
+    Offset start;                                      // the first offset that a consumer can fetch
+    std::optional<Offset> end;                         // the log end offset, if it can be read
+    std::uint64_t sampleBytes;                         // what one check may decode
+    const GroupOffset* furthestBehind = nullptr;       // see the function of that name
     std::map<std::string, TopicSize>* sizes = nullptr; // by topic, once they were needed
 
     FindingDraft draft(std::string_view id, Severity severity) const { return check.draft(id, severity, nullptr, {}); }
     std::optional<TimestampMs> lastRecordTime() const;
+    /// The topic's number of partitions by the cluster metadata, or else the least that the local replicas show.
+    std::size_t partitionCount() const;
     /// Reads data records from `from` on, within `sampleBytes`.
     RangeRead sample(Offset from, const RangeSink& sink) const;
     /// `target`: "--to-earliest".

@@ -1,5 +1,9 @@
 // Records whose value has another format than those around them, which makes a deserializer fail. Where the registry's
 // topic is at hand, decoding proves it.
+//
+// A sample of records is split into runs of one format. A run is an outlier if its neighbour has a format that
+// consumers insist on, and that format is the usual one. Samples are taken around the committed offset of each lagging
+// group, where an outlier may be what blocks the group, and then from the start of the log.
 
 #include <algorithm>
 #include <set>
@@ -12,10 +16,10 @@ namespace core {
 
 namespace {
 
-constexpr std::int64_t kContextRecords = 64;
+constexpr std::int64_t kContextRecords = 64; // read to learn the usual format
 constexpr std::uint64_t kMinUsualRecords = 5;
 constexpr std::int64_t kPollRecords = 500; // max.poll.records: a failed poll commits nothing
-constexpr std::size_t kMaxWindows = 16;
+constexpr std::size_t kMostSampledGroups = 16;
 constexpr int kMostUnknownSchemas = 64; // in a row; then the registry is taken to be elsewhere
 // A few bytes can decode to a megabyte, so a sample ends after this much output. A failure counts as the worst case.
 constexpr std::size_t kMostSampleJson = std::size_t{128} << 20;
@@ -41,6 +45,7 @@ struct FormatRun {
     std::size_t faultPosition; // of a Mismatch
     std::uint64_t records = 0;
 
+    /// Whether the records have a schema ID.
     bool isFramed() const { return format == ValueFormat::Registry || format == ValueFormat::Mismatch; }
 };
 
@@ -72,30 +77,41 @@ struct FormatSample {
         if (!record.value) { // every deserializer accepts a tombstone
             return true;
         }
+
         const bool inHeader = hasSchemaHeader(record);
         ValueFormat format = inHeader ? ValueFormat::Registry : formatOfValue(*record.value);
         const Decoding decoding = format == ValueFormat::Registry ? decode(record) : Decoding();
+        // `registered`: the record names a schema that the registry's topic has. Unknown: that schema could not be
+        // applied.
         const bool proven = decoding.registered && decoding.state != Decoding::State::Unknown;
-        if (inHeader && !proven) {
+        if (inHeader && !proven) { // without the schema, the value itself shows no format
             return jsonBytes < kMostSampleJson;
         }
         hasSchemaIds =
             hasSchemaIds || proven || (format == ValueFormat::Registry && record.value->size() != sizeof(std::int64_t));
-        format = proven && !decoding.hasValue() ? ValueFormat::Mismatch : format;
+        if (proven && !decoding.hasValue()) {
+            format = ValueFormat::Mismatch;
+        }
+
         if (runs.empty() || runs.back().format != format) {
-            runs.push_back({format, record.offset, record.offset, batch,
-                            decoding.schemaId.value_or(schemaIdOf(*record.value)), proven,
-                            decoding.position.value_or(0)});
+            runs.push_back({.format = format,
+                            .first = record.offset,
+                            .last = record.offset,
+                            .batch = batch,
+                            .schemaId = decoding.schemaId.value_or(schemaIdOf(*record.value)),
+                            .proven = proven,
+                            .faultPosition = decoding.position.value_or(0)});
         }
         runs.back().last = record.offset;
         ++runs.back().records;
         ++counts[format];
         ++records;
+        // An outlier and the usual records after it make two runs.
         return runs.size() < 2 * kMostPlaces && jsonBytes < kMostSampleJson;
     }
 
-    /// The neighbour in the usual format, if run `i` is an exception. `switchCounts`: it need not be rare if it
-    /// ends a uniform stretch.
+    /// Returns the neighbour in the usual format if run `i` is an outlier, or else null. An outlier must be rare,
+    /// unless `switchCounts` is set and all records before it have one format, as after a producer was reconfigured.
     const FormatRun* usualBeside(std::size_t i, bool switchCounts) const
     {
         if (runs.size() < 2) {
@@ -105,7 +121,8 @@ struct FormatSample {
         const std::uint64_t usual = counts.at(other.format);
         const bool rare = usual >= kMinUsualRecords && usual * 10 >= records * 9;
         const bool switched = switchCounts && i == 1 && other.records >= kMinUsualRecords;
-        // If most records do not match their schema, the producer probably uses another registry.
+        // Consumers insist on JSON and on schema IDs. If most records do not match their schema, the producer probably
+        // uses another registry, so only a record without a schema ID stands out.
         const bool strict = other.format == ValueFormat::Mismatch
                                 ? !runs[i].isFramed()
                                 : other.format == ValueFormat::Json || (other.isFramed() && hasSchemaIds);
@@ -113,6 +130,7 @@ struct FormatSample {
     }
 };
 
+/// `stuck` is the group that is about to read the outlier, or null.
 FindingDraft describeOutlier(const TopicContext& topic, const FormatRun& run, const FormatRun& usual,
                              const GroupPosition* stuck)
 {
@@ -122,6 +140,7 @@ FindingDraft describeOutlier(const TopicContext& topic, const FormatRun& run, co
     finding.places = {{static_cast<std::uint64_t>(run.batch.pos.value), run.batch.size, run.first}};
     finding.count = run.records;
     finding.fact("offset", run.first);
+
     std::string variant = "not-json";
     const bool proven = run.format == ValueFormat::Mismatch || (usual.format == ValueFormat::Registry && usual.proven);
     if (run.format == ValueFormat::Mismatch) {
@@ -129,7 +148,11 @@ FindingDraft describeOutlier(const TopicContext& topic, const FormatRun& run, co
         variant = "mismatch";
     } else if (usual.isFramed()) {
         finding.fact("schemaId", usual.schemaId);
-        variant = proven ? "unframed" : run.format == ValueFormat::Json ? "json" : "no-schema";
+        if (proven) {
+            variant = "unframed";
+        } else {
+            variant = run.format == ValueFormat::Json ? "json" : "no-schema";
+        }
     }
     finding.variant(stuck == nullptr ? variant : variant + "-stuck");
     if (proven) {
@@ -138,6 +161,7 @@ FindingDraft describeOutlier(const TopicContext& topic, const FormatRun& run, co
     if (stuck == nullptr) {
         return finding;
     }
+
     finding.fact("group", escapeName(stuck->group->id));
     finding.fact("committedOffset", stuck->at->offset).fact("nextOffset", run.last + 1);
     if (stuck->at->offset == run.first) {
@@ -154,7 +178,7 @@ FindingDraft describeOutlier(const TopicContext& topic, const FormatRun& run, co
     return finding;
 }
 
-/// Returns the offset of the record that it reported.
+/// Looks for an outlier among the records that the group polls next. Returns its offset if it has reported one.
 std::optional<Offset> checkNextPoll(const TopicContext& topic, const SchemaDecoder& schemas,
                                     const GroupPosition& position)
 {
@@ -167,8 +191,9 @@ std::optional<Offset> checkNextPoll(const TopicContext& topic, const SchemaDecod
                     });
     for (std::size_t i = 0; i < sample.runs.size(); ++i) {
         const FormatRun& run = sample.runs[i];
-        const FormatRun* const usual = sample.usualBeside(i, run.first == committed);
-        // JSON topics are often mixed, and a group that stopped at the log end stands before whatever came next.
+        const FormatRun* const usual = sample.usualBeside(i, /*switchCounts=*/run.first == committed);
+        // Without schema IDs, other records must follow the outlier: JSON topics are often mixed, and a group that
+        // stopped at the log end stands before whatever came next.
         const bool surrounded = i + 1 < sample.runs.size();
         if (usual != nullptr && run.first >= committed && (usual->isFramed() || surrounded)) {
             topic.check.report(describeOutlier(topic, run, *usual, &position));
@@ -188,7 +213,7 @@ void checkValueFormats(const TopicContext& topic, const SchemaDecoder& schemas)
         return position.group->type != "share" && position.at->offset >= topic.start && position.at->offset < topic.end;
     });
     std::ranges::stable_sort(lagging, {}, [](const GroupPosition& position) { return position.at->offset; });
-    lagging.resize(std::min(lagging.size(), kMaxWindows));
+    lagging.resize(std::min(lagging.size(), kMostSampledGroups));
     for (const GroupPosition& position : lagging) {
         reported.insert(checkNextPoll(topic, schemas, position));
     }
@@ -200,10 +225,12 @@ void checkValueFormats(const TopicContext& topic, const SchemaDecoder& schemas)
                (sample.records < kContextRecords || sample.counts.contains(ValueFormat::Registry) ||
                 sample.counts.contains(ValueFormat::Mismatch));
     });
+
+    // The first outlier is described, and the others add to its count.
     std::optional<FindingDraft> finding;
     for (std::size_t i = 0; i < sample.runs.size(); ++i) {
         const FormatRun& run = sample.runs[i];
-        const FormatRun* const usual = sample.usualBeside(i, false);
+        const FormatRun* const usual = sample.usualBeside(i, /*switchCounts=*/false);
         if (usual == nullptr || !usual->isFramed() || reported.contains(run.first)) {
             continue;
         }

@@ -82,9 +82,9 @@ public:
 
         const bool changed = stage_.setCheckpointLine(kLogStartFile, nameOf(partition), oldStart);
         if (changed) {
-            outcome_.notes.push_back({kLogStartFile, std::nullopt,
-                                      sentence(CORE_TEXT("core", "Carry over the old log start offsets")),
-                                      sentence(CORE_TEXT("core", "Without them, deleted records would return."))});
+            outcome_.notes.push_back(
+                {kLogStartFile, std::nullopt, sentence(CORE_TEXT("core", "Carry over the old log start offsets")),
+                 sentence(CORE_TEXT("core", "Without the old log start offsets, deleted records would reappear."))});
         }
     }
 
@@ -168,9 +168,10 @@ std::set<std::int32_t> absentBrokersOf(const Case& newCluster, const Adoption& a
 void remindOfAbsentBrokers(RepairPlan& plan, const std::set<std::int32_t>& nodeIds)
 {
     for (const std::int32_t nodeId : nodeIds) {
-        Text reminder = sentence(CORE_TEXT("core", "Broker %1 has replicas too. Give it the same old files before any "
-                                                   "broker starts, or it can make the others truncate."),
-                                 {arg::number(nodeId)});
+        Text reminder = sentence(
+            CORE_TEXT("core", "Broker %1 also has replicas. Give that broker the same files from the old cluster "
+                              "before any broker starts; otherwise, it can cause the other replicas to be truncated."),
+            {arg::number(nodeId)});
         plan.omissions.push_back({.segment = std::nullopt, .file = "", .why = std::move(reminder)});
     }
 }
@@ -209,8 +210,11 @@ Result<std::vector<RepairPlan>> planAdoption(const Case& newCluster, std::vector
         return Error{Errc::Cancelled, "cancelled while planning"};
     }
     if (!adoption || adoption->partitions.empty()) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "adoption needs the log dirs of a KRaft cluster, and old "
-                                                          "directories with partitions"));
+        return makeError(
+            Errc::Refused,
+            CORE_TEXT(
+                "core",
+                "adoption needs the log directories of a KRaft cluster, and old directories that contain partitions"));
     }
 
     const AdoptionPaths paths(newCluster, adoption->logDirs, workingDir().value_or(""));

@@ -2,7 +2,8 @@
 //   1. derives from the options what the request allows,
 //   2. runs rounds until no phase changes anything,
 //   3. has the guard test a log recovery that the changes force at the next startup,
-//   4. adds to the plan what stays unrepaired.
+//   4. refuses to give up records that tiered storage has, or that a replica which was not sent may have,
+//   5. adds to the plan what stays unrepaired.
 // The second half of this file has the questions and the bookkeeping that all phases share.
 
 #include "core/repair/planner/case_repair.h"
@@ -11,8 +12,10 @@
 
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/replicas/replica_phrases.h"
 #include "core/offsets/partial_copy.h"
 #include "core/repair/planner/copy_refusals.h"
+#include "core/repair/planner/tiered_losses.h"
 
 namespace core {
 
@@ -46,6 +49,45 @@ bool mayLackWhatOnlyOthersHave(const SurveyedPartition& surveyed, std::size_t re
         const bool hasRecordsFromClaimedStart = std::max(other.start, *own.possibleEarlierStart) < other.end;
         return hasRecordsFromClaimedStart && other.end < own.start;
     });
+}
+
+/// Returns the other nodes in the case that have segments of the partition which were not sent.
+std::vector<std::int32_t> nodesWithUnsentReplica(const Case& subject, const CaseDir& replica)
+{
+    std::vector<std::int32_t> nodes;
+    for (const std::size_t peer : subject.brokerOf(replica.logDir).peerLogDirs) {
+        const std::optional<std::int32_t> node = subject.brokerOf(peer).nodeId;
+        if (node && lacksSegments(subject, peer, replica.name)) {
+            nodes.push_back(*node);
+        }
+    }
+    return nodes;
+}
+
+/// With --accept-loss the user vouches that no other replica has the records. Nobody can know that of a replica whose
+/// broker is in the case without its segments.
+Status refuseLossesBesideUnsentReplicas(const Case& subject, const std::map<std::size_t, LogDirWork>& workByLogDir)
+{
+    std::set<CaseDir> losing;
+    for (const auto& [logDir, work] : workByLogDir) {
+        for (const LostRange& range : work.made().lost) {
+            if (range.from < range.to) {
+                losing.insert({logDir, range.dir});
+            }
+        }
+    }
+
+    for (const CaseDir& replica : losing) {
+        if (const std::vector<std::int32_t> nodes = nodesWithUnsentReplica(subject, replica); !nodes.empty()) {
+            return makeError(
+                Errc::Refused,
+                CORE_TEXT("core",
+                          "this repair would accept the loss of records of %1 that may be intact on %2, whose segments "
+                          "were not sent. Ask for those segments first: sh seglens-collect SETTINGS LOGS %1"),
+                {arg::path(replica.name), arg::text(nodesPhrase(nodes))});
+        }
+    }
+    return Done{};
 }
 
 } // namespace
@@ -89,6 +131,19 @@ Status CaseRepair::apply(const RepairRequest& request)
     }
     if (context_.stopRequested()) {
         return Error{Errc::Cancelled, "planning was cancelled"};
+    }
+
+    if (rules_.inPlace) { // tiered storage does not serve a copy that is made with --output
+        if (Status kept = refuseLossOfTieredOffsets(original_, current_, work_, context_); !kept) {
+            return kept;
+        }
+    }
+
+    // A copy that --replica names may be the very replica that its broker's other files came without.
+    if (!rules_.withCopies) {
+        if (Status informed = refuseLossesBesideUnsentReplicas(original_, work_); !informed) {
+            return informed;
+        }
     }
 
     // Whoever asks for something specific is not told about every other problem.

@@ -91,7 +91,10 @@ bool CaseRepair::asksForSalvage(const Finding& finding) const
     // them. If the earlier phases have left them, they are removed here. That takes --accept-loss itself, whereas
     // mayGiveUp() is also content with a confirmation at the terminal. A finding is `harmless` if it shows a healthy
     // state that only looks odd, and such a tail stays.
-    const bool isAcceptedCorruptTail = request_.acceptLoss && finding.has(Trait::CorruptTail) && !finding.harmless;
+    //
+    // The end of a closed segment counts too. A plain `repair` truncates it, and --accept-loss must not repair less.
+    const bool isCorruptEnd = finding.has(Trait::CorruptTail) || finding.repair.verb == RepairVerb::Truncate;
+    const bool isAcceptedCorruptTail = request_.acceptLoss && isCorruptEnd && !finding.harmless;
     return (needsBatchesRemoved(finding) || isAcceptedCorruptTail) && mayGiveUp(finding);
 }
 

@@ -21,7 +21,9 @@
 
 #include <algorithm>
 
+#include "core/health/incident.h"
 #include "core/repair/planner/case_repair.h"
+#include "core/repair/repair_markers.h"
 #include "core/replicas/partition_outcome.h"
 
 namespace core {
@@ -73,6 +75,42 @@ bool partitionStillHas(const SurveyedPartition& surveyed, const LostRange& range
     const bool mayBeCompacted = range.from < surveyed.partition.replicas.front().facts.cleanedBelow();
     const auto hasBatch = [&offsets](const ReplicaFiles& replica) { return hasBatchIn(replica, offsets); };
     return !mayBeCompacted && std::ranges::any_of(surveyed.files, hasBatch);
+}
+
+/// Returns a warning for each partition in which a transaction hangs because the repair of another partition has
+/// deleted the clean shutdown file. `findings` are those after the plan.
+Result<std::vector<Text>> warningsAboutHangs(const Case& before, const Case& after, std::size_t logDir,
+                                             std::span<const Finding> findings, const RunContext& context)
+{
+    std::vector<Text> warnings;
+    const auto rootBefore = readRoot(*before.logDirs()[logDir].directory);
+    const auto rootAfter = readRoot(*after.logDirs()[logDir].directory);
+    if (!rootBefore || !rootAfter || !rootBefore.value()->cleanMarker || rootAfter.value()->cleanMarker) {
+        return warnings;
+    }
+
+    std::set<std::string> withLostEnd;
+    for (const Finding& finding : findings) {
+        if (finding.logDir == logDir && isProblem(finding) && finding.has(Trait::BeyondLogEnd)) {
+            withLostEnd.insert(finding.partition());
+        }
+    }
+    for (const std::string& dir : withLostEnd) {
+        // The former root files describe the startup that the plan prevents.
+        const auto partition = glancePartition(after.logDirs()[logDir].directory, dir, rootBefore.value());
+        if (!partition) {
+            continue;
+        }
+        const Result<std::optional<Text>> hang = whyRecoveryBlocksConsumers(partition.value(), context);
+        if (!hang) {
+            return hang.error();
+        }
+        if (hang.value()) {
+            warnings.push_back(
+                sentence(CORE_TEXT("core", "This plan forces log recovery. %1"), {arg::text(*hang.value())}));
+        }
+    }
+    return warnings;
 }
 
 } // namespace
@@ -181,7 +219,12 @@ Status CaseRepair::guardForcedRecoveries()
         if (!warnings) {
             return warnings.error();
         }
-        for (const Text& warning : warnings.value()) {
+        Result<std::vector<Text>> all = warningsAboutHangs(original_, current_, logDir, findings_, context_);
+        if (!all) {
+            return all.error();
+        }
+        std::ranges::copy(warnings.value(), std::back_inserter(all.value()));
+        for (const Text& warning : all.value()) {
             work.omit(/*dir=*/{}, {.segment = {}, .file = {}, .why = warning});
         }
     }

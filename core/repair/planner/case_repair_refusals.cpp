@@ -20,6 +20,8 @@
 
 #include <algorithm>
 
+#include "core/base/shell_word.h"
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/incident.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/health/replicas/replica_findings.h"
@@ -81,6 +83,24 @@ std::vector<std::int32_t> brokersThatMayHaveRecords(const Case& files, const Fin
     return unseenReplicasOf(files, finding).value_or(std::vector<std::int32_t>());
 }
 
+/// Says what to do about a problem that the plan leaves. Records that the next startup would discard must be exported
+/// before it, so that command is given right away.
+Text whatToDoAbout(const Finding& finding, const Directory& logDir)
+{
+    const std::optional<Offset> from = firstOffsetToExport(finding);
+    const std::optional<std::string> logDirPath = logDir.diskPath();
+    if (!from || !logDirPath) {
+        return whyLeft(finding);
+    }
+
+    const std::string partition = lastName(finding.partition());
+    const std::string offset = std::to_string(from->value);
+    const std::string command = "seglens records " + shellPath(joinPath(*logDirPath, partition)) + " --from " + offset +
+                                " --jsonl --payload base64 > " + shellPath(partition + "-from-" + offset + ".jsonl");
+    return sentence(CORE_TEXT("core", "Before this broker starts, export the records that only it has: %1"),
+                    {arg::name(command)});
+}
+
 } // namespace
 
 void CaseRepair::reportUnmetIds() const
@@ -123,8 +143,8 @@ void CaseRepair::explainWhatStays()
         const std::vector<std::int32_t> otherBrokers = brokersThatMayHaveRecords(original_, finding);
         if (!otherBrokers.empty()) {
             const Text advice =
-                sentence(CORE_TEXT("core", "The missing records may be intact on %1. Add that log dir to the "
-                                           "paths, or a copy of the partition with --replica."),
+                sentence(CORE_TEXT("core", "The missing records may be intact on %1. Add that log directory to the "
+                                           "paths, or pass a copy of the partition with --replica."),
                          {arg::text(nodesPhrase(otherBrokers))});
             workOf(dir.logDir).omit(dir.name, {.segment = {}, .file = dir.name, .why = advice});
             explained.insert(dir);
@@ -141,9 +161,14 @@ void CaseRepair::explainWhatStays()
             continue;
         }
         const bool isRunning = original_.brokerOf(dir.logDir).running;
-        const Text reason = isRunning ? sentence(CORE_TEXT("core", "The broker is running.")) : whyLeft(finding);
-        const Text idAndReason = sentence(CORE_TEXT("core", "%1: %2"), {arg::words(finding.id), arg::text(reason)});
-        workOf(dir.logDir).omit(dir.name, {.segment = finding.segment, .file = dir.name, .why = idAndReason});
+        const Text reason = isRunning ? sentence(CORE_TEXT("core", "The broker is running."))
+                                      : whatToDoAbout(finding, *original_.logDirs()[dir.logDir].directory);
+        const Text why = problemWithReason(finding, reason);
+        // A broker with an empty folder has no plan of its own, so its finding is filed under a neighbouring log dir.
+        const bool isOfOtherFolder = dir.isLogDirRoot() && finding.file.starts_with("../");
+        workOf(dir.logDir)
+            .omit(dir.name,
+                  {.segment = finding.segment, .file = isOfOtherFolder ? finding.file : dir.name, .why = why});
         explained.insert(dir);
     }
 }

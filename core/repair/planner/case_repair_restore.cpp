@@ -25,6 +25,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "core/health/full_disk.h"
 #include "core/repair/planner/case_repair.h"
 #include "core/repair/planner/copy_refusals.h"
 #include "core/repair/planner/finding_classes.h"
@@ -77,6 +78,13 @@ Result<CaseRepair::DirSet> CaseRepair::restoreReplicas()
     for (const Finding& finding : findings_) {
         if (isProblem(finding) && finding.has(kOfDerivedFiles)) {
             suspect[CaseDir::of(finding)].insert(finding.segment);
+        }
+    }
+
+    // A replica that was removed to make room must not come back and fill the disk, so it counts as attempted.
+    for (std::size_t logDir = 0; !rules_.withCopies && logDir < original_.logDirs().size(); ++logDir) {
+        for (const std::string& dir : absentReplicasWithoutRoom(original_, logDir, surveys_)) {
+            beginAttempt({logDir, dir});
         }
     }
 

@@ -71,17 +71,16 @@ bool CaseRepair::needsSurvey(const Finding& finding) const
 void CaseRepair::addSurveys(const Case& subject, const DirSet& replicas, const EarlierReading* earlier,
                             std::vector<SurveyedPartition>& surveys) const
 {
-    DirSet covered; // one survey serves all replicas of its partition
+    std::map<std::size_t, std::optional<std::vector<std::string>>> dirsInView;
+    std::vector<ReplicaKey> keys;
+    keys.reserve(replicas.size());
     for (const CaseDir& replica : replicas) {
-        if (covered.contains(replica)) {
-            continue;
-        }
-        const Case narrowed = subject.viewing({{replica.logDir, std::vector{replica.name}}});
-        surveys.push_back(surveyWithPeers(narrowed, replica.logDir, replica.name, context_.withoutProgress(), earlier));
-        for (const ReplicaState& peer : surveys.back().partition.replicas) {
-            covered.insert({peer.logDir, replica.name});
-        }
+        dirsInView.try_emplace(replica.logDir, std::in_place).first->second->push_back(replica.name);
+        keys.push_back(replica.key());
     }
+    const Case narrowed = subject.viewing(dirsInView);
+    std::ranges::move(surveyWithPeers(narrowed, keys, context_.withoutProgress(), earlier),
+                      std::back_inserter(surveys));
 }
 
 /// Surveys those of `partitions` that have copies. At the start the caller passes all requested partitions, and after a

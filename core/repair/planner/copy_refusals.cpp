@@ -1,3 +1,11 @@
+// With `repair --replica`, the user names copies of a partition from which a damaged replica gets its missing batches.
+// A survey reads and compares all of them. These functions turn its result into a yes, a no, or a refusal, which is an
+// error that tells the user why the repair is not made.
+//
+// `files`, `partition.replicas` and `comparison.needs` have one entry for each replica, in the same order. In `needs`,
+// `fills` are the ranges that another replica (`source`) can supply, and `lost` those that none has intact.
+// `otherTopic` means another topic ID, and `divergedAt` is where the leader epochs part from the others'.
+
 #include "core/repair/planner/copy_refusals.h"
 
 #include <algorithm>
@@ -13,6 +21,7 @@ namespace {
 bool isNamedAsOtherPartition(const PartitionDir& copy, const std::string& partition)
 {
     const bool hasPartitionName = copy.name.has_value();
+    // `root->known` says that the files directly in the log dir, such as the checkpoints, were given too.
     const bool isInLogDir = hasPartitionName && copy.root->known;
     return isInLogDir && copy.dir != partition;
 }
@@ -55,7 +64,7 @@ std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
     for (std::size_t i = 1; i < needs.size(); ++i) {
         const ReplicaFiles& copy = surveyed.files[i];
         if (needs[i].otherTopic) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 has another topic ID"), {arg::path(copy.shown)});
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 has a different topic ID"), {arg::path(copy.shown)});
         }
 
         // All partitions of a topic share its ID, so only the name can show that mistake. But a name is weak evidence.
@@ -63,7 +72,7 @@ std::optional<Error> wrongCopyAmong(const SurveyedPartition& surveyed)
         // refuses otherwise.
         const bool givesBatches = std::ranges::count(ownNeeds.fills, i, &ReplicaFill::source) > 0;
         if (isNamedAsOtherPartition(copy.files, surveyed.partition.name) && !givesBatches) {
-            return makeError(Errc::Refused, CORE_TEXT("core", "%1 is another partition"), {arg::path(copy.shown)});
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1 is a different partition"), {arg::path(copy.shown)});
         }
     }
     return std::nullopt;
@@ -76,7 +85,7 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
     // Only the last copy is examined, since there is usually just one. If nothing could be compared, the reason is not
     // known here, and the message about the topic ID is a guess.
     if (needs.empty() || needs.back().otherTopic) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has another topic ID"), {lastCopyPath});
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has a different topic ID"), {lastCopyPath});
     }
 
     // After an unclean election, two replicas can have different records at the same offsets.
@@ -84,14 +93,15 @@ Error nothingToRestore(const SurveyedPartition& surveyed)
     const ReplicaState& lastCopy = surveyed.partition.replicas.back();
     if (const std::optional<Offset> conflict = firstEpochConflict(own, lastCopy)) {
         return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 has another leader epoch from offset %2 on, so its records "
-                                           "there are not the missing ones"),
+                         CORE_TEXT("core", "%1 has a different leader epoch starting at offset %2, so its records at "
+                                           "those offsets are not the missing ones"),
                          {lastCopyPath, arg::offset(conflict->value)});
     }
 
     const std::vector<OffsetSpan>& lostEverywhere = needs.front().lost;
     if (lostEverywhere.empty()) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has nothing that is missing here"), {lastCopyPath});
+        return makeError(Errc::Refused, CORE_TEXT("core", "%1 has no records that this replica is missing"),
+                         {lastCopyPath});
     }
     const OffsetSpan firstLost = lostEverywhere.front();
     return makeError(Errc::Refused,

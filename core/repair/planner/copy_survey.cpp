@@ -10,8 +10,8 @@
 //   - `copiesMayBePartial`, nearly always set: what the copies lack may well exist on a broker. So the restore does not
 //     give up corrupt bytes that no copy replaces, and does not extend the log past a gap in the copies. Nor does it
 //     discard a replica as outdated because the copies begin after its end.
-//   - `noOtherCopies`: nobody has what the copies lack. That lifts the first two of those limits, and lets an empty
-//     replica take a copy that begins late. The restore then also lowers checkpoints that lie beyond the log end.
+//   - `noOtherCopies`: nobody has what the copies lack. That lifts the first two of those limits. The restore then
+//     also lowers checkpoints that lie beyond the log end.
 //   - `followsCopies`: where the replica has diverged from the copies, their batches replace its own.
 
 #include "core/repair/planner/copy_survey.h"
@@ -83,8 +83,7 @@ Error whyNotSurveyed(const ReplicaFiles& files, const RunContext& context)
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "stopped"};
     }
-    return makeError(Errc::Refused,
-                     CORE_TEXT("core", "%1 cannot be compared; seglens check says what is wrong with it"),
+    return makeError(Errc::Refused, CORE_TEXT("core", "%1 cannot be compared; run seglens check on it to see why"),
                      {arg::path(files.shown)});
 }
 
@@ -156,9 +155,6 @@ bool mayAssumeNoOtherCopies(const std::vector<ReplicaState>& states, const Repai
     // COMMIT marker, and no copy has it. The restore can write it again if other files prove the outcome, but without
     // the assumption it would refuse before it tries, and ask for a further replica. If the bytes turn out to have held
     // records, --lossless still makes the restore refuse.
-    //
-    // Other --lossless runs do not get the assumption, because it would also let an empty replica be filled with only
-    // the later part of its partition (judgeExtentOfCopies()).
     const bool mayLackMarker =
         hasHolesOrLostEnd(states[kOwnReplica]) && std::ranges::any_of(states, &ReplicaState::transactional);
     return request.lossless && mayLackMarker;
@@ -192,7 +188,7 @@ CopyStart copyStartOf(const ReplicaState& copy, const PartitionDir& dirOfCopy)
 
 /// Sets PartitionReplicas::copiesMayBePartial, and refuses to fill an empty replica with a known part of its partition.
 /// Both depend on whether the earliest copy starts where the partition does.
-Status judgeExtentOfCopies(SurveyedPartition& surveyed)
+Status judgeExtentOfCopies(SurveyedPartition& surveyed, const RepairRequest& request)
 {
     PartitionReplicas& partition = surveyed.partition;
     partition.copiesMayBePartial = true;
@@ -204,15 +200,14 @@ Status judgeExtentOfCopies(SurveyedPartition& surveyed)
     const CopyStart start = copyStartOf(copy, surveyed.files[*earliest].files);
 
     // If the copy begins at offset 500, the filled replica would too. As leader, it would make the others delete what
-    // they have below 500. `noOtherCopies` lifts the refusal. That is meant for --accept-loss, but as a known limit it
-    // also applies to the exception for markers in mayAssumeNoOtherCopies().
+    // they have below 500. Only the user can accept that, so it is not enough that `noOtherCopies` is assumed.
     const bool replicaIsEmpty = surveyed.files[kOwnReplica].runs.empty();
-    if (replicaIsEmpty && start == CopyStart::Later && !partition.noOtherCopies) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "an empty replica needs a copy of the whole partition, and this one lacks "
-                                           "the offsets before %1. If no replica has them, add "
-                                           "--accept-loss"),
-                         {arg::offset(copy.start.value)});
+    if (replicaIsEmpty && start == CopyStart::Later && !request.acceptLoss) {
+        return makeError(
+            Errc::Refused,
+            CORE_TEXT("core", "an empty replica needs a copy of the whole partition, but the copy provided lacks the "
+                              "offsets before %1. If no replica has them, add --accept-loss"),
+            {arg::offset(copy.start.value)});
     }
 
     // The copies count as whole replicas only where that is both proven and needed. If this replica ends at offset 100
@@ -267,7 +262,7 @@ Result<SurveyedPartition> surveyCopies(const Case& subject, std::size_t logDir, 
     // Replacing a diverged end loses valid records, so it needs --accept-loss.
     partition.followsCopies = request.acceptLoss;
     partition.noOtherCopies = mayAssumeNoOtherCopies(partition.replicas, request);
-    if (const Status usable = judgeExtentOfCopies(surveyed); !usable) {
+    if (const Status usable = judgeExtentOfCopies(surveyed, request); !usable) {
         return usable.error();
     }
 

@@ -1,3 +1,10 @@
+// Nothing here writes to disk. The overlay is an in-memory layer over the log dir, and a RepairStage holds it together
+// with what a repair may consult. add() merges each repair's outcome into `made_` and files its omissions by partition
+// dir. plan() turns `made_` into the steps of a plan, and puts the omissions in front of the plan's own.
+//
+// The case (`subject`) is everything that the user gave: log dirs, their brokers and settings. A peer is another node
+// of the same cluster in it. Root files are those directly in the log dir, such as the checkpoints.
+
 #include "core/repair/planner/log_dir_work.h"
 
 #include <algorithm>
@@ -21,6 +28,7 @@ Surroundings surroundingsOfLogDir(const Case& subject, std::size_t logDir)
     std::erase(otherLogDirs, logDir);
     otherLogDirs.insert(otherLogDirs.end(), broker.peerLogDirs.begin(), broker.peerLogDirs.end());
 
+    // Topic settings come from the cluster metadata (`cluster`), or from the output of --describe (`settings.topics`).
     return {.logDirs = subject.directoriesOf(otherLogDirs),
             .knowsTopicSettings = broker.cluster != nullptr || broker.settings.topics != nullptr};
 }

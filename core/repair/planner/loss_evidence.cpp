@@ -28,7 +28,8 @@ bool replacesFilesBesideLog(const RepairPlan& plan, const std::string& dir)
             continue;
         }
         const bool isAboutDirectory = step.file.empty();
-        if (isAboutDirectory || parseFileName(step.file).kind == FileKind::Log) {
+        const bool becomesLogFile = step.kind == StepKind::Rename && step.to.ends_with(".log"); // as from ".log.bak"
+        if (isAboutDirectory || becomesLogFile || parseFileName(step.file).kind == FileKind::Log) {
             return false; // such a plan lists its own losses
         }
         replacesAny = replacesAny || step.before.exists; // a file that is only created erases no evidence
@@ -150,9 +151,11 @@ Status announceErasedLoss(RepairPlan& plan, const PartitionDir& partition, const
     plan.omissions.push_back(
         {.segment = {},
          .file = {},
-         .why = sentence(CORE_TEXT("core", "The records at %2 of %1 are already missing. This plan replaces the only "
-                                           "files that show it."),
-                         {arg::path(partition.dir), arg::text(offsetsPhrase(lost.value()))})});
+         .why = sentence(
+             CORE_TEXT(
+                 "core",
+                 "The records at %2 of %1 are already missing. This plan replaces the only files that show this loss."),
+             {arg::path(partition.dir), arg::text(offsetsPhrase(lost.value()))})});
     return Done{};
 }
 

@@ -35,11 +35,13 @@ bool hasPartitionDir(const Directory& logDir, const std::string& dir)
 bool caseHasPartition(const Case& files, const Assessment& assessment, const std::string& dir)
 {
     const auto hasItInView = [&dir](const CaseLogDir& logDir) {
-        return hasPartitionDir(*logDir.directory, dir) && logDir.viewOf(dir) != nullptr;
+        // A root file or "." exists too, and would select nothing.
+        return parsePartitionDirName(dir) && hasPartitionDir(*logDir.directory, dir) && logDir.viewOf(dir) != nullptr;
     };
     // A finding names its partition with the path of the log dir, as in "broker-1/orders-0".
     const auto isAboutIt = [&dir](const Finding& finding) { return lastName(finding.partition()) == dir; };
-    return std::ranges::any_of(files.logDirs(), hasItInView) || std::ranges::any_of(assessment.findings, isAboutIt);
+    return std::ranges::any_of(files.logDirs(), hasItInView) ||
+           (!dir.empty() && std::ranges::any_of(assessment.findings, isAboutIt));
 }
 
 /// Returns the path of a partition dir as --replica would name it.

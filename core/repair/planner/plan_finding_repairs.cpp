@@ -87,7 +87,7 @@ std::optional<Error> refusalOfEmptyRepair(const CaseRepair& repair, const Target
     // alone.
     const char* const why = job.subject.brokerOf(job.logDir).running
                                 ? CORE_TEXT("core", "the broker of %1 is running")
-                                : CORE_TEXT("core", "%1 has nothing that this repair can give up");
+                                : CORE_TEXT("core", "%1 has no loss for this repair to accept");
     return makeError(Errc::Refused, why, {arg::path(job.path())});
 }
 

@@ -49,7 +49,8 @@ Status checkBrokerStillStarts(const GuardedFiles& before, const GuardedFiles& af
     if (failure == after.findings.end() || std::ranges::any_of(before.findings, keepsLogDirOffline)) {
         return Done{};
     }
-    return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, the broker did not start after the plan: %1"),
+    return makeError(Errc::Refused,
+                     CORE_TEXT("core", "in a simulation of this plan, the broker did not start afterwards: %1"),
                      {arg::clause(failure->sentence)});
 }
 
@@ -112,10 +113,11 @@ Status checkKeepsNoMisplacedBatches(const SurveyedPartition& before, const Surve
     const Offset formerEnd =
         std::ranges::max_element(before.partition.replicas, {}, &ReplicaState::formerEnd)->formerEnd;
     if (after.comparison.end > formerEnd) {
-        return makeError(Errc::Refused,
-                         CORE_TEXT("core", "%1 would keep batches beyond offset %2, where its log ended. They probably "
-                                           "belong to another log"),
-                         {dir, arg::offset(formerEnd.value)});
+        return makeError(
+            Errc::Refused,
+            CORE_TEXT("core",
+                      "%1 would keep batches beyond its former log end offset %2. They probably belong to another log"),
+            {dir, arg::offset(formerEnd.value)});
     }
 
     // Announcing this loss does not excuse it, as it does in checkSurveyLosesNoRecords(). The plan is meant to give up
@@ -169,6 +171,11 @@ OffsetSet acceptableLossOf(const SurveyedPartition& before, const GuardedPlan& p
 {
     OffsetSet acceptable = offsetsAnnouncedAsLost(plan, before.partition.name) | offsetsBelowLogStartOf(before);
 
+    // A local log that begins later leaves the earlier offsets to tiered storage.
+    for (const ReplicaNeeds& needs : before.comparison.needs) {
+        acceptable = acceptable | OffsetSet({OffsetSpan{Offset{}, needs.newLocalStart.value_or(Offset{})}});
+    }
+
     // Say that a log ends at 100, and after corrupt bytes comes a batch that claims offset 2^40. A salvage drops that
     // batch with the corrupt bytes. It does not announce offset 2^40, which never existed, so the guard must not insist
     // on that. But the batch had records, and a plan that claims to lose nothing must not drop it. The test for this is
@@ -205,8 +212,8 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
     }
     const TextArg dir = arg::path(before.partition.name);
     if (!couldBeSurveyed(after)) {
-        return makeError(Errc::Refused, CORE_TEXT("core", "in a rehearsal, %1 could not be read after the plan"),
-                         {dir});
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "in a simulation of this plan, %1 could not be read afterwards"), {dir});
     }
 
     // `restoreWouldDropBatches` matters here although the plan may be a salvage: it is how the comparison says that a
@@ -233,7 +240,7 @@ Status checkSurveyLosesNoRecords(const SurveyedPartition& before, const Surveyed
     return makeError(
         Errc::Refused,
         CORE_TEXT("core",
-                  "in a rehearsal, the repair lost the records at %2 of %1, although its plan does not list them"),
+                  "in a simulation, the repair lost the records at %2 of %1, although the plan does not list them"),
         {dir, arg::text(offsetsPhrase(unannounced))});
 }
 
@@ -289,8 +296,8 @@ Status checkCorrectedLogKeepsCount(const GuardedFiles& before, const GuardedFile
         return Done{};
     }
     return makeError(Errc::Refused,
-                     CORE_TEXT("core", "in a rehearsal, the repair lost records of %1 (offsets: %2), although its plan "
-                                       "does not list them"),
+                     CORE_TEXT("core", "in a simulation, the repair lost records of %1 (number of offsets: %2), "
+                                       "although the plan does not list them"),
                      {arg::path(dir), arg::count(lost)});
 }
 
@@ -369,8 +376,8 @@ Result<std::vector<Text>> warningsAboutForcedRecovery(const Case& before, const 
         const std::uint64_t discardedAnyway = withoutPlan.value()[dir];
         if (discarded > discardedAnyway) {
             warnings.push_back(sentence(
-                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. Intact records discarded at "
-                                  "startup: %2 instead of %3. Repair that partition first."),
+                CORE_TEXT("core", "This plan forces log recovery, which truncates %1. The number of intact records "
+                                  "discarded at startup rises from %3 to %2. Repair that partition first."),
                 {arg::path(dir), arg::count(static_cast<std::int64_t>(discarded)),
                  arg::count(static_cast<std::int64_t>(discardedAnyway))}));
         }

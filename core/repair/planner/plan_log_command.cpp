@@ -24,6 +24,7 @@
 
 #include "core/base/kafka_names.h"
 #include "core/change/plan_after.h"
+#include "core/change/preflight.h"
 #include "core/payload/cluster_state.h"
 #include "core/repair/planner/log_dir_work.h"
 #include "core/repair/planner/plan_guard.h"
@@ -223,10 +224,10 @@ private:
         }
 
         if (cluster->quorum.voters.size() > 1) {
-            return makeError(Errc::Refused,
-                             CORE_TEXT("core",
-                                       "Salvage would leave a gap in the metadata log, which stops the node. "
-                                       "The other voters have this log too; seglens check says how to restore it"));
+            return makeError(
+                Errc::Refused,
+                CORE_TEXT("core", "Salvage would leave a gap in the metadata log, and a gap stops the node. The other "
+                                  "voters also have this log; run seglens check to see how to restore it"));
         }
         work_.omit(kWholeTarget, {.segment = {}, .file = {}, .why = gapReason(*cluster->quorum.gap)});
         return Done{};
@@ -268,6 +269,11 @@ private:
         const Result<std::vector<Text>> warnings =
             guardPlan({.files = job_.subject}, {.files = after}, guarded, job_.context);
         if (!warnings) {
+            // The files of a running broker change between the guard's readings, so its objection means nothing.
+            const bool isLocked = job_.subject.brokerOf(job_.logDir).running && !job_.context.stopRequested();
+            if (const PreflightLine lock = checkLock(job_.rootPath, job_.path()); isLocked && !lock.ok) {
+                return refusalOf(lock);
+            }
             return warnings.error();
         }
         for (const Text& warning : warnings.value()) {

@@ -1,3 +1,10 @@
+// Both forms of planOutcome() build the log dirs as the plans leave them, put them into a copy of the case, and run
+// assess() on that, as `seglens check` does. remainingAfter() words the result.
+//
+// The case (`subject`) is everything that the user gave. What the user asked about is "in view", and the rest only
+// informs the answer. A finding is one result of a check, and a problem if it is more than informational. An incident
+// groups the findings that have one cause. The verdict sums up the worst problem and the next startup.
+
 #include "core/repair/planner/plan_outcome.h"
 
 #include "core/change/plan_after.h"
@@ -37,6 +44,7 @@ Result<PlanOutcome> checkFilesAfterPlans(const Case& before, Case after, std::sp
     }
 
     if (!outcome.problems.empty()) {
+        // Incidents are sorted worst first, and `cause` is an index into the findings.
         const std::size_t causeOfWorstIncident = outcome.verdict.incidents.front().cause;
         outcome.offset = offsetInLogFileOf(assessment.findings[causeOfWorstIncident]);
     }
@@ -93,16 +101,17 @@ std::vector<Text> remainingAfter(const PlanOutcome& outcome, const Translate& tr
     if (hasProblem) {
         const TextArg problem = arg::words(translate(headlineOf(outcome.verdict.problem, translate)));
         if (outcome.offset) {
-            lines.push_back(
-                sentence(CORE_TEXT("core", "Remains at offset %2: %1"), {problem, arg::offset(outcome.offset->value)}));
+            lines.push_back(sentence(CORE_TEXT("core", "Remaining problem at offset %2: %1"),
+                                     {problem, arg::offset(outcome.offset->value)}));
         } else {
-            lines.push_back(sentence(CORE_TEXT("core", "Remains: %1"), {problem}));
+            lines.push_back(sentence(CORE_TEXT("core", "Remaining problem: %1"), {problem}));
         }
     }
 
     const NextStartup& startup = outcome.verdict.startup;
+    // Blocked means that the startup fails or can fail, or that the log dir goes offline.
     if (startup.rating == Rating::Blocked || startup.lostRecords > 0) {
-        lines.push_back(sentence(CORE_TEXT("core", "Next startup: %1"), {arg::text(startup.headline)}));
+        lines.push_back(sentence(CORE_TEXT("core", "%1."), {arg::text(startup.headline)}));
     }
     return lines;
 }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/release_rules.h"
+#include "core/input/placeholders.h"
 #include "core/offsets/partial_copy.h"
 #include "core/repair/place.h"
 #include "core/repair/planner/loss_evidence.h"
@@ -43,6 +44,29 @@ Status refusePartlySentPartitions(const Case& subject, const RepairTarget& targe
                              CORE_TEXT("core", "the broker's file list shows segments of %1 that are not in this copy. "
                                                "Ask for the whole partition"),
                              {arg::path(dir)});
+        }
+    }
+
+    // Without a list, the .log files may as well have been deleted. Restoring them from a replica is then still right.
+    const bool mayRestore = verb == RepairRequest::Verb::Findings || verb == RepairRequest::Verb::Place;
+    if (!mayRestore && segmentsWereNotSent(subject)) {
+        return makeError(Errc::Refused,
+                         CORE_TEXT("core", "no partition here has a .log file, so the segments may just have been left "
+                                           "out of this copy. Ask for the .log files, or restore them first"));
+    }
+    return Done{};
+}
+
+/// A plan would take a Git LFS pointer for a corrupt file, and give up the records that it stands for.
+Status refusePlaceholders(const RepairTarget& target, RepairRequest::Verb verb)
+{
+    if (verb == RepairRequest::Verb::Place) { // it replaces the whole partition dir
+        return Done{};
+    }
+    const std::vector<std::string> wholeLogDir{""};
+    for (const std::string& dir : target.dirs.empty() ? wholeLogDir : target.dirs) {
+        if (const std::vector<ReadFailure> found = placeholdersIn(*target.logDir, dir); !found.empty()) {
+            return makeError(Errc::Refused, CORE_TEXT("core", "%1"), {arg::error(found.front().error)});
         }
     }
     return Done{};
@@ -147,10 +171,13 @@ Result<RequestedPlan> planRepair(const Case& subject, RepairTarget target, const
     const std::optional<std::string> rootPath = target.logDir->diskPath();
     if (!rootPath) {
         return makeError(Errc::Unsupported,
-                         CORE_TEXT("core", "a repair needs one log dir or partition directory on disk"));
+                         CORE_TEXT("core", "a repair needs one log directory or partition directory on disk"));
     }
     if (const Status complete = refusePartlySentPartitions(subject, target, request.verb); !complete) {
         return complete.error();
+    }
+    if (const Status real = refusePlaceholders(target, request.verb); !real) {
+        return real.error();
     }
     normalizeSelection(target);
 

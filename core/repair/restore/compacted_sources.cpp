@@ -146,8 +146,13 @@ bool CompactedSources::appendsCleanedBatches() const
 
 bool CompactedSources::adaptFillsToOwnBatches(std::vector<ReplicaFill>& fills) const
 {
-    // No fill can remove a deleted key that the target still holds, so such a log must be replaced as a whole.
-    if (target_.state().holdsKeysOthersDeleted() || appendsCleanedBatches()) {
+    // No fill can remove a deleted key that the target still holds, bring back a value that its cleaner has removed for
+    // a diverged record, or separate overlapping segments. Such a log must be replaced as a whole.
+    const ReplicaNeeds& needs = target_.needs();
+    const bool lacksKeysBeforeDivergence = needs.mustReplaceDivergedEnd && needs.wasCompactedPastDivergence;
+    const bool isBeyondFilling =
+        target_.state().holdsKeysOthersDeleted() || lacksKeysBeforeDivergence || needs.mustReplaceOverlappingLog;
+    if (isBeyondFilling || appendsCleanedBatches()) {
         return false;
     }
 
@@ -190,13 +195,16 @@ bool CompactedSources::canReplaceTarget(std::size_t source) const
     // the target may lose them too. But if the sources are copies from --replica, which may be just a few segments, a
     // later start proves no deletion.
     const bool startsInTime = other.start <= target_.state().start || !target_.surveyed.partition.copiesMayBePartial;
-    const bool isUndamaged = other.holes.empty() && !other.holdsKeysOthersDeleted();
+    const bool isUndamaged = other.holes.empty() && !other.overlap && !other.holdsKeysOthersDeleted();
 
     // Asking for the offsets up to `cleanedEnd` rules out a source that ends before it: if the cleaner has reached 100
     // somewhere and the source ends at 80, compacted batches of another replica might have to follow its own. A cleaner
     // point can lie beyond all intact batches, and no source can reach further than those.
     const Offset cleanedEnd = std::min(cleanedBelow_, target_.surveyed.comparison.end);
-    return startsInTime && isUndamaged && hasIntact(source, {other.start, std::max(other.end, cleanedEnd)});
+    // After the source's end the target's own batches follow, and those must not be of overlapping segments.
+    const Offset overlapEnd = target_.state().overlap.value_or(SegmentOverlap()).offsets.to;
+    return startsInTime && isUndamaged &&
+           hasIntact(source, {other.start, std::max({other.end, cleanedEnd, overlapEnd})});
 }
 
 /// All of the source's log, and after its end what the target has or was to get.
@@ -219,28 +227,20 @@ ReplacementLog CompactedSources::chooseReplacement() const
 {
     RecordComparisons records(target_.surveyed, context_);
 
-    // Way 2. A segment that is missing from a compacted log only becomes a hole if something shows the loss, such as a
-    // leftover index. Otherwise it looks like the cleaner's work, so a source without holes can still lack keys. It is
-    // proven complete if it has every key of the target. It is also proven if a third replica has the same keys as the
-    // source: two replicas then agree that the target's extra keys were deleted.
+    // Way 2. The first source that provably has every key of the target is taken.
     std::optional<std::size_t> firstUnproven;
     std::optional<ExtraKeys> keysAtRisk;
     for (std::size_t source = 0; source < target_.replicaCount(); ++source) {
         if (!canReplaceTarget(source)) {
             continue;
         }
-        const RecordComparisons::Lack lack = records.lackOf({.lacking = source, .holder = target_.index});
-        // `lack.keys` are the target's keys that the source lacks. If the two logs could not be compared in full,
-        // finding none proves nothing, and the whole source is in doubt.
-        const Offset inDoubtFrom = lack.keys ? lack.keys->firstOffset : target_.stateOf(source).start;
-        const bool hasEveryKey = lack.isComplete && !lack.keys;
-        if (hasEveryKey || records.thirdReplicaSidesWith(source, target_.index, inDoubtFrom)) {
+        std::optional<ExtraKeys> atRisk = records.keysAtRiskOfReplacement({.lacking = source, .holder = target_.index});
+        if (!atRisk) {
             return {.fills = fillsForCopyOf(source)};
         }
         if (!firstUnproven) {
             firstUnproven = source;
-            // If no lacking key is known, the count stays 0, which stands for "unknown".
-            keysAtRisk = lack.keys.value_or(ExtraKeys{.firstOffset = inDoubtFrom, .replicaWithout = source});
+            keysAtRisk = std::move(atRisk);
         }
     }
 
@@ -249,6 +249,11 @@ ReplacementLog CompactedSources::chooseReplacement() const
     // That is a known limit: a splice might keep the keys that this copy puts at risk, and is not tried.
     if (firstUnproven) {
         return {.fills = fillsForCopyOf(*firstUnproven), .unproven = keysAtRisk};
+    }
+
+    // A splice would keep some of the overlapping batches, and drop the others unseen.
+    if (target_.needs().mustReplaceOverlappingLog) {
+        refuseDifferentCompaction();
     }
 
     // Way 3. First, only the target may give compacted batches. Such a splice loses none of its keys, because each fill
@@ -382,8 +387,8 @@ void CompactedSources::requireUndisputedKeys(const std::vector<ReplicaFill>& fil
         };
         if (std::ranges::any_of(fills, takesSides)) {
             refuse(sentence(
-                CORE_TEXT("core", "%1 has keys from offset %3 on that %2 lacks, and nothing shows "
-                                  "whether they were deleted or lost."),
+                CORE_TEXT("core", "Starting at offset %3, %1 has keys that %2 lacks, and nothing shows whether those "
+                                  "keys were deleted or lost."),
                 {target_.nameOf(replica), target_.nameOf(keys->replicaWithout), arg::offset(keys->firstOffset.value)}));
         }
     }

@@ -76,6 +76,12 @@ std::vector<EpochEntry> epochsOfRestoredLog(const RestoreTarget& target, const R
         return entry.epoch > first.run.epoch || contradictsFirstBatch;
     });
 
+    // A source that has adopted the target's wrong log start offset has moved its first entry up to there.
+    if (const EarlyDeletion* const deletion = target.undoneDeletion(); deletion != nullptr && !epochs.empty()) {
+        const Offset restoredStart = std::max(deletion->offsets.from, first.run.offsets.from);
+        epochs.front().startOffset = std::min(epochs.front().startOffset, restoredStart);
+    }
+
     for (const RestorePiece& piece : log.pieces) {
         const std::int32_t latestEpoch = epochs.empty() ? -1 : epochs.back().epoch;
         if (piece.run.epoch > latestEpoch) {
@@ -99,12 +105,18 @@ bool ownEpochFileFits(const RestoreTarget& target, const RestoredLog& log, const
     if (own.epochs.back().startOffset > logEnd) {
         return false;
     }
+    // A wrong deletion has trimmed the file, unless the segments were removed by hand.
+    const EarlyDeletion* const deletion = target.undoneDeletion();
+    if (deletion != nullptr && own.epochs.front().startOffset > deletion->offsets.from) {
+        return false;
+    }
 
+    const std::optional<Offset> logStart = deletion != nullptr ? deletion->offsets.from : before.logStartCheckpoint;
     return std::ranges::all_of(log.pieces, [&](const RestorePiece& piece) {
         const BatchRun& run = piece.run;
         const bool hasItsEpoch =
             own.epochAt(run.offsets.from) == run.epoch && own.epochAt(run.offsets.to + -1) == run.epoch;
-        const bool beginsBelowLogStart = run.offsets.from < before.logStartCheckpoint; // where the file has no entries
+        const bool beginsBelowLogStart = run.offsets.from < logStart; // where the file has no entries
         return hasItsEpoch || beginsBelowLogStart;
     });
 }
@@ -117,8 +129,9 @@ void updateLeaderEpochs(RepairWork& work, const RestoreTarget& target, const Res
     }
     std::vector<EpochEntry> epochs = epochsOfRestoredLog(target, log);
     if (!epochs.empty()) { // old message formats have no leader epochs
-        writeEpochsStep(work, std::move(epochs),
-                        sentence(CORE_TEXT("core", "Its entries do not match the leader epochs in the batches.")));
+        writeEpochsStep(
+            work, std::move(epochs),
+            sentence(CORE_TEXT("core", "The checkpoint's entries do not match the leader epochs in the batches.")));
     }
 }
 

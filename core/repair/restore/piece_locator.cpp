@@ -125,8 +125,9 @@ std::uint64_t PieceLocator::positionOf(const RestorePiece& piece, Offset offset)
     // Followers copy whole batches, so the replicas of one log have their batch boundaries at the same offsets.
     const BatchHeader header = batchFrom(piece, offset);
     if (header.baseOffset < offset) {
-        refuse(sentence(CORE_TEXT("core", "Offset %1 is inside a batch of %2, so it is not the same log."),
-                        {arg::offset(offset.value), arg::path(surveyed_.files[piece.replica].shown)}));
+        refuse(sentence(
+            CORE_TEXT("core", "Offset %1 is in the middle of a batch in %2, so that copy is not the same log."),
+            {arg::offset(offset.value), arg::path(surveyed_.files[piece.replica].shown)}));
     }
     return static_cast<std::uint64_t>(header.pos.value);
 }

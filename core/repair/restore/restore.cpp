@@ -4,10 +4,10 @@
 //
 // The comparison of the replicas has found what the target `needs()`. Three things can be lost:
 //   - `needs().lost`: offsets that no replica has intact. They need AllowedLoss::CorruptBytes.
-//   - `needs().mustReplaceDivergedEnd`: the target has diverged and could be elected, so its own valid records from
-//     `divergedAt` on are replaced. That needs AllowedLoss::Any.
-//   - `log.unproven`: a compacted target is replaced by a copy of one source, and nothing proves that this source has
-//     all of the target's keys. That needs AllowedLoss::Any too.
+//   - `needs().mustReplaceDivergedEnd`: the target has diverged and cannot be left to truncate by itself, so its own
+//     valid records from `divergedAt` on are replaced. That needs AllowedLoss::Any.
+//   - `log.unproven`: a compacted or overlapping target is replaced by a copy of one source, and nothing proves that
+//     this source has all of the target's keys. That needs AllowedLoss::Any too.
 //
 // `hasAllReplicas()` says that no further replica could have what the surveyed ones lack: every assigned one was read,
 // or the planner assumes that there is no other.
@@ -18,6 +18,7 @@
 
 #include "core/repair/repair_markers.h"
 #include "core/repair/restore/derived_files.h"
+#include "core/repair/restore/later_local_start.h"
 #include "core/repair/restore/restored_beginning.h"
 #include "core/repair/restore/write_restored_segments.h"
 
@@ -40,8 +41,8 @@ void deleteProducerFiles(RepairWork& work, const PartitionDir& before)
         const bool isProducerFile =
             file.name.kind == FileKind::ProducerSnapshot || file.name.kind == FileKind::TxnIndex;
         if (isProducerFile && file.name.state == FileState::Live) {
-            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Replace or delete the file")),
-                        sentence(CORE_TEXT("core", "It describes the log that is replaced.")));
+            work.unlink(work.in(file.entry.name), sentence(CORE_TEXT("core", "Delete the file")),
+                        sentence(CORE_TEXT("core", "The file describes the log that is being replaced.")));
         }
     }
 }
@@ -87,7 +88,10 @@ void recordDroppedRecords(RepairWork& work, const RestoreTarget& target, const R
     const Offset formerEnd = target.state().end;
     if (target.needs().mustReplaceDivergedEnd) {
         const OffsetSpan tail{*target.needs().divergedAt, formerEnd};
-        work.lose({.from = tail.from, .to = tail.to, .records = static_cast<std::uint64_t>(tail.size())});
+        // A loss without a count would stand for the offsets as such, which the restored log has.
+        const std::int64_t records =
+            std::max<std::int64_t>(countRecordsIn(target.surveyed.files[target.index], tail), 1);
+        work.lose({.from = tail.from, .to = tail.to, .records = static_cast<std::uint64_t>(records)});
     }
     if (log.unproven) {
         // If the keys could not be compared, the count is 0, and `first` is merely the first offset of the source. The
@@ -116,6 +120,7 @@ void writeRestoredReplica(RepairWork& work, const RestoreRequest& request, const
     if (log.replaced) {
         deleteProducerFiles(work, before);
     }
+    writeStateAtLocalStart(work, target, log);
 
     stale.merge(giveUpLostOffsets(work, target, before));
     recordDroppedRecords(work, target, log);
@@ -176,15 +181,16 @@ void requireConsentToDropRecords(const RestoreTarget& target, const RestoredLog&
         return;
     }
     if (target.needs().mustReplaceDivergedEnd) {
-        refuse(sentence(CORE_TEXT("core", "Only this replica has its records from offset %1 on. Export them, then add "
-                                          "--accept-loss."),
-                        {arg::offset(target.needs().divergedAt->value)}));
+        refuse(sentence(
+            CORE_TEXT(
+                "core",
+                "The records at or after offset %1 exist only on this replica. Export them, then add --accept-loss."),
+            {arg::offset(target.needs().divergedAt->value)}));
     }
     if (log.unproven) {
-        refuse(sentence(
-            CORE_TEXT("core", "The whole replica must be replaced, but %1 may lack some keys from offset %2 on. Add a "
-                              "third replica. If there is none, add --accept-loss."),
-            {target.nameOf(log.unproven->replicaWithout), arg::offset(log.unproven->firstOffset.value)}));
+        refuse(sentence(CORE_TEXT("core", "The whole replica must be replaced, but %1 may lack some keys at or after "
+                                          "offset %2. Add a third replica. If there is none, add --accept-loss."),
+                        {target.nameOf(log.unproven->replicaWithout), arg::offset(log.unproven->firstOffset.value)}));
     }
 }
 
@@ -208,6 +214,8 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
 
     // The work starts outside the partition dir, which may have to be created first.
     return makeRepair(logDir, /*dir=*/{}, request.settings, context, [&](RepairWork& work) {
+        requireLocalStart(target);
+
         // With transactions, the lost offsets may all be markers that can be written again, which shows only later.
         if (!hasTransactions(request.surveyed.partition)) {
             requireLossAllowed(target.needs().lost, request.allowed);
@@ -223,6 +231,7 @@ Result<RepairOutcome> restoreReplica(const RepairStage& logDir, const RestoreReq
         }
         work.enter(dir);
         writeRestoredReplica(work, request, target, log);
+        confirmLocalStart(work, target);
         requireOutcomeAllowed(work, request.allowed);
     });
 }

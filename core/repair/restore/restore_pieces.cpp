@@ -9,7 +9,8 @@
 // A piece is a run of whole batches in one segment of one replica. The target gets a new log in three cases:
 //   - It begins anew, with the proposed fills alone. They can come from several sources, so they are checked for a
 //     change of source between different states of compaction, and for keys that the replicas dispute.
-//   - It was compacted unlike its sources. The new fills are chosen to be in one state, so only the keys are checked.
+//   - It was compacted unlike its sources, or its segments overlap. The new fills are chosen to be in one state, so
+//     only the keys are checked.
 //   - It drops a diverged end. Its fills were already found to suit its own batches, so nothing more is checked.
 
 #include "core/repair/restore/restore_pieces.h"
@@ -18,6 +19,7 @@
 
 #include "core/repair/repair_work.h"
 #include "core/repair/restore/compacted_sources.h"
+#include "core/repair/restore/later_local_start.h"
 #include "core/repair/restore/same_log_proof.h"
 
 namespace core {
@@ -53,6 +55,7 @@ public:
             addPiecesOf(fill);
         }
         std::ranges::sort(log_.pieces, {}, [](const RestorePiece& piece) { return piece.run.offsets.from; });
+        leaveBeginningToTieredStorage(log_, target_, locator_);
         return std::move(log_);
     }
 
@@ -150,10 +153,10 @@ private:
         const OffsetSet disputed =
             target_.surveyed.files[fill.source].disputed.from(fill.offsets.from).below(fill.offsets.to);
         if (fill.source != target_.index && !disputed.empty()) {
-            refuse(sentence(
-                CORE_TEXT("core", "%1 and another replica have different records at offset %2, and there is no third "
-                                  "replica to decide. Run seglens compare on them, then repair without the wrong one."),
-                {target_.nameOf(fill.source), arg::offset(disputed.first().value)}));
+            refuse(sentence(CORE_TEXT("core", "%1 and another replica have different records at offset %2, and there "
+                                              "is no third replica to break the tie. Run seglens compare on the two "
+                                              "replicas, then run the repair again without the incorrect one."),
+                            {target_.nameOf(fill.source), arg::offset(disputed.first().value)}));
         }
     }
 

@@ -20,9 +20,17 @@ struct RestoredLog {
     /// Set if a compacted target is replaced by the log of a source that may lack some of its keys. These are the keys.
     /// The caller refuses the restore, or with --accept-loss announces them as lost.
     std::optional<ExtraKeys> unproven = {};
+    /// Set if tiered storage is to serve the offsets below this one, at which the first segment then begins.
+    std::optional<Offset> localStart = {};
+
+    /// Whether the target keeps its segment with this base offset.
+    bool keepsSegment(Offset base) const { return !replaced && base >= localStart.value_or(base); }
 
     /// Whether the piece is the target's own, and stays in the segment that has it.
-    bool staysInItsSegment(const RestorePiece& piece) const { return piece.replica == target && !replaced; }
+    bool staysInItsSegment(const RestorePiece& piece) const
+    {
+        return piece.replica == target && keepsSegment(piece.run.segment);
+    }
 };
 
 /// Throws Error. Refuses if a source is disputed or not proven to be the same log, or if compaction leaves no safe one.

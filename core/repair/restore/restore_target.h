@@ -23,6 +23,13 @@ struct RestoreTarget {
     /// The path of a replica, as an argument for a sentence.
     TextArg nameOf(std::size_t replica) const { return arg::path(surveyed.files[replica].shown); }
 
+    /// The wrong deletion of the target's oldest records, which the restore undoes. Null if there was none.
+    const EarlyDeletion* undoneDeletion() const
+    {
+        const std::optional<EarlyDeletion>& deletion = state().earlyDeletion;
+        return deletion && deletion->isProven() ? &*deletion : nullptr;
+    }
+
     /// The offset up to which the target's own records belong to the partition's history.
     Offset keptUntil() const { return needs().divergedAt.value_or(state().end); }
 

@@ -28,11 +28,13 @@ void copyFilesThatCannotBeRebuilt(RepairWork& work, const RestoreTarget& target,
         const bool isForWholeLog =
             file.name.kind == FileKind::PartitionMetadata || file.name.kind == FileKind::KraftSnapshot;
         const bool lacksValidFile = isForWholeLog && (target.needs().otherTopic || !work.exists(path));
-        const bool isFirstProducerSnapshot = liveBase(file.name, FileKind::ProducerSnapshot) == first.run.segment;
+        // A log that leaves its beginning to tiered storage has the snapshot already (later_local_start.h).
+        const bool isFirstProducerSnapshot =
+            liveBase(file.name, FileKind::ProducerSnapshot) == first.run.segment && !target.needs().newLocalStart;
         if ((lacksValidFile && file.name.state == FileState::Live) || isFirstProducerSnapshot) {
             work.write(path, orThrow(openFile(source, file.entry.name)),
                        sentence(CORE_TEXT("core", "Copy the file from %1"), {target.nameOf(first.replica)}),
-                       sentence(CORE_TEXT("core", "The restored log needs it, and it cannot be rebuilt.")));
+                       sentence(CORE_TEXT("core", "The restored log needs this file, which cannot be rebuilt.")));
         }
     }
 }
@@ -51,6 +53,20 @@ void takeLogStartOffset(RepairWork& work, const RestoreTarget& target, const Par
     }
 }
 
+/// The target's own entry is that of the wrong deletion, and would hide the restored records. The source's may be
+/// outdated or adopted from the target. So the log starts where the missing records do.
+void startAtRestoredRecords(RepairWork& work, const EarlyDeletion& deletion, const PartitionDir& before)
+{
+    // Without an entry in the checkpoint, a log starts at its first segment.
+    const bool needsEntry = deletion.offsets.from > work.partition().segments.front().base;
+    const std::optional<Offset> entry = needsEntry ? std::optional(deletion.offsets.from) : std::nullopt;
+    if (entry != before.logStartCheckpoint) {
+        setCheckpointLine(work, kLogStartFile, entry,
+                          sentence(CORE_TEXT("core", "The restored log starts at offset %1."),
+                                   {arg::offset(deletion.offsets.from.value)}));
+    }
+}
+
 /// A copy of a partition dir comes without log-start-offset-checkpoint. But a broker cuts the leader epochs at its log
 /// start offset, so epochs that begin after the first batch are a sign of deleted records.
 void warnOfUnknownLogStart(RepairWork& work, const RestoreTarget& target, const RestorePiece& first,
@@ -65,10 +81,12 @@ void warnOfUnknownLogStart(RepairWork& work, const RestoreTarget& target, const 
 
     const Offset restoredStart = std::max(first.run.offsets.from, before.logStartCheckpoint.value_or(Offset{}));
     if (epochs.front().startOffset > restoredStart) {
-        work.omit(/*segment=*/std::nullopt, kLogStartFile,
-                  sentence(CORE_TEXT("core", "The copy has no root files, so its log start offset is unknown. The "
-                                             "records before offset %1 may have been deleted, and can return."),
-                           {arg::offset(epochs.front().startOffset.value)}));
+        work.omit(
+            /*segment=*/std::nullopt, kLogStartFile,
+            sentence(CORE_TEXT("core",
+                               "The copy does not include the log directory's top-level files, so its log start offset "
+                               "is unknown. Records before offset %1 may have been deleted and can reappear."),
+                     {arg::offset(epochs.front().startOffset.value)}));
     }
 }
 
@@ -100,9 +118,12 @@ void takeBeginningFromSource(RepairWork& work, const RestoreTarget& target, cons
     // it were copied back, retention would delete the restored records again. It must be lowered on the followers
     // instead, either by the caller or, after this warning, by the user.
     const std::optional<SpreadLogStart> spread = spreadLogStart(target.surveyed, target.index);
-    if (!spread) {
+    if (const EarlyDeletion* const deletion = target.undoneDeletion()) {
+        startAtRestoredRecords(work, *deletion, before);
+    } else if (!spread) {
         takeLogStartOffset(work, target, target.dirOf(first.replica), before);
-    } else if (!callerLowersOtherReplicas) {
+    }
+    if (spread && !callerLowersOtherReplicas) {
         work.omit(/*segment=*/std::nullopt, kLogStartFile, howToLower(*spread, work.dir()));
     }
 

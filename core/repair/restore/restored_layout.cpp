@@ -4,6 +4,9 @@
 //
 // The exception is a log that is `replaced`, because the target begins anew, drops a diverged end, or was compacted
 // unlike its sources. No old segment stays then, and even the target's own batches count as copied pieces.
+//
+// A log with a `localStart` leaves the offsets below it to tiered storage (later_local_start.h). The segments that
+// begin below it do not stay either, and the target's batches in them from `localStart` on count as copied pieces.
 
 #include "core/repair/restore/restored_layout.h"
 
@@ -110,6 +113,7 @@ void dropEmptiedSegments(RestoredLayout& layout, const PartitionDir& before)
 /// target then needs that segment too.
 void addEmptyActiveSegment(RestoredLayout& layout, const RestoreTarget& target, const RestoredLog& log)
 {
+    // A fill is a range of offsets that the target lacks, with the source that has it. The fills are in offset order.
     if (target.needs().fills.empty() || log.pieces.empty()) {
         return;
     }
@@ -128,11 +132,17 @@ RestoredLayout layOutRestoredLog(const RestoreTarget& target, const RestoredLog&
                                  const Settings& settings)
 {
     RestoredLayout layout;
-    if (!log.replaced) {
-        for (const Offset base : target.state().segments) {
+    for (const Offset base : target.state().segments) {
+        if (log.keepsSegment(base)) {
             layout.try_emplace(base);
         }
     }
+
+    // The local log must begin exactly at `localStart`, even if its first batch comes later or it has none.
+    if (log.localStart) {
+        layout.try_emplace(*log.localStart);
+    }
+
     distributePieces(layout, target, log, settings);
     dropEmptiedSegments(layout, before);
     addEmptyActiveSegment(layout, target, log);

@@ -84,19 +84,19 @@ std::optional<Text> proofByCommonBatch(const RestoreTarget& target, std::size_t 
     if (batch.lastOffset == common->ofSource.lastOffset && batch.crc == common->ofSource.crc) {
         return sentence(
             hasExpectedTopicId(target, source)
-                ? CORE_TEXT("core", "%4 is the same log: it has the same topic ID and the same batch at offset %2 "
-                                    "(leader epoch %1, CRC %3).")
+                ? CORE_TEXT("core", "The source matches this replica: both have the same topic ID, and the same "
+                                    "batch at offset %2 (leader epoch %1, CRC %3).")
                 : CORE_TEXT("core",
-                            "%4 is the same log: it has the same batch at offset %2 (leader epoch %1, CRC %3)."),
-            {arg::number(batch.partitionLeaderEpoch), arg::offset(batch.lastOffset.value), arg::hex32(batch.crc),
-             target.nameOf(source)});
+                            "The source matches this replica: both have the same batch at offset %2 (leader epoch %1, "
+                            "CRC %3)."),
+            {arg::number(batch.partitionLeaderEpoch), arg::offset(batch.lastOffset.value), arg::hex32(batch.crc)});
     }
 
     // The log cleaner rewrites batches, so a difference only counts where it has not been on either replica.
     const Offset cleanedBelow =
         std::max(target.state().facts.cleanedBelow(), target.stateOf(source).facts.cleanedBelow());
     if (batch.lastOffset >= cleanedBelow) {
-        refuse(sentence(CORE_TEXT("core", "%1 has other records at offset %2, so it is not the same log."),
+        refuse(sentence(CORE_TEXT("core", "%1 has different records at offset %2, so it is not the same log."),
                         {target.nameOf(source), arg::offset(batch.lastOffset.value)}));
     }
     return std::nullopt;
@@ -143,22 +143,22 @@ std::optional<Text> proofByNameAndTopicId(const RestoreTarget& target, std::size
         const bool hasNothingToCompare =
             targetIsEmpty || target.needs().outdated || startsAfterTarget(target, source) || target.keepsNothing();
         if (hasNothingToCompare) {
-            return sentence(CORE_TEXT("core", "%2 is the same partition, with the topic ID %1."),
-                            {arg::name(topicId), target.nameOf(source)});
+            return sentence(CORE_TEXT("core", "The source is the same partition, with the topic ID %1."),
+                            {arg::name(topicId)});
         }
         // For a target whose diverged end is replaced, "the same leader epochs" are those before the divergence. The
         // comparison of the replicas has found that offset by the epochs, so they are not compared again.
         if (target.needs().mustReplaceDivergedEnd || agreeOnLastCommonEpoch(target.state(), target.stateOf(source))) {
             return sentence(
-                CORE_TEXT("core", "%2 is the same partition, with the topic ID %1 and the same leader epochs."),
-                {arg::name(topicId), target.nameOf(source)});
+                CORE_TEXT("core", "The source is the same partition, with the topic ID %1 and the same leader epochs."),
+                {arg::name(topicId)});
         }
     }
 
     // Proof 4: with neither a batch nor a topic ID, the name is all there is to go by.
     if (targetIsEmpty && topicId.empty()) {
-        return sentence(CORE_TEXT("core", "%1 is the same partition, and this replica has no batch to contradict it."),
-                        {target.nameOf(source)});
+        return sentence(CORE_TEXT(
+            "core", "The source is the same partition, and this replica has no batches that could conflict with it."));
     }
     return std::nullopt;
 }
@@ -170,13 +170,13 @@ Text proveSameLog(const RestoreTarget& target, std::size_t source, const PieceLo
     // When the target's log is written anew, its own intact batches are copied into it like any others. They need no
     // proof, but the plan shows a sentence for each source.
     if (source == target.index) {
-        return sentence(CORE_TEXT("core", "The replica keeps these batches of its own."));
+        return sentence(CORE_TEXT("core", "These batches come from this replica and are kept."));
     }
     // Proof 1 needs no test here. A target of another topic ID only gets fills if the cluster metadata names the
     // current ID, so the assignment is there. And findFills() takes no replica of another topic ID as a source.
     if (target.needs().otherTopic) {
-        return sentence(CORE_TEXT("core", "%2 has the current topic ID from the cluster metadata, %1."),
-                        {arg::name(target.surveyed.partition.assignment->topicId), target.nameOf(source)});
+        return sentence(CORE_TEXT("core", "The source has the current topic ID from the cluster metadata, %1."),
+                        {arg::name(target.surveyed.partition.assignment->topicId)});
     }
     if (const std::optional<Text> proof = proofByCommonBatch(target, source, locator)) {
         return *proof;

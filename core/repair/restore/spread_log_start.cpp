@@ -2,6 +2,10 @@
 // 200, but its leader-epoch-checkpoint still begins at 0. The followers adopt 200 as their log start offset and drop
 // their earlier epochs, while their segments 0 and 100 are still on disk. Then `adopted` is 200, `former` is 0, and the
 // followers are the adopters. Each gets its log start offset lowered, and the leader's early epochs back.
+//
+// A replica's `earlyDeletion` is set if it lacks unexpired records before its first segment that another replica, the
+// `holder`, still has. It is proven if they cannot have been deleted rightly, for example because they had expired only
+// by that broker's wrong clock. A replica with `otherTopic` has another topic ID, so its offsets say nothing here.
 
 #include "core/repair/restore/spread_log_start.h"
 
@@ -37,6 +41,32 @@ std::vector<EpochEntry> epochsFromFormerStart(const PartitionDir& adopter, const
     return epochs;
 }
 
+/// Whether the replica may have been down while DeleteRecords moved the other's log start offset. A replica that is
+/// shorter only because the brokers were stopped one after the other was not.
+bool mayHaveBeenDown(const ReplicaState& own, const ReplicaState& other)
+{
+    constexpr std::int64_t kMostMsBetweenStops = 600'000;
+    // `lastRun` is when the broker last wrote its checkpoint files, which stands for the time at which it stopped.
+    const bool knowsStops = own.retention && own.retention->lastRun && other.retention && other.retention->lastRun;
+    const bool stoppedTogether =
+        knowsStops && own.cleanShutdown && *other.retention->lastRun - *own.retention->lastRun < kMostMsBetweenStops;
+    const bool isLossProven = own.earlyDeletion && own.earlyDeletion->isProven();
+    return other.end > own.end && !stoppedTogether && !isLossProven;
+}
+
+/// The leader epochs of the batches that a replica has below `end`.
+std::vector<EpochEntry> epochsOfBatchesBelow(const ReplicaFiles& replica, Offset end)
+{
+    std::vector<EpochEntry> epochs;
+    for (const BatchRun& run : replica.runs) {
+        const std::int32_t latestEpoch = epochs.empty() ? -1 : epochs.back().epoch;
+        if (run.offsets.from < end && run.epoch > latestEpoch) {
+            epochs.push_back({run.epoch, run.offsets.from});
+        }
+    }
+    return epochs;
+}
+
 } // namespace
 
 std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, std::size_t replica)
@@ -61,7 +91,8 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
         //     the other's start to 200. That leaves the same line in log-start-offset-checkpoint as adopting 200 does.
         //     Without such a line, the other log starts at its first segment and hides no records, so lag is harmless.
         const bool startsLater = other.logStart() > spread.adopted;
-        const bool mayHaveMissedDeletion = other.logStartCheckpoint && surveyed.partition.replicas[i].end > own.end;
+        const bool mayHaveMissedDeletion =
+            other.logStartCheckpoint && mayHaveBeenDown(own, surveyed.partition.replicas[i]);
         if (startsLater || mayHaveMissedDeletion) {
             return std::nullopt;
         }
@@ -73,7 +104,7 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
         }
         // `own.start` is not this replica's present log start offset, but where its leader epochs begin: 0 in the
         // example. If they began at 50, the records below 50 were deleted before the segments were lost, and must not
-        // return.
+        // return. After a proven early deletion, `own.start` is the first of the wrongly deleted offsets instead.
         spread.former = std::min(spread.former, std::max(firstSegment, own.start));
     }
 
@@ -85,6 +116,12 @@ std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, 
 
     std::ranges::copy_if(own.epochs, std::back_inserter(spread.epochs),
                          [&](const EpochEntry& entry) { return entry.startOffset < spread.adopted; });
+
+    // If retention has deleted the records too early, it has trimmed this replica's epochs as well. They are
+    // then rebuilt from the batches of the replica that still has the records.
+    if (spread.epochs.empty() && own.earlyDeletion) {
+        spread.epochs = epochsOfBatchesBelow(surveyed.files[own.earlyDeletion->holder], spread.adopted);
+    }
     return spread;
 }
 
@@ -94,8 +131,8 @@ Result<RepairOutcome> lowerLogStart(const RepairStage& logDir, const std::string
     return makeRepair(logDir, dir, settings, context, [&](RepairWork& work) {
         const PartitionDir partition = work.partition();
         const Text why = sentence(
-            CORE_TEXT("core", "This replica took the log start offset %1 from a leader whose older segments were "
-                              "missing. With it, retention would delete the restored records again."),
+            CORE_TEXT("core", "This replica adopted the log start offset %1 from a leader whose older segments were "
+                              "missing. If that value were kept, retention would delete the restored records again."),
             {arg::offset(spread.adopted.value)});
 
         // Without an entry in the checkpoint, a log starts at its first segment.
@@ -116,7 +153,7 @@ Text howToLower(const SpreadLogStart& spread, const std::string& dir)
 {
     return sentence(CORE_TEXT("core", "Other replicas have adopted the log start offset %1, so retention would delete "
                                       "the restored records again. Before any broker starts, remove the line for %2 "
-                                      "from this file on every broker, or repair all their log dirs together."),
+                                      "from this file on every broker, or repair all their log directories together."),
                     {arg::offset(spread.adopted.value), arg::path(dir)});
 }
 

@@ -20,8 +20,8 @@ struct SpreadLogStart {
 /// its remaining segments do, and still have records below that.
 ///
 /// Retention or DeleteRecords can leave the same picture. But a replica that took part in such a deletion has cut its
-/// leader epochs too, so they must still begin earlier. A replica that was down during the deletion has not cut them,
-/// but is shorter than the others, so it must not be behind either.
+/// leader epochs too, so they must still begin earlier, unless the deletion is proven wrong (early_deletion.h). A
+/// replica that was down during the deletion has not cut them, so it must not have stopped long before the others.
 std::optional<SpreadLogStart> spreadLogStart(const SurveyedPartition& surveyed, std::size_t replica);
 
 /// Lowers the log start offset of an adopter, and gives it back the leader epochs that it dropped.

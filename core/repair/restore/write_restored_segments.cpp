@@ -170,8 +170,7 @@ private:
     SegmentChangeText describeCopies(std::span<const RestorePiece> pieces) const
     {
         std::optional<Text> ranges;
-        std::optional<Text> proofs;
-        std::set<std::size_t> provenSources;
+        std::set<std::size_t> sources;
         std::size_t next = 0;
         while (next < pieces.size()) {
             // Consecutive pieces from one replica are one range. They either all stay or are all copied.
@@ -185,15 +184,9 @@ private:
                 continue;
             }
 
-            const Text range = sentence(CORE_TEXT("core", "%1 to %2 from %3"),
-                                        {arg::offset(pieces[first].run.offsets.from.value),
-                                         arg::offset(pieces[last].run.offsets.to.value - 1), target_.nameOf(source)});
+            const Text range = describeRange({pieces[first].run.offsets.from, pieces[last].run.offsets.to}, source);
             ranges = ranges ? sentence(CORE_TEXT("core", "%1, %2"), {arg::text(*ranges), arg::text(range)}) : range;
-            if (!provenSources.contains(source)) {
-                provenSources.insert(source);
-                const Text& proof = log_.proofs.at(source);
-                proofs = proofs ? sentence(CORE_TEXT("core", "%1 %2"), {arg::text(*proofs), arg::text(proof)}) : proof;
-            }
+            sources.insert(source);
 
             // This keeps the sentence short. The limit counts pieces and not ranges, so it is only approximate.
             if (last > kMostDescribedPieces) {
@@ -201,13 +194,53 @@ private:
                 break;
             }
         }
-        return {.what = sentence(CORE_TEXT("core", "Restore offsets %1"), {arg::text(*ranges)}), .why = *proofs};
+        return {.what = sentence(CORE_TEXT("core", "Restore %1"), {arg::text(*ranges)}), .why = proofsOf(sources)};
+    }
+
+    Text describeRange(OffsetSpan offsets, std::size_t source) const
+    {
+        const TextArg first = arg::offset(offsets.from.value);
+        if (offsets.size() == 1) {
+            return sentence(CORE_TEXT("core", "offset %1 from %2"), {first, target_.nameOf(source)});
+        }
+        return sentence(CORE_TEXT("core", "offsets %1 to %2 from %3"),
+                        {first, arg::offset(offsets.to.value - 1), target_.nameOf(source)});
+    }
+
+    /// A proof does not name its source, so the name is put before it if there are several.
+    Text proofsOf(const std::set<std::size_t>& sources) const
+    {
+        Text all;
+        for (const std::size_t source : sources) {
+            Text proof = log_.proofs.at(source);
+            if (sources.size() > 1) {
+                proof = sentence(CORE_TEXT("core", "%1: %2"), {target_.nameOf(source), arg::text(proof)});
+            }
+            all = all.empty() ? proof : sentence(CORE_TEXT("core", "%1 %2"), {arg::text(all), arg::text(proof)});
+        }
+        return all;
     }
 
     RepairWork& work_;
     const RestoreTarget& target_;
     const RestoredLog& log_;
 };
+
+/// Deleting a .log file looks like a loss, so the plan names the segment that takes its place, if there is one.
+void deleteDroppedLog(RepairWork& work, const Segment& segment, const RestoredLayout& layout)
+{
+    const auto next = layout.upper_bound(segment.base);
+    if (next != layout.begin()) {
+        const auto& [base, pieces] = *std::prev(next);
+        if (!pieces.empty() && pieces.back().run.offsets.to > segment.base) {
+            work.unlink(work.in(segment.log.name), sentence(CORE_TEXT("core", "Delete the file")),
+                        sentence(CORE_TEXT("core", "In the restored log, segment %1 covers offset %2."),
+                                 {arg::offset(base.value), arg::offset(segment.base.value)}));
+            return;
+        }
+    }
+    deleteFileOfDroppedSegment(work, segment.log.name);
+}
 
 } // namespace
 
@@ -217,7 +250,7 @@ std::set<Offset> writeRestoredSegments(RepairWork& work, const RestoreTarget& ta
     std::set<Offset> stale;
     for (const Segment& segment : before.segments) {
         if (!layout.contains(segment.base)) {
-            deleteFileOfDroppedSegment(work, segment.log.name);
+            deleteDroppedLog(work, segment, layout);
             stale.insert(segment.base);
         }
     }

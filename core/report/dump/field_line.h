@@ -1,6 +1,6 @@
 #pragma once
 // The labels and numbers of one line, gathered on the stack: appending each piece to a string costs more than
-// formatting it.
+// formatting it. A number is written in groups of four digits, each of which is copied from a table.
 
 #include <array>
 #include <cassert>
@@ -44,11 +44,12 @@ public:
             *end_++ = '-';
             magnitude = 0 - magnitude;
         }
-        end_ = write<5>(end_, magnitude);
+        end_ = write<kGroupsInInt64>(end_, magnitude);
     }
 
 private:
-    static constexpr std::size_t kNumberRoom = 24;
+    static constexpr std::size_t kNumberRoom = 24; // kept free after each text, for the number that may follow
+    static constexpr int kGroupsInInt64 = 5;
     static constexpr std::uint64_t kGroup = 10'000;
     /// "0000" to "9999"
     static constexpr auto kDigits = [] {
@@ -61,9 +62,22 @@ private:
         return digits;
     }();
 
+    [[gnu::always_inline]] static std::size_t leadingZeros(std::uint64_t group)
+    {
+        if (group < 10) {
+            return 3;
+        }
+        if (group < 100) {
+            return 2;
+        }
+        return group < 1000 ? 1 : 0;
+    }
+
+    /// Writes the first group of a number, without its leading zeros. It always copies four bytes, since a copy of a
+    /// fixed size is no call. The surplus lies beyond the position that is returned.
     [[gnu::always_inline]] static char* writeLeading(char* at, std::uint64_t group)
     {
-        const std::size_t zeros = group < 10 ? 3 : group < 100 ? 2 : group < 1000 ? 1 : 0;
+        const std::size_t zeros = leadingZeros(group);
         std::memcpy(at, &kDigits[4 * group + zeros], 4);
         return at + 4 - zeros;
     }

@@ -22,12 +22,18 @@ public:
     std::optional<BatchHeader> after(const BatchHeader& batch) const;
 
 private:
+    /// Searches byte by byte for a batch with a valid checksum.
     std::optional<BatchHeader> firstValidFrom(std::uint64_t from) const;
+    /// The batch at a position where one should start, even if corrupt. Without a header, the next valid one.
     std::optional<BatchHeader> startingAtBoundary(std::uint64_t position) const;
+    bool isValid(const BatchHeader& batch) const;
+    std::optional<BatchHeader> withoutSwallowedBatches(BatchHeader corrupt) const;
 
     FileContent log_;
     RunContext context_;
-    mutable std::pair<std::uint64_t, std::uint64_t> barren_; // positions last searched in vain
+    // The positions from which the last search found no batch. They are not searched again.
+    mutable std::uint64_t noBatchFrom_ = 0;
+    mutable std::uint64_t noBatchTo_ = 0; // exclusive
 };
 
 } // namespace core

@@ -1,3 +1,8 @@
+// EntryReader makes one IndexRow of an entry: it reads the entry, finds its batch in the log without the help of any
+// index (batch_locator.h), and words what is there, what should be there, and what that does to a fetch.
+// readIndexRows() does so for a page of entries. readIndexScene() does so for one entry and its neighbours, and also
+// collects the batches that a diagram of them shows.
+
 #include "core/report/indexes/index_entries.h"
 
 #include <algorithm>
@@ -12,6 +17,8 @@
 namespace core {
 
 namespace {
+
+constexpr std::size_t kSceneNeighbours = 4; // entries on each side of the focused one
 
 TextArg offsetsOf(Offset first, Offset last)
 {
@@ -42,35 +49,45 @@ public:
 
     Offset offsetAt(std::size_t slot) const
     {
-        return file_ == IndexFile::OffsetIndex ? at<OffsetEntry>(slot).offset
-               : file_ == IndexFile::TimeIndex ? at<TimeEntry>(slot).offset
-                                               : at<TxnEntry>(slot).lastOffset;
+        if (file_ == IndexFile::OffsetIndex) {
+            return at<OffsetEntry>(slot).offset;
+        }
+        if (file_ == IndexFile::TimeIndex) {
+            return at<TimeEntry>(slot).offset;
+        }
+        return at<TxnEntry>(slot).lastOffset;
     }
 
     IndexRow row(std::size_t slot) const
     {
         IndexRow row{slot, {}, offsetAt(slot)};
         const IndexFault* const fault = segment_.of(file_).faultOf(slot);
+        // Not every fault makes an entry wrong: it can also be a mere note, or a long gap after a correct entry.
         const Finding* const wrong = fault != nullptr && fault->isWrong() ? &fault->finding : nullptr;
+
         if (file_ == IndexFile::OffsetIndex) {
-            readOffset(row, wrong != nullptr);
+            readOffsetEntry(row, wrong != nullptr);
         } else if (file_ == IndexFile::TimeIndex) {
-            readTime(row, wrong != nullptr);
+            readTimeEntry(row, wrong != nullptr);
         } else {
-            readTxn(row, wrong);
+            readTxnEntry(row, wrong);
         }
+
         if (!segment_.hasLog) {
             row.has = {};
             row.effect = sentence(CORE_TEXT("core", "Without its .log file, an index cannot be verified."));
         }
+
+        // Where the comparison with the log has left a text empty, the check's finding supplies it.
         if (fault != nullptr && fault->kind == IndexFault::Kind::Entries && row.should.empty()) {
             row.should = indexBrief(fault->finding);
         } else if (fault == nullptr && slot >= segment_.of(file_).listedUpTo) {
             row.should = sentence(CORE_TEXT("core", "may be wrong too"));
-            row.effect = sentence(CORE_TEXT("core", "This index has too many wrong entries to name each."));
+            row.effect = sentence(CORE_TEXT("core", "This index has too many wrong entries to list them all."));
         }
         if (wrong != nullptr && row.effect.empty()) {
-            row.effect = isFirst(*wrong, slot) ? wrong->sentence : sentence("%1.", {arg::text(findingTitle(*wrong))});
+            row.effect =
+                isFirstEntryOf(*wrong, slot) ? wrong->sentence : sentence("%1.", {arg::text(findingTitle(*wrong))});
         }
         return row;
     }
@@ -83,35 +100,38 @@ private:
     }
 
     /// A finding has the numbers of its first entry only.
-    bool isFirst(const Finding& finding, std::size_t slot) const
+    bool isFirstEntryOf(const Finding& finding, std::size_t slot) const
     {
         return !finding.places.empty() && finding.places.front().filePos == slot * entryBytesOf(file_);
     }
 
+    /// The batch that holds the offset. The header of a legacy batch does not tell its first offset.
     std::optional<BatchHeader> batchWith(Offset offset) const
     {
         const std::optional<BatchHeader> batch = offset < segment_.base ? std::nullopt : locator_.reaching(offset);
         return batch && (batch->baseOffset <= offset || batch->isLegacy()) ? batch : std::nullopt;
     }
 
-    void readOffset(IndexRow& row, bool wrong) const
+    /// Where the bytes end that a fetch scans from this entry of the offset index: at the next entry, or the log's end.
+    std::int64_t endOfScan(std::size_t slot, std::int64_t position) const
     {
-        const std::int64_t position = at<OffsetEntry>(row.slot).position;
+        if (slot + 1 < entries()) {
+            return at<OffsetEntry>(slot + 1).position;
+        }
+        return segment_.hasLog ? static_cast<std::int64_t>(locator_.log().size()) : position;
+    }
+
+    /// Says what the log has at `position`. Unless a batch starts there, also says how a fetch of `served` fails.
+    void describePosition(IndexRow& row, std::int64_t position, const TextArg& served) const
+    {
         const auto logBytes = static_cast<std::int64_t>(locator_.log().size());
-        const bool isLast = row.slot + 1 >= entries();
-        const std::int64_t gap =
-            (isLast ? (segment_.hasLog ? logBytes : position) : at<OffsetEntry>(row.slot + 1).position) - position;
-        const Offset next = isLast ? segment_.end : offsetAt(row.slot + 1);
-        const TextArg served = offsetsOf(row.offset, next > row.offset ? next + -1 : row.offset);
-        row.values = {arg::offset(row.offset.value), arg::byte(position), arg::count(gap)};
-        row.position = position;
-        row.batch = locator_.containing(position);
         const std::int64_t inside = row.batch ? position - row.batch->pos.value : 0;
         if (!row.batch) {
             row.has = sentence(position < 0 || position >= logBytes ? CORE_TEXT("core", "nothing: outside the file")
                                                                     : CORE_TEXT("core", "no valid batch"));
             row.effect = sentence(
-                CORE_TEXT("core", "A fetch of offsets %1 starts where there is no batch and can fail."), {served});
+                CORE_TEXT("core", "A fetch of offsets %1 starts at a position with no batch, so the fetch can fail."),
+                {served});
         } else if (inside > 0) {
             row.has = sentence(CORE_TEXT("core", "byte %1 of batch %2"), {arg::count(inside), offsetsOf(*row.batch)});
             row.effect = sentence(
@@ -120,16 +140,37 @@ private:
         } else {
             row.has = sentence(CORE_TEXT("core", "start of batch %1"), {offsetsOf(*row.batch)});
         }
+    }
+
+    void readOffsetEntry(IndexRow& row, bool wrong) const
+    {
+        const std::int64_t position = at<OffsetEntry>(row.slot).position;
+        const std::int64_t gap = endOfScan(row.slot, position) - position;
+        row.values = {arg::offset(row.offset.value), arg::byte(position), arg::count(gap)};
+        row.position = position;
+        row.batch = locator_.containing(position);
+
+        // A fetch takes this entry for all offsets below that of the next one.
+        const bool isLast = row.slot + 1 >= entries();
+        const Offset next = isLast ? segment_.end : offsetAt(row.slot + 1);
+        const TextArg served = offsetsOf(row.offset, next > row.offset ? next + -1 : row.offset);
+        describePosition(row, position, served);
+
         const std::optional<BatchHeader> right = wrong ? batchWith(row.offset) : std::nullopt;
         if (right && right->pos.value != position) {
             row.right = right;
             row.should = sentence(CORE_TEXT("core", "should be position %1"), {arg::byte(right->pos.value)});
         }
-        if (row.effect.empty() && row.right && row.right->pos.value < position && row.batch->baseOffset > row.offset) {
+        if (!row.effect.empty()) {
+            return;
+        }
+
+        // The entry points to the start of a batch. A broker scans only forward, so a batch too late skips records.
+        if (row.right && row.right->pos.value < position && row.batch->baseOffset > row.offset) {
             row.effect =
                 sentence(CORE_TEXT("core", "A fetch of offsets %1 can skip to offset %2 without an error."),
                          {offsetsOf(row.offset, row.batch->baseOffset + -1), arg::offset(row.batch->baseOffset.value)});
-        } else if (row.effect.empty() && !wrong) {
+        } else if (!wrong) {
             row.effect =
                 gap > 0 ? sentence(CORE_TEXT("core", "A fetch of offsets %1 starts at position %2 and scans up to %3."),
                                    {served, arg::byte(position), arg::size(gap)})
@@ -138,35 +179,42 @@ private:
         }
     }
 
-    void readTime(IndexRow& row, bool wrong) const
+    void readTimeEntry(IndexRow& row, bool wrong) const
     {
         const std::int64_t time = at<TimeEntry>(row.slot).timestamp.value;
         row.values = {arg::time(time), arg::offset(row.offset.value)};
         row.batch = batchWith(row.offset);
+
         const std::int64_t logged = row.batch ? row.batch->maxTimestamp.value : time;
-        row.has = !row.batch ? sentence(CORE_TEXT("core", "no batch with this offset"))
-                  : logged == time
-                      ? sentence(CORE_TEXT("core", "batch %1, with this timestamp"), {offsetsOf(*row.batch)})
-                      : sentence(CORE_TEXT("core", "batch %1"), {offsetsOf(*row.batch)});
+        if (!row.batch) {
+            row.has = sentence(CORE_TEXT("core", "no batch with this offset"));
+        } else if (logged == time) {
+            row.has = sentence(CORE_TEXT("core", "batch %1, with this timestamp"), {offsetsOf(*row.batch)});
+        } else {
+            row.has = sentence(CORE_TEXT("core", "batch %1"), {offsetsOf(*row.batch)});
+        }
         if (logged != time) {
             row.should = sentence(CORE_TEXT("core", "should be %1"), {arg::time(logged)});
         }
+
         if (!wrong) {
-            row.effect = sentence(CORE_TEXT("core", "A lookup from %1 on starts at offset %2."),
+            row.effect = sentence(CORE_TEXT("core", "A lookup by timestamp for %1 or later starts at offset %2."),
                                   {arg::time(time), arg::offset(row.offset.value)});
         } else if (time >= 0 && time < logged) {
-            row.effect =
-                sentence(CORE_TEXT("core", "A lookup of the %1 after %2 starts at offset %3 and can skip records."),
-                         {arg::duration(logged - time), arg::time(time), arg::offset(row.offset.value)});
+            // The entry's timestamp is too low, so a lookup for a time between the two can start past its record.
+            row.effect = sentence(CORE_TEXT("core", "A lookup for a timestamp that is up to %1 later than %2 starts at "
+                                                    "offset %3 and can skip records."),
+                                  {arg::duration(logged - time), arg::time(time), arg::offset(row.offset.value)});
         }
     }
 
-    void readTxn(IndexRow& row, const Finding* wrong) const
+    void readTxnEntry(IndexRow& row, const Finding* wrong) const
     {
         const auto entry = at<TxnEntry>(row.slot);
         row.values = {arg::number(entry.producerId), arg::offset(entry.firstOffset.value),
                       arg::offset(row.offset.value), arg::offset(entry.lastStableOffset.value)};
         row.batch = batchWith(row.offset);
+
         if (!row.batch) {
             row.has = sentence(CORE_TEXT("core", "no batch with this offset"));
         } else if (const std::optional<std::int16_t> type =
@@ -176,14 +224,16 @@ private:
         } else {
             row.has = sentence(CORE_TEXT("core", "batch %1, without a marker"), {offsetsOf(*row.batch)});
         }
+
         if (wrong == nullptr) {
             row.effect =
                 sentence(CORE_TEXT("core", "read_committed consumers skip the records of producer %1 at offsets %2."),
                          {arg::number(entry.producerId), offsetsOf(entry.firstOffset, entry.lastOffset)});
-        } else if (const auto first = factOf(*wrong, "expectedFirstOffset"); first && isFirst(*wrong, row.slot)) {
+        } else if (const auto first = factOf(*wrong, "expectedFirstOffset");
+                   first && isFirstEntryOf(*wrong, row.slot)) {
             row.should = sentence(CORE_TEXT("core", "should start at %1"), {*first});
         } else if (const auto stable = factOf(*wrong, "expectedLastStableOffset");
-                   stable && isFirst(*wrong, row.slot)) {
+                   stable && isFirstEntryOf(*wrong, row.slot)) {
             row.should = sentence(CORE_TEXT("core", "last stable offset should be %1"), {*stable});
         }
     }
@@ -248,6 +298,40 @@ private:
     const BatchLocator& locator_;
 };
 
+/// Lists the batches of a scene whose rows are read, the more important first.
+void addSceneBatches(IndexScene& scene, const IndexFocus& focus, const BatchLocator& locator)
+{
+    const std::size_t middle = scene.slot.value_or(0);
+    SceneBatches batches(scene.batches, locator);
+    const auto addTargets = [&](std::size_t distance) {
+        for (const IndexRow& row : scene.rows) {
+            if (row.slot + distance == middle || row.slot == middle + distance) {
+                batches.add(row.batch);
+                batches.add(row.right);
+            }
+        }
+    };
+
+    // First where the fetch starts, and where it should arrive.
+    if (!scene.slot) {
+        batches.add(locator.containing(0));
+    }
+    addTargets(0);
+    for (const BatchHeader& batch : focus.batches) {
+        batches.add(batch);
+    }
+    batches.add(focus.offset ? locator.reaching(*focus.offset) : std::nullopt);
+
+    // Then the batches of ever more distant entries, each time with a few of the batches in between.
+    for (std::size_t distance = 1; distance <= kSceneNeighbours; ++distance) {
+        addTargets(distance);
+        batches.grow(distance == 1 ? 4 : 6, batches.last());
+    }
+
+    // Last, more batches that follow any of these.
+    batches.grow(12, FilePos{INT64_MAX});
+}
+
 } // namespace
 
 std::vector<const char*> indexColumns(IndexFile file)
@@ -290,47 +374,29 @@ const IndexRow* IndexScene::focused() const
 Result<IndexScene> readIndexScene(const PartitionDir& partition, const SegmentIndexHealth& health,
                                   const IndexFocus& focus, const RunContext& context)
 {
-    constexpr std::size_t kNeighbours = 4; // on each side
     const Result<EntryReader> opened = openEntries(partition, health, focus.file, context);
     if (!opened) {
         return opened.error();
     }
     const EntryReader& reader = opened.value();
+
     IndexScene scene{focus.file, focus.slot < reader.slots() ? focus.slot : std::nullopt};
     scene.logBytes = reader.locator().log().size();
+    // For an offset, the scene is about the entry that the broker's own binary search would take.
     if (!focus.slot && focus.offset) {
         scene.slot = brokerLowerBound(reader.entries(), entryBytesOf(focus.file), focus.offset->value,
                                       [&](std::size_t slot) { return reader.offsetAt(slot).value; });
     }
+
     const std::size_t middle = scene.slot.value_or(0);
-    const std::size_t first = middle - std::min(middle, kNeighbours);
-    for (std::size_t slot = first; slot <= middle + kNeighbours; ++slot) {
+    const std::size_t first = middle - std::min(middle, kSceneNeighbours);
+    for (std::size_t slot = first; slot <= middle + kSceneNeighbours; ++slot) {
         if (slot < reader.entries() || slot == scene.slot) { // a broker can take trailing zeros for an entry
             scene.rows.push_back(reader.row(slot));
         }
     }
-    SceneBatches batches(scene.batches, reader.locator());
-    const auto addTargets = [&](std::size_t distance) {
-        for (const IndexRow& row : scene.rows) {
-            if (row.slot + distance == middle || row.slot == middle + distance) {
-                batches.add(row.batch);
-                batches.add(row.right);
-            }
-        }
-    };
-    if (!scene.slot) {
-        batches.add(reader.locator().containing(0));
-    }
-    addTargets(0);
-    for (const BatchHeader& batch : focus.batches) {
-        batches.add(batch);
-    }
-    batches.add(focus.offset ? reader.locator().reaching(*focus.offset) : std::nullopt);
-    for (std::size_t distance = 1; distance <= kNeighbours; ++distance) {
-        addTargets(distance);
-        batches.grow(distance == 1 ? 4 : 6, batches.last());
-    }
-    batches.grow(12, FilePos{INT64_MAX});
+
+    addSceneBatches(scene, focus, reader.locator());
     if (context.stopRequested()) {
         return Error{Errc::Cancelled, "reading the index was cancelled"};
     }

@@ -1,5 +1,5 @@
 #pragma once
-// Index entries beside what the log has where they point. Whether one is wrong is the check's word (index_health.h).
+// Index entries beside what the log has where they point. Only the check decides whether one is wrong (index_health.h).
 
 #include "core/base/run_context.h"
 #include "core/report/indexes/index_health.h"
@@ -11,14 +11,14 @@ struct IndexRow {
     std::vector<TextArg> values = {}; // by indexColumns()
     Offset offset = {};
     std::optional<std::int64_t> position = {}; // of an offset index
-    std::optional<BatchHeader> batch = {};     // to which it leads
-    std::optional<BatchHeader> right = {};     // to which a wrong entry should lead, if that is another
-    Text has = {};                             // "byte 815 of batch 24597 to 24627"
-    Text should = {};                          // "should be position 473451"
-    Text effect = {};                          // a sentence: what it does to a fetch
+    std::optional<BatchHeader> batch = {};     // the batch to which the entry points
+    std::optional<BatchHeader> right = {};     // the batch to which a wrong entry should point, if that is another
+    Text has = {};                             // what the log has there: "byte 815 of batch 24597 to 24627"
+    Text should = {};                          // the correction: "should be position 473451"
+    Text effect = {};                          // a sentence: what the entry does to a fetch
 };
 
-/// CORE_TEXT.
+/// The headings of IndexRow::values, not yet translated.
 std::vector<const char*> indexColumns(IndexFile file);
 
 /// `health` is of a segment of the partition. Fewer rows at the end of the file. Error: Io, Cancelled.

@@ -1,3 +1,7 @@
+// indexHealth() makes a row for each segment, adds each finding about an index file to that file as an IndexFault,
+// sorts the faults of each file, and words a headline for the worst. The kind of a fault is told from the facts that
+// its finding has, such as "entry" or "stretchBytes", and not from the finding's id.
+
 #include "core/report/indexes/index_health.h"
 
 #include <algorithm>
@@ -11,11 +15,13 @@ namespace core {
 
 namespace {
 
+/// The lower, the worse.
 auto rankOf(const IndexFault& fault)
 {
     return std::pair(fault.finding.harmless, fault.finding.severity);
 }
 
+/// A fact of the finding, or else the argument of that name in its sentence.
 std::optional<std::int64_t> numberOf(const Finding& finding, std::string_view key)
 {
     const std::optional<TextArg> kept = factOf(finding, key);
@@ -23,11 +29,14 @@ std::optional<std::int64_t> numberOf(const Finding& finding, std::string_view ke
     return fact ? std::optional(fact->number) : std::nullopt;
 }
 
-void addFault(IndexFileHealth& file, const Finding& finding, std::size_t entryBytes)
+IndexFault faultFromFinding(const Finding& finding, std::size_t entryBytes)
 {
     IndexFault fault{finding};
-    std::uint64_t listed = 0;
-    if (numberOf(finding, "entry") || numberOf(finding, "indexedOffset")) { // the latter's entry starts too late
+    // A finding with an "indexedOffset" is about an entry of the transaction index that starts too late.
+    const bool namesEntries = (numberOf(finding, "entry") && !fault.isCutOff()) || numberOf(finding, "indexedOffset");
+    // "stretchBytes" is the length of a part of the log without an entry. A finding has its first entries as places,
+    // and those beyond its limit of places as runs of slots in `moreEntries`.
+    if (namesEntries) {
         fault.kind = numberOf(finding, "stretchBytes") ? IndexFault::Kind::Gap : IndexFault::Kind::Entries;
         fault.runs = finding.moreEntries;
         for (const FindingPlace& place : finding.places) {
@@ -35,28 +44,54 @@ void addFault(IndexFileHealth& file, const Finding& finding, std::size_t entryBy
         }
         std::erase_if(fault.runs, [](const EntryRun& run) { return run.count == 0; });
         std::ranges::sort(fault.runs, {}, &EntryRun::first);
-        for (const EntryRun& run : fault.runs) {
-            listed += run.count;
-        }
     }
+    return fault;
+}
+
+/// Updates `wrong` and `listedUpTo` for a fault that is not in `file.faults` yet.
+void countWrongEntries(IndexFileHealth& file, const IndexFault& fault, std::size_t entryBytes)
+{
+    const Finding& finding = fault.finding;
+
+    // An entry that is out of order can also miss its batch, and then has two findings.
+    const auto counted = static_cast<std::uint64_t>(std::ranges::count_if(finding.places, [&](const auto& place) {
+        const std::size_t slot = place.filePos / entryBytes;
+        return file.anyWrong(slot, slot + 1);
+    }));
+    const std::uint64_t added = finding.count - std::min<std::uint64_t>(counted, finding.count);
+    file.wrong = std::min<std::uint64_t>(file.wrong + added, std::max<std::size_t>(file.entries, 1));
+
+    // A finding about very many entries names only the first ones.
+    std::uint64_t listed = 0;
+    for (const EntryRun& run : fault.runs) {
+        listed += run.count;
+    }
+    if (listed > 0 && listed < finding.count) {
+        file.listedUpTo = std::min<std::size_t>(file.listedUpTo, fault.runs.back().first + fault.runs.back().count);
+    }
+}
+
+void addFault(IndexFileHealth& file, const Finding& finding, std::size_t entryBytes)
+{
+    IndexFault fault = faultFromFinding(finding, entryBytes);
     if (fault.isWrong()) {
-        file.wrong = std::min<std::uint64_t>(file.wrong + finding.count, std::max<std::size_t>(file.entries, 1));
-        if (listed > 0 && listed < finding.count) {
-            file.listedUpTo = std::min<std::size_t>(file.listedUpTo, fault.runs.back().first + fault.runs.back().count);
-        }
+        countWrongEntries(file, fault, entryBytes);
     }
     file.faults.push_back(std::move(fault));
 }
 
 void wordGap(IndexFileHealth& file, const Finding& finding, std::uint64_t logBytes)
 {
-    const std::int64_t stretch = numberOf(finding, "stretchBytes").value_or(0);
+    const std::int64_t gapBytes = numberOf(finding, "stretchBytes").value_or(0);
     const std::int64_t position = numberOf(finding, "entryPosition").value_or(0);
-    if (position <= 0 || static_cast<std::uint64_t>(position + stretch) != logBytes) {
+    const bool isAfterLastEntry = position > 0 && static_cast<std::uint64_t>(position + gapBytes) == logBytes;
+    if (!isAfterLastEntry) {
         file.headline = sentence(CORE_TEXT("core", "Large gap"));
-        file.detail = sentence(CORE_TEXT("core", "%1 without an entry"), {arg::size(stretch)});
+        file.detail = sentence(CORE_TEXT("core", "%1 without an entry"), {arg::size(gapBytes)});
         return;
     }
+
+    // The entries stop before the log does. At their density, the whole log would have `due` of them.
     const auto entries = static_cast<std::int64_t>(file.entries);
     const double due = static_cast<double>(entries) * static_cast<double>(logBytes) / static_cast<double>(position);
     file.headline = sentence(CORE_TEXT("core", "Cut off"));
@@ -64,6 +99,7 @@ void wordGap(IndexFileHealth& file, const Finding& finding, std::uint64_t logByt
                            {arg::count(entries), arg::count(static_cast<std::int64_t>(std::min(due, 1e18)))});
 }
 
+/// Sets the headline and the detail of a file that has a fault.
 void wordWorst(IndexFileHealth& file, std::uint64_t logBytes)
 {
     const IndexFault& fault = file.faults.front();
@@ -71,11 +107,16 @@ void wordWorst(IndexFileHealth& file, std::uint64_t logBytes)
     const auto count = static_cast<std::int64_t>(fault.isWrong() ? file.wrong : finding.count);
     const auto stored = numberOf(finding, "entryTimestamp");
     const auto logged = numberOf(finding, "logTimestamp");
+
     file.detail = indexBrief(finding);
     if (fault.kind == IndexFault::Kind::Gap) {
         wordGap(file, finding, logBytes);
     } else if (finding.harmless) {
         file.headline = sentence(CORE_TEXT("core", "Normal"));
+    } else if (fault.isCutOff()) {
+        file.headline = sentence(CORE_TEXT("core", "Cut off"));
+        file.detail = sentence(CORE_TEXT("core", "entries after offset %1 are missing"),
+                               {arg::offset(numberOf(finding, "entryOffset").value_or(0))});
     } else if (fault.kind == IndexFault::Kind::File) {
         file.headline = std::exchange(file.detail, {});
     } else if (!fault.isProblem()) {
@@ -83,12 +124,26 @@ void wordWorst(IndexFileHealth& file, std::uint64_t logBytes)
     } else if (count > 1 && file.wrong == file.entries) {
         file.headline = sentence(CORE_TEXT("core", "All %1 entries wrong"), {arg::count(count)});
     } else if (count == 1 && stored >= 0 && logged >= 0) {
+        // Only a finding about the time index has both timestamps. An absent one compares as less than 0.
         file.headline = sentence(CORE_TEXT("core", "1 wrong time"));
         file.detail = sentence(stored < logged ? CORE_TEXT("core", "%1 too early") : CORE_TEXT("core", "%1 too late"),
                                {arg::duration(std::abs(*stored - *logged))});
     } else {
         file.headline = {{CORE_TEXT_N("core", "%n wrong entries"), "%n wrong entry"}, {}, count};
     }
+}
+
+std::vector<IndexHole> holesOf(std::span<const Finding> findings)
+{
+    std::vector<IndexHole> holes;
+    for (const Finding& finding : findings) {
+        const std::optional<std::int64_t> first = numberOf(finding, "firstMissing");
+        const std::optional<std::int64_t> last = numberOf(finding, "lastMissing");
+        if (first && last && *first <= *last && *last < INT64_MAX) {
+            holes.push_back({.from = {*first}, .to = {*last + 1}, .isLoss = isProblem(finding)});
+        }
+    }
+    return holes;
 }
 
 SegmentIndexHealth uncheckedRow(const Segment& segment, const SegmentGlance& glance, std::optional<Offset> logEnd)
@@ -99,6 +154,12 @@ SegmentIndexHealth uncheckedRow(const Segment& segment, const SegmentGlance& gla
                   {segment.timeIndex.has_value(), glance.timeEntries},
                   {segment.txnIndex.has_value(), glance.txnEntries}}};
     return row;
+}
+
+/// The row of index files whose .log file is not there.
+SegmentIndexHealth rowWithoutLog(Offset base)
+{
+    return {.base = base, .end = base, .logBytes = 0, .hasLog = false};
 }
 
 } // namespace
@@ -123,6 +184,12 @@ std::optional<IndexFile> indexFileOf(std::string_view name)
 bool IndexFault::isProblem() const
 {
     return core::isProblem(finding);
+}
+
+bool IndexFault::isCutOff() const
+{
+    // A place without a length marks where something is absent.
+    return numberOf(finding, "entryOffset") && finding.places.size() == 1 && finding.places.front().length == 0;
 }
 
 std::optional<std::size_t> IndexFault::firstFrom(std::size_t slot) const
@@ -168,6 +235,7 @@ IndexFile SegmentIndexHealth::worstFile() const
 {
     return std::ranges::min(kIndexFiles, {}, [this](IndexFile file) {
         const IndexFault* const fault = of(file).worst();
+        // A file without a fault comes after all others.
         return std::pair(fault == nullptr, fault == nullptr ? std::pair(true, Severity::Info) : rankOf(*fault));
     });
 }
@@ -186,19 +254,22 @@ IndexHealth indexHealth(const PartitionDir& partition, std::span<const SegmentGl
         rows.emplace_hint(rows.end(), partition.segments[i].base,
                           uncheckedRow(partition.segments[i], glances[i], logEnd));
     }
+
     for (const Finding& finding : findings) {
         if (!finding.segment) {
             continue;
         }
         const Offset base = *finding.segment;
         if (const std::optional<IndexFile> file = indexFileOf(finding.file)) {
-            SegmentIndexHealth& row = rows.try_emplace(base, SegmentIndexHealth{base, base, 0, false}).first->second;
+            SegmentIndexHealth& row = rows.try_emplace(base, rowWithoutLog(base)).first->second;
             addFault(row.files.at(static_cast<std::size_t>(*file)), finding, entryBytesOf(*file));
         } else if (rows.contains(base) && isProblem(finding) && finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
             rows[base].logFault = std::min(rows[base].logFault.value_or(Severity::Info), finding.severity);
         }
     }
+
     IndexHealth health;
+    health.holes = holesOf(findings);
     health.segments.reserve(rows.size());
     for (auto& [base, row] : rows) {
         for (IndexFileHealth& file : row.files) {
@@ -221,15 +292,19 @@ void listIndexesWithoutLog(IndexHealth& health, const PartitionDir& partition)
         if (!kind || !name.base) {
             continue;
         }
+
         auto row = std::ranges::lower_bound(health.segments, *name.base, {}, &SegmentIndexHealth::base);
         if (row == health.segments.end() || row->base != *name.base) {
-            row = health.segments.insert(row, {*name.base, *name.base, 0, false});
+            row = health.segments.insert(row, rowWithoutLog(*name.base));
         }
+
         IndexFileHealth& file = row->files.at(static_cast<std::size_t>(*kind));
+        // indexHealth() has already counted the files that have a fault.
         health.files += std::size_t{file.faults.empty()};
         file.exists = true;
         file.entries = entry.size / entryBytesOf(*kind);
-        for (const IndexFault& fault : file.faults) { // it ends in zeros
+        // The finding about a file that ends in zeros tells how many entries come before them.
+        for (const IndexFault& fault : file.faults) {
             file.entries = static_cast<std::size_t>(
                 numberOf(fault.finding, "entries").value_or(static_cast<std::int64_t>(file.entries)));
         }
@@ -238,19 +313,23 @@ void listIndexesWithoutLog(IndexHealth& health, const PartitionDir& partition)
 
 void nameCopiedIndexes(IndexHealth& health, const PartitionDir& partition)
 {
-    std::size_t comparisons = 64;
+    std::size_t comparisonsLeft = 64; // each one reads two files
     for (SegmentIndexHealth& row : health.segments) {
+        // `files` is in the order of IndexFile, so the first is the offset index.
         IndexFileHealth& file = row.files.front();
         const Segment* const segment = partition.segment(row.base);
-        if (file.wrong < 2 || file.wrong < file.entries / 2 || segment == nullptr || !segment->index) {
+        const bool isMostlyWrong = file.wrong >= 2 && file.wrong >= file.entries / 2;
+        if (!isMostlyWrong || segment == nullptr || !segment->index) {
             continue;
         }
+
+        // The original is a healthy index of the same size.
         for (const Segment& other : partition.segments) {
-            if (comparisons == 0 || !other.index || other.index->size != segment->index->size ||
+            if (comparisonsLeft == 0 || !other.index || other.index->size != segment->index->size ||
                 health.segments[health.rowOf(other.base)].files.front().hasProblem()) {
                 continue;
             }
-            --comparisons;
+            --comparisonsLeft;
             const Result<FileContent> own = openFile(partition, segment->index->name);
             const Result<FileContent> theirs = openFile(partition, other.index->name);
             if (own && theirs && std::ranges::equal(own.value().bytes(), theirs.value().bytes())) {

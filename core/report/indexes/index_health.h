@@ -20,9 +20,9 @@ std::optional<IndexFile> indexFileOf(std::string_view name);
 
 struct IndexFault {
     enum class Kind : std::uint8_t {
-        File,    // it names no entry
-        Entries, // `runs` are at fault
-        Gap      // `runs` border on too long a stretch without entries
+        File,    // the finding is about the whole file, and names no entry
+        Entries, // the entries in `runs` are at fault
+        Gap      // the entries in `runs` border on a part of the log that is too long to have no entry
     };
     Finding finding;
     Kind kind = Kind::File;
@@ -31,6 +31,8 @@ struct IndexFault {
     bool isProblem() const;
     /// Its entries give wrong results.
     bool isWrong() const { return kind == Kind::Entries && isProblem(); }
+    /// The entries that the file has are right, and those after them are missing.
+    bool isCutOff() const;
     /// The first of its entries at or after the slot.
     std::optional<std::size_t> firstFrom(std::size_t slot) const;
 };
@@ -39,15 +41,16 @@ struct IndexFileHealth {
     bool exists = false;
     std::size_t entries = 0;             // before trailing zeros
     std::vector<IndexFault> faults = {}; // worst first, normal states last
-    std::uint64_t wrong = 0;             // entries
+    std::uint64_t wrong = 0;             // the number of wrong entries
     std::size_t listedUpTo = SIZE_MAX;   // from this slot on, a finding counts wrong entries but does not name them
-    Text headline = {};                  // of the worst: "1 wrong entry"
+    Text headline = {};                  // of the worst fault: "1 wrong entry"
     Text detail = {};                    // "points inside a batch"
 
     const IndexFault* worst() const { return faults.empty() ? nullptr : &faults.front(); }
     bool hasProblem() const { return !faults.empty() && faults.front().isProblem(); }
-    /// The worst that names the entry; null if none does.
+    /// The worst fault that names the entry; null if none does.
     const IndexFault* faultOf(std::size_t slot) const;
+    /// Whether an entry in the slots [from, to) is wrong.
     bool anyWrong(std::size_t from, std::size_t to) const;
     /// The nearest entry with a problem after the slot (1) or before it (-1). Without a slot, the first or last.
     std::optional<std::size_t> nextProblem(std::optional<std::size_t> slot, int direction) const;
@@ -62,20 +65,29 @@ struct SegmentIndexHealth {
     std::array<IndexFileHealth, kIndexFiles.size()> files = {};
 
     const IndexFileHealth& of(IndexFile file) const { return files.at(static_cast<std::size_t>(file)); }
-    /// The offset index if all are alike.
+    /// The file with the worst fault, or the offset index if all are alike.
     IndexFile worstFile() const;
+};
+
+/// Offsets for which the log has no bytes.
+struct IndexHole {
+    Offset from = {};
+    Offset to = {}; // exclusive
+    Text label = {};
+    bool isLoss = true;
 };
 
 struct IndexHealth {
     std::vector<SegmentIndexHealth> segments; // by base
     std::size_t files = 0;                    // missing ones included
     std::size_t faulty = 0;                   // files with a problem
+    std::vector<IndexHole> holes = {};
 
     /// The segment with the greatest base at or below the offset, or else the first. There must be one.
     std::size_t rowOf(Offset offset) const;
 };
 
-/// Reads nothing. `glances`: one a segment.
+/// Reads no file. `glances` has one element for each segment.
 IndexHealth indexHealth(const PartitionDir& partition, std::span<const SegmentGlance> glances,
                         std::optional<Offset> logEnd, std::span<const Finding> findings);
 

@@ -44,9 +44,16 @@ struct IndexPicture {
         bool exact = false; // it stands at one entry
         double room = 0;    // the width of what it stands for, around `x`
     };
+    struct Hole { // no bar reaches into it
+        double left = 0;
+        double right = 0;
+        Text label = {};
+        bool isLoss = true;
+    };
     std::vector<Bar> bars;
     std::vector<Bar> times; // without bytes
     std::vector<Box> boxes;
+    std::vector<Hole> holes;
     std::vector<Pin> pins;       // worst first
     std::vector<double> borders; // between segments that are wide enough
     std::int64_t floor = 1;      // of the logarithmic scale; powers of four

@@ -26,8 +26,8 @@ struct IndexProfile {
     std::vector<IndexSpan> times = {}; // entries of the time index, or an even sample of them
 };
 
-/// Of the offsets [from, to) of a segment that ends at `end`, in at most about twice `buckets` spans. Reads only the
-/// index files; one that cannot be read has no spans. Error: Cancelled.
+/// Of the offsets [from, to) of a segment that ends at `end`, in at most about twice `buckets` spans. Reads the log
+/// only where entries are out of order. An index that cannot be read has no spans. Error: Cancelled.
 Result<IndexProfile> indexProfile(const PartitionDir& partition, const Segment& segment, Offset end, Offset from,
                                   Offset to, std::size_t buckets, const RunContext& context);
 

@@ -1,3 +1,6 @@
+// The metrics of `monitor` in the Prometheus text format: one gauge for each figure, with a line for each log dir or
+// partition that has the figure.
+
 #include <cstdint>
 #include <fmt/format.h>
 #include <functional>
@@ -14,6 +17,7 @@ namespace {
 
 using MetricValue = std::optional<std::int64_t>;
 
+/// name="value", with a backslash before each backslash and quote in the value.
 std::string metricLabel(std::string_view name, const std::string& raw)
 {
     std::string out = std::string(name) + "=\"";
@@ -23,13 +27,15 @@ std::string metricLabel(std::string_view name, const std::string& raw)
     return out + '"';
 }
 
+/// Writes gauges about a list of items to `out`.
 template <class Item>
 struct Gauges {
     std::string& out;
     const char* prefix;
     const std::vector<Item>& items;
-    std::vector<std::string> labels = {};
+    std::vector<std::string> labels = {}; // one for each item
 
+    /// Items without a value are left out. A gauge for which no item has one gets no heading either.
     void add(const char* name, const char* help, const std::function<MetricValue(const Item&)>& valueOfItem) const
     {
         std::string heading = fmt::format("# HELP {0}{1} {2}\n# TYPE {0}{1} gauge\n", prefix, name, help);
@@ -49,6 +55,7 @@ std::string storageMetrics(const Storage& storage)
     std::string out = fmt::format("# HELP seglens_read_errors Directories and files that could not be read.\n"
                                   "# TYPE seglens_read_errors gauge\nseglens_read_errors {}\n",
                                   storage.errors.size());
+
     Gauges<StorageDir> dirs{out, "seglens_log_dir_", storage.logDirs};
     for (const StorageDir& dir : storage.logDirs) {
         dirs.labels.push_back(metricLabel("log_dir", dir.path));

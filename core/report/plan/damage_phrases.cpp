@@ -1,7 +1,16 @@
+// A DamagedRecords is a range of offsets of one partition with a state, such as corrupt or missing. The records
+// themselves cannot be counted, so the phrases count offsets, and say "up to" or "at most" unless each offset was a
+// record (`onlyRecords`). Their times are those of the intact records around the range.
+//
+// A Text is a sentence that is translated later. Its form with %n is {{plural, singular}, arguments, n}.
+
 #include "core/report/plan/damage_phrases.h"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
+
+#include "core/health/replicas/replica_phrases.h"
 
 namespace core {
 
@@ -33,6 +42,17 @@ std::optional<DateAndMinute> dateAndMinuteOf(std::optional<TimestampMs> time, Ro
                          .minute = arg::name(text.substr(space + 1, std::strlen("12:13")))};
 }
 
+/// The words for the records that are in one state.
+struct RecordsInState {
+    OffsetState state;
+    Sentence words;
+};
+constexpr auto kRecordsInState = std::to_array<RecordsInState>({
+    {OffsetState::Readable, {CORE_TEXT_N("core", "%n intact records"), "%n intact record"}},
+    {OffsetState::Corrupt, {CORE_TEXT_N("core", "%n corrupt records"), "%n corrupt record"}},
+    {OffsetState::Missing, {CORE_TEXT_N("core", "%n missing records"), "%n missing record"}},
+});
+
 } // namespace
 
 RecordCount countOf(std::span<const DamagedRecords> ranges)
@@ -41,7 +61,7 @@ RecordCount countOf(std::span<const DamagedRecords> ranges)
     for (const DamagedRecords& range : ranges) {
         // Offsets come from untrusted files, so their sum could overflow.
         const std::int64_t room = INT64_MAX - count.offsets;
-        count.offsets += std::min(range.offsets.size(), room);
+        count.offsets += std::min(range.size(), room);
         count.onlyRecords = count.onlyRecords && range.onlyRecords;
     }
     return count;
@@ -55,9 +75,55 @@ Text recordsPhrase(RecordCount count)
     return Text{{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, count.offsets};
 }
 
+Text atMostUnlessExact(Text phrase, RecordCount count)
+{
+    if (count.onlyRecords) {
+        return phrase;
+    }
+    return sentence(CORE_TEXT("core", "at most %1"), {arg::text(std::move(phrase))});
+}
+
+Text recordsByStatePhrase(std::span<const DamagedRecords> ranges)
+{
+    std::vector<Text> phrases;
+    std::vector<DamagedRecords> unnamed(ranges.begin(), ranges.end());
+    for (const RecordsInState& kind : kRecordsInState) {
+        const auto isOfKind = [&kind](const DamagedRecords& range) { return range.state == kind.state; };
+        std::vector<DamagedRecords> ofKind;
+        std::ranges::copy_if(unnamed, std::back_inserter(ofKind), isOfKind);
+        std::erase_if(unnamed, isOfKind);
+
+        if (!ofKind.empty()) {
+            const RecordCount count = countOf(ofKind);
+            phrases.push_back(atMostUnlessExact({kind.words, {}, count.offsets}, count));
+        }
+    }
+    // Ranges in a state that has no words of its own are counted as plain "records".
+    if (!unnamed.empty()) {
+        phrases.push_back(recordsPhrase(countOf(unnamed)));
+    }
+    return listPhrase(phrases);
+}
+
+Text acceptedLossSentence(std::span<const DamagedRecords> lost)
+{
+    // A repair can discard only what was in the log. For records that were missing already, it only accepts the loss.
+    const std::vector<DamagedRecords> discarded = exceptMissing(lost);
+    const std::vector<DamagedRecords> missing = onlyMissing(lost);
+    if (missing.empty()) {
+        return sentence(CORE_TEXT("core", "The repair discarded %1."), {arg::text(recordsByStatePhrase(discarded))});
+    }
+    if (discarded.empty()) {
+        return sentence(CORE_TEXT("core", "The repair accepted the loss of %1."),
+                        {arg::text(recordsByStatePhrase(missing))});
+    }
+    return sentence(CORE_TEXT("core", "The repair discarded %1, and accepted the loss of %2."),
+                    {arg::text(recordsByStatePhrase(discarded)), arg::text(recordsByStatePhrase(missing))});
+}
+
 Text statePhrase(const DamagedRecords& range)
 {
-    const TextArg count = arg::count(range.offsets.size());
+    const TextArg count = arg::count(range.size());
     switch (range.state) {
     case OffsetState::Corrupt:
         return sentence(CORE_TEXT("core", "%1 corrupt"), {count});

@@ -18,6 +18,16 @@ RecordCount countOf(std::span<const DamagedRecords> ranges);
 /// Returns "17 records", or "up to 17 records" if the count is not exact.
 Text recordsPhrase(RecordCount count);
 
+/// Returns `phrase`, which names the records of `count`, after "at most" if that count is not exact.
+Text atMostUnlessExact(Text phrase, RecordCount count);
+
+/// Returns "101 corrupt records and 1,566 missing records". `ranges` must not be empty.
+Text recordsByStatePhrase(std::span<const DamagedRecords> ranges);
+
+/// Says what a finished repair has lost, counting the records that it discarded apart from those that were missing
+/// already. `lost` must not be empty, and has each range in its state before the repair.
+Text acceptedLossSentence(std::span<const DamagedRecords> lost);
+
 /// Returns "1,566 missing" or "17 corrupt". For a range in any other state, it returns recordsPhrase().
 /// The first two forms count offsets and do not speak of records, so they need no "up to".
 Text statePhrase(const DamagedRecords& range);

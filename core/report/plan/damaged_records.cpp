@@ -92,7 +92,12 @@ private:
             return isCertain && range.state == state && prospectOf(range) == prospect;
         });
 
-        const OffsetSet unlisted = matching - covered_;
+        OffsetSet unlisted = matching - covered_;
+        if (prospect == Prospect::NoCopy) { // a replica that was not sent may have them
+            for (const Account* const other : replicas_) {
+                unlisted = unlisted - offsetsIn(*other, OffsetState::NotSent);
+            }
+        }
         for (const OffsetSpan& span : unlisted.spans()) {
             ranges_.push_back(rangeIn(replica, partition_, span, prospect));
         }
@@ -104,6 +109,59 @@ private:
     std::vector<DamagedRecords> ranges_;
     OffsetSet covered_; // the offsets that no further range may list
 };
+
+std::map<std::string, std::vector<const Account*>> accountsByPartitionOf(std::span<const ReplicaAccount> replicas)
+{
+    std::map<std::string, std::vector<const Account*>> accounts;
+    for (const ReplicaAccount& replica : replicas) {
+        accounts[lastName(replica.name)].push_back(&replica.account);
+    }
+    return accounts;
+}
+
+/// Whether the replica can read all of these offsets.
+bool isIntactThroughout(const Account& replica, OffsetSpan offsets)
+{
+    const OffsetSet intact = offsetsWhere(replica, [](const AccountRange& range) {
+        return range.state == OffsetState::Readable && !range.isUnexplained();
+    });
+    return (OffsetSet({offsets}) - intact).empty();
+}
+
+/// Appends the scattered damage of one partition. It is unknown which offsets each replica lacks, so where the ranges
+/// of several replicas overlap, the first stands for all.
+void appendScatteredDamage(std::vector<DamagedRecords>& ranges, const std::string& partition,
+                           std::span<const Account* const> replicas)
+{
+    OffsetSet listed;
+    for (const Account* const replica : replicas) {
+        for (const AccountRange& range : replica->ranges) {
+            // `holes` counts the offsets without a record inside a readable range. Mostly compaction has removed them.
+            if (range.holes <= 0 || !isDamage(range.holeState)) {
+                continue;
+            }
+            const OffsetSet offsets({range.offsets});
+            if (!commonOffsets(listed, offsets).empty()) {
+                continue;
+            }
+            listed = listed | offsets;
+
+            const bool hasCopy = std::ranges::any_of(
+                replicas, [&range](const Account* other) { return isIntactThroughout(*other, range.offsets); });
+            ranges.push_back({.partition = partition,
+                              .offsets = range.offsets,
+                              .state = range.holeState,
+                              .prospect = hasCopy ? Prospect::Elsewhere : Prospect::NoCopy,
+                              .onlyRecords = hasOnlyRecords(replicas),
+                              .scattered = range.holes});
+        }
+    }
+}
+
+bool wasNotInLog(const DamagedRecords& range)
+{
+    return range.state == OffsetState::Missing || range.state == OffsetState::GivenUp;
+}
 
 /// Whether the finding is a problem of this replica, and of a kind that makes records unreadable.
 bool makesRecordsUnreadable(const Finding& finding, std::size_t logDir, const std::string& partition)
@@ -176,16 +234,34 @@ DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan
 
 std::vector<DamagedRecords> damagedRanges(std::span<const ReplicaAccount> replicas)
 {
-    std::map<std::string, std::vector<const Account*>> accountsByPartition;
-    for (const ReplicaAccount& replica : replicas) {
-        accountsByPartition[lastName(replica.name)].push_back(&replica.account);
-    }
-
     std::vector<DamagedRecords> ranges;
-    for (const auto& [partition, accounts] : accountsByPartition) {
+    for (const auto& [partition, accounts] : accountsByPartitionOf(replicas)) {
         std::ranges::move(PartitionDamage(partition, accounts).collect(), std::back_inserter(ranges));
     }
     return ranges;
+}
+
+std::vector<DamagedRecords> scatteredDamage(std::span<const ReplicaAccount> replicas)
+{
+    std::vector<DamagedRecords> ranges;
+    for (const auto& [partition, accounts] : accountsByPartitionOf(replicas)) {
+        appendScatteredDamage(ranges, partition, accounts);
+    }
+    return ranges;
+}
+
+std::vector<DamagedRecords> onlyMissing(std::span<const DamagedRecords> ranges)
+{
+    std::vector<DamagedRecords> chosen;
+    std::ranges::copy_if(ranges, std::back_inserter(chosen), wasNotInLog);
+    return chosen;
+}
+
+std::vector<DamagedRecords> exceptMissing(std::span<const DamagedRecords> ranges)
+{
+    std::vector<DamagedRecords> chosen;
+    std::ranges::remove_copy_if(ranges, std::back_inserter(chosen), wasNotInLog);
+    return chosen;
 }
 
 std::vector<DamagedRecords> withProspect(std::span<const DamagedRecords> ranges, Prospect prospect)

@@ -29,6 +29,11 @@ struct DamagedRecords {
     /// The timestamps of the intact records before and after the range, where they are known.
     std::optional<TimestampMs> writtenAfter = {};
     std::optional<TimestampMs> writtenBefore = {};
+    /// If this is not 0, only so many of `offsets` are meant. They lie in places that were too many to list.
+    std::int64_t scattered = 0;
+
+    /// Returns how many offsets the range stands for.
+    std::int64_t size() const { return scattered > 0 ? scattered : offsets.size(); }
 };
 
 /// Returns the offsets that are corrupt, or missing without a doubt.
@@ -52,6 +57,15 @@ DamagedRecords rangeIn(const Account& account, std::string partition, OffsetSpan
 
 /// Returns the damaged and the given-up ranges, by partition and offset. What several replicas lack is listed once.
 std::vector<DamagedRecords> damagedRanges(std::span<const ReplicaAccount> replicas);
+
+/// Returns the damage that damagedRanges() cannot list, because the accounts only count it: that of a segment with
+/// very many corrupt places or gaps. Each result has `scattered` set.
+std::vector<DamagedRecords> scatteredDamage(std::span<const ReplicaAccount> replicas);
+
+/// Returns those of `ranges` whose records were not in the log, so that no repair discards them.
+std::vector<DamagedRecords> onlyMissing(std::span<const DamagedRecords> ranges);
+/// Returns the other ranges, whose bytes were in the log.
+std::vector<DamagedRecords> exceptMissing(std::span<const DamagedRecords> ranges);
 
 /// Returns those of `ranges` that have this prospect.
 std::vector<DamagedRecords> withProspect(std::span<const DamagedRecords> ranges, DamagedRecords::Prospect prospect);

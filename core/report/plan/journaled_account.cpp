@@ -1,3 +1,9 @@
+// An account says what became of every offset of one replica, as consecutive ranges with a state such as readable,
+// corrupt or missing. The journal is the file in which a repair records what it did, and stores states by name.
+//
+// formerLogOf() splits the ranges where the means of recovery (the remedy) changes, and notes for a damaged range the
+// finding, which is a result of `check`, that explains it. accountOf() validates the ranges and reads them back.
+
 #include "core/report/plan/journaled_account.h"
 
 #include <map>

@@ -23,6 +23,9 @@ std::set<std::string> partitionsWithListedRecords(const PlanSummary& summary)
     for (const DamagedRecords& range : summary.lost) {
         partitions.insert(range.partition);
     }
+    for (const auto& [partition, records] : summary.repeatedRecords) {
+        partitions.insert(partition);
+    }
     for (const CopiedBatches& copy : summary.copies) {
         partitions.insert(copy.partition);
     }

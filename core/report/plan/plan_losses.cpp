@@ -1,7 +1,15 @@
+// A plan lists the changes of a repair, and announces what they lose as LostRanges. LossLister::add() sorts these: lost
+// offsets become rows of `summary_.lost`, and any other loss becomes a line of `summary_.otherLosses`.
+//
+// An account says what had become of every offset of a replica before the repair, as ranges with a state such as
+// readable or corrupt. The rows are split by that state. A restore copies batches from another replica, and a salvage
+// rewrites a segment without its corrupt bytes.
+
 #include "core/report/plan/plan_losses.h"
 
 #include <algorithm>
 
+#include "core/health/replicas/replica_phrases.h"
 #include "core/io/path.h"
 #include "core/report/plan/write_times.h"
 
@@ -9,11 +17,14 @@ namespace core {
 
 namespace {
 
-void appendIfNew(std::vector<Text>& texts, const Text& text)
+/// Returns whether the text was new.
+bool appendIfNew(std::vector<Text>& texts, const Text& text)
 {
-    if (std::ranges::find(texts, text) == texts.end()) {
+    const bool isNew = std::ranges::find(texts, text) == texts.end();
+    if (isNew) {
         texts.push_back(text);
     }
+    return isNew;
 }
 
 /// What a LostRange stands for. Only the first kind leaves a gap in the offsets.
@@ -43,7 +54,7 @@ Text describeLossWithoutOffsets(const LostRange& lost)
     const auto records = static_cast<std::int64_t>(lost.records);
 
     if (kind == KindOfLoss::BytesWithoutBatch) {
-        return sentence(CORE_TEXT("core", "lost: %2 bytes from offset %1 on, which hold no complete batch"),
+        return sentence(CORE_TEXT("core", "lost: %2 bytes that start at offset %1 and hold no complete batch"),
                         {from, bytes});
     }
 
@@ -53,7 +64,7 @@ Text describeLossWithoutOffsets(const LostRange& lost)
                     {from, bytes},
                     records};
     }
-    return Text{{CORE_TEXT_N("core", "lost: %n records that only this replica has, from offset %1 on"),
+    return Text{{CORE_TEXT_N("core", "lost: %n records that only this replica has, starting at offset %1"),
                  "lost: %n record that only this replica has, at offset %1"},
                 {from},
                 records};
@@ -76,6 +87,19 @@ OffsetSpan beginningInOneState(const Account& account, OffsetSpan span)
         end = next->offsets.to;
     }
     return {span.from, std::min(end, span.to)};
+}
+
+/// An account only counts the corrupt places and gaps of a segment that has very many, as the holes of a readable
+/// range. Returns the state of these lost offsets if they are such a hole. A truncation, which loses intact records
+/// too, reaches the end of the range instead.
+std::optional<OffsetState> stateAsHole(const Account& account, OffsetSpan lost)
+{
+    const AccountRange* const range = account.at(lost.from);
+    const bool hasDamagedHoles = range != nullptr && range->holes > 0 && isDamage(range->holeState);
+    if (hasDamagedHoles && lost.to < range->offsets.to && lost.size() <= range->holes) {
+        return range->holeState;
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -128,7 +152,22 @@ void LossLister::addLossWithoutOffsets(const RepairPlan& plan, const std::string
     if (!planIsOnlyForPartition) {
         line = sentence(CORE_TEXT("core", "%1 (in %2)"), {arg::text(line), arg::path(partition)});
     }
-    appendIfNew(summary_.otherLosses, line);
+    if (!appendIfNew(summary_.otherLosses, line)) {
+        return; // another replica loses the same
+    }
+
+    const auto records = static_cast<std::int64_t>(lost.records);
+    if (kindOfLoss(lost) == KindOfLoss::OnlyOnThisReplica) {
+        summary_.replacedRecords += records;
+    } else if (kindOfLoss(lost) == KindOfLoss::RepeatingBatches) {
+        summary_.repeatedRecords[partition] += records;
+        // The last of these batches can reach beyond the earlier offsets. Later checks show that gap, and not the rest.
+        if (lost.from < lost.to) {
+            summary_.otherLosses.push_back(
+                sentence(CORE_TEXT("core", "These batches also hold %1 of %2, so the log will have a gap there."),
+                         {arg::text(offsetsPhrase(OffsetSet({{lost.from, lost.to}}))), arg::path(partition)}));
+        }
+    }
 }
 
 void LossLister::addLostOffsets(const RepairPlan& plan, std::size_t logDir, const std::string& partition,
@@ -160,6 +199,7 @@ void LossLister::addRows(const RepairPlan& plan, const std::string& partition, O
         rest.from = offsets.to;
 
         DamagedRecords row = rangeIn(account, partition, offsets, DamagedRecords::Prospect::GivenUp);
+        row.state = stateAsHole(account, offsets).value_or(row.state);
         // Finding the times reads two batches, so later rows have only the times that the account knows.
         if (summary_.lost.size() < kMostRangesWithTimes) {
             // The replica that loses the records is asked first. If it is absent, the other replicas can still tell.

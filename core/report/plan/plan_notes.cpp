@@ -1,3 +1,10 @@
+// listenTo() hooks into two events of the planner. The check before the repair goes to take(), and each restore, which
+// copies batches from other replicas into a target, goes to appendCopiedBatches().
+//
+// The assessment is the whole result of a check. A finding is one result in it, and a problem if it is more than
+// informational. An incident groups the findings of one cause. An account says what became of every offset of one
+// replica. A survey has read and compared the replicas of a partition, and names them by index.
+
 #include "core/report/plan/plan_notes.h"
 
 #include <algorithm>
@@ -33,6 +40,7 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
     }
 
     std::size_t previousSource = target;
+    // The pieces are the whole log after the restore, in offset order. Each is a run of batches from one replica.
     for (const auto& [source, batches] : log.pieces) {
         const bool continuesLastCopy = source == previousSource;
         previousSource = source;
@@ -55,6 +63,19 @@ void appendCopiedBatches(std::vector<CopiedBatches>& copies, const SurveyedParti
                               .proof = log.proofs[source]});
         }
     }
+}
+
+std::optional<LeadingProblem> leadingProblemOf(const Assessment& assessment, const std::set<std::string>& partitions)
+{
+    for (const CaseIncident& incident : assessment.incidents) {
+        // `first` is the first place in which the incident occurs, and its `fix` is an index into the findings.
+        const Finding& fix = assessment.findings[incident.first.fix];
+        const bool isRequested = partitions.empty() || partitions.contains(lastName(fix.partition()));
+        if (incident.first.kind == Incident::Kind::Problem && isRequested) {
+            return LeadingProblem{.title = incident.title, .fix = fix};
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -85,6 +106,12 @@ void PlanNotes::take(const Assessment& assessment, const std::set<std::string>& 
     std::ranges::copy_if(assessment.accounts, std::back_inserter(accounts), partitionHasFindings);
     // A partition that no broker has any more was not read, so its account is not among those of the assessment.
     std::ranges::copy_if(accountsOfVanished(assessment), std::back_inserter(accounts), partitionHasFindings);
+
+    // A partition can lose records without a finding of its own, as when a broker with an empty disk is elected.
+    std::ranges::copy_if(
+        assessment.verdict.loss.partitions, std::back_inserter(loss.partitions),
+        [&partitions](const PartitionLoss& each) { return partitions.empty() || partitions.contains(each.partition); });
+    leading = leadingProblemOf(assessment, partitions);
     checked = true;
 }
 

@@ -19,12 +19,20 @@ struct CopiedBatches {
     Text proof = {};  // what shows that the batches belong to the target's log
 };
 
+/// The problem with which `check` opens its answer.
+struct LeadingProblem {
+    Text title = {};
+    Finding fix = {}; // the finding whose fix comes first
+};
+
 /// What planning finds out on its way, and a plan does not hold. These notes are not informational findings.
 struct PlanNotes {
-    bool checked = false;                      // take() was called, so `problems` and `accounts` are known
-    std::vector<Finding> problems = {};        // before the plan
-    std::vector<ReplicaAccount> accounts = {}; // before the plan, of the partitions with findings
-    std::vector<CopiedBatches> copies = {};    // what the restores take from other replicas
+    bool checked = false;                       // take() was called, so `problems` and `accounts` are known
+    std::vector<Finding> problems = {};         // before the plan
+    std::vector<ReplicaAccount> accounts = {};  // before the plan, of the partitions with findings
+    std::vector<CopiedBatches> copies = {};     // what the restores take from other replicas
+    Loss loss = {};                             // before the plan, of the requested partitions
+    std::optional<LeadingProblem> leading = {}; // before the plan, among the requested partitions
 
     /// Keeps the problems of the check before the repair, and the accounts of the partitions that have findings.
     /// `partitions` limits the accounts to these names ("orders-0"), unless it is empty.

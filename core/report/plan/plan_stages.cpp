@@ -1,15 +1,11 @@
 // Each stage is worded by one function of StageWriter. It lists what the plan does in that stage, then what the stage
-// could still do, and from these decides whether the stage is included, possible or not needed. The damage that
-// remains after the plan is shared out by its prospect:
+// could still do (plan_remainder.h), and from these decides whether the stage is included, possible or not needed:
 //
-//   Correctable   stage 1 could correct it
-//   Elsewhere     stage 2 could copy it from a replica that is known
-//   NoCopy        stage 2 asks the user for a replica, and stage 3 could give it up
+//   correctable   stage 1 could correct it
+//   elsewhere     stage 2 could copy it from a replica that is known
+//   withoutCopy   stage 2 asks the user for a replica, and stage 3 could accept its loss
 //
-// Records whose loss is only suspected count as NoCopy, and the sentences about them say that it is not proven.
-//
-// A stage here is one of these three parts of the text, which users see as "Step 1" to "Step 3". Some members of the
-// summary and the options have similar names:
+// The window numbers the stages as steps 1 to 3. Some members of the summary and the options have similar names:
 //   - `summary_.copies` are the batches that the plan takes from other replicas, and `summary_.copied` the damaged
 //     records that become readable by that. `options_.hasCopies` says that the user named replicas with --replica.
 //   - `summary_.otherFixes` are repairs of files that bring no records back, such as a rebuilt index, and
@@ -21,44 +17,13 @@
 #include "core/report/plan/plan_stages.h"
 
 #include <algorithm>
-#include <map>
 
-#include "core/base/shell_word.h"
 #include "core/health/replicas/replica_findings.h"
 #include "core/report/plan/damage_phrases.h"
 
 namespace core {
 
 namespace {
-
-/// Returns what only seems to be missing after the plan, once for each partition. PlanSummary::remaining has only what
-/// is proven.
-std::vector<DamagedRecords> suspectedRanges(const PlanSummary& summary)
-{
-    std::vector<DamagedRecords> ranges;
-    std::map<std::string, OffsetSet> listedByPartition;
-    for (const PlanSummary::Replica& replica : summary.replicas) {
-        OffsetSet& listed = listedByPartition[replica.partition()];
-        const OffsetSet unlisted = suspectedOffsets(replica.after) - listed;
-        for (const OffsetSpan& span : unlisted.spans()) {
-            ranges.push_back(rangeIn(replica.after, replica.partition(), span));
-        }
-        listed = listed | unlisted;
-    }
-    return ranges;
-}
-
-bool coversSeveralPartitions(const PlanSummary& summary)
-{
-    const bool amongReplicas = std::ranges::any_of(summary.replicas, [&summary](const PlanSummary::Replica& replica) {
-        return replica.partition() != summary.replicas.front().partition();
-    });
-    // A summary that was made without a check has losses, but no replicas.
-    const bool amongLosses = std::ranges::any_of(summary.lost, [&summary](const DamagedRecords& range) {
-        return range.partition != summary.lost.front().partition;
-    });
-    return amongReplicas || amongLosses;
-}
 
 /// Returns "17 records", as the argument of a sentence.
 TextArg recordsIn(std::span<const DamagedRecords> ranges)
@@ -76,16 +41,100 @@ Text notInPlanPhrase()
     return sentence(CORE_TEXT("core", "Not in this plan"));
 }
 
+/// Names the records that the plan removes from the logs. Empty if there are none.
+Text discardedPhrase(const PlanSummary& summary)
+{
+    std::vector<Text> kinds;
+    if (const std::vector<DamagedRecords> onDisk = exceptMissing(summary.lost); !onDisk.empty()) {
+        kinds.push_back(recordsByStatePhrase(onDisk));
+    }
+
+    std::int64_t repeated = 0;
+    for (const auto& [partition, records] : summary.repeatedRecords) {
+        repeated += std::min(records, INT64_MAX - repeated);
+    }
+    if (repeated > 0) {
+        kinds.push_back({{CORE_TEXT_N("core", "%n records in batches that repeat earlier offsets"),
+                          "%n record in a batch that repeats an earlier offset"},
+                         {},
+                         repeated});
+    }
+    if (summary.replacedRecords > 0) {
+        kinds.push_back({{CORE_TEXT_N("core", "%n records that the other replicas do not have"),
+                          "%n record that the other replicas do not have"},
+                         {},
+                         summary.replacedRecords});
+    }
+    return kinds.empty() ? Text() : listPhrase(kinds);
+}
+
+/// Says what the plan loses. Records that are missing already are counted apart from those that it discards.
+Text lossAction(const PlanSummary& summary)
+{
+    const Text discarded = discardedPhrase(summary);
+    const RecordCount missing = countOf(onlyMissing(summary.lost));
+    const TextArg alreadyMissing = arg::text(atMostUnlessExact(
+        {{CORE_TEXT_N("core", "%n records that are already missing"), "%n record that is already missing"},
+         {},
+         missing.offsets},
+        missing));
+
+    if (!discarded.empty() && missing.offsets > 0) {
+        return sentence(CORE_TEXT("core", "Discard %1, and accept the loss of %2."),
+                        {arg::text(discarded), alreadyMissing});
+    }
+    if (!discarded.empty()) {
+        return sentence(CORE_TEXT("core", "Discard %1."), {arg::text(discarded)});
+    }
+    if (missing.offsets > 0) {
+        return sentence(CORE_TEXT("core", "Accept the loss of %1."), {alreadyMissing});
+    }
+    if (!summary.otherLosses.empty()) {
+        return sentence(CORE_TEXT("core", "Discard the bytes that hold no complete batch."));
+    }
+    return sentence(CORE_TEXT("core", "Accept that the outcome of a transaction can change."));
+}
+
+/// Returns the account from before the plan of the replica that gets these batches, or null if the summary has none.
+const Account* accountOfTarget(const PlanSummary& summary, const CopiedBatches& copy)
+{
+    const auto target = std::ranges::find_if(summary.replicas, [&copy](const PlanSummary::Replica& replica) {
+        return replica.before.logDir == copy.logDir && replica.partition() == copy.partition;
+    });
+    return target != summary.replicas.end() ? &target->before.account : nullptr;
+}
+
+/// Says what the copies do if their offsets were neither corrupt nor missing in the target, so none is "recovered".
+Text copyActionWithoutRecovery(const PlanSummary& summary)
+{
+    const auto appends = [&summary](const CopiedBatches& copy) {
+        const Account* const target = accountOfTarget(summary, copy);
+        return target != nullptr && copy.offsets.from >= target->end();
+    };
+    if (std::ranges::all_of(summary.copies, appends)) {
+        return sentence(CORE_TEXT("core", "Append the newer records of another replica, so that the replicas agree."));
+    }
+
+    // With overlapping segments, the replacement may only delete files, although all offsets count as copied.
+    const auto replaces = [&summary](const CopiedBatches& copy) {
+        const Account* const target = accountOfTarget(summary, copy);
+        return target != nullptr &&
+               !commonOffsets(offsetsIn(*target, OffsetState::Readable), OffsetSet({copy.offsets})).empty();
+    };
+    if (std::ranges::all_of(summary.copies, replaces)) {
+        return sentence(CORE_TEXT("core", "Replace these offsets with another replica's version. Only the files that "
+                                          "differ are changed."));
+    }
+    return sentence(CORE_TEXT("core", "Copy batches from another replica, so that the replicas agree."));
+}
+
 class StageWriter {
 public:
     StageWriter(const PlanSummary& summary, const StageOptions& options)
         : summary_(summary)
         , options_(options)
-        , namesPartitions_(coversSeveralPartitions(summary))
-        , suspected_(suspectedRanges(summary))
-        , withoutCopy_(withProspect(summary.remaining, Prospect::NoCopy))
+        , remainder_(summary)
     {
-        withoutCopy_.insert(withoutCopy_.end(), suspected_.begin(), suspected_.end());
     }
 
     PlanStages write() const
@@ -98,20 +147,9 @@ public:
     }
 
 private:
-    using Prospect = DamagedRecords::Prospect;
     using Use = PlanStage::Use;
 
     // Rows, for all stages.
-
-    /// Returns "offsets 5 to 9", or "offsets 5 to 9 of orders-0".
-    Text offsetsOf(const DamagedRecords& range) const
-    {
-        Text offsets = offsetsPhrase(OffsetSet({range.offsets}));
-        if (!namesPartitions_) {
-            return offsets;
-        }
-        return sentence(CORE_TEXT("core", "%1 of %2"), {arg::text(offsets), arg::path(range.partition)});
-    }
 
     /// Returns "Offsets 5 to 9: STATEMENT", after the partition's name if there are several.
     Text lineAbout(const std::string& partition, OffsetSpan offsets, const Text& statement) const
@@ -120,7 +158,7 @@ private:
             offsets.size() == 1 ? CORE_TEXT("core", "Offset %1: %3") : CORE_TEXT("core", "Offsets %1 to %2: %3");
         Text line = sentence(
             format, {arg::offset(offsets.from.value), arg::offset(offsets.to.value - 1), arg::text(statement)});
-        if (!namesPartitions_) {
+        if (!remainder_.namesPartitions()) {
             return line;
         }
         return sentence("%1 · %2", {arg::path(partition), arg::text(line)});
@@ -147,9 +185,8 @@ private:
 
     PlanStage correctStage() const
     {
-        PlanStage stage{.title = sentence(CORE_TEXT("core", "Correct from the partition's own files"))};
-        const std::vector<DamagedRecords> stillCorrectable = withProspect(summary_.remaining, Prospect::Correctable);
-        listCorrections(stage, stillCorrectable);
+        PlanStage stage{.title = sentence(CORE_TEXT("core", "Repair using the partition's own files"))};
+        listCorrections(stage);
 
         // Recovered records matter more than repaired files, so the result names files only if there are no records.
         if (!summary_.corrections.empty()) {
@@ -157,12 +194,15 @@ private:
             std::ranges::transform(summary_.corrections, std::back_inserter(corrected),
                                    &PlanSummary::Correction::range);
             stage.use = Use::Included;
+            stage.action =
+                sentence(CORE_TEXT("core", "Recover %1 from the partition's own files."), {recordsIn(corrected)});
             stage.result = recoversPhrase(corrected);
         } else if (summary_.otherFiles > 0) {
             const auto files = static_cast<std::int64_t>(summary_.otherFiles);
             stage.use = Use::Included;
+            stage.action = {{CORE_TEXT_N("core", "Repair %n files."), "Repair %n file."}, {}, files};
             stage.result = {{CORE_TEXT_N("core", "Repairs %n files"), "Repairs %n file"}, {}, files};
-        } else if (!stillCorrectable.empty()) {
+        } else if (!remainder_.correctable.empty()) {
             stage.use = Use::Possible;
             stage.result = notInPlanPhrase();
         } else {
@@ -171,22 +211,32 @@ private:
         return stage;
     }
 
-    void listCorrections(PlanStage& stage, const std::vector<DamagedRecords>& stillCorrectable) const
+    void listCorrections(PlanStage& stage) const
     {
         for (const auto& [range, how] : rowsThatFit(summary_.corrections, stage.lines.size())) {
-            const Text statement = how.empty() ? sentence(CORE_TEXT("core", "They become readable again.")) : how;
+            const char* const effect = range.offsets.size() == 1
+                                           ? CORE_TEXT("core", "This record becomes readable again.")
+                                           : CORE_TEXT("core", "These records become readable again.");
+            const Text statement = how.empty() ? sentence(effect) : how;
             stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
         }
         for (const Text& fix : rowsThatFit(summary_.otherFixes, stage.lines.size())) {
             stage.lines.push_back(fix);
         }
-        for (const DamagedRecords& range : rowsThatFit(stillCorrectable, stage.lines.size())) {
-            const Text statement = sentence(CORE_TEXT("core", "They can be corrected, but not by this plan. "
-                                                              "A flipped bit needs --restore-bits."));
-            stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
+        stage.linesOfAction = stage.lines.size();
+
+        for (const DamagedRecords& range : rowsThatFit(remainder_.correctable, stage.lines.size())) {
+            stage.lines.push_back(lineAbout(range.partition, range.offsets, correctionRemedy()));
         }
         stage.unlisted =
-            unlistedPhrase(summary_.corrections.size() + summary_.otherFixes.size() + stillCorrectable.size());
+            unlistedPhrase(summary_.corrections.size() + summary_.otherFixes.size() + remainder_.correctable.size());
+    }
+
+    Text correctionRemedy() const
+    {
+        return sentence(summary_.hasFlippedBit
+                            ? CORE_TEXT("core", "A repair with --restore-bits recovers these records without any loss.")
+                            : CORE_TEXT("core", "A repair with --lossless recovers these records."));
     }
 
     // Stage 2.
@@ -194,26 +244,29 @@ private:
     PlanStage copyStage() const
     {
         PlanStage stage{.title = sentence(CORE_TEXT("core", "Copy from another replica"))};
-        const std::vector<DamagedRecords> stillElsewhere = withProspect(summary_.remaining, Prospect::Elsewhere);
-        listCopies(stage, stillElsewhere);
+        listCopies(stage);
 
         // Even a plan that copies some records asks for a replica that has the others.
         // A stage has room for one remark and one command, so the first range is the example. The result counts all of
         // them.
-        const std::vector<DamagedRecords> wanted = rangesThatNeedAnotherReplica();
+        const std::vector<DamagedRecords> wanted = remainder_.needingAnotherReplica();
         if (!wanted.empty()) {
             askForReplica(stage, wanted.front());
         }
 
-        if (!summary_.copies.empty()) {
-            // The copied offsets need not have been corrupt or missing in the target, and then none is "recovered".
+        if (!summary_.copied.empty()) {
             stage.use = Use::Included;
-            stage.result = summary_.copied.empty() ? sentence(CORE_TEXT("core", "Makes the replicas agree"))
-                                                   : recoversPhrase(summary_.copied);
+            stage.action =
+                sentence(CORE_TEXT("core", "Recover %1 from another replica."), {recordsIn(summary_.copied)});
+            stage.result = recoversPhrase(summary_.copied);
+        } else if (!summary_.copies.empty()) {
+            stage.use = Use::Included;
+            stage.action = copyActionWithoutRecovery(summary_);
+            stage.result = sentence(CORE_TEXT("core", "Makes the replicas agree"));
         } else if (!wanted.empty()) {
             stage.use = Use::Possible;
-            stage.result = mayRecoverPhrase(countOf(wanted));
-        } else if (!stillElsewhere.empty()) {
+            stage.result = sentence(CORE_TEXT("core", "May recover %1"), {recordsIn(wanted)});
+        } else if (!remainder_.elsewhere.empty() || !summary_.stillRepeating.empty()) {
             stage.use = Use::Possible;
             stage.result = notInPlanPhrase();
         } else {
@@ -222,7 +275,7 @@ private:
         return stage;
     }
 
-    void listCopies(PlanStage& stage, const std::vector<DamagedRecords>& stillElsewhere) const
+    void listCopies(PlanStage& stage) const
     {
         // With --replica, the target is the directory that the user named. Among brokers, it can be any of them.
         const char* const format =
@@ -232,84 +285,47 @@ private:
                 sentence(format, {arg::fileSize(copy.bytes), arg::text(copy.source), arg::text(copy.target)});
             stage.lines.push_back(lineAbout(copy.partition, copy.offsets, statement));
         }
-        for (const DamagedRecords& range : rowsThatFit(stillElsewhere, stage.lines.size())) {
-            const Text statement = sentence(CORE_TEXT("core", "Another replica or tiered storage has them, "
+        stage.linesOfAction = stage.lines.size();
+
+        for (const DamagedRecords& range : rowsThatFit(remainder_.elsewhere, stage.lines.size())) {
+            const Text statement = sentence(CORE_TEXT("core", "Another replica or tiered storage has these records, "
                                                               "but this plan does not copy them."));
             stage.lines.push_back(lineAbout(range.partition, range.offsets, statement));
         }
-        stage.unlisted = unlistedPhrase(summary_.copies.size() + stillElsewhere.size());
-    }
-
-    /// Returns the damage that has no copy at hand, whether it remains or the plan gives it up. Intact records that the
-    /// plan removes need no copy.
-    std::vector<DamagedRecords> rangesThatNeedAnotherReplica() const
-    {
-        std::vector<DamagedRecords> ranges = withoutCopy_;
-        std::ranges::copy_if(summary_.lost, std::back_inserter(ranges),
-                             [](const DamagedRecords& range) { return isDamage(range.state); });
-        return ranges;
-    }
-
-    Text mayRecoverPhrase(RecordCount count) const
-    {
-        // "The other 17" continues the "Recovers 5 records" of stage 1, and has no room for "up to".
-        if (!summary_.corrections.empty() && count.onlyRecords) {
-            return sentence(CORE_TEXT("core", "May recover the other %1"), {arg::count(count.offsets)});
-        }
-        return sentence(CORE_TEXT("core", "May recover %1"), {arg::text(recordsPhrase(count))});
+        stage.unlisted = unlistedPhrase(summary_.copies.size() + remainder_.elsewhere.size());
     }
 
     /// Says why no replica has supplied the range, and how to fetch one if that can help.
     void askForReplica(PlanStage& stage, const DamagedRecords& range) const
     {
-        // The window has another replica open, which the user has not chosen as a source. "One" refers to the title,
-        // "Copy from another replica".
         if (options_.hasUnusedCopy) {
-            stage.remark = sentence(CORE_TEXT("core", "One is open, but not in this plan."));
+            stage.remark = sentence(CORE_TEXT("core", "Another replica is open, but this plan does not use it yet."));
             return;
         }
-
-        // `unseenBrokers` lists the brokers outside the case that have the first damaged partition, which is usually
-        // that of `range`. It has no value if the assignment is unknown.
-        const bool caseHasAllReplicas = summary_.unseenBrokers && summary_.unseenBrokers->empty();
-        if (caseHasAllReplicas && !options_.hasCopies) {
-            stage.remark =
-                sentence(CORE_TEXT("core", "No broker has %1, but a backup may."), {arg::text(offsetsOf(range))});
+        if (remainder_.caseHasAllReplicas() && !options_.hasCopies) {
+            stage.remark = sentence(CORE_TEXT("core", "No broker has %1, but a backup may."),
+                                    {arg::text(remainder_.offsetsOf(range))});
             return;
         }
 
         const auto replicas = std::ranges::count(summary_.replicas, range.partition, &PlanSummary::Replica::partition);
         const bool noOtherWasGiven = replicas == 1 && !options_.hasCopies;
-        stage.remark = sentence(noOtherWasGiven ? CORE_TEXT("core", "None was given.")
-                                                : CORE_TEXT("core", "The given ones do not supply all records."));
-        addFetchCommand(stage, range.partition);
-    }
+        stage.remark =
+            sentence(noOtherWasGiven ? CORE_TEXT("core", "No other replica was given.")
+                                     : CORE_TEXT("core", "The given replicas do not have all of the records."));
 
-    void addFetchCommand(PlanStage& stage, const std::string& partition) const
-    {
-        const auto replica = std::ranges::find(summary_.replicas, partition, &PlanSummary::Replica::partition);
-        if (replica == summary_.replicas.end()) {
-            return; // no path is known that the command could name
-        }
-
-        const bool knowsBrokers = summary_.unseenBrokers && !summary_.unseenBrokers->empty();
-        if (knowsBrokers) {
+        stage.command = remainder_.fetchCommand(range.partition);
+        if (!stage.command.empty()) {
             stage.lines.push_back(sentence(CORE_TEXT("core", "To fetch %1 from %2:"),
-                                           {arg::path(partition), arg::text(nodesPhrase(*summary_.unseenBrokers))}));
-        } else {
-            stage.lines.push_back(
-                sentence(CORE_TEXT("core", "To fetch one from another broker that has %1:"), {arg::path(partition)}));
+                                           {arg::path(range.partition), arg::text(remainder_.otherBrokersPhrase())}));
         }
-
-        // The command assumes that the other broker keeps the partition under the same path.
-        stage.command = "scp -rp OTHER-BROKER:" + shellWord(replica->path) + " /var/tmp/";
     }
 
     // Stage 3.
 
     PlanStage giveUpStage() const
     {
-        PlanStage stage{.title = sentence(CORE_TEXT("core", "Give up the rest"))};
+        PlanStage stage{.title = sentence(CORE_TEXT("core", "Accept the loss"))};
 
         // A transaction whose outcome changes counts as a loss, even if no record is removed.
         const bool planLoses =
@@ -327,15 +343,15 @@ private:
     {
         // These lines are never left out. Only ranges can be, because their total is in the title.
         stage.lines = summary_.otherLosses;
-        for (const Text& consequence : summary_.transactions) {
-            stage.lines.push_back(sentence(CORE_TEXT("core", "transaction: %1"), {arg::text(consequence)}));
-        }
+        stage.lines.insert(stage.lines.end(), summary_.transactions.begin(), summary_.transactions.end());
+        stage.linesOfAction = stage.lines.size();
 
         stage.use = Use::Included;
-        if (summary_.lost.empty()) {
-            stage.result = sentence(CORE_TEXT("core", "In this plan"));
-        } else {
-            stage.result = sentence(CORE_TEXT("core", "Loses %1"), {recordsIn(summary_.lost)});
+        stage.action = lossAction(summary_);
+        const Text discarded = discardedPhrase(summary_);
+        stage.result = discarded.empty() ? sentence(CORE_TEXT("core", "In this plan"))
+                                         : sentence(CORE_TEXT("core", "Discards %1"), {arg::text(discarded)});
+        if (!summary_.lost.empty()) {
             listRangesToGiveUp(stage, summary_.lost);
         }
     }
@@ -343,22 +359,22 @@ private:
     /// Says what a plan that accepts a loss would lose.
     void describePossibleLosses(PlanStage& stage) const
     {
-        const std::vector<DamagedRecords> ranges = exceptInVanishedPartitions(withoutCopy_);
+        const std::vector<DamagedRecords> ranges = remainder_.acceptableAmong(remainder_.withoutCopy);
         if (!ranges.empty()) {
             stage.use = Use::Possible;
             stage.result = notInPlanPhrase();
             listRangesToGiveUp(stage, ranges);
-
-            const std::vector<DamagedRecords> unproven = exceptInVanishedPartitions(suspected_);
-            if (!unproven.empty()) {
-                stage.lines = {sentence(CORE_TEXT("core", "The files suggest the loss of %1, but do not prove it."),
-                                        {recordsIn(unproven)})};
+            if (const Text unproven = remainder_.unprovenSentence(); !unproven.empty()) {
+                stage.lines = {unproven};
             }
         } else if (!options_.otherLoss.empty()) {
             stage.use = Use::Possible;
             stage.result = notInPlanPhrase();
             stage.lines = {sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(options_.otherLoss)})};
-        } else if (!withoutCopy_.empty()) {
+        } else if (!summary_.stillRepeating.empty()) {
+            stage.use = Use::Possible;
+            stage.result = notInPlanPhrase();
+        } else if (!remainder_.withoutCopy.empty()) {
             // Only vanished partitions lack records. The stage cannot be offered, but "Not needed" would be untrue.
             stage.result = notInPlanPhrase();
         } else {
@@ -366,84 +382,56 @@ private:
         }
     }
 
-    /// A partition that has vanished from all brokers has no files in which a repair could give its records up.
-    std::vector<DamagedRecords> exceptInVanishedPartitions(std::vector<DamagedRecords> ranges) const
-    {
-        std::erase_if(ranges, [this](const DamagedRecords& range) {
-            return std::ranges::any_of(summary_.replicas, [&range](const PlanSummary::Replica& replica) {
-                return replica.partition() == range.partition && hasVanished(replica.after);
-            });
-        });
-        return ranges;
-    }
-
     void listRangesToGiveUp(PlanStage& stage, const std::vector<DamagedRecords>& ranges) const
     {
-        stage.title = sentence(CORE_TEXT("core", "Give up the rest: %1"), {recordsIn(ranges)});
-        stage.remark = sentence(CORE_TEXT("core", "Only if no replica or backup has them."));
+        stage.title = sentence(CORE_TEXT("core", "Accept the loss of %1"), {recordsIn(ranges)});
+        stage.remark = sentence(CORE_TEXT("core", "Do this only if no replica or backup has these records."));
 
-        for (const DamagedRecords& range : rowsThatFit(ranges, /*usedRows=*/0)) {
-            RangeWords row{.state = range.state, .count = statePhrase(range), .offsets = offsetsOf(range)};
-            if (const Text times = timeSpanPhrase(range); !times.empty()) {
-                row.written = sentence(CORE_TEXT("core", "written %1"), {arg::text(times)});
-            }
-            stage.ranges.push_back(std::move(row));
-        }
-        stage.unlisted = unlistedPhrase(ranges.size());
+        RangeTable table = remainder_.tableOf(ranges, options_.mostRows);
+        stage.ranges = std::move(table.rows);
+        stage.unlisted = std::move(table.unlisted);
     }
 
     // After the stages.
 
-    /// Returns null if no corrupt range remains.
-    const DamagedRecords* firstRemainingCorruption() const
-    {
-        const auto range = std::ranges::find(summary_.remaining, OffsetState::Corrupt, &DamagedRecords::state);
-        return range != summary_.remaining.end() ? &*range : nullptr;
-    }
-
     Text outlook() const
     {
-        if (summary_.remaining.empty() && suspected_.empty()) {
-            return {};
+        if (Text stop = remainder_.consumersStopSentence(); !stop.empty()) {
+            return stop;
         }
-        if (summary_.remaining.empty()) {
-            return sentence(CORE_TEXT("core", "After this plan, a replica still seems to lack %1."),
-                            {recordsIn(suspected_)});
-        }
-
-        // Consumers skip a gap, but fail at a corrupt batch. If an intact copy exists, only this replica is affected.
-        // Only the first corrupt range is looked at. If it has a copy and a later one has none, the milder sentence is
-        // used.
-        const DamagedRecords* const corrupt = firstRemainingCorruption();
-        const bool stopsConsumers = corrupt != nullptr && corrupt->prospect != Prospect::Elsewhere;
-        if (!stopsConsumers) {
+        if (!summary_.remaining.empty()) {
             return sentence(CORE_TEXT("core", "After this plan, a replica still lacks %1."),
                             {recordsIn(summary_.remaining)});
         }
-        const char* const format = namesPartitions_
-                                       ? CORE_TEXT("core", "After this plan, consumers of %2 still stop at offset %1.")
-                                       : CORE_TEXT("core", "After this plan, consumers still stop at offset %1.");
-        return sentence(format, {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
+        if (!remainder_.suspected.empty()) {
+            return sentence(CORE_TEXT("core", "After this plan, a replica still seems to lack %1."),
+                            {recordsIn(remainder_.suspected)});
+        }
+        return {};
     }
 
+    /// The remedy is for the records that outlook() names.
     Text remedy() const
     {
-        if (withoutCopy_.empty()) {
+        const DamagedRecords* const corrupt = remainder_.firstCorruption();
+        if (corrupt != nullptr && corrupt->prospect == DamagedRecords::Prospect::Correctable) {
+            return correctionRemedy();
+        }
+        if (remainder_.withoutCopy.empty()) {
             return {};
         }
 
-        // Giving up corrupt batches lets consumers read on. Giving up a gap changes nothing for them.
-        if (firstRemainingCorruption() != nullptr) {
-            return sentence(CORE_TEXT("core", "Step 2 or 3 fixes that."));
+        // Discarding corrupt batches lets consumers read on. Accepting a gap changes nothing for them.
+        if (corrupt != nullptr) {
+            return sentence(CORE_TEXT("core", "Copy the records from another replica (step 2), or accept their loss "
+                                              "(step 3)."));
         }
-        return sentence(CORE_TEXT("core", "Only step 2 brings them back."));
+        return sentence(CORE_TEXT("core", "Only another replica or a backup can restore these records (step 2)."));
     }
 
     const PlanSummary& summary_;
     const StageOptions& options_;
-    bool namesPartitions_; // each row names its partition, because there are several
-    std::vector<DamagedRecords> suspected_;
-    std::vector<DamagedRecords> withoutCopy_; // what remains without a copy at hand, followed by `suspected_`
+    PlanRemainder remainder_;
 };
 
 } // namespace

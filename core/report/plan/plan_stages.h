@@ -1,19 +1,12 @@
 #pragma once
-// Puts the summary of a repair into words, for the terminal and the window. A repair is always shown as the same three
-// stages, in the order in which the planner tries them: correct from the partition's own files, copy from another
-// replica, and give up the rest. A stage that the plan does not use is still shown, with what it could add.
+// Puts the summary of a repair into words. A repair has three stages, in the order in which the planner tries them:
+// correct from the partition's own files, copy from another replica, and accept the loss of the rest. The window shows
+// all three, with what an unused stage could add. The terminal numbers only those that the plan includes, and goes on
+// with plan_advice.h.
 
-#include "core/report/plan/plan_summary.h"
+#include "core/report/plan/plan_remainder.h"
 
 namespace core {
-
-/// One row in a table of damaged ranges.
-struct RangeWords {
-    OffsetState state = OffsetState::Missing;
-    Text count = {};   // "1,566 missing"
-    Text offsets = {}; // "offsets 7812 to 9377"
-    Text written = {}; // "written 2026-12-28 between 12:13 and 13:35 UTC"; empty if the times are unknown
-};
 
 /// One of the three stages.
 struct PlanStage {
@@ -24,10 +17,13 @@ struct PlanStage {
     };
 
     Use use = Use::NotNeeded;
+    Text action = {}; // what an included stage does, as one sentence: "Recover 20 records from another replica."
     Text title = {};
     Text remark = {}; // a sentence that goes with the title; may be empty
     Text result = {}; // "Recovers 17 records"
+    /// The details of what the stage does, followed by those of what it could do.
     std::vector<Text> lines = {};
+    std::size_t linesOfAction = 0;       // how many of `lines` are about what it does
     std::vector<RangeWords> ranges = {}; // only the last stage has these
     Text unlisted = {};                  // "and 5 more", if StageOptions::mostRows has left rows out
     std::string command = {};            // a shell command that fetches a replica; the last line introduces it
@@ -38,15 +34,7 @@ struct PlanStages {
     PlanStage copy;
     PlanStage giveUp;
     Text outlook = {}; // what stays wrong after the plan; empty if no records do
-    Text remedy = {};  // which stages would fix that; may be empty
-};
-
-/// What the wording depends on besides the summary.
-struct StageOptions {
-    bool hasCopies = false;     // the request names other replicas, as with --replica
-    Text otherLoss = {};        // what the last stage would lose although no record is corrupt or missing
-    std::size_t mostRows = 20;  // in each stage
-    bool hasUnusedCopy = false; // the opened paths include a replica that the request does not name
+    Text remedy = {};  // what would fix that; may be empty
 };
 
 /// Words the three stages, and what stays wrong after them.

@@ -1,3 +1,10 @@
+// The summary is filled elsewhere. This file derives two things from it and from the plans: which replicas a plan's
+// journal must describe, and an estimate of the summary if the user also accepts the loss of what has no copy.
+//
+// A plan is a list of steps on the files of one log dir, and its journal records them when it is executed. An account
+// says what became of every offset of one replica, and a FormerLog is the account before the repair, as the journal
+// stores it. Records are "given up" when a repair accepts their loss.
+
 #include "core/report/plan/plan_summary.h"
 
 #include <algorithm>
@@ -13,7 +20,9 @@ namespace {
 bool canChangeRecords(const PlanStep& step)
 {
     const bool isAboutDirectory = step.file.empty();
-    return step.kind != StepKind::Attributes && (isAboutDirectory || step.file.ends_with(".log"));
+    const bool becomesLogFile = step.kind == StepKind::Rename && step.to.ends_with(".log"); // as from ".log.bak"
+    // An Attributes step leaves the content of its file as it is.
+    return step.kind != StepKind::Attributes && (isAboutDirectory || step.file.ends_with(".log") || becomesLogFile);
 }
 
 /// Marks as given up each range that is surely damaged and that neither a correction nor a copy can bring back. These

@@ -3,6 +3,8 @@
 // unreadable. A repair has one plan for each log dir, and one summary for all of them. summarize_plans.h makes the
 // summary, plan_stages.h puts it into words, and the journal keeps a part of it for the report (journaled_account.h).
 
+#include <map>
+
 #include "core/change/plan.h"
 #include "core/report/plan/damaged_records.h"
 #include "core/report/plan/plan_notes.h"
@@ -45,8 +47,15 @@ struct PlanSummary {
     std::vector<DamagedRecords> lost = {}; // each in its state before the plan
     std::vector<Text> otherLosses = {};    // bytes and records that have no offsets of their own
     std::vector<Text> transactions = {};   // a line for each transaction whose outcome changes
+    /// The records in discarded batches that repeat earlier offsets, by partition. They are among `otherLosses`.
+    std::map<std::string, std::int64_t> repeatedRecords = {};
+    std::int64_t replacedRecords = 0; // likewise: those that only the replica had which a restore replaces
+
+    Loss lossWithoutRepair = {}; // as the check before the plans has it, for the requested partitions
 
     // What stays wrong.
+    std::set<std::string> stillRepeating = {};  // the partitions that keep batches which repeat earlier offsets
+    bool hasFlippedBit = false;                 // --restore-bits would correct some of `remaining`
     std::vector<DamagedRecords> remaining = {}; // still corrupt or missing afterwards
     /// The "dir/file" of each finding behind `remaining`, or behind `lost` if nothing remains. The summary already
     /// tells of these files, so a brief plan leaves out its omissions about them.

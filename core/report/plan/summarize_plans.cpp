@@ -3,7 +3,7 @@
 //   1. The losses are those that the plans announce (plan_losses.h).
 //   2. In each replica, the offsets that were corrupt or missing and become readable are recovered. Those that the
 //      planner took from another replica count as copied, and the others as corrected.
-//   3. What the accounts after the plans still show as corrupt or missing remains.
+//   3. What the accounts after the plans still show as corrupt or missing remains, as do batches that repeat offsets.
 //   4. The findings behind those ranges tell which files are explained, and which brokers may have a copy.
 //   5. The changes to files that none of this accounts for are listed as other fixes (other_fixes.h).
 //
@@ -35,6 +35,7 @@
 #include "core/base/equal_span.h"
 #include "core/change/plan_after.h"
 #include "core/health/catalogue/marks.h"
+#include "core/health/catalogue/named_facts.h"
 #include "core/health/replicas/replica_check.h"
 #include "core/io/path.h"
 #include "core/repair/repair_findings.h"
@@ -68,23 +69,28 @@ Text describeCorrection(const Finding& finding)
     }
     if (mark.field != nullptr && mark.stored && mark.right) {
         return sentence(
-            CORE_TEXT("core", "%1 is %2 and becomes %3."),
+            CORE_TEXT("core", "The header field %1 is corrected from %2 to %3."),
             {arg::name(std::string(mark.field->name)), arg::offset(*mark.stored), arg::offset(*mark.right)});
     }
     return isCorrection(finding) ? finding.repair.how : Text();
 }
 
 /// Whether the replica lacks records before the plan.
-bool lacksRecords(const ReplicaAccount& replica, std::span<const Finding> problems)
+bool lacksRecords(const ReplicaAccount& replica, const PlanNotes& notes)
 {
     if (!damagedOffsets(replica.account).empty() || hasVanished(replica.account)) {
         return true;
     }
 
     // A suspicion alone is not enough, since the records may just not have reached this replica yet. It counts if the
-    // check has reported a problem about it. The first suspected span stands for all.
+    // check has reported it as a loss or a problem. The first suspected span stands for all.
     const OffsetSet suspected = suspectedOffsets(replica.account);
-    return !suspected.empty() && causeOf(problems, replica, suspected.spans().front()) != nullptr;
+    if (suspected.empty()) {
+        return false;
+    }
+    const PartitionLoss* const loss = notes.loss.find(lastName(replica.name));
+    const bool isInLossOfCheck = loss != nullptr && !commonOffsets(loss->suspected.offsets, suspected).empty();
+    return isInLossOfCheck || causeOf(notes.problems, replica, suspected.spans().front()) != nullptr;
 }
 
 /// Makes one summary, in the steps at the top of this file.
@@ -94,6 +100,7 @@ public:
         : plans_(plans)
         , case_(subject)
         , notes_(notes)
+        , after_(after)
         , accountsBefore_(indexByReplica(notes.accounts))
         , accountsAfter_(indexByReplica(after != nullptr ? after->accounts : notes.accounts))
     {
@@ -102,6 +109,7 @@ public:
     PlanSummary run() &&
     {
         summary_.hasSeveralBrokers = case_.brokers().size() > 1;
+        summary_.lossWithoutRepair = notes_.loss;
         addCopies();
 
         // This fills `summary_.lost`, which addReplicas() and addCausesOfDamage() read.
@@ -117,6 +125,7 @@ public:
 
         addReplicas(losses);
         addRemainingDamage();
+        addRepeatingBatches();
         addCausesOfDamage();
         addOtherFixes(summary_, plans_);
         return std::move(summary_);
@@ -160,8 +169,7 @@ private:
     {
         for (const auto& [key, before] : accountsBefore_) {
             const OffsetSet lost = losses.offsetsLostBy(key);
-            const bool isAffected =
-                lacksRecords(*before, notes_.problems) || !lost.empty() || !offsetsCopiedTo(*before).empty();
+            const bool isAffected = lacksRecords(*before, notes_) || !lost.empty() || !offsetsCopiedTo(*before).empty();
             if (isAffected) {
                 // If a plan truncates offsets 90 to 99, the account afterwards ends at 90. withLostEnd() appends those
                 // offsets as given up, so that the picture of the replica still shows the loss.
@@ -189,6 +197,7 @@ private:
         OffsetSet& listed = listedAsRecovered_[partition];
         addRecoveredRanges(before, after, {.corrected = byMeans.corrected - listed, .copied = byMeans.copied - listed});
         listed = listed | recovered;
+        addRecoveredHoles(before, after);
 
         makeLostCountsExact(before, after);
 
@@ -233,6 +242,50 @@ private:
         for (const OffsetSpan& span : recovered.copied.spans()) {
             summary_.copied.push_back(describe(span));
         }
+    }
+
+    /// Adds the damage that the account before the plan only counts, as far as it is neither lost nor still there.
+    void addRecoveredHoles(const ReplicaAccount& before, const Account& after)
+    {
+        const std::string partition = lastName(before.name);
+        for (DamagedRecords range : scatteredDamage({&before, 1})) {
+            const OffsetSet offsets({range.offsets});
+            if (!commonOffsets(listedAsRecovered_[partition], offsets).empty()) {
+                continue; // another replica has recovered them
+            }
+            range.scattered -= unrecoveredIn(range, after);
+            if (range.scattered <= 0) {
+                continue;
+            }
+
+            listedAsRecovered_[partition] = listedAsRecovered_[partition] | offsets;
+            if (commonOffsets(offsetsCopiedTo(before), offsets).empty()) {
+                summary_.corrections.push_back({.range = range});
+            } else {
+                summary_.copied.push_back(range);
+            }
+        }
+    }
+
+    /// Counts the offsets within `range` that the plan loses or leaves damaged.
+    std::int64_t unrecoveredIn(const DamagedRecords& range, const Account& after) const
+    {
+        std::vector<OffsetSpan> lostSpans;
+        for (const DamagedRecords& lost : summary_.lost) {
+            if (lost.partition == range.partition) {
+                lostSpans.push_back(lost.offsets);
+            }
+        }
+        const OffsetSet listed = OffsetSet(std::move(lostSpans)) | damagedOffsets(after);
+        std::int64_t count = commonOffsets(listed, OffsetSet({range.offsets})).size();
+
+        for (const AccountRange& later : after.ranges) {
+            const bool overlaps = later.offsets.from < range.offsets.to && range.offsets.from < later.offsets.to;
+            if (overlaps && isDamage(later.holeState)) {
+                count += std::min(later.holes, INT64_MAX - count);
+            }
+        }
+        return count;
     }
 
     /// Whether the account of this replica covers the lost range. An account begins at offset 0, so only its end
@@ -293,6 +346,53 @@ private:
         for (std::size_t i = 0; i < std::min(remaining.size(), kMostRangesWithTimes); ++i) {
             readWriteTimes(remaining[i], case_.logDirs());
         }
+        std::ranges::move(scatteredDamage(accounts), std::back_inserter(remaining));
+
+        const std::vector<DamagedRecords> correctable = withProspect(remaining, DamagedRecords::Prospect::Correctable);
+        summary_.hasFlippedBit = std::ranges::any_of(notes_.problems, [&correctable](const Finding& finding) {
+            return mayHaveFlippedBits(finding) &&
+                   std::ranges::count(correctable, lastName(finding.partition()), &DamagedRecords::partition) > 0;
+        });
+    }
+
+    bool isRequested(const Finding& finding) const
+    {
+        return accountsBefore_.contains({finding.logDir, lastName(finding.partition())});
+    }
+
+    /// An account has each offset once, so of batches that repeat offsets it sees only the part beyond the earlier
+    /// ones, as a corrupt range. That figure is not what a repair would discard, so the partition is listed instead.
+    void addRepeatingBatches()
+    {
+        std::set<std::string> checkedAgain;
+        for (const RepairPlan& plan : plans_) {
+            checkedAgain.merge(dirsWithChangedRecords(plan));
+        }
+
+        for (const Finding& finding : notes_.problems) {
+            if (after_ == nullptr || !checkedAgain.contains(lastName(finding.partition()))) {
+                addIfRepeating(finding);
+            }
+        }
+        if (after_ != nullptr) {
+            for (const Finding& finding : after_->remaining) {
+                addIfRepeating(finding);
+            }
+        }
+    }
+
+    void addIfRepeating(const Finding& finding)
+    {
+        const std::optional<Offset> end = endBeforeRepeatedOffsets(finding);
+        if (!end || !isRequested(finding)) {
+            return;
+        }
+        const std::string partition = lastName(finding.partition());
+        summary_.stillRepeating.insert(partition);
+        std::erase_if(summary_.remaining, [&](const DamagedRecords& range) {
+            return range.partition == partition && range.state == OffsetState::Corrupt && range.offsets.from == *end &&
+                   range.prospect == DamagedRecords::Prospect::NoCopy;
+        });
     }
 
     /// Fills two members of the summary. `explainedFiles` are the files whose damage the summary tells of, so that a
@@ -334,6 +434,7 @@ private:
     std::span<const RepairPlan> plans_;
     const Case& case_;
     const PlanNotes& notes_;
+    const PlanOutcome* after_; // null if no records change
     AccountsByReplica accountsBefore_;
     AccountsByReplica accountsAfter_;
     std::map<std::size_t, const RepairPlan*> planByLogDir_;
@@ -345,15 +446,23 @@ private:
 Case viewingChangedPartitions(const Case& subject, std::span<const RepairPlan> plans)
 {
     std::set<std::string> changedDirs;
+    std::map<std::size_t, std::set<std::string>> changedByLogDir;
     for (const RepairPlan& plan : plans) {
-        changedDirs.merge(dirsWithChangedRecords(plan));
+        const std::set<std::string> dirs = dirsWithChangedRecords(plan);
+        changedDirs.insert(dirs.begin(), dirs.end());
+        const std::size_t logDir = subject.indexOf(diskDirectory(plan.rootPath, /*hasRootFiles=*/false).get());
+        changedByLogDir[logDir].insert(dirs.begin(), dirs.end());
     }
 
     std::map<std::size_t, std::optional<std::vector<std::string>>> dirsByLogDir;
     for (std::size_t logDir = 0; logDir < subject.logDirs().size(); ++logDir) {
         std::vector<std::string> dirsInView;
         for (const std::string& dir : changedDirs) {
-            if (subject.logDirs()[logDir].viewOf(dir) != nullptr) {
+            // Not every log dir has a replica of each partition, and the check of a directory that does not exist
+            // fails. A directory that the plan of this log dir creates exists by then.
+            const auto entry = subject.logDirs()[logDir].directory->find(dir);
+            const bool hasReplica = (entry && entry.value()) || changedByLogDir[logDir].contains(dir);
+            if (hasReplica && subject.logDirs()[logDir].viewOf(dir) != nullptr) {
                 dirsInView.push_back(dir);
             }
         }

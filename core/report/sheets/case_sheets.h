@@ -11,7 +11,7 @@ struct ClusterFiles {
     std::vector<std::shared_ptr<const Directory>> logDirs = {};
     Broker broker = {}; // the first that has cluster metadata
     std::set<PartitionKey> selected = {};
-    TimestampMs now = {};
+    TimestampMs now = {}; // when the files were taken: the latest time that a selected partition shows
 
     void addLogDir(const std::shared_ptr<const Directory>& logDir, const Broker& owner);
     /// `given` is the time that the user stated.

@@ -1,3 +1,8 @@
+// The sheet of the cluster metadata log: partitions, brokers, settings and features as of an offset.
+//
+// The values come from ClusterState, which does not know which record set them. So the log is read a second time, to
+// note the last record about each row's subject, to which the row then leads, and to list the events.
+
 #include <map>
 
 #include "core/payload/internal_record.h"
@@ -36,6 +41,7 @@ public:
                       "Cluster metadata as of offset %1. Brokers: %2, topics: %3, partitions without a leader: %4."),
             {cell::offset(replay_.until), cell::count(state_.quorum.brokers.size()), cell::count(state_.topics.size()),
              cell::count(leaderless_)})};
+        // `skipped` has the records that the replay could not apply. The reason of the first one stands for all.
         if (state_.skippedCount > 0) {
             sheet.markIncomplete();
             sheet.answer.push_back(state_.skipped.front().why);
@@ -43,6 +49,7 @@ public:
     }
 
 private:
+    /// What a row is about: its kind, and up to two names, such as a topic ID and a partition number.
     using Subject = std::tuple<MetadataKey, std::string, std::string>;
 
     static std::optional<Subject> subjectOf(const MetadataRecord& record)
@@ -72,10 +79,11 @@ private:
         const auto ofBroker = [&record](const char* text, const char* field) {
             return sentence(text, {arg::number(record.int32(field))});
         };
-        const char* const fenced = CORE_TEXT("core", "Broker %1 was fenced, so it can lead no partition.");
+        const char* const fenced = CORE_TEXT("core", "Broker %1 was fenced, so it cannot lead any partition.");
         const char* const unfenced = CORE_TEXT("core", "Broker %1 was unfenced, so it can lead partitions.");
         switch (record.key) {
         case MetadataKey::Topic:
+            // The record that deletes a topic has only its ID, so the name is kept for that event.
             if (topicNames_.size() < SheetTable::kMaxRows) {
                 topicNames_[record.text("TopicId")] = record.text("Name");
             }
@@ -93,6 +101,7 @@ private:
         case MetadataKey::UnfenceBroker:
             return ofBroker(record.key == MetadataKey::FenceBroker ? fenced : unfenced, "Id");
         case MetadataKey::BrokerRegistrationChange:
+            // In this record, Fenced is 1 to fence the broker, -1 to unfence it, and 0 for no change.
             if (const std::int32_t change = record.int32("Fenced"); change != 0) {
                 return ofBroker(change > 0 ? fenced : unfenced, "BrokerId");
             }
@@ -104,17 +113,23 @@ private:
         }
     }
 
+    /// Notes the record as the origin of its subject, and lists it as an event.
     void noteOrigin(const Record& record)
     {
+        // Only the records that went into the state count. `asOf` is the first offset that did not.
         const MetadataRecord read = readMetadataRecord(record.value.value_or(Bytes()));
         if (read.state == MetadataRecord::State::NotNeeded || read.state == MetadataRecord::State::Skipped ||
             record.offset >= state_.asOf) {
             return;
         }
+
         const std::optional<Subject> subject = subjectOf(read);
+        // The limit bounds the memory for a huge log. A subject beyond it still gets its row, but without an origin.
         if (subject && (origins_.size() < 10 * SheetTable::kMaxRows || origins_.contains(*subject))) {
             origins_[*subject] = record.offset;
         }
+
+        // Records about partitions are no events: there is one for each partition and for each change of its ISR.
         if (const Text event = eventOf(read); !event.empty()) {
             replay_.addEvent(record.offset, record.timestamp, event);
         } else if (read.key != MetadataKey::Partition && read.key != MetadataKey::PartitionChange) {
@@ -124,6 +139,7 @@ private:
         }
     }
 
+    /// A row that leads to the last record about its subject, or else to the snapshot.
     SheetRow rowOf(std::vector<SheetCell> cells, const Subject& subject) const
     {
         const auto origin = origins_.find(subject);
@@ -152,9 +168,10 @@ private:
                                       arg::number(partition.leaderEpoch), nodeList(partition.replicas),
                                       nodeList(partition.isr), arg::name(id)},
                                      {MetadataKey::Partition, id, std::to_string(number)});
-                leaderless_ += partition.leader < 0 ? 1U : 0U;
-                row.tone = partition.leader < 0 || partition.isr.size() < partition.replicas.size() ? SheetTone::Info
-                                                                                                    : SheetTone::Plain;
+                const bool isLeaderless = partition.leader < 0;
+                const bool isUnderReplicated = partition.isr.size() < partition.replicas.size();
+                leaderless_ += isLeaderless ? 1U : 0U;
+                row.tone = isLeaderless || isUnderReplicated ? SheetTone::Info : SheetTone::Plain;
                 table.add(std::move(row));
             }
         }
@@ -180,14 +197,16 @@ private:
                          {CORE_TEXT("core", "Type"), CORE_TEXT("core", "Name"), CORE_TEXT("core", "Setting"),
                           CORE_TEXT("core", "Value")}};
         for (const auto* resources : {&state_.topicConfigs, &state_.brokerConfigs}) {
+            const Text type =
+                sentence(resources == &state_.topicConfigs ? CORE_TEXT("core", "Topic") : CORE_TEXT("core", "Broker"));
             for (const auto& [resource, values] : *resources) {
+                // Kafka stores the defaults for all brokers under an empty name.
+                const TextArg resourceName = cell::text(resource.empty() ? "<default>" : resource);
                 for (const auto& [name, value] : values) {
-                    table.add(rowOf({resources == &state_.topicConfigs ? sentence(CORE_TEXT("core", "Topic"))
-                                                                       : sentence(CORE_TEXT("core", "Broker")),
-                                     cell::text(resource.empty() ? "<default>" : resource), cell::text(name),
-                                     isSecretSetting(name) ? SheetCell(sentence(CORE_TEXT("core", "(hidden)")))
-                                                           : SheetCell(cell::text(value))},
-                                    {MetadataKey::Config, resource, name}));
+                    const SheetCell shown = isSecretSetting(name) ? SheetCell(sentence(CORE_TEXT("core", "(hidden)")))
+                                                                  : SheetCell(cell::text(value));
+                    table.add(
+                        rowOf({type, resourceName, cell::text(name), shown}, {MetadataKey::Config, resource, name}));
                 }
             }
         }
@@ -206,7 +225,7 @@ private:
 
     StateReplay& replay_;
     const ClusterState& state_;
-    std::map<Subject, Offset> origins_;
+    std::map<Subject, Offset> origins_;             // the last record about each subject
     std::map<std::string, std::string> topicNames_; // by ID, deleted ones too
     std::uint64_t leaderless_ = 0;
 };
@@ -215,6 +234,7 @@ private:
 
 Status addClusterState(StateReplay& replay)
 {
+    // Without a later record, the replay is at the end of the log and needs no limit.
     const std::optional<Offset> end = replay.sheet.replay->next ? std::optional(replay.until + 1) : std::nullopt;
     const Result<std::optional<ClusterState>> state =
         readClusterState(*replay.query.partition->directory, replay.context, end);

@@ -1,3 +1,6 @@
+// The compaction sheet: what the log cleaner's next pass would do to a partition. It only words the forecast of
+// core/insight/compaction.h.
+
 #include <algorithm>
 #include <cmath>
 
@@ -17,9 +20,10 @@ TextArg percentArg(double ratio)
 
 Text cleaningState(const SegmentCleaning& segment, const CleanableRange& range)
 {
-    return segment.segment >= range.firstUncleanable ? sentence(CORE_TEXT("core", "uncleanable"))
-           : segment.dirty                           ? sentence(CORE_TEXT("core", "dirty"))
-                                                     : sentence(CORE_TEXT("core", "cleaned"));
+    if (segment.segment >= range.firstUncleanable) {
+        return sentence(CORE_TEXT("core", "uncleanable"));
+    }
+    return segment.dirty ? sentence(CORE_TEXT("core", "dirty")) : sentence(CORE_TEXT("core", "cleaned"));
 }
 
 SheetTable cleaningTable(const PartitionDir& partition, const CompactionForecast& forecast)
@@ -30,6 +34,7 @@ SheetTable cleaningTable(const PartitionDir& partition, const CompactionForecast
                       CORE_TEXT("core", "After the pass"), CORE_TEXT("core", "Records"), CORE_TEXT("core", "Removed"),
                       CORE_TEXT("core", "Share")}};
     for (const SegmentCleaning& segment : forecast.segments) {
+        // `into` is the segment that replaces this one. It is absent if the pass leaves this segment alone.
         SheetRow row{{cell::offset(segment.segment), cleaningState(segment, forecast.range),
                       arg::fileSize(segment.bytes), arg::fileSize(segment.into ? segment.bytesAfter : segment.bytes),
                       cell::count(segment.records), cell::count(segment.removedRecords()),
@@ -49,6 +54,16 @@ SheetTable cleaningTable(const PartitionDir& partition, const CompactionForecast
     return table;
 }
 
+/// Compaction removes a tombstone in two passes: the first sets its delete horizon, and one after that time removes it.
+Text nextPassOnTombstone(const Tombstone& tombstone)
+{
+    if (tombstone.removed) {
+        return sentence(CORE_TEXT("core", "removes it"));
+    }
+    return tombstone.horizonIsNew ? sentence(CORE_TEXT("core", "sets the horizon"))
+                                  : sentence(CORE_TEXT("core", "keeps it"));
+}
+
 SheetTable tombstoneTable(const CompactionForecast& forecast)
 {
     SheetTable table{"tombstones",
@@ -56,15 +71,10 @@ SheetTable tombstoneTable(const CompactionForecast& forecast)
                      {CORE_TEXT("core", "Offset"), CORE_TEXT("core", "Age"), CORE_TEXT("core", "Delete horizon"),
                       CORE_TEXT("core", "Next pass"), CORE_TEXT("core", "Key")}};
     for (const Tombstone& tombstone : forecast.tombstones) {
-        const bool hasAge = tombstone.timestamp.value >= 0 && tombstone.timestamp <= forecast.now;
-        table.add({{cell::offset(tombstone.offset),
-                    hasAge ? SheetCell(arg::duration(forecast.now - tombstone.timestamp)) : SheetCell(),
-                    cell::knownTime(tombstone.deleteHorizon),
-                    tombstone.removed        ? sentence(CORE_TEXT("core", "removes it"))
-                    : tombstone.horizonIsNew ? sentence(CORE_TEXT("core", "sets the horizon"))
-                                             : sentence(CORE_TEXT("core", "keeps it")),
-                    cell::text(tombstone.key)},
-                   SheetPlace{tombstone.offset}});
+        table.add(
+            {{cell::offset(tombstone.offset), cell::age(tombstone.timestamp, forecast.now),
+              cell::knownTime(tombstone.deleteHorizon), nextPassOnTombstone(tombstone), cell::text(tombstone.key)},
+             SheetPlace{tombstone.offset}});
     }
     table.omitted = forecast.total.tombstones - std::min<std::uint64_t>(forecast.total.tombstones, table.rows.size());
     return table;
@@ -84,38 +94,52 @@ SheetTable supersededTable(const CompactionForecast& forecast)
     return table;
 }
 
+Text uncleanableReasonLabel(UncleanableReason reason)
+{
+    if (reason == UncleanableReason::OpenTransaction) {
+        return sentence(CORE_TEXT("core", "Open transaction"));
+    }
+    if (reason == UncleanableReason::MinLag) {
+        return sentence("min.compaction.lag.ms");
+    }
+    return sentence(CORE_TEXT("core", "Active segment"));
+}
+
+/// Shows which offsets the cleaner may work on, as cards and as a strip, and says so if a transaction holds it up.
 void addCleanableRange(Sheet& sheet, const PartitionDir& partition, const CompactionForecast& forecast)
 {
     const CleanableRange& range = forecast.range;
     const bool blocked = range.reason == UncleanableReason::OpenTransaction;
     const SheetTone limitTone = blocked ? SheetTone::Degraded : SheetTone::Plain;
+
     sheet.cards = {{CORE_TEXT("core", "First dirty offset"),
                     range.firstDirty == partition.cleanerPoint
                         ? sentence(CORE_TEXT("core", "From the cleaner checkpoint"))
                         : sentence(CORE_TEXT("core", "No valid cleaner checkpoint")),
                     sentence("%1", {cell::offset(range.firstDirty)})},
-                   {CORE_TEXT("core", "First uncleanable offset"),
-                    blocked                                     ? sentence(CORE_TEXT("core", "Open transaction"))
-                    : range.reason == UncleanableReason::MinLag ? sentence("min.compaction.lag.ms")
-                                                                : sentence(CORE_TEXT("core", "Active segment")),
+                   {CORE_TEXT("core", "First uncleanable offset"), uncleanableReasonLabel(range.reason),
                     sentence("%1", {cell::offset(range.firstUncleanable)}), limitTone},
                    {CORE_TEXT("core", "Dirty ratio"),
                     sentence(CORE_TEXT("core", "Must exceed %1 %"), {percentArg(forecast.settings.minDirtyRatio)}),
                     sentence(CORE_TEXT("core", "%1 % (%2 of %3)"),
                              {percentArg(range.dirtyRatio()), arg::fileSize(range.dirtyBytes),
                               arg::fileSize(range.dirtyBytes + range.cleanBytes)})}};
+
     sheet.strips = {
         {"",
          {{partition.segments.front().base, range.firstDirty, sentence(CORE_TEXT("core", "cleaned")), SheetTone::Ok},
           {range.firstDirty, range.firstUncleanable, sentence(CORE_TEXT("core", "dirty")), SheetTone::Info},
           {range.firstUncleanable, glanceLogEnd(partition).value_or(range.firstUncleanable),
            sentence(CORE_TEXT("core", "uncleanable")), limitTone}}}};
+
     if (blocked && forecast.oldestOpen) {
         sheet.tone = SheetTone::Degraded;
         sheet.place = SheetPlace{forecast.oldestOpen->currentTxnFirstOffset};
     }
-    if (blocked || forecast.state == CleanerState::NothingCleanable) {
-        (blocked ? sheet.answer : sheet.explanation).push_back(uncleanableText(forecast));
+    if (blocked) {
+        sheet.answer.push_back(uncleanableText(forecast));
+    } else if (forecast.state == CleanerState::NothingCleanable) {
+        sheet.explanation.push_back(uncleanableText(forecast));
     }
 }
 
@@ -127,6 +151,8 @@ Result<Sheet> compactionSheet(const SheetQuery& query, const RunContext& context
     if (partition.segments.empty()) {
         return Sheet{.answer = {sentence(CORE_TEXT("core", "There is no segment."))}};
     }
+
+    // Unless the policy is `known` from settings, it is only inferred, mainly from the cleaner checkpoint.
     if (const CleanupPolicy policy = cleanupPolicyOf(partition, query.settings); !policy.compacts) {
         return Sheet{
             .answer = {policy.known ? sentence(CORE_TEXT("core", "This topic is not compacted."))
@@ -135,6 +161,7 @@ Result<Sheet> compactionSheet(const SheetQuery& query, const RunContext& context
                            "core", "Enter compact as cleanup.policy to see what the log cleaner would remove."))},
             .tables = {frequentKeysTable(partition, context)}};
     }
+
     const Result<CompactionForecast> result =
         compactionForecast(partition, query.settings, {.now = query.now.value_or(latestFileTime(partition))}, context);
     if (!result) {
@@ -144,10 +171,13 @@ Result<Sheet> compactionSheet(const SheetQuery& query, const RunContext& context
     Sheet sheet{.answer = {cleanerStateText(forecast)},
                 .tables = {cleaningTable(partition, forecast), tombstoneTable(forecast), supersededTable(forecast)}};
     addCleanableRange(sheet, partition, forecast);
+
     if (const Text pass = cleanerPassText(forecast); !pass.empty()) {
         sheet.notes.push_back(
             {forecast.isDue() ? CORE_TEXT("core", "Next pass") : CORE_TEXT("core", "If the cleaner ran now"), {pass}});
     }
+
+    // The cleaner never touches the active segment, so the next roll decides when it can go further.
     if (forecast.range.reason == UncleanableReason::ActiveSegment) {
         sheet.notes.push_back({CORE_TEXT("core", "Next roll"), {nextRollText(partition, query.settings)}});
     }

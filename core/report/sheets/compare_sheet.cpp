@@ -1,3 +1,9 @@
+// comparePair() compares two replicas once: their logs with compareLogs(), or two files of another kind entry by entry.
+// compareAnswer() words the result. compareSheet() adds what only the window shows: the batches of both replicas side
+// by side around one offset (AlignedBatches), and their leader epochs.
+//
+// Throughout, an array of two holds replica A at index 0 and replica B at index 1.
+
 #include "core/report/sheets/compare_sheet.h"
 
 #include <algorithm>
@@ -19,12 +25,43 @@ bool isSameData(RangeState state)
 
 SheetTone toneOfRange(RangeState state)
 {
-    if (state >= RangeState::DamagedInA) {
-        return SheetTone::Loss;
+    switch (state) {
+    case RangeState::Equal:
+    case RangeState::SameRecords:
+        return SheetTone::Ok;
+    case RangeState::Epoch:
+    case RangeState::Records:
+        return SheetTone::Wrong;
+    case RangeState::OnlyInA:
+    case RangeState::OnlyInB:
+    case RangeState::FewerInA:
+    case RangeState::FewerInB:
+    case RangeState::FewerInBoth:
+        return SheetTone::Info;
+    case RangeState::DamagedInA:
+    case RangeState::DamagedInB:
+    case RangeState::DamagedInBoth:
+        break;
     }
-    return isSameData(state) ? SheetTone::Ok : state <= RangeState::Records ? SheetTone::Wrong : SheetTone::Info;
+    return SheetTone::Loss;
 }
 
+/// 0 for a file that is no index.
+std::size_t indexEntryBytesOf(FileKind kind)
+{
+    switch (kind) {
+    case FileKind::OffsetIndex:
+        return kOffsetEntryBytes;
+    case FileKind::TimeIndex:
+        return kTimeEntryBytes;
+    case FileKind::TxnIndex:
+        return kTxnEntryBytes;
+    default:
+        return 0;
+    }
+}
+
+/// Compares two files that hold no batches, such as indexes or checkpoints, entry by entry.
 Result<Sheet> entrySheet(const std::array<PartitionDir, 2>& replicas, const std::array<std::string, 2>& files,
                          const RunContext& context)
 {
@@ -42,16 +79,16 @@ Result<Sheet> entrySheet(const std::array<PartitionDir, 2>& replicas, const std:
         }
         lists[side] = std::move(list).value();
     }
-    const FileName name = parseFileName(files[0]);
-    const std::size_t entryBytes = name.kind == FileKind::OffsetIndex ? kOffsetEntryBytes
-                                   : name.kind == FileKind::TimeIndex ? kTimeEntryBytes
-                                   : name.kind == FileKind::TxnIndex  ? kTxnEntryBytes
-                                                                      : 0;
+
     const auto comparison = compareEntries(*lists[0].table, *lists[1].table, SheetTable::kMaxRows, context);
     if (!comparison) {
         return comparison.error();
     }
     Sheet sheet = compareAnswer(comparison.value());
+
+    // A row leads to its entry in A, if A has that entry.
+    const FileName name = parseFileName(files[0]);
+    const std::size_t entryBytes = indexEntryBytesOf(name.kind);
     for (std::size_t i = 0; i < comparison.value().listed.size(); ++i) {
         if (const auto& [entry, a, b] = comparison.value().listed[i]; !a.empty()) {
             sheet.tables.front().rows[i].place = SheetPlace{{}, name.base, files[0], entry * entryBytes, entryBytes};
@@ -63,7 +100,7 @@ Result<Sheet> entrySheet(const std::array<PartitionDir, 2>& replicas, const std:
 /// A batch of one replica, with the file that holds it.
 struct SideBatch {
     BatchHeader header = {};
-    bool sound = true;
+    bool sound = true;                // false: it is corrupt, or the file ends inside it
     const Segment* segment = nullptr; // null: this replica has no such batch
     FileContent log = {};
 
@@ -71,6 +108,42 @@ struct SideBatch {
 };
 using BatchPair = std::array<SideBatch, 2>;
 
+/// Any difference in the bytes of two valid batches counts as RangeState::Records.
+RangeState stateOfBatchPair(const BatchPair& pair)
+{
+    const auto& [a, b] = pair;
+    if (!a.sound) {
+        return b.sound ? RangeState::DamagedInA : RangeState::DamagedInBoth;
+    }
+    if (!b.sound) {
+        return RangeState::DamagedInB;
+    }
+    if (a.segment == nullptr) {
+        return RangeState::OnlyInB;
+    }
+    if (b.segment == nullptr) {
+        return RangeState::OnlyInA;
+    }
+    return std::ranges::equal(a.bytes(), b.bytes()) ? RangeState::Equal : RangeState::Records;
+}
+
+/// Batches are paired by base offset and compared as bytes, so some states say less here than they do of a range.
+const char* batchPairWords(RangeState state)
+{
+    switch (state) {
+    case RangeState::Records:
+        return CORE_TEXT("core", "different bytes");
+    case RangeState::OnlyInA:
+        return CORE_TEXT("core", "starts only in A");
+    case RangeState::OnlyInB:
+        return CORE_TEXT("core", "starts only in B");
+    default:
+        return differenceWords(state);
+    }
+}
+
+/// The batches of both replicas around an offset, paired by base offset. Each pair is a row of the main table, and has
+/// its header fields, first records and bytes in three detail tables.
 class AlignedBatches {
 public:
     AlignedBatches(const ComparedPair& pair, Offset focus, const RunContext& context)
@@ -89,6 +162,7 @@ public:
             {"A", CORE_TEXT("core", "Epoch"), "B", CORE_TEXT("core", "Epoch"), CORE_TEXT("core", "Result")}};
         bool focused = false;
         for (const auto& [base, pair] : batches_) {
+            // Outside these offsets one replica was not read, so its batch would wrongly seem to be absent.
             if (base < knownFrom_ || base > knownTo_ || context.stopRequested()) {
                 continue;
             }
@@ -108,16 +182,22 @@ public:
     }
 
 private:
-    static constexpr std::size_t kBefore = 3;
+    static constexpr std::size_t kBefore = 3; // batches shown before the focus
+    /// The most batches of a replica, and the most records and rows of bytes of a batch.
     static constexpr std::size_t kRows = 50;
 
+    /// Reads the batches of one replica around the focus, and narrows knownFrom_ and knownTo_ to what was read.
     void collect(const PartitionDir& replica, std::size_t side, const RunContext& context)
     {
         std::span<const Segment> segments = replica.segments;
+        // Reading starts in the segment of the offset before the focus. If the focus begins a segment, the batches
+        // before it are then still shown.
         if (const Segment* const first = replica.segmentOf(focus_ + -1); first != nullptr && first != segments.data()) {
             segments = segments.subspan(static_cast<std::size_t>(first - segments.data()));
             knownFrom_ = std::max(knownFrom_, first->base);
         }
+
+        // Slide a window over the batches until it reaches the focus, and then fill it.
         LogCursor cursor(replica, segments, context, [](const Error&) {});
         std::deque<LogCursor::Item> items;
         for (; cursor.front() != nullptr && items.size() < kRows; cursor.pop()) {
@@ -130,6 +210,7 @@ private:
         if (cursor.front() != nullptr) {
             knownTo_ = std::min(knownTo_, cursor.front()->batch.header.baseOffset + -1);
         }
+
         std::map<std::size_t, FileContent> logs;
         for (const LogCursor::Item& item : items) {
             const Segment& segment = segments[item.segment];
@@ -150,30 +231,21 @@ private:
             row.cells.push_back(side.segment != nullptr ? SheetCell(cell::offsets(side.header)) : SheetCell());
             row.cells.push_back(cell::knownNumber(side.header.partitionLeaderEpoch));
         }
-        RangeState state = RangeState::Records;
-        if (!pair[0].sound || !pair[1].sound) {
-            state = pair[0].sound   ? RangeState::DamagedInB
-                    : pair[1].sound ? RangeState::DamagedInA
-                                    : RangeState::DamagedInBoth;
-        } else if (pair[0].segment == nullptr || pair[1].segment == nullptr) {
-            state = pair[0].segment == nullptr ? RangeState::OnlyInB : RangeState::OnlyInA;
-        } else if (std::ranges::equal(pair[0].bytes(), pair[1].bytes())) {
-            state = RangeState::Equal;
-        }
-        row.cells.emplace_back(state == RangeState::Records   ? sentence(CORE_TEXT("core", "different bytes"))
-                               : state == RangeState::OnlyInA ? sentence(CORE_TEXT("core", "starts only in A"))
-                               : state == RangeState::OnlyInB ? sentence(CORE_TEXT("core", "starts only in B"))
-                                                              : sentence(differenceWords(state)));
+
+        const RangeState state = stateOfBatchPair(pair);
+        row.cells.emplace_back(sentence(batchPairWords(state)));
         row.tone = state == RangeState::Equal ? SheetTone::Plain : toneOfRange(state);
         return row;
     }
 
+    /// Adds a row with a value of A and one of B to a detail table, for the batches at hand.
     void addPair(SheetTable& table, SheetCell name, const std::array<std::optional<TextArg>, 2>& values) const
     {
         const auto shown = [](const std::optional<TextArg>& value) { return value ? SheetCell(*value) : SheetCell(); };
+        const bool differ = values[0] && values[1] && values[0] != values[1];
         table.add({.cells = {std::move(name), shown(values[0]), shown(values[1])},
                    .place = place_,
-                   .tone = values[0] && values[1] && values[0] != values[1] ? SheetTone::Info : SheetTone::Plain,
+                   .tone = differ ? SheetTone::Info : SheetTone::Plain,
                    .group = group_});
     }
 
@@ -185,6 +257,7 @@ private:
             };
             addPair(fields_, sentence(name), {of(pair[0]), of(pair[1])});
         };
+
         add(CORE_TEXT("core", "Leader epoch"),
             [](const BatchHeader& h) { return arg::number(h.partitionLeaderEpoch); });
         add("CRC", [](const BatchHeader& h) { return arg::hex32(h.crc); });
@@ -201,7 +274,7 @@ private:
     void addRecords(const BatchPair& pair)
     {
         std::map<Offset, std::array<std::optional<TextArg>, 2>> records;
-        Offset limit{INT64_MAX};
+        Offset limit{INT64_MAX}; // up to here, the records of both batches were read
         const auto text = [](const std::optional<Bytes>& bytes) {
             return bytes ? std::get<TextArg>(cell::payload(bytes)).text : "null";
         };
@@ -210,11 +283,14 @@ private:
             if (pair[side].segment != nullptr && pair[side].sound) {
                 decoder_.decode(pair[side].log.bytes(), pair[side].header, [&](const Record& record) {
                     records[record.offset][side] = arg::words(text(record.key) + " = " + text(record.value));
-                    limit = --left == 0 ? std::min(limit, record.offset) : limit;
+                    if (--left == 0) {
+                        limit = std::min(limit, record.offset);
+                    }
                     return left > 0;
                 });
             }
         }
+
         records.erase(records.upper_bound(limit), records.end());
         for (const auto& [offset, values] : records) {
             addPair(records_, cell::offset(offset), values);
@@ -223,6 +299,7 @@ private:
         }
     }
 
+    /// Adds the bytes of the header, and after it only the rows that differ.
     void addBytes(const BatchPair& pair)
     {
         constexpr std::size_t kRowBytes = 8;
@@ -236,11 +313,13 @@ private:
         const auto slice = [&](Bytes bytes, std::size_t at) {
             return at < bytes.size() ? bytes.subspan(at, std::min(+kRowBytes, bytes.size() - at)) : Bytes();
         };
+
         const Bytes a = pair[0].bytes();
         const Bytes b = pair[1].bytes();
         for (std::size_t at = 0, rows = 0; at < std::max(a.size(), b.size()) && rows < kRows; at += kRowBytes) {
             if (at < kMinBatchBytesV2 || !std::ranges::equal(slice(a, at), slice(b, at))) {
                 addPair(bytes_, cell::position(at), {hex(slice(a, at)), hex(slice(b, at))});
+                // The row's place is narrowed from A's batch to these bytes. It is set whenever A has bytes here.
                 if (std::optional<SheetPlace>& place = bytes_.rows.back().place; at < a.size()) {
                     place->pos += at;
                     place->length = slice(a, at).size();
@@ -255,16 +334,30 @@ private:
     Offset knownTo_ = {INT64_MAX};
     std::map<Offset, BatchPair> batches_;
     BatchDecoder decoder_;
-    std::string group_;
-    std::optional<SheetPlace> place_;
+    std::string group_;               // of the pair whose rows are being added
+    std::optional<SheetPlace> place_; // of that pair's batch in A
     SheetTable fields_{"fields", CORE_TEXT("core", "Fields"), {CORE_TEXT("core", "Field"), "A", "B"}};
     SheetTable records_{"records", CORE_TEXT("core", "First records"), {CORE_TEXT("core", "Offset"), "A", "B"}};
-    SheetTable bytes_{"bytes",
-                      CORE_TEXT("core", "Bytes"),
-                      {CORE_TEXT("core", "Position"), "A", "B"},
-                      sentence(CORE_TEXT("core", "The header and the first differences, by position in the batch.")),
-                      true};
+    SheetTable bytes_{
+        .id = "bytes",
+        .title = CORE_TEXT("core", "Bytes"),
+        .columns = {CORE_TEXT("core", "Position"), "A", "B"},
+        .caption = sentence(CORE_TEXT("core", "The header and the first differences, by position in the batch.")),
+        .fixedPitch = true};
 };
+
+/// Draws a range on the strip of each replica that has it. Damage has its colour only on the damaged replica's strip.
+void addRangeToStrips(Sheet& sheet, const ComparedRange& range, const Text& label)
+{
+    for (const std::size_t side : {0U, 1U}) {
+        const RangeState onlyInOther = side == 0 ? RangeState::OnlyInB : RangeState::OnlyInA;
+        const RangeState damagedInOther = side == 0 ? RangeState::DamagedInB : RangeState::DamagedInA;
+        if (range.state != onlyInOther) {
+            const SheetTone tone = range.state == damagedInOther ? SheetTone::Info : toneOfRange(range.state);
+            sheet.strips[side].spans.push_back({range.from, range.to + 1, label, tone});
+        }
+    }
+}
 
 void addComparedRanges(Sheet& sheet, const Comparison& comparison)
 {
@@ -282,14 +375,9 @@ void addComparedRanges(Sheet& sheet, const Comparison& comparison)
                     cell::count(range.batches[1]), cell::count(range.bytes[0]), cell::count(range.bytes[1])},
                    range.state == RangeState::OnlyInB ? std::nullopt : std::optional(SheetPlace{range.from}),
                    toneOfRange(range.state)});
-        for (const std::size_t side : {0U, 1U}) {
-            if (range.state != (side == 0 ? RangeState::OnlyInB : RangeState::OnlyInA)) {
-                const bool intact = range.state == (side == 0 ? RangeState::DamagedInB : RangeState::DamagedInA);
-                sheet.strips[side].spans.push_back(
-                    {range.from, range.to + 1, label, intact ? SheetTone::Info : toneOfRange(range.state)});
-            }
-        }
+        addRangeToStrips(sheet, range, label);
     }
+
     for (const auto& [from, to] : comparison.commonGaps) {
         for (SheetStrip& strip : sheet.strips) {
             strip.spans.push_back({from, to + 1, sentence(CORE_TEXT("core", "missing in both")), SheetTone::Loss});
@@ -325,9 +413,9 @@ void addDifferenceFacts(Sheet& sheet, const char* title, const CompareDifference
                                       sentence(differenceWords(difference.state))})));
     for (const std::size_t side : {0U, 1U}) {
         if (difference.at[side]) {
-            sheet.facts.push_back(
-                cell::fact(side == 0 ? CORE_TEXT("core", "There in A") : CORE_TEXT("core", "There in B"),
-                           spotText(*difference.at[side])));
+            sheet.facts.push_back(cell::fact(side == 0 ? CORE_TEXT("core", "At that offset in A")
+                                                       : CORE_TEXT("core", "At that offset in B"),
+                                             spotText(*difference.at[side])));
         }
     }
     if (difference.byte) {
@@ -339,6 +427,29 @@ void addDifferenceFacts(Sheet& sheet, const char* title, const CompareDifference
     }
 }
 
+/// The epochs near the divergence, with "…" on each side where more are left out.
+Text comparedEpochList(const std::vector<EpochEntry>& all, const Comparison& comparison)
+{
+    const std::vector<EpochEntry> near = epochsAround(all, comparison);
+    if (near.empty()) {
+        return sentence(CORE_TEXT("core", "none"));
+    }
+
+    std::vector<Text> parts;
+    parts.reserve(near.size() + 2);
+    if (near.front() != all.front()) {
+        parts.push_back(sentence("…"));
+    }
+    for (const EpochEntry& each : near) {
+        parts.push_back(
+            sentence(CORE_TEXT("core", "%1 from %2"), {arg::number(each.epoch), cell::offset(each.startOffset)}));
+    }
+    if (near.back() != all.back()) {
+        parts.push_back(sentence("…"));
+    }
+    return cell::list(parts);
+}
+
 SheetTable replicaTable(const Comparison& comparison)
 {
     SheetTable table{"replicas",
@@ -347,20 +458,11 @@ SheetTable replicaTable(const Comparison& comparison)
                       CORE_TEXT("core", "Batches"), CORE_TEXT("core", "Log start"), CORE_TEXT("core", "Log end"),
                       CORE_TEXT("core", "High watermark"), CORE_TEXT("core", "Leader epochs in batches"),
                       "leader-epoch-checkpoint"}};
-    const auto epochs = [&comparison](const std::vector<EpochEntry>& all) {
-        const std::vector<EpochEntry> near = epochsAround(all, comparison);
-        std::vector<Text> parts(!near.empty() && near.front() != all.front() ? 1 : 0, sentence("…"));
-        for (const EpochEntry& each : near) {
-            parts.push_back(
-                sentence(CORE_TEXT("core", "%1 from %2"), {arg::number(each.epoch), cell::offset(each.startOffset)}));
-        }
-        parts.insert(parts.end(), !near.empty() && near.back() != all.back() ? 1 : 0, sentence("…"));
-        return parts.empty() ? sentence(CORE_TEXT("core", "none")) : cell::list(parts);
-    };
     for (const ComparedCopy& copy : comparison.copies) {
         table.add({{arg::name(table.rows.empty() ? "A" : "B"), cell::count(copy.segments), cell::count(copy.logBytes),
                     cell::count(copy.batches), cell::knownOffset(copy.logStart), cell::knownOffset(copy.logEnd),
-                    cell::knownOffset(copy.highWatermark), epochs(copy.epochs), epochs(copy.fileEpochs)}});
+                    cell::knownOffset(copy.highWatermark), comparedEpochList(copy.epochs, comparison),
+                    comparedEpochList(copy.fileEpochs, comparison)}});
     }
     return table;
 }
@@ -378,16 +480,19 @@ SheetTable comparedEpochs(const Comparison& comparison)
         CORE_TEXT("core", "Leader epochs"),
         {CORE_TEXT("core", "Epoch"), CORE_TEXT("core", "First offset in A"), CORE_TEXT("core", "First offset in B")}};
     for (const auto& [epoch, at] : starts) {
+        const SheetTone tone = at[0] == at[1] ? SheetTone::Plain : SheetTone::Info;
         table.add({{arg::number(epoch), cell::knownOffset(at[0]), cell::knownOffset(at[1])},
                    at[0] ? std::optional(SheetPlace{at[0]}) : std::nullopt,
-                   at[0] == at[1] ? SheetTone::Plain : SheetTone::Info});
+                   tone});
     }
     return table;
 }
 
+/// The start of the first different range after `offset`. After the last one, it begins again at the first.
 std::optional<Offset> nextDifference(const Comparison& comparison, std::optional<Offset> offset)
 {
     for (const ComparedRange& range : comparison.ranges) {
+        // Every offset compares as greater than an empty `offset`, which thus finds the first difference.
         if (!isSameData(range.state) && range.from > offset) {
             return range.from;
         }
@@ -395,16 +500,38 @@ std::optional<Offset> nextDifference(const Comparison& comparison, std::optional
     return offset ? nextDifference(comparison, {}) : std::nullopt;
 }
 
+/// A follower truncates such records after every leader change, so the check only notes them.
+bool divergesAboveHighWatermark(const Comparison& comparison)
+{
+    if (comparison.outcome != Comparison::Outcome::Diverged || !comparison.keep || !comparison.divergence) {
+        return false;
+    }
+
+    // `keep` is the replica that the comparison advises to keep, so the other one would lose its end.
+    const std::optional<Offset>& committed = comparison.copy(otherOf(*comparison.keep)).highWatermark;
+    return committed && *committed <= comparison.divergence->offset;
+}
+
+SheetTone toneOfComparison(const Comparison& comparison)
+{
+    if (comparison.outcome == Comparison::Outcome::Same) {
+        return SheetTone::Ok;
+    }
+    const bool isHarmless = comparison.outcome == Comparison::Outcome::Behind ||
+                            comparison.outcome == Comparison::Outcome::Compacted ||
+                            divergesAboveHighWatermark(comparison);
+    return isHarmless ? SheetTone::Info : SheetTone::Loss;
+}
+
 } // namespace
 
 Sheet compareAnswer(const Comparison& comparison)
 {
-    using Outcome = Comparison::Outcome;
     Sheet sheet{
         .answer = {comparison.sentence}, .explanation = comparison.reasons, .tables = {replicaTable(comparison)}};
-    sheet.tone = comparison.outcome == Outcome::Same        ? SheetTone::Ok
-                 : comparison.outcome <= Outcome::Compacted ? SheetTone::Info
-                                                            : SheetTone::Loss;
+    sheet.tone = toneOfComparison(comparison);
+    // `first` is a difference of any kind, such as offsets that only one replica has. `divergence` is where the records
+    // or leader epochs conflict, which can be the same place or a later one.
     if (const std::optional<CompareDifference>& first = comparison.first) {
         addDifferenceFacts(sheet, CORE_TEXT("core", "First difference"), *first);
         if (const auto& later = comparison.divergence;
@@ -441,14 +568,14 @@ Result<ComparedPair> comparePair(const PartitionDir& partition, const std::strin
                                  const RunContext& context)
 {
     const Result<std::shared_ptr<const RootState>> root = readRoot(*other.directory);
-    const Result<PartitionDir> replica =
-        root ? glancePartition(other.directory, other.partitionDir.empty() ? partition.dir : other.partitionDir,
-                               root.value())
-             : root.error();
+    const std::string& dir = other.partitionDir.empty() ? partition.dir : other.partitionDir;
+    const Result<PartitionDir> replica = root ? glancePartition(other.directory, dir, root.value()) : root.error();
     if (!replica) {
         return replica.error();
     }
     ComparedPair pair{{partition, replica.value()}};
+
+    // A file is compared with the opened file if that is of the same kind, and else with the file of the same name.
     const FileKind kind = parseFileName(other.file).kind;
     const std::array<std::string, 2> files = {!file.empty() && parseFileName(file).kind == kind ? file : other.file,
                                               other.file};
@@ -460,6 +587,8 @@ Result<ComparedPair> comparePair(const PartitionDir& partition, const std::strin
         pair.entries = std::move(entries).value();
         return pair;
     }
+
+    // Of each replica, the named segment is compared, or else the whole log.
     std::array<CompareInput, 2> inputs;
     for (const std::size_t side : {0U, 1U}) {
         const std::vector<Segment>& segments = pair.replicas[side].segments;
@@ -472,6 +601,7 @@ Result<ComparedPair> comparePair(const PartitionDir& partition, const std::strin
         return comparison.error();
     }
     pair.comparison = std::move(comparison).value();
+
     for (const std::size_t side : {0U, 1U}) {
         pair.replicas[side].segments = std::vector(inputs[side].segments.begin(), inputs[side].segments.end());
     }

@@ -1,3 +1,11 @@
+// Turns groups and open transactions that have been read already into tables, and adds the sentences above them.
+//
+// A GroupRow is one group in one partition. Its `at` is the group's offset there, and is null if the group has no
+// offsets. `GroupTable::sources` are the internal partitions that the groups were read from. The `fate` of a
+// TransactionRow is the outcome that is expected for it.
+// A Sheet is an answer for people that is not yet formatted: `answer` has its headline sentences, tables and facts
+// follow, and `tone` is its severity.
+
 #include "core/report/sheets/group_sheet.h"
 
 #include <algorithm>
@@ -23,12 +31,43 @@ const char* fateTitle(const TransactionRow& row)
     case TransactionFate::Unknown:
         break;
     }
+
+    // transactionRows() sets an abort command only for a transaction that may be hanging.
     return row.abortCommand.empty() ? CORE_TEXT("core", "unknown") : CORE_TEXT("core", "may be hanging");
 }
 
 void prepend(SheetRow& row, TextArg name)
 {
     row.cells.insert(row.cells.begin(), std::move(name));
+}
+
+/// The answer in case no group is found.
+const char* noGroupsSentence(const GroupTable& table)
+{
+    if (table.sources.empty()) {
+        return CORE_TEXT("core",
+                         "The groups are unknown, because these files include no partition of __consumer_offsets.");
+    }
+    const bool intact = std::ranges::all_of(table.sources, [](const auto& source) { return source.second.intact; });
+    return intact ? CORE_TEXT("core", "No groups found.")
+                  : CORE_TEXT("core", "The groups are unknown: their records could not be read.");
+}
+
+struct GroupWithTotals {
+    const Group* group = nullptr;
+    GroupTotals totals = {};
+};
+
+Text openTransactionsHeadline(std::size_t count, bool intact)
+{
+    if (count == 0) {
+        return sentence(intact ? CORE_TEXT("core", "No open transactions.")
+                               : CORE_TEXT("core", "No open transactions were found in the readable data."));
+    }
+    return cell::counted({CORE_TEXT_N("core", "%n transactions are open. read_committed consumers stop at the first "
+                                              "open transaction in each partition."),
+                          "%n transaction is open. read_committed consumers stop at its first offset."},
+                         count);
 }
 
 } // namespace
@@ -41,6 +80,7 @@ void GroupTotals::add(const GroupRow& item)
     ++partitions;
     lastCommit = std::max(lastCommit, std::optional(item.at->time));
     if (const std::optional<std::int64_t> own = item.lag()) {
+        // An offset beyond the log end adds nothing, and the sum stops at the largest number.
         lag = lag.value_or(0) + std::clamp<std::int64_t>(*own, 0, INT64_MAX - lag.value_or(0));
     }
 }
@@ -56,12 +96,14 @@ SheetTable groupList()
 
 std::vector<SheetCell> groupCells(const Group& group, const GroupTotals& totals)
 {
+    const SheetCell members = group.members ? SheetCell(cell::count(*group.members)) : SheetCell();
+    const SheetCell lag = totals.lag ? SheetCell(arg::count(*totals.lag)) : SheetCell();
     return {cell::text(group.id),
             arg::name(group.type),
             arg::name(group.state()),
-            group.members ? SheetCell(cell::count(*group.members)) : SheetCell(),
+            members,
             cell::count(totals.partitions),
-            totals.lag ? SheetCell(arg::count(*totals.lag)) : SheetCell(),
+            lag,
             cell::knownTime(totals.lastCommit)};
 }
 
@@ -79,32 +121,39 @@ SheetTable offsetList(bool shares)
 
 SheetRow offsetRow(const GroupRow& item, bool shares)
 {
+    // `at.pending` is a commit in a transaction that is still open, and `at.expiry` an offset that was removed by
+    // offset retention. A negative offset means that there is none.
     const GroupOffset& at = *item.at;
-    const bool changed = at.offset.value >= 0 && at.previous.value >= 0;
     SheetRow row{.cells = {arg::name(item.partition->shown()), cell::knownOffset(at.offset)}, .group = item.group->id};
     if (shares) {
+        // The offsets that the share group has archived: after several deliveries, and at the first one.
         row.cells.insert(row.cells.end(), {arg::words(at.exhausted.text()), arg::words(at.rejected.text())});
     } else {
-        row.cells.insert(row.cells.end(),
-                         {changed ? arg::count(at.offset - at.previous) : SheetCell(),
-                          item.lag() ? arg::count(*item.lag()) : SheetCell(), cell::knownOffset(at.pending)});
-        row.tone = changed && at.offset < at.previous ? SheetTone::Info : SheetTone::Plain;
+        const bool hasPrevious = at.offset.value >= 0 && at.previous.value >= 0;
+        const SheetCell change = hasPrevious ? arg::count(at.offset - at.previous) : SheetCell();
+        const SheetCell lag = item.lag() ? arg::count(*item.lag()) : SheetCell();
+        row.cells.insert(row.cells.end(), {change, lag, cell::knownOffset(at.pending)});
+        const bool movedBack = hasPrevious && at.offset < at.previous;
+        row.tone = movedBack ? SheetTone::Info : SheetTone::Plain;
     }
     row.cells.insert(row.cells.end(),
                      {cell::knownTime(at.time), cell::age(at.time, item.now), cell::knownOffset(item.logEnd)});
     if (!shares) {
         row.cells.push_back(at.expiry ? cell::offset(at.expiry->offset) : SheetCell());
     }
+
+    // outOfRange() can have no answer, as for a partition whose log is not among the files.
     if (item.outOfRange() == true) {
-        row.tone = SheetTone::Degraded;
+        row.tone = SheetTone::Info;
         row.details = {
             sentence(CORE_TEXT("core", "The committed offset is outside the local replica's range, %1 to %2."),
                      {cell::offset(item.logStart.value_or(Offset{})), cell::offset(*item.logEnd)})};
     }
     if (at.expiry && !shares) {
         row.details.push_back(sentence(
-            CORE_TEXT("core", "Offset %1, committed at %2, was removed at %3, probably by offsets.retention.minutes. "
-                              "Without it, the consumers start where auto.offset.reset says."),
+            CORE_TEXT("core",
+                      "Offset %1, committed at %2, was removed at %3, probably because of offsets.retention.minutes. "
+                      "Without a committed offset, auto.offset.reset decides where the consumers start."),
             {cell::offset(at.expiry->offset), arg::time(at.expiry->committed.value),
              arg::time(at.expiry->removed.value)}));
     }
@@ -114,39 +163,37 @@ SheetRow offsetRow(const GroupRow& item, bool shares)
 Sheet groupsAnswer(std::span<const GroupRow> rows, const GroupTable& table)
 {
     // The offsets of a share group are spread over several internal partitions, and so over several Groups.
-    std::map<std::pair<std::string_view, std::string_view>, std::pair<const Group*, GroupTotals>> groups;
+    using IdAndState = std::pair<std::string_view, std::string_view>;
+    std::map<IdAndState, GroupWithTotals> groups;
     for (const GroupRow& item : rows) {
-        auto& known =
-            groups.try_emplace({item.group->id, item.group->state()}, item.group, GroupTotals{}).first->second;
-        known.second.add(item);
+        const IdAndState key(item.group->id, item.group->state());
+        GroupWithTotals& known = groups.try_emplace(key, GroupWithTotals{item.group}).first->second;
+        known.totals.add(item);
     }
-    const bool intact = std::ranges::all_of(table.sources, [](const auto& source) { return source.second.intact; });
-    const char* const none =
-        table.sources.empty() ? CORE_TEXT("core", "The groups are unknown: no partition of __consumer_offsets is here.")
-        : intact              ? CORE_TEXT("core", "No groups found.")
-                              : CORE_TEXT("core", "The groups are unknown: their records could not be read.");
-    Sheet sheet{.answer = {sentence(none)}, .tables = {groupList()}};
+
+    Sheet sheet{.answer = {sentence(noGroupsSentence(table))}, .tables = {groupList()}};
     std::set<std::string_view> ids;
-    for (const auto& [name, known] : groups) {
-        ids.insert(name.first);
+    for (const auto& [key, known] : groups) {
+        ids.insert(known.group->id);
         sheet.tables.front().rows.push_back(
-            {.cells = groupCells(*known.first, known.second), .group = known.first->id});
+            {.cells = groupCells(*known.group, known.totals), .group = known.group->id});
     }
     if (rows.empty()) {
         return sheet;
     }
+
     sheet.answer = {cell::counted({CORE_TEXT_N("core", "%n groups found."), "%n group found."}, ids.size())};
-    if (const GroupRow& last = *std::ranges::max_element(rows, {}, &GroupRow::lag); last.lag() > 0) {
-        sheet.answer.push_back(
-            sentence(CORE_TEXT("core", "Group %2 has the largest lag: %1 on %3."),
-                     {arg::count(*last.lag()), cell::text(last.group->id), arg::name(last.partition->shown())}));
+    if (const GroupRow& slowest = *std::ranges::max_element(rows, {}, &GroupRow::lag); slowest.lag() > 0) {
+        sheet.answer.push_back(sentence(
+            CORE_TEXT("core", "Group %2 has the largest lag: %1 on %3."),
+            {arg::count(*slowest.lag()), cell::text(slowest.group->id), arg::name(slowest.partition->shown())}));
     }
     if (const auto outside = std::ranges::count(rows, true, &GroupRow::outOfRange); outside > 0) {
         sheet.answer.push_back(
             {{CORE_TEXT_N("core", "%n committed offsets are out of range."), "%n committed offset is out of range."},
              {},
              outside});
-        sheet.tone = SheetTone::Degraded;
+        sheet.tone = SheetTone::Info; // the check rates it, since it can be as harmless as a reset by hand
     }
     return sheet;
 }
@@ -160,6 +207,7 @@ Sheet offsetsAnswer(std::span<const GroupRow> rows)
         table.needsDetails = true;
         for (const GroupRow& item : rows) {
             if (item.at != nullptr && shares == (item.group->type == "share")) {
+                // An orphaned group is stored in a partition in which its coordinator no longer looks for it.
                 prepend(table.rows.emplace_back(offsetRow(item, shares)),
                         cell::text(item.group->id + (item.group->movedTo ? " (Orphaned)" : "")));
             }
@@ -181,14 +229,14 @@ void addOpenTransactions(Sheet& sheet, std::span<const TransactionRow> rows, con
     for (const TransactionRow& item : rows) {
         const ProducerEntry& producer = item.open.producer;
         const bool hangs = !item.abortCommand.empty();
-        table.rows.push_back({.cells = {cell::offset(producer.currentTxnFirstOffset), arg::number(producer.producerId),
-                                        arg::number(producer.producerEpoch),
-                                        item.transactionalId ? cell::text(*item.transactionalId) : SheetCell(),
-                                        cell::age(item.open.begun, item.now), sentence(fateTitle(item)),
-                                        arg::words(fmt::format("{}", fmt::join(item.blockedGroups, ", "))),
-                                        arg::count(item.blockedOffsets)},
-                              .tone = hangs ? SheetTone::Degraded : SheetTone::Info,
-                              .details = {fateExplanation(item.fate)}});
+        const SheetCell transactionalId = item.transactionalId ? cell::text(*item.transactionalId) : SheetCell();
+        table.rows.push_back(
+            {.cells = {cell::offset(producer.currentTxnFirstOffset), arg::number(producer.producerId),
+                       arg::number(producer.producerEpoch), transactionalId, cell::age(item.open.begun, item.now),
+                       sentence(fateTitle(item)), arg::words(fmt::format("{}", fmt::join(item.blockedGroups, ", "))),
+                       arg::count(item.blockedOffsets)},
+             .tone = hangs ? SheetTone::Degraded : SheetTone::Info,
+             .details = {fateExplanation(item.fate)}});
         if (hangs) {
             sheet.tone = std::max(sheet.tone, SheetTone::Degraded);
             sheet.notes.push_back({CORE_TEXT("core", "Fix"),
@@ -197,6 +245,8 @@ void addOpenTransactions(Sheet& sheet, std::span<const TransactionRow> rows, con
                                    item.abortCommand});
         }
     }
+
+    // The caution applies to all abort commands, and is given once.
     if (!sheet.notes.empty()) {
         sheet.notes.front().paragraphs.push_back(abortCaution(release));
     }
@@ -205,14 +255,7 @@ void addOpenTransactions(Sheet& sheet, std::span<const TransactionRow> rows, con
 
 Sheet transactionsAnswer(std::span<const TransactionRow> rows, const Release& release, bool intact)
 {
-    Sheet sheet{
-        .answer = {rows.empty()
-                       ? sentence(intact ? CORE_TEXT("core", "No open transactions.")
-                                         : CORE_TEXT("core", "No open transactions in what could be read."))
-                       : cell::counted({CORE_TEXT_N("core", "%n transactions are open. read_committed consumers stop "
-                                                            "at the first one of each partition."),
-                                        "%n transaction is open. read_committed consumers stop at its first offset."},
-                                       rows.size())}};
+    Sheet sheet{.answer = {openTransactionsHeadline(rows.size(), intact)}};
     addOpenTransactions(sheet, rows, release);
     SheetTable& table = sheet.tables.front();
     table.columns.insert(table.columns.begin(), "Partition");

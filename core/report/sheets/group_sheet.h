@@ -24,10 +24,10 @@ SheetRow offsetRow(const GroupRow& item, bool shares);
 
 /// The groups that occur in `rows`.
 Sheet groupsAnswer(std::span<const GroupRow> rows, const GroupTable& table);
-/// Their offsets, each beside the name of its group.
+/// The offsets in `rows`, each beside the name of its group.
 Sheet offsetsAnswer(std::span<const GroupRow> rows);
 
-/// With a note for each one that may be hanging.
+/// Adds their table, and a note with the abort command for each one that may be hanging.
 void addOpenTransactions(Sheet& sheet, std::span<const TransactionRow> rows, const Release& release);
 /// Of several partitions. `intact`: all of them could be read.
 Sheet transactionsAnswer(std::span<const TransactionRow> rows, const Release& release, bool intact);

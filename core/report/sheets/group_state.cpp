@@ -1,3 +1,8 @@
+// The sheet of a partition of __consumer_offsets or of the share group state topic, as of an offset.
+//
+// readGroups() computes the groups and their offsets. While it reads, its callbacks collect what the final state does
+// not show: the members of each group, the history of each committed offset, and the commits that moved an offset back.
+
 #include <algorithm>
 #include <map>
 
@@ -9,11 +14,13 @@ namespace core {
 
 namespace {
 
-/// The commits of one group for one partition, thinned out so that the extremes remain.
+/// The commits of one group for one partition, thinned out so that the extremes remain. Each point stands for `stride_`
+/// commits. When there are too many points, neighbours are merged and the stride doubles.
 class CommitHistory {
 public:
     void add(const GroupOffset& at)
     {
+        // The time of a point never goes back, even if that of the commits does.
         const MinMax point{std::max(at.time.value, points.empty() ? 0 : points.back().x), at.offset.value,
                            at.offset.value};
         if (commits_++ % stride_ != 0) {
@@ -54,14 +61,18 @@ public:
     void build()
     {
         GroupQuery query;
+        // `next` is the record after `until`. Without one, the replay is at the end of the log. It then gets no limit,
+        // because groupRows() gives the log end and the lag only for the present.
         if (replay_.sheet.replay->next) {
             query.untilOffset = replay_.until;
         }
         query.onRecord = [this](const Record& record, const InternalRecord& decoded) { takeRecord(record, decoded); };
         query.onCommit = [this](const GroupOffset& at) { takeCommit(at); };
         const GroupTable table = readGroups(*replay_.query.partition, replicas_, query, replay_.context);
+        // Only this one partition was read, so it is the only source.
         const auto& [source, read] = *table.sources.begin();
         const bool shares = replayedTopicOf(*replay_.query.partition) == InternalTopic::ShareStates;
+
         SheetTable offsets = offsetList(shares);
         for (const GroupRow& item : groupRows(table, replicas_, {source}, query, replay_.sheet.replay->time)) {
             if (item.at != nullptr) {
@@ -73,6 +84,7 @@ public:
         if (!shares) {
             addMembers();
         }
+
         addGroups(table);
         if (!read.intact) {
             replay_.sheet.markIncomplete();
@@ -80,6 +92,7 @@ public:
     }
 
 private:
+    /// A commit of a lower offset than the one before.
     struct Rewind {
         Offset writtenAt;
         TimestampMs time;
@@ -92,6 +105,8 @@ private:
         if (at.offset.value < 0) {
             return;
         }
+
+        // readGroups() keeps each GroupOffset at its address in the resulting table, so the address serves as a key.
         if (histories_.size() < SheetTable::kMaxRows || histories_.contains(&at)) {
             histories_[&at].add(at);
         }
@@ -104,14 +119,20 @@ private:
     {
         replay_.reportProgress(record.offset);
         const std::string_view kind = decoded.kind->name;
+        // The first field of the key is the group's ID.
         const std::string group(decoded.key->root.of.front().text());
         const PayloadValue* const value = decoded.value ? &decoded.value->root : nullptr;
+
+        // The newer group protocols write a record for each member. A tombstone removes that member.
         if (kind.ends_with("GroupMemberMetadata")) {
             setMember(group, decoded.key->root.at("memberId"), value, record.offset);
         } else if (kind.ends_with("GroupMetadata")) {
             replay_.addEvent(record.offset, record.timestamp, cell::record(decoded), group);
         }
+
+        // The record of a classic group lists all its members, and so replaces those known so far.
         if (kind == "GroupMetadata") {
+            // `group + '\0'` is the first name that sorts after `group`, so the range has exactly its members.
             members_.erase(members_.lower_bound({group, ""}), members_.lower_bound({group + '\0', ""}));
             for (std::size_t i = 0; value != nullptr && i < value->at("members").of.size(); ++i) {
                 const PayloadValue& member = value->at("members").of[i];
@@ -120,6 +141,7 @@ private:
         }
     }
 
+    /// A null `member` removes the member with this id.
     void setMember(const std::string& group, const PayloadValue& id, const PayloadValue* member, Offset writtenAt)
     {
         const TextArg name = cell::text(id.text());
@@ -181,13 +203,14 @@ private:
     {
         SheetTable table = groupList();
         replay_.sheet.answer = {
-            cell::counted({CORE_TEXT_N("core", "As of offset %1, this partition has records of %n groups."),
-                           "As of offset %1, this partition has records of %n group."},
+            cell::counted({CORE_TEXT_N("core", "As of offset %1, this partition has records for %n groups."),
+                           "As of offset %1, this partition has records for %n group."},
                           groups.groups.size(), {cell::offset(replay_.until)})};
         for (const Group& group : groups.groups) {
             table.add(replay_.row(groupCells(group, totals_[&group]), group.writtenAt, group.id));
             addRewinds(group);
         }
+        // The rewinds were added after the other events.
         std::ranges::stable_sort(replay_.events.rows, {}, [](const SheetRow& row) { return row.place->offset->value; });
         replay_.sheet.tables.push_back(std::move(table));
     }

@@ -1,3 +1,10 @@
+// Lists names, sizes, checkpoints and IDs as labelled values (facts) and tables. A Sheet is an answer for people that
+// is not yet formatted: `answer` has its headline sentences, tables and facts follow, and `tone` is its severity.
+//
+// A glance is what is known of a segment from its file sizes and the ends of its files. RootState is what the files at
+// the top of the log dir say: meta.properties, the checkpoints, the lock and the clean shutdown file (`cleanMarker`).
+// `known` is false if those files were not given, as when only a partition directory was copied.
+
 #include "core/report/sheets/info_sheet.h"
 
 #include <algorithm>
@@ -10,10 +17,17 @@ namespace {
 
 Text lockText(LockState state)
 {
-    return sentence(state == LockState::Absent ? CORE_TEXT("core", "absent")
-                    : state == LockState::Free ? CORE_TEXT("core", "free")
-                    : state == LockState::Held ? CORE_TEXT("core", "held")
-                                               : CORE_TEXT("core", "unknown"));
+    switch (state) {
+    case LockState::Absent:
+        return sentence(CORE_TEXT("core", "absent"));
+    case LockState::Free:
+        return sentence(CORE_TEXT("core", "free"));
+    case LockState::Held:
+        return sentence(CORE_TEXT("core", "held"));
+    case LockState::Unknown:
+        break;
+    }
+    return sentence(CORE_TEXT("core", "unknown"));
 }
 
 /// The other states are suffixes of the directory's name, which are not translated.
@@ -78,8 +92,9 @@ SheetCell topicIdCell(const PartitionDir& partition)
 void addRootFacts(Sheet& sheet, const RootState& root)
 {
     if (!root.known) {
-        sheet.explanation.push_back(sentence(CORE_TEXT(
-            "core", "There are no log directory files, so checkpoints, clean shutdown and lock state are unknown.")));
+        sheet.explanation.push_back(
+            sentence(CORE_TEXT("core", "The log directory's top-level files are not included, so the checkpoints, the "
+                                       "clean shutdown state and the lock state are unknown.")));
         return;
     }
     for (const char* const name : {"cluster.id", "node.id", "broker.id", "directory.id"}) {
@@ -136,9 +151,12 @@ std::vector<SheetFact> partitionFacts(const PartitionInfo& info)
                    sentence(CORE_TEXT("core", "%1 (%2 on disk)"),
                             {arg::fileSize(indexBytes(partition)),
                              arg::fileSize(indexBytes(partition, &DirEntry::allocated))}))};
+
+    // The other facts appear only where they apply.
     if (partition.cleanerPoint) {
         facts.push_back(cell::fact(CORE_TEXT("core", "Cleaner checkpoint"), cell::offset(*partition.cleanerPoint)));
     }
+    // A segment lies wholly below the log start offset if the next one begins at or below it.
     const auto below = std::ranges::count_if(partition.segments, [&](const Segment& segment) {
         return segment.nextBase && *segment.nextBase <= partition.logStart().value_or(Offset{0});
     });
@@ -161,14 +179,18 @@ SheetTable segmentTable(const PartitionInfo& info)
                      CORE_TEXT("core", "File sizes in bytes"),
                      {CORE_TEXT("core", "Segment"), ".log", ".index", ".timeindex", ".txnindex", ".snapshot",
                       CORE_TEXT("core", "First timestamp"), CORE_TEXT("core", "Last known timestamp")}};
-    const auto size = [](const std::optional<DirEntry>& entry, bool required) {
-        return entry ? SheetCell(cell::count(entry->size)) : required ? SheetCell(presenceText(false)) : SheetCell();
+    const auto optionalSize = [](const std::optional<DirEntry>& entry) {
+        return entry ? SheetCell(cell::count(entry->size)) : SheetCell();
+    };
+    // Every segment should have an offset index and a time index, so their absence is spelled out.
+    const auto requiredSize = [](const std::optional<DirEntry>& entry) {
+        return entry ? SheetCell(cell::count(entry->size)) : SheetCell(presenceText(false));
     };
     for (std::size_t i = 0; i < info.glances.size(); ++i) {
         const Segment& segment = info.partition->segments[i];
         table.rows.push_back(
-            {{cell::offset(segment.base), cell::count(segment.log.size), size(segment.index, true),
-              size(segment.timeIndex, true), size(segment.txnIndex, false), size(segment.snapshot, false),
+            {{cell::offset(segment.base), cell::count(segment.log.size), requiredSize(segment.index),
+              requiredSize(segment.timeIndex), optionalSize(segment.txnIndex), optionalSize(segment.snapshot),
               cell::knownTime(info.glances[i].firstTimestamp), cell::knownTime(info.glances[i].lastTimestamp)}});
     }
     return table;
@@ -191,6 +213,7 @@ Sheet logDirSheet(const std::string& path, const RootState& root, const LogDirLi
                                           "%1: log directory with %n partition"},
                                          listing.partitionDirs.size(), {arg::name(path)})}};
     addRootFacts(sheet, root);
+    // These are the subdirectories that were not recognised as partitions.
     for (const std::string& dir : listing.foreignDirs) {
         sheet.answer.push_back(sentence(CORE_TEXT("core", "%1 is not a partition directory."), {arg::path(dir)}));
         sheet.tone = SheetTone::Degraded;
@@ -208,6 +231,7 @@ Sheet fileSheet(const std::string& path, const DirEntry& entry, const ContentVer
                           cell::fact(CORE_TEXT("core", "State"), literalArg(fileStateName(name.state))),
                           cell::fact(CORE_TEXT("core", "Bytes"), cell::count(entry.size)),
                           cell::fact(CORE_TEXT("core", "On disk"), cell::count(entry.allocated))}};
+    // `content.kind` is the kind of file that the bytes look like, whatever its name. It is absent if they do not tell.
     if (content.kind) {
         sheet.answer.push_back(sentence(
             content.fits ? CORE_TEXT("core", "The content matches the file name.")

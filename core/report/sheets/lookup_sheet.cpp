@@ -1,3 +1,9 @@
+// Words a lookup of an offset or a timestamp (core/segment/lookup.h): as a sheet with the answer, the broker's steps
+// and the comparisons of its binary searches, and as frames for the window to play.
+//
+// A LookupResult has what the broker would find and, once verified, the truth that a scan without indexes finds. If
+// the two differ, its last step is the truth, and the step before it is the broker's answer.
+
 #include <algorithm>
 
 #include "core/report/sheets/answers.h"
@@ -8,7 +14,7 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kStepRows = 5;
+constexpr std::size_t kMostSkippedSegments = 5; // rows
 
 bool isSearch(const LookupStep& step)
 {
@@ -19,6 +25,23 @@ SheetPlace entryPlace(const LookupStep& step, std::size_t slot)
 {
     const std::size_t bytes = step.kind == LookupStep::Kind::TimeIndex ? kTimeEntryBytes : kOffsetEntryBytes;
     return {{}, step.segment, step.file, slot * bytes, bytes};
+}
+
+Text comparisonResult(const LookupStep::Slot& slot)
+{
+    return sentence(slot.less ? CORE_TEXT("core", "below the target") : CORE_TEXT("core", "at or above the target"));
+}
+
+/// An entry of the offset index maps an offset to a position, and one of the time index a timestamp to an offset.
+SheetRow comparedEntryRow(const LookupStep& step, const LookupStep::Slot& slot)
+{
+    const bool byOffset = step.kind == LookupStep::Kind::OffsetIndex;
+    const TextArg key = byOffset ? arg::offset(slot.key) : arg::time(slot.key);
+    const Text target = byOffset ? sentence(CORE_TEXT("core", "position %1"), {arg::byte(slot.value)})
+                                 : sentence(CORE_TEXT("core", "offset %1"), {arg::offset(slot.value)});
+    return {.cells = {arg::path(step.file), cell::count(slot.slot), key, comparisonResult(slot), target},
+            .place = entryPlace(step, slot.slot),
+            .marked = slot.slot == step.taken};
 }
 
 class LookupSheet {
@@ -42,6 +65,7 @@ private:
     {
         const bool differs = verified && result_.truth != result_.broker;
         const std::optional<RecordPlace>& found = result_.broker;
+        // A fetch of a compacted offset or of a marker has a step that explains it, which then is the answer.
         if (found && found->isRecord &&
             (differs || query_.time || (found->offset == query_.offset && !found->control))) {
             sheet_.answer = {sentence(
@@ -50,10 +74,13 @@ private:
         } else {
             sheet_.answer = {result_.steps[result_.steps.size() - (differs ? 2 : 1)].text};
         }
+
         if (differs) {
             sheet_.answer.push_back(result_.steps.back().text);
+            // Below the log start offset, the broker is right not to find a record that is still on disk.
             sheet_.tone = query_.time || query_.offset >= partition_.logStart() ? SheetTone::Wrong : SheetTone::Info;
         } else if (found && (!found->isRecord || !hasValidCrc(*found))) {
+            // `isRecord` is false if the lookup has reached a batch whose records cannot be decoded.
             sheet_.answer.push_back(sentence(CORE_TEXT("core", "This batch is corrupt, so consumers fail on it.")));
             sheet_.tone = SheetTone::Loss;
         } else if (verified) {
@@ -74,24 +101,27 @@ private:
                                batch.magic) == batch.crc;
     }
 
+    SheetRow skippedSegmentRow(const LookupStep::Slot& slot) const
+    {
+        const Segment& segment = *partition_.segment(Offset{slot.value});
+        return {.cells = {arg::path(segment.log.name), SheetCell(), arg::time(slot.key), comparisonResult(slot),
+                          sentence(CORE_TEXT("core", "offset %1"), {arg::offset(slot.value)})},
+                .place = cell::placeOf(segment)};
+    }
+
     /// The slots of a Segment step are the segments that the broker skips. The step counts them, so the last few
     /// suffice.
     void addComparisons(SheetTable& search, const LookupStep& step) const
     {
-        const bool segments = step.kind == LookupStep::Kind::Segment;
-        const bool byOffset = step.kind == LookupStep::Kind::OffsetIndex;
-        for (const LookupStep::Slot& slot :
-             std::span(step.slots).last(std::min(step.slots.size(), segments ? kStepRows : SIZE_MAX))) {
-            const Segment* const segment = segments ? partition_.segment(Offset{slot.value}) : nullptr;
-            search.add({.cells = {arg::path(segments ? segment->log.name : step.file),
-                                  segments ? SheetCell() : cell::count(slot.slot),
-                                  byOffset ? arg::offset(slot.key) : arg::time(slot.key),
-                                  sentence(slot.less ? CORE_TEXT("core", "below the target")
-                                                     : CORE_TEXT("core", "at or above the target")),
-                                  byOffset ? sentence(CORE_TEXT("core", "position %1"), {arg::byte(slot.value)})
-                                           : sentence(CORE_TEXT("core", "offset %1"), {arg::offset(slot.value)})},
-                        .place = segments ? cell::placeOf(*segment) : entryPlace(step, slot.slot),
-                        .marked = !segments && slot.slot == step.taken});
+        if (step.kind == LookupStep::Kind::Segment) {
+            for (const LookupStep::Slot& slot :
+                 std::span(step.slots).last(std::min(step.slots.size(), kMostSkippedSegments))) {
+                search.add(skippedSegmentRow(slot));
+            }
+            return;
+        }
+        for (const LookupStep::Slot& slot : step.slots) {
+            search.add(comparedEntryRow(step, slot));
         }
     }
 
@@ -127,45 +157,71 @@ private:
 Text comparisonText(const LookupStep& step, std::size_t number)
 {
     const LookupStep::Slot& slot = step.slots[number];
+    const TextArg key = step.kind == LookupStep::Kind::TimeIndex ? arg::time(slot.key) : arg::offset(slot.key);
     return sentence(slot.less ? CORE_TEXT("core", "Binary search, step %1: entry %2 has %3, which is below the target. "
                                                   "That rules out all earlier entries.")
                               : CORE_TEXT("core", "Binary search, step %1: entry %2 has %3, which is at or above the "
                                                   "target. That rules out all later entries."),
-                    {cell::count(number + 1), cell::count(slot.slot),
-                     step.kind == LookupStep::Kind::TimeIndex ? arg::time(slot.key) : arg::offset(slot.key)});
+                    {cell::count(number + 1), cell::count(slot.slot), key});
 }
 
 /// In the segment of the record, the time index is at fault if it leads past the record, and else the offset index.
 bool misleads(const LookupResult& result, const LookupStep& step)
 {
+    // `step.taken` is the slot that the search chose. The `value` of a time index entry is its offset.
     const auto taken = std::ranges::find(step.slots, step.taken, &LookupStep::Slot::slot);
     return result.indexWrong && result.truth && step.segment == result.truth->segment &&
            (step.kind == LookupStep::Kind::OffsetIndex ||
             (taken != step.slots.end() && taken->value > result.truth->offset.value));
 }
 
+/// A frame for each comparison and each step, and a last one for the answer.
 std::vector<LookupFrame> framesOf(const LookupResult& result)
 {
     std::vector<LookupFrame> frames;
-    std::optional<std::size_t> search;
-    std::optional<std::size_t> misleading;
+    std::optional<std::size_t> search;     // the latest step that searched an index
+    std::optional<std::size_t> misleading; // the first step whose index led the broker astray
     for (std::size_t number = 0; number < result.steps.size(); ++number) {
         const LookupStep& step = result.steps[number];
         if (isSearch(step)) {
             search = number;
-            misleading = !misleading && misleads(result, step) ? search : misleading;
+            if (!misleading && misleads(result, step)) {
+                misleading = number;
+            }
             for (std::size_t comparison = 0; comparison < step.slots.size(); ++comparison) {
                 frames.push_back({comparisonText(step, comparison), number, search, comparison});
             }
         }
-        const bool isTruth = step.kind == LookupStep::Kind::Truth;
-        frames.push_back({step.text, number,
-                          step.kind == LookupStep::Kind::Segment ? std::nullopt
-                          : isTruth && misleading                ? misleading
-                                                                 : search});
+
+        // A step shows the index that was searched last. The choice of a segment shows none, and the truth shows the
+        // index that is at fault.
+        std::optional<std::size_t> shown = search;
+        if (step.kind == LookupStep::Kind::Segment) {
+            shown.reset();
+        } else if (step.kind == LookupStep::Kind::Truth && misleading) {
+            shown = misleading;
+        }
+        frames.push_back({step.text, number, shown});
     }
     frames.push_back({{}, result.steps.size() - 1, misleading ? misleading : search});
     return frames;
+}
+
+/// What keeps a read_committed consumer from a record that was found; null if nothing does.
+const char* transactionCaveat(TxnOutcome outcome)
+{
+    switch (outcome) {
+    case TxnOutcome::Aborted:
+        return CORE_TEXT("core", "The record's transaction was aborted, so read_committed consumers skip the record.");
+    case TxnOutcome::Open:
+        return CORE_TEXT("core", "The record's transaction is still open, so read_committed consumers wait.");
+    case TxnOutcome::Unknown:
+        return CORE_TEXT("core", "It is unknown whether the record's transaction was committed.");
+    case TxnOutcome::None:
+    case TxnOutcome::Committed:
+        break;
+    }
+    return nullptr;
 }
 
 } // namespace
@@ -183,21 +239,18 @@ Result<LookupReplay> replayLookup(const SheetQuery& query, bool verify, const Ru
     if (!found) {
         return found.error();
     }
+
     LookupReplay replay{std::move(found).value()};
     const Sheet sheet = LookupSheet(query, replay.result).build(verify);
     replay.frames = framesOf(replay.result);
     replay.answer = sheet.answer;
     replay.tone = sheet.tone;
+
+    // `truth` is set only by a verified lookup. A marker gets no caveat, since consumers never receive it.
     if (const std::optional<RecordPlace>& place = replay.result.truth; place && !place->control) {
         replay.outcome = TxnOutcomes(*query.partition).of(place->segment, place->batch, context);
     }
-    if (replay.outcome > TxnOutcome::Committed) {
-        const char* const caveat =
-            replay.outcome == TxnOutcome::Aborted
-                ? CORE_TEXT("core", "Its transaction was aborted, so read_committed consumers skip it.")
-            : replay.outcome == TxnOutcome::Open
-                ? CORE_TEXT("core", "Its transaction is still open, so read_committed consumers wait.")
-                : CORE_TEXT("core", "Whether its transaction was committed is unknown.");
+    if (const char* const caveat = transactionCaveat(replay.outcome)) {
         replay.answer.insert(replay.answer.begin() + 1, sentence(caveat));
         replay.tone = replay.tone == SheetTone::Ok ? SheetTone::Info : replay.tone;
     }

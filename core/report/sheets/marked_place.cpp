@@ -1,3 +1,10 @@
+// readMarkedPlace() takes the mark of a finding, which is a byte range and perhaps a field. PlaceReader parses the
+// file around it into a tree of fields, and picks the cells to show by the kind of file:
+//   - of a log, the fields of the record or batch header at the mark, or else the parts of the corrupt range;
+//   - of an index or a producer snapshot, the entry at the mark and its neighbours;
+//   - of a text file, the line at the mark and the lines around it.
+// For an index, the log then supplies the value that a wrong entry should have, or the entries that are missing.
+
 #include "core/report/sheets/marked_place.h"
 
 #include <algorithm>
@@ -14,10 +21,12 @@ namespace core {
 
 namespace {
 
-constexpr std::uint64_t kCellBytes = 12;
-constexpr std::uint64_t kStretchBytes = 6;
-constexpr std::uint64_t kLineBytes = 48;
-constexpr std::size_t kMostCells = 32;
+// The most bytes that a cell shows:
+constexpr std::uint64_t kCellBytes = 12;   // of a field
+constexpr std::uint64_t kStretchBytes = 6; // of a valid batch beside a corrupt range
+constexpr std::uint64_t kLineBytes = 48;   // of a field in a text file
+
+constexpr std::size_t kMostCells = 32; // of a text file
 constexpr int kLinesAround = 2;
 
 bool coversByte(const Field& field, std::uint64_t pos)
@@ -38,11 +47,17 @@ public:
         if (of_.file.size() == 0) {
             return std::move(place_);
         }
+
         at_ = std::min<std::uint64_t>(place_.mark.pos, of_.file.size() - 1);
+        // A mark without a length stands where something is absent. In a time index, that is where it is cut off.
+        if (of_.name.kind == FileKind::TimeIndex && place_.mark.length == 0 && place_.mark.pos > 0) {
+            at_ = std::min(at_, place_.mark.pos - 1); // the last whole entry, also if a part of the next one follows
+        }
         const Result<Field> tree = fieldsAt(of_, at_, {}, context);
         if (!tree) {
             return tree.error();
         }
+
         switch (of_.name.kind) {
         case FileKind::Log:
         case FileKind::KraftSnapshot:
@@ -57,6 +72,8 @@ public:
         default:
             readLines(tree.value());
         }
+
+        // If the mark names a numeric field, its value in the file completes the mark.
         const PlaceCell* const marked = place_.mark.field != nullptr ? place_.markedCell() : nullptr;
         if (const auto* const stored = marked != nullptr ? std::get_if<std::int64_t>(&marked->field.value) : nullptr) {
             place_.mark.stored = *stored;
@@ -65,8 +82,10 @@ public:
     }
 
 private:
+    /// Adds a cell with at most `most` bytes of the field: those around the mark if it is in there, or else the first.
     PlaceCell& add(const Field& field, std::uint64_t most, bool startsRow = false)
     {
+        // An exact mark covers a field or an index entry, rather than whole batches or a range of damage.
         const std::uint64_t count = std::min(field.length, most);
         const std::uint64_t centred = std::max(at_, count / 2) - count / 2;
         const std::uint64_t from = place_.mark.isExact() && coversByte(field, at_)
@@ -82,22 +101,30 @@ private:
 
     void readLog(const Field& tree)
     {
+        // The unit to show is the batch, or the record that holds the mark. In a corrupt range, it is the part at the
+        // mark that can still be read as a batch.
         const bool isDamage = tree.spec == &damageSpec();
         const Field* unit = isDamage ? nullptr : &tree;
         const Field* field = &tree;
         for (const std::size_t child : place_.mark.isExact() ? pathTo(tree, at_) : std::vector<std::size_t>()) {
             field = &field->children[child];
-            const bool isBroken = isDamage && unit == nullptr && !field->children.empty();
-            unit = isBroken || field->spec == &kRecordGroup ? field : unit;
+            const bool isBrokenBatch = isDamage && unit == nullptr && !field->children.empty();
+            if (isBrokenBatch || field->spec == &kRecordGroup) {
+                unit = field;
+            }
         }
+
+        // Nothing at the mark can be divided into fields, so the corrupt range is shown as a whole.
         if (unit == nullptr || unit->children.size() < 2) {
             readStretches(tree);
             return;
         }
+
         const bool isRecord = unit->spec == &kRecordGroup;
         place_.pos = unit->pos;
         place_.title = sentence(isRecord ? CORE_TEXT("core", "Record") : CORE_TEXT("core", "Batch header"));
         for (const Field& child : unit->children) {
+            // Of what follows a batch header, only the marked field is shown.
             const bool isPayload = !isRecord && child.pos >= unit->pos + at(kBatchV2, "records");
             if (child.length > 0 && (!isPayload || (place_.mark.isExact() && coversByte(child, at_)))) {
                 add(child, kCellBytes);
@@ -116,7 +143,8 @@ private:
                 add({.spec = &kBatchGroup, .pos = pos, .length = end - pos}, kStretchBytes).label = sentence(label);
             }
         };
-        addValid(tree.pos - std::min(tree.pos, kStretchBytes), tree.pos, CORE_TEXT("core", "end of the batch before"));
+        addValid(tree.pos - std::min(tree.pos, kStretchBytes), tree.pos,
+                 CORE_TEXT("core", "end of the previous batch"));
         for (const Field& part : tree.children) {
             add(part, kStretchBytes * 2).label = part.note;
         }
@@ -128,8 +156,9 @@ private:
     {
         place_.form = MarkedPlace::Form::Entries;
         std::vector<std::vector<const Field*>> rows;
-        std::size_t own = 0;
+        std::size_t markedRow = 0;
         for (const Field& child : tree.children) {
+            // An entry is a group of fields, and gets a row. The header of a snapshot is loose fields, which share one.
             const bool continuesHeader = child.children.empty() && fixedSize(child.spec->type) > 0 && !rows.empty();
             if (child.spec == &kUnparsedSpec && !coversByte(child, at_)) {
                 continue;
@@ -137,18 +166,20 @@ private:
             if (!continuesHeader) {
                 rows.emplace_back();
             }
-            own = coversByte(child, at_) ? rows.size() - 1 : own;
+            markedRow = coversByte(child, at_) ? rows.size() - 1 : markedRow;
             for (const Field& leaf : child.children.empty() ? std::span(&child, 1) : std::span(child.children)) {
                 rows.back().push_back(&leaf);
             }
         }
+
         // The entries of a snapshot do not depend on each other, and are too wide for three of them.
         const std::size_t around = of_.name.kind == FileKind::ProducerSnapshot ? 0 : 1;
-        for (std::size_t row = own - std::min(own, around); row < std::min(rows.size(), own + around + 1); ++row) {
+        const std::size_t endRow = std::min(rows.size(), markedRow + around + 1);
+        for (std::size_t row = markedRow - std::min(markedRow, around); row < endRow; ++row) {
             for (const Field* const leaf : rows[row]) {
                 add(*leaf, kCellBytes, leaf == rows[row].front());
             }
-            place_.pos = row == own ? rows[row].front()->pos : place_.pos;
+            place_.pos = row == markedRow ? rows[row].front()->pos : place_.pos;
         }
         place_.title = sentence(of_.name.kind == FileKind::ProducerSnapshot ? CORE_TEXT("core", "Producer snapshot")
                                                                             : CORE_TEXT("core", "Index entries"));
@@ -170,20 +201,25 @@ private:
             }
             return pos;
         };
+
+        // The mark is extended to the end of its line. A mark at that end takes the whole line.
         place_.form = MarkedPlace::Form::Lines;
         place_.pos = lineStart(std::min<std::uint64_t>(place_.mark.pos, text.size()));
         const std::uint64_t wrongFrom = place_.mark.pos < lineEnd(place_.pos) ? place_.mark.pos : place_.pos;
         place_.mark = {wrongFrom, lineEnd(place_.pos) - wrongFrom};
         place_.title = sentence(CORE_TEXT("core", "Line %1"),
                                 {arg::count(1 + std::ranges::count(text.first(place_.pos), std::byte{'\n'}))});
+
         std::uint64_t from = place_.pos;
         std::uint64_t to = place_.mark.end();
         for (int i = 0; i < kLinesAround; ++i) {
             from = from > 0 ? lineStart(from - 1) : 0;
             to = to < text.size() ? lineEnd(to + 1) : to;
         }
+
+        // Each field in these lines becomes a cell. A field that spans lines is cut at their ends.
         at_ = place_.pos;
-        while (from < to && place_.cells.size() < kMostCells) { // a field that spans lines is cut at their ends
+        while (from < to && place_.cells.size() < kMostCells) {
             const Field* leaf = &tree;
             for (const std::size_t child : pathTo(tree, from)) {
                 leaf = &leaf->children[child];
@@ -203,7 +239,8 @@ private:
     std::uint64_t at_ = 0; // the byte of the file that is nearest to the mark
 };
 
-/// The other field of the entry leads to a batch, which has the value that the marked one should have.
+/// The value that the marked field of an offset index entry should have. The entry's other field is trusted to lead to
+/// the batch: its offset if the position is marked, and its position if the offset is.
 std::optional<std::int64_t> rightOfOffsetEntry(const Mark& mark, const FieldsOf& index, const FileContent& log,
                                                const RunContext& context)
 {
@@ -214,18 +251,57 @@ std::optional<std::int64_t> rightOfOffsetEntry(const Mark& mark, const FieldsOf&
     }
     const OffsetEntry entry = view.at(mark.pos / kOffsetEntryBytes);
     const BatchLocator locator(log, context);
+
     if (mark.field == &specOf(kOffsetIndexEntry, "position")) {
         const std::optional<BatchHeader> batch = entry.offset < base ? std::nullopt : locator.reaching(entry.offset);
         const bool holdsIt = batch && (batch->baseOffset <= entry.offset || batch->isLegacy());
         return holdsIt && batch->pos.value != entry.position ? std::optional(batch->pos.value) : std::nullopt;
     }
+
     const std::optional<BatchHeader> batch = locator.containing(entry.position);
+    // An entry has the last offset of its batch, and stores it relative to the segment's base offset.
     return batch && batch->pos.value == entry.position && batch->lastOffset != entry.offset
                ? std::optional(batch->lastOffset - base)
                : std::nullopt;
 }
 
-/// Nothing if the entry is in order: its offset may then be true, and the log may have lost it.
+/// A broker adds a time index entry with each offset index entry if the largest timestamp has grown, and a last one
+/// when the segment rolls.
+void addMissingTimeEntries(MarkedPlace& place, const TimeIndexView& times, const OffsetIndexView& offsets,
+                           const BatchLocator& locator, const RunContext& context)
+{
+    constexpr std::size_t kMostShown = 3;
+    if (times.entries() == 0) {
+        return;
+    }
+    TimeEntry largest = times.at(times.entries() - 1);
+    TimestampMs lastIndexed = largest.timestamp;
+    const auto addIfGrown = [&] {
+        if (largest.timestamp > std::exchange(lastIndexed, largest.timestamp) && ++place.missingCount <= kMostShown) {
+            place.missingEntries.push_back(largest);
+        }
+    };
+
+    const std::size_t offsetEntries = offsets.entries();
+    std::size_t nextSlot = 0;
+    std::optional<BatchHeader> batch = locator.reaching(largest.offset);
+    for (; batch && !context.stopRequested(); batch = locator.after(*batch)) {
+        if (batch->maxTimestamp > largest.timestamp) {
+            largest.timestamp = batch->maxTimestamp;
+            largest.offset = batch->lastOffset;
+        }
+        while (nextSlot < offsetEntries && offsets.at(nextSlot).position < batch->pos.value) {
+            ++nextSlot;
+        }
+        if (nextSlot < offsetEntries && offsets.at(nextSlot).position == batch->pos.value) {
+            addIfGrown();
+        }
+    }
+    addIfGrown();
+}
+
+/// For a time index entry whose offset is out of order, the offset of the entry before it. Nothing if the entry is in
+/// order: its offset may then be true, and the log may have lost it.
 std::optional<Offset> offsetBeforeStrayEntry(const TimeIndexView& view, std::size_t slot, Offset base)
 {
     if (slot >= view.entries()) {
@@ -260,6 +336,7 @@ Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& f
             of.name.base ? directory.open(joinPath(finding.dir, segmentFileName(*of.name.base, suffix))) : Error{};
         return other ? std::optional(other.value()) : std::nullopt;
     };
+
     Mark mark = markOf(finding, place);
     if (of.name.kind == FileKind::Log) {
         of.offsetIndex = sibling(".index");
@@ -267,7 +344,15 @@ Result<MarkedPlace> readMarkedPlace(const Directory& directory, const Finding& f
         const std::optional<FileContent> log = sibling(".log");
         mark.right = log ? rightOfOffsetEntry(mark, of, *log, context) : std::nullopt;
     }
-    return PlaceReader(std::move(of), mark).read(context);
+    Result<MarkedPlace> read = PlaceReader(of, mark).read(context);
+
+    const bool lacksTimeEntries = of.name.kind == FileKind::TimeIndex && mark.length == 0;
+    if (const std::optional<FileContent> log = read && lacksTimeEntries ? sibling(".log") : std::nullopt) {
+        const Offset base = of.name.base.value_or(Offset{});
+        addMissingTimeEntries(read.value(), {of.file, base}, {sibling(".index").value_or(FileContent()), base},
+                              BatchLocator(*log, context), context);
+    }
+    return read;
 }
 
 void placeEntriesAtTheirBatches(Finding& finding, const Directory& directory, const std::string& dir,

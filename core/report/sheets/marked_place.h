@@ -2,6 +2,7 @@
 // The close-up of a finding: the fields around its mark with their bytes, as the format's field table divides them.
 
 #include "core/base/run_context.h"
+#include "core/format/index.h"
 #include "core/health/catalogue/marks.h"
 #include "core/io/directory.h"
 
@@ -25,6 +26,9 @@ struct MarkedPlace {
     /// entry of an offset index should have.
     Mark mark = {};
     std::vector<PlaceCell> cells = {}; // empty if the file is
+    /// Of a time index that is cut off: the first entries that the log calls for, and how many there are in all.
+    std::vector<TimeEntry> missingEntries = {};
+    std::size_t missingCount = 0;
 
     /// The one that holds all of the mark; null if there is none.
     const PlaceCell* markedCell() const;

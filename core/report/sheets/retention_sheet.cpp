@@ -1,3 +1,10 @@
+// The retention sheet of one partition: what the broker's next retention check deletes, and why each other segment
+// stays. It words a RetentionForecast (core/insight/retention.h).
+//
+// Retention deletes from the oldest segment on, and stops at the first one that must stay (`firstKept_`). So most of
+// the answer is about that segment: when it expires, or which later segments it blocks. For the window, explore() adds
+// the rules as cards, the rolls, and what other limits would delete.
+
 #include <algorithm>
 
 #include "core/base/escape.h"
@@ -14,10 +21,19 @@ namespace {
 
 Text rollTitle(RollReason reason)
 {
-    constexpr std::array kTitles = {CORE_TEXT("core", "size"), CORE_TEXT("core", "time"),
-                                    CORE_TEXT("core", "full index"), CORE_TEXT("core", "offset range"),
-                                    CORE_TEXT("core", "unknown")};
-    return sentence(kTitles.at(static_cast<std::size_t>(reason)));
+    switch (reason) {
+    case RollReason::Size:
+        return sentence(CORE_TEXT("core", "size"));
+    case RollReason::Time:
+        return sentence(CORE_TEXT("core", "time"));
+    case RollReason::IndexFull:
+        return sentence(CORE_TEXT("core", "full index"));
+    case RollReason::Offsets:
+        return sentence(CORE_TEXT("core", "offset range"));
+    case RollReason::Unknown:
+        break;
+    }
+    return sentence(CORE_TEXT("core", "unknown"));
 }
 
 Text rollTitle(const SegmentRoll& roll)
@@ -25,6 +41,18 @@ Text rollTitle(const SegmentRoll& roll)
     return roll.reason == RollReason::Unknown && roll.likely != RollReason::Unknown
                ? sentence(CORE_TEXT("core", "%1 (inferred)"), {arg::text(rollTitle(roll.likely))})
                : rollTitle(roll.reason);
+}
+
+/// A broker takes the file's modification time for a segment whose records have no timestamp.
+SheetCell largestTimestampCell(const SegmentFate& fate)
+{
+    if (!fate.byFileTime) {
+        return cell::knownTime(fate.age);
+    }
+    if (fate.age && fate.bytes > 0) {
+        return sentence(CORE_TEXT("core", "none; modified %1"), {arg::time(fate.age->value)});
+    }
+    return {};
 }
 
 class RetentionSheet {
@@ -39,7 +67,7 @@ public:
     {
     }
 
-    /// With a `query`, also what its page explores.
+    /// With a `query`, also adds what only the window's page shows.
     Sheet build(const SheetQuery* query, const RunContext& context)
     {
         answer();
@@ -61,14 +89,17 @@ private:
         return static_cast<std::uint64_t>(std::ranges::count(forecast_.segments, rule, &SegmentFate::rule));
     }
 
+    /// Whether the segment stays because its largest timestamp is in the future.
     bool isFuture(const SegmentFate& fate) const
     {
+        // `Young` means within the limits. `goesAt` is when time retention will delete the segment, if it applies.
         return fate.rule == RetentionRule::Young && fate.goesAt && fate.isAheadOf(forecast_.now);
     }
 
     void answer()
     {
         sheet_.answer = {forecast_.sentence};
+        // A segment is `HeldBack` if it is due but an older one stays, so `firstKept_` is not null then.
         if (const std::uint64_t waiting = countOf(RetentionRule::HeldBack); waiting > 0) {
             sheet_.tone = SheetTone::Degraded;
             sheet_.answer.push_back(
@@ -93,6 +124,8 @@ private:
         const auto time = [](std::int64_t ms) {
             return sentence(ms < 0 ? "%1" : "%1 = %2", {arg::number(ms), arg::duration(ms)});
         };
+
+        // A built-in value is one with which Kafka creates an internal topic, whatever the settings say.
         const CleanupPolicy& policy = forecast_.policy;
         const TextArg policyName = arg::name(std::string(policyOf(forecast_)));
         add("retention.ms", time(policy.retentionMs), policy.builtInRetention);
@@ -103,6 +136,7 @@ private:
             sheet_.facts.push_back(
                 cell::fact("cleanup.policy", sentence(CORE_TEXT("core", "%1 (assumed)"), {policyName})));
         }
+
         if (const std::optional<LocalRetention>& tiered = forecast_.tiered) {
             sheet_.facts.insert(
                 sheet_.facts.end(),
@@ -111,6 +145,7 @@ private:
                  cell::fact(CORE_TEXT("core", "Highest uploaded offset"), cell::knownOffset(tiered->uploadedOffset))});
             sheet_.explanation.push_back(sentence(CORE_TEXT("core", "Retention in tiered storage is not predicted.")));
         }
+
         sheet_.facts.push_back(
             cell::fact(CORE_TEXT("core", "Log start offset"), cell::knownOffset(forecast_.logStart)));
         sheet_.facts.push_back(
@@ -121,6 +156,7 @@ private:
     void explore(const SheetQuery& query)
     {
         sheet_.tables.push_back(rolls());
+        // `OwnRules` marks the metadata log and stray partitions, to which topic retention does not apply.
         if (countOf(RetentionRule::OwnRules) == 0) {
             addRules();
             addWhatIfs();
@@ -135,6 +171,7 @@ private:
         }
     }
 
+    /// Replaces the answer with one about a single offset, and marks the row of its segment.
     void answerFor(Offset offset)
     {
         const Segment* const segment = partition_.segmentOf(offset);
@@ -143,6 +180,7 @@ private:
         for (SheetRow& row : sheet_.tables.front().rows) {
             row.marked = segment != nullptr && row.place->segment == segment->base;
         }
+
         if (offset < forecast_.logStart) {
             sheet_.answer = {
                 sentence(CORE_TEXT("core", "Offset %1 is below the log start offset %2, so consumers cannot read it."),
@@ -166,35 +204,39 @@ private:
     SheetCard ruleCard(const char* title, RetentionRule rule, Text condition) const
     {
         const std::uint64_t deleted = countOf(rule);
+        if (deleted == 0) {
+            return {title, std::move(condition), sentence(CORE_TEXT("core", "Deletes nothing")), SheetTone::Plain};
+        }
         return {title, std::move(condition),
-                deleted == 0
-                    ? sentence(CORE_TEXT("core", "Deletes nothing"))
-                    : cell::counted({CORE_TEXT_N("core", "Deletes %n segments"), "Deletes %n segment"}, deleted),
-                deleted == 0 ? SheetTone::Plain : SheetTone::Info};
+                cell::counted({CORE_TEXT_N("core", "Deletes %n segments"), "Deletes %n segment"}, deleted),
+                SheetTone::Info};
     }
 
+    /// Adds a card for each rule, in the order in which this Kafka version applies them, and one for where it stops.
     void addRules()
     {
         const Text unlimited = sentence(CORE_TEXT("core", "No limit applies"));
+        const Text bySize = forecast_.limitBytes < 0
+                                ? unlimited
+                                : sentence(CORE_TEXT("core", "%1 left if deleted?"), {arg::size(forecast_.limitBytes)});
+        const Text byTime = forecast_.limitMs < 0
+                                ? unlimited
+                                : sentence(CORE_TEXT("core", "Older than %1?"), {arg::duration(forecast_.limitMs)});
+        const Text byLogStart =
+            sentence(CORE_TEXT("core", "Ends below offset %1?"), {cell::offset(forecast_.logStart.value_or(Offset{}))});
+
         sheet_.cardsAreSteps = true;
-        sheet_.cards = {ruleCard(CORE_TEXT("core", "Log start"), RetentionRule::LogStart,
-                                 sentence(CORE_TEXT("core", "Ends below offset %1?"),
-                                          {cell::offset(forecast_.logStart.value_or(Offset{}))})),
-                        ruleCard(CORE_TEXT("core", "Size"), RetentionRule::Size,
-                                 forecast_.limitBytes < 0 ? unlimited
-                                                          : sentence(CORE_TEXT("core", "%1 left without it?"),
-                                                                     {arg::size(forecast_.limitBytes)})),
-                        ruleCard(CORE_TEXT("core", "Time"), RetentionRule::Time,
-                                 forecast_.limitMs < 0 ? unlimited
-                                                       : sentence(CORE_TEXT("core", "Older than %1?"),
-                                                                  {arg::duration(forecast_.limitMs)}))};
+        sheet_.cards = {ruleCard(CORE_TEXT("core", "Log start"), RetentionRule::LogStart, byLogStart),
+                        ruleCard(CORE_TEXT("core", "Size"), RetentionRule::Size, bySize),
+                        ruleCard(CORE_TEXT("core", "Time"), RetentionRule::Time, byTime)};
         if (!rulesOf(settings_.release).sizeRetentionFirst) {
             std::ranges::reverse(sheet_.cards);
         }
-        sheet_.cards.push_back({CORE_TEXT("core", "Stop"), sentence(CORE_TEXT("core", "First retained segment")),
-                                firstKept_ != nullptr
-                                    ? sentence(CORE_TEXT("core", "Segment %1"), {cell::offset(firstKept_->segment)})
-                                    : sentence(CORE_TEXT("core", "The log becomes empty")),
+
+        const Text stop = firstKept_ != nullptr
+                              ? sentence(CORE_TEXT("core", "Segment %1"), {cell::offset(firstKept_->segment)})
+                              : sentence(CORE_TEXT("core", "The log becomes empty"));
+        sheet_.cards.push_back({CORE_TEXT("core", "Stop"), sentence(CORE_TEXT("core", "First retained segment")), stop,
                                 countOf(RetentionRule::HeldBack) > 0 ? SheetTone::Degraded : SheetTone::Plain});
     }
 
@@ -217,11 +259,21 @@ private:
         case RetentionRule::OwnRules:
             return CORE_TEXT("core", "no retention limit applies");
         case RetentionRule::NotUploaded:
-            return CORE_TEXT("core", "waits for its upload");
+            return CORE_TEXT("core", "waiting to be uploaded");
         case RetentionRule::Young:
             break;
         }
         return isFuture(fate) ? CORE_TEXT("core", "timestamp in the future") : CORE_TEXT("core", "within the limits");
+    }
+
+    SheetTone toneOfFate(const SegmentFate& fate) const
+    {
+        const bool overdue =
+            fate.rule == RetentionRule::HeldBack || fate.rule == RetentionRule::NotCommitted || isFuture(fate);
+        if (overdue) {
+            return SheetTone::Degraded;
+        }
+        return fate.goes ? SheetTone::Info : SheetTone::Plain;
     }
 
     SheetTable segments() const
@@ -233,22 +285,14 @@ private:
                           CORE_TEXT("core", "Rolled by")}};
         for (const SegmentFate& fate : forecast_.segments) {
             const SegmentRoll* const roll = rollOf(rolls_, fate.segment);
-            const bool overdue =
-                fate.rule == RetentionRule::HeldBack || fate.rule == RetentionRule::NotCommitted || isFuture(fate);
-            table.rows.push_back(
-                {.cells = {cell::offset(fate.segment), arg::fileSize(fate.bytes),
-                           fate.goes ? SheetCell(sentence(CORE_TEXT("core", "next check")))
-                                     : cell::knownTime(fate.goesAt),
-                           sentence(reasonOf(fate)),
-                           fate.byFileTime && fate.age && fate.bytes > 0
-                               ? sentence(CORE_TEXT("core", "none; modified %1"), {arg::time(fate.age->value)})
-                               : cell::knownTime(fate.byFileTime ? std::nullopt : fate.age),
-                           roll != nullptr ? SheetCell(rollTitle(*roll)) : SheetCell()},
-                 .place = cell::placeOf(*partition_.segment(fate.segment)),
-                 .tone = overdue     ? SheetTone::Degraded
-                         : fate.goes ? SheetTone::Info
-                                     : SheetTone::Plain,
-                 .details = {fate.sentence}});
+            const SheetCell rolledBy = roll != nullptr ? SheetCell(rollTitle(*roll)) : SheetCell();
+            const SheetCell deletion =
+                fate.goes ? SheetCell(sentence(CORE_TEXT("core", "next check"))) : cell::knownTime(fate.goesAt);
+            table.rows.push_back({.cells = {cell::offset(fate.segment), arg::fileSize(fate.bytes), deletion,
+                                            sentence(reasonOf(fate)), largestTimestampCell(fate), rolledBy},
+                                  .place = cell::placeOf(*partition_.segment(fate.segment)),
+                                  .tone = toneOfFate(fate),
+                                  .details = {fate.sentence}});
         }
         return table;
     }
@@ -272,12 +316,13 @@ private:
         if (!forecast_.policy.deletes) {
             return;
         }
-        SheetTable table{"what-if",
-                         CORE_TEXT("core", "What if"),
-                         {CORE_TEXT("core", "Setting"), CORE_TEXT("core", "Value"),
-                          CORE_TEXT("core", "Segments deleted"), CORE_TEXT("core", "Freed"),
-                          CORE_TEXT("core", "Log start offset"), CORE_TEXT("core", "Share")},
-                         sentence(CORE_TEXT("core", "The next retention check with one setting changed."))};
+
+        SheetTable table{
+            "what-if",
+            CORE_TEXT("core", "What if"),
+            {CORE_TEXT("core", "Setting"), CORE_TEXT("core", "Value"), CORE_TEXT("core", "Segments deleted"),
+             CORE_TEXT("core", "Freed"), CORE_TEXT("core", "Log start offset"), CORE_TEXT("core", "Share")},
+            sentence(CORE_TEXT("core", "What the next retention check would do if one setting were changed."))};
         const auto add = [&](const std::string& name, std::int64_t RetentionForecast::*limit, const TextArg& value) {
             RetentionForecast changed = forecast_;
             changed.*limit = value.number;
@@ -286,6 +331,7 @@ private:
                         arg::fileSize(changed.goingBytes), cell::knownOffset(changed.logStartAfter),
                         cell::share(changed.goingBytes, changed.bytes)}});
         };
+
         constexpr std::int64_t kHourMs = 3'600'000;
         for (const std::int64_t hours : {1, 24, 72, 168, 720}) {
             add("retention.ms", &RetentionForecast::limitMs, arg::duration(hours * kHourMs));
@@ -296,31 +342,41 @@ private:
         sheet_.tables.push_back(std::move(table));
     }
 
+    /// One record with a timestamp in the future keeps its segment and all later ones. Names that record and the fix.
     void explainFutureTimestamp(const RunContext& context)
     {
         if (countOf(RetentionRule::HeldBack) == 0 || !isFuture(*firstKept_) || firstKept_->byFileTime) {
             return;
         }
+
+        // Despite its name, `age` is the segment's largest timestamp. `false` skips the scan that verifies the lookup.
         const Result<LookupResult> found = findTimestamp(partition_, *firstKept_->age, context, {false});
         if (!found || !found.value().broker || found.value().broker->segment != firstKept_->segment) {
             return; // only the time index has that timestamp, and deleting records would be the wrong fix
         }
+
         const RecordPlace& record = *found.value().broker;
         sheet_.place = SheetPlace{record.offset};
         sheet_.answer.push_back(sentence(CORE_TEXT("core", "Its record at offset %1 is dated %2."),
                                          {cell::offset(record.offset), arg::time(record.timestamp.value)}));
+
+        // The fix moves the log start offset past all segments that are dated in the future.
         const SegmentFate* next = firstKept_;
         while (isFuture(*next)) { // ends at the blocked segment, if not before
             ++next;
         }
+
+        // A -future, -delete or -stray copy has no key, and gets no command: that would hit the live partition.
         if (const std::optional<PartitionKey> key = liveKeyOf(partition_.name);
             key && next->rule == RetentionRule::HeldBack && !isTiered(settings_)) {
             sheet_.notes.push_back(
                 {CORE_TEXT("core", "Fix"),
-                 {sentence(CORE_TEXT("core",
-                                     "Set retention.bytes, which ignores timestamps, or move the log start offset to "
-                                     "%1. The command permanently deletes all records below it, on every replica."),
-                           {cell::offset(next->segment)})},
+                 {sentence(
+                     CORE_TEXT(
+                         "core",
+                         "Set retention.bytes, which ignores timestamps, or move the log start offset to %1 with the "
+                         "following command. This permanently deletes all records below that offset on every replica."),
+                     {cell::offset(next->segment)})},
                  deleteRecordsCommand(key->topic, key->partition, next->segment)});
         }
     }

@@ -6,14 +6,15 @@ namespace core {
 
 namespace {
 
-Text retentionLimits(const RetentionForecast& forecast)
+Text retentionLimits(const RetentionForecast& forecast, LimitOrigin origin)
 {
+    // `OwnRules` marks the metadata log and stray partitions.
     if (std::ranges::count(forecast.segments, RetentionRule::OwnRules, &SegmentFate::rule) > 0) {
         return sentence(CORE_TEXT("core", "not subject to retention"));
     }
     std::vector<Text> limits;
     if (forecast.limitMs >= 0) {
-        limits.push_back(cell::asText(arg::duration(forecast.limitMs)));
+        limits.push_back(withOrigin(cell::asText(arg::duration(forecast.limitMs)), origin));
     }
     if (forecast.limitBytes >= 0) {
         limits.push_back(sentence(CORE_TEXT("core", "%1 per partition"), {arg::size(forecast.limitBytes)}));
@@ -26,46 +27,51 @@ Text retentionLimits(const RetentionForecast& forecast)
 
 } // namespace
 
-void RetentionSummary::add(const std::string& topic, const RetentionForecast& forecast)
+void RetentionSummary::add(const std::string& topic, const RetentionForecast& forecast, LimitOrigin origin)
 {
     Topic& row = topics_[topic];
     if (++row.partitions == 1) {
-        row.limits = retentionLimits(forecast);
+        row.limits = retentionLimits(forecast, origin);
     }
     row.bytes += forecast.bytes;
     row.goingBytes += forecast.goingBytes;
     affected_ += forecast.going > 0 ? 1U : 0U;
+    // Retention deletes the first `going` segments, so the one after them is the next to expire.
     if (forecast.going < forecast.segments.size()) {
         const std::optional<TimestampMs>& next = forecast.segments[forecast.going].goesAt;
-        row.next = next && (!row.next || *next < *row.next) ? next : row.next;
+        if (next && (!row.next || *next < *row.next)) {
+            row.next = next;
+        }
     }
 }
 
 Sheet RetentionSummary::answer() const
 {
-    constexpr std::size_t kMostTopics = 20;
     std::vector<const std::pair<const std::string, Topic>*> sorted;
     Topic all;
     for (const auto& each : topics_) {
+        const Topic& topic = each.second;
         sorted.push_back(&each);
-        all.bytes += each.second.bytes;
-        all.goingBytes += each.second.goingBytes;
+        all.bytes += topic.bytes;
+        all.goingBytes += topic.goingBytes;
     }
     std::ranges::stable_sort(sorted, std::greater<>(),
                              [](const auto* each) { return std::pair(each->second.goingBytes, each->second.bytes); });
+
     SheetTable table{.id = "topics",
                      .columns = {CORE_TEXT("core", "Topic"), CORE_TEXT("core", "Partitions"), CORE_TEXT("core", "Size"),
                                  CORE_TEXT("core", "Limits"), CORE_TEXT("core", "Deleted now"),
                                  CORE_TEXT("core", "Next expiry")}};
     for (const auto* const each : sorted) {
-        const Topic& topic = each->second;
-        table.add({{arg::path(each->first), cell::count(topic.partitions), arg::fileSize(topic.bytes), topic.limits,
+        const auto& [name, topic] = *each;
+        table.add({{arg::path(name), cell::count(topic.partitions), arg::fileSize(topic.bytes), topic.limits,
                     topic.goingBytes > 0 ? SheetCell(arg::fileSize(topic.goingBytes)) : SheetCell(),
                     cell::knownTime(topic.next)}});
     }
-    table.keepFirst(kMostTopics);
+
     return {.answer = {affected_ == 0
-                           ? sentence(CORE_TEXT("core", "Retention deletes nothing of %1."), {arg::fileSize(all.bytes)})
+                           ? sentence(CORE_TEXT("core", "Retention deletes none of the %1 on disk."),
+                                      {arg::fileSize(all.bytes)})
                            : cell::counted({CORE_TEXT_N("core", "Retention deletes %1 of %2, from %n partitions."),
                                             "Retention deletes %1 of %2, from %n partition."},
                                            affected_, {arg::fileSize(all.goingBytes), arg::fileSize(all.bytes)})},

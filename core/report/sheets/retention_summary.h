@@ -4,13 +4,14 @@
 #include <map>
 
 #include "core/insight/retention.h"
+#include "core/report/sheets/retention_origin.h"
 #include "core/report/sheets/sheet.h"
 
 namespace core {
 
 class RetentionSummary {
 public:
-    void add(const std::string& topic, const RetentionForecast& forecast);
+    void add(const std::string& topic, const RetentionForecast& forecast, LimitOrigin origin);
     /// The total, then the topics that lose records at once, then the largest.
     Sheet answer() const;
 
@@ -18,8 +19,8 @@ private:
     struct Topic {
         std::uint64_t partitions = 0;
         std::uint64_t bytes = 0;
-        std::uint64_t goingBytes = 0;
-        std::optional<TimestampMs> next = {};
+        std::uint64_t goingBytes = 0;         // what the next retention check deletes
+        std::optional<TimestampMs> next = {}; // the earliest expiry of a segment that stays
         Text limits = {};
     };
     std::map<std::string, Topic> topics_;

@@ -1,3 +1,10 @@
+// The small helpers with which every analysis fills its sheet.
+//
+// A Text is an English pattern with its arguments, and is translated and formatted only when it is shown. sentence()
+// makes one, and CORE_TEXT marks a pattern for translation. A TextArg is one argument with its kind, such as an offset
+// or a time, which decides its format. A default SheetCell is an empty cell. Kafka writes -1 for an absent offset,
+// timestamp or ID, which is why the known...() functions leave a negative value out.
+
 #include "core/report/sheets/sheet.h"
 
 #include <algorithm>
@@ -125,12 +132,14 @@ Text list(const std::vector<Text>& items)
 
 SheetFact fact(const char* label, const SheetCell& value)
 {
-    return {sentence(label), value.index() == 0 ? sentence(CORE_TEXT("core", "unknown")) : asText(value)};
+    const bool isEmpty = std::holds_alternative<std::monostate>(value);
+    return {sentence(label), isEmpty ? sentence(CORE_TEXT("core", "unknown")) : asText(value)};
 }
 
 Text record(const InternalRecord& decoded)
 {
     Text summary = recordSentence(decoded);
+    // Without a known record type, there is no name to put before the summary.
     if (decoded.kind == nullptr) {
         return summary;
     }
@@ -144,6 +153,7 @@ Text offsets(const BatchHeader& batch)
 
 Text counted(Sentence forms, std::uint64_t number, TextArgs args)
 {
+    // `number` replaces %n, and chooses between the singular and the plural in `forms`.
     return {forms, std::move(args), static_cast<std::int64_t>(number)};
 }
 

@@ -58,6 +58,7 @@ struct SheetTable {
     std::uint64_t omitted = 0;
     bool needsDetails = false; // the rows cannot be understood without them, so a terminal prints them too
 
+    /// Beyond kMaxRows, the row is only counted in `omitted`.
     void add(SheetRow row);
     void keepFirst(std::uint64_t count);
 };
@@ -67,6 +68,7 @@ struct SheetFact {
     Text value = {};
 };
 
+/// A box in the window with one figure or one rule, and its result.
 struct SheetCard {
     const char* title = "";
     Text rule = {};
@@ -88,6 +90,7 @@ struct SheetSpan {
     SheetTone tone = SheetTone::Plain;
 };
 
+/// A bar in the window that shows ranges of offsets.
 struct SheetStrip {
     std::string name = {};
     std::vector<SheetSpan> spans = {};
@@ -98,8 +101,8 @@ struct SheetReplay {
     Offset first = {};
     Offset offset = {};
     TimestampMs time = {-1};
-    std::optional<Offset> next = {};
-    std::vector<Offset> events = {};
+    std::optional<Offset> next = {}; // of the record after `offset`; nothing at the end of the log
+    std::vector<Offset> events = {}; // the offsets of the rows in the table of events
 };
 
 struct Sheet {
@@ -125,6 +128,7 @@ struct Sheet {
 
 Sheet failureSheet(const Error& error);
 
+/// Makers of cells and of other small parts of a sheet.
 namespace cell {
 
 TextArg count(std::uint64_t value);
@@ -143,11 +147,11 @@ SheetCell ratio(std::uint64_t dividend, std::uint64_t divisor);
 SheetCell age(std::optional<TimestampMs> time, TimestampMs now);
 /// "-" if empty.
 Text asText(const SheetCell& value);
-/// Those that are not empty, separated by commas.
+/// The items that are not empty, separated by commas.
 Text list(const std::vector<Text>& items);
 /// An empty value is shown as unknown.
 SheetFact fact(const char* label, const SheetCell& value);
-/// Its type and what it says.
+/// The type of an internal topic's record, and what it says.
 Text record(const InternalRecord& decoded);
 Text offsets(const BatchHeader& batch);
 Text counted(Sentence forms, std::uint64_t number, TextArgs args = {});

@@ -1,3 +1,6 @@
+// A table is printed in three steps. textColumns() words all cells and drops the empty columns. columnsInLine() decides
+// how many columns stand side by side. printTable() prints these in rows, and the others on lines below each row.
+
 #include "core/report/sheets/sheet_text.h"
 
 #include <algorithm>
@@ -6,19 +9,30 @@ namespace core {
 
 namespace {
 
-constexpr std::size_t kWideTable = 120;
-constexpr std::size_t kLongCell = 40;
-constexpr std::size_t kShortRow = 20;
+// In characters:
+constexpr std::size_t kWideTable = 120; // a wider table moves its long columns below the rows
+constexpr std::size_t kLongCell = 40;   // a wider column is long
+constexpr std::size_t kShortRow = 20;   // a row that would be narrower keeps its only long column
 constexpr std::string_view kCellGap = "  ";
 
 Tone terminalTone(SheetTone tone)
 {
-    return tone > SheetTone::Degraded ? Tone::Bad : tone == SheetTone::Degraded ? Tone::Warning : Tone::Plain;
+    switch (tone) {
+    case SheetTone::Wrong:
+    case SheetTone::Loss:
+        return Tone::Bad;
+    case SheetTone::Degraded:
+        return Tone::Warning;
+    default:
+        return Tone::Plain;
+    }
 }
 
+/// Quantities are aligned to the right: numbers of all kinds, but not times, names or words.
 bool isQuantity(const SheetCell& content)
 {
     if (const auto* const value = std::get_if<TextArg>(&content)) {
+        // This relies on the order of TextArg::Kind, which has all numbers before Name.
         return value->kind != TextArg::Kind::Time && value->kind < TextArg::Kind::Name;
     }
     return std::holds_alternative<SheetShare>(content);
@@ -53,6 +67,7 @@ std::vector<TextColumn> textColumns(const SheetTable& table, const RowWording& s
             column.cells.push_back(text.empty() ? "-" : text);
             column.quantities = column.quantities || isQuantity(row.cells[at]);
         }
+
         if (std::ranges::count(column.cells, "-") < std::ssize(table.rows)) {
             column.width = shownWidth(std::ranges::max(column.cells, {}, shownWidth));
             columns.push_back(std::move(column));
@@ -72,7 +87,8 @@ std::size_t columnsInLine(const std::vector<TextColumn>& columns)
     for (const bool wide = width > kWideTable; wide && count > 1 && columns[count - 1].width > kLongCell; --count) {
         width -= columns[count - 1].width;
     }
-    return count + 1 == columns.size() && width < kShortRow ? columns.size() : count;
+    const bool movesOnlyOne = count + 1 == columns.size();
+    return movesOnlyOne && width < kShortRow ? columns.size() : count;
 }
 
 class SheetPrinter {
@@ -90,11 +106,13 @@ public:
             line(sheet.subject, Tone::Strong);
         }
         for (const Text& text : sheet.answer) {
-            line(say_(text),
-                 out_.empty() && sheet.tone < SheetTone::Degraded ? Tone::Strong : terminalTone(sheet.tone));
+            // Only the very first line is bold, and only if its tone has no colour.
+            const bool isCalmHeadline = out_.empty() && sheet.tone < SheetTone::Degraded;
+            line(say_(text), isCalmHeadline ? Tone::Strong : terminalTone(sheet.tone));
         }
         lines(sheet.explanation);
         printFacts(sheet.facts);
+
         const auto filled =
             std::ranges::count_if(sheet.tables, [](const SheetTable& each) { return !each.rows.empty(); });
         for (const SheetTable& table : sheet.tables) {
@@ -140,6 +158,7 @@ private:
         line(text.erase(text.find_last_not_of(' ') + 1), tone);
     }
 
+    /// The lines below a row: its cells in the `columns` that were moved there, and its details if they are needed.
     std::vector<std::string> linesBelow(const SheetTable& table, std::span<const TextColumn> columns,
                                         std::size_t row) const
     {
@@ -162,6 +181,7 @@ private:
         if (columns.empty()) {
             return;
         }
+
         line({});
         const std::string title = say_(sentence(table.title));
         // "Segments" above the heading SEGMENT would say nothing.
@@ -170,6 +190,7 @@ private:
                      ? title
                      : say_(sentence(CORE_TEXT("core", "%1. %2"), {arg::words(title), arg::text(table.caption)})));
         }
+
         const auto inLine = std::span(columns).first(columnsInLine(columns));
         const auto moved = std::span(columns).subspan(inLine.size());
         printRow(inLine, 0, Tone::Strong);
@@ -181,6 +202,7 @@ private:
                 std::ranges::for_each(below, [this](const std::string& text) { line(text, Tone::Dim); });
             }
         }
+
         if (table.omitted > 0) {
             line(say_(sentence(more_.empty() ? CORE_TEXT("core", "and %1 more") : CORE_TEXT("core", "and %1 more; %2"),
                                {cell::count(table.omitted), arg::text(more_)})));

@@ -22,8 +22,6 @@ Result<Sheet> retentionSheet(const SheetQuery& query, const RunContext& context)
 /// With an `offset`, lists what a consumer meets from there on.
 Result<Sheet> transactionsSheet(const SheetQuery& query, const RunContext& context);
 Result<Sheet> compactionSheet(const SheetQuery& query, const RunContext& context);
-/// Sizes, keys, codecs and outliers.
-Result<Sheet> statisticsSheet(const SheetQuery& query, const RunContext& context);
 
 /// Nothing unless stateSheet() can replay this partition.
 std::optional<InternalTopic> replayedTopicOf(const PartitionDir& partition);

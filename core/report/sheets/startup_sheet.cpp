@@ -1,3 +1,11 @@
+// Words a simulated broker startup. The simulation has run already: a StartPrediction is its result for one log dir,
+// with a PartitionStart for each partition. A StartAction is one thing that the broker would do, such as truncating a
+// segment, and has only those optional fields that apply to its `op`. The root files, which `rootActions` concern, are
+// those at the top of the log dir, such as the checkpoints.
+//
+// A Sheet is an answer for people that is not yet formatted: `answer` has its headline sentences, tables and facts
+// follow, and `tone` is its severity.
+
 #include "core/report/sheets/startup_sheet.h"
 
 #include <algorithm>
@@ -9,7 +17,7 @@ namespace core {
 
 namespace {
 
-const char* deedOf(const StartAction& action)
+const char* actionNameOf(const StartAction& action)
 {
     switch (action.op) {
     case StartOp::Unlink:
@@ -61,11 +69,14 @@ Text subjectOf(const StartAction& action)
     if (!action.file.empty()) {
         return sentence(action.to.empty() ? "%1" : "%1 → %2", {arg::path(action.file), arg::path(action.to)});
     }
+
+    // An empty log is started at `offset`, which thus names the new segment. changeOf() does not repeat it.
     const std::optional<Offset> segment =
         action.op == StartOp::StartEmpty && action.offset ? action.offset : action.segment;
     return segment ? sentence(CORE_TEXT("core", "segment %1"), {cell::offset(*segment)}) : Text{};
 }
 
+/// The sizes, offsets and epochs that an action changes, as a list. A long list ends in "and N more".
 Text changeOf(const StartAction& action)
 {
     constexpr std::size_t kMaxParts = 8;
@@ -89,6 +100,7 @@ Text changeOf(const StartAction& action)
         parts.push_back(sentence(CORE_TEXT("core", "epoch %1 from %2"),
                                  {arg::number(entry.epoch), cell::offset(entry.startOffset)}));
     }
+
     if (parts.size() > kMaxParts + 1) {
         parts[kMaxParts] = sentence(CORE_TEXT("core", "and %1 more"), {cell::count(parts.size() - kMaxParts)});
         parts.resize(kMaxParts + 1);
@@ -101,6 +113,7 @@ bool endsStartup(const StartAction& action)
     return action.op == StartOp::AbortStart || action.op == StartOp::DirOffline;
 }
 
+/// isEventful() goes by this too, so a partition with any action that is not Plain is eventful.
 SheetTone actionTone(const StartAction& action)
 {
     if (endsStartup(action) || action.op == StartOp::Truncate || action.op == StartOp::RenameToDeleted) {
@@ -114,6 +127,7 @@ std::vector<LostRange> joined(const std::vector<LostRange>& ranges)
 {
     std::vector<LostRange> out;
     for (const LostRange& range : ranges) {
+        // A range without offsets stands for bytes that held no complete batch, and stays by itself.
         const bool follows = !out.empty() && range.from == out.back().to && range.to > range.from;
         if (follows && out.back().to > out.back().from) {
             out.back().to = range.to;
@@ -125,24 +139,67 @@ std::vector<LostRange> joined(const std::vector<LostRange>& ranges)
     return out;
 }
 
-Text outcomeText(const StartPrediction& prediction, const Text& which)
+Text shutdownPhrase(const StartPrediction& prediction)
 {
-    const char* const pattern = prediction.outcome == StartPrediction::Outcome::Started
-                                    ? CORE_TEXT("core", "%1 (%2) succeeds.")
-                                : prediction.outcome == StartPrediction::Outcome::StartAborted
-                                    ? CORE_TEXT("core", "%1 (%2) fails: %3")
-                                    : CORE_TEXT("core", "%1 (%2) takes the log directory offline: %3");
-    return sentence(pattern, {arg::text(which),
-                              arg::text(sentence(prediction.clean ? CORE_TEXT("core", "clean shutdown")
-                                                                  : CORE_TEXT("core", "unclean shutdown"))),
+    return sentence(prediction.clean ? CORE_TEXT("core", "clean shutdown") : CORE_TEXT("core", "unclean shutdown"));
+}
+
+/// %1 is the Kafka version, %2 the kind of the last shutdown, and %3 the reason for a failure.
+const char* nextStartupPattern(StartPrediction::Outcome outcome)
+{
+    switch (outcome) {
+    case StartPrediction::Outcome::StartAborted:
+        return CORE_TEXT("core", "The broker will not start (Kafka %1, %2): %3");
+    case StartPrediction::Outcome::DirOffline:
+        return CORE_TEXT("core", "The log directory will go offline (Kafka %1, %2): %3");
+    case StartPrediction::Outcome::Started:
+        break;
+    }
+    return CORE_TEXT("core", "The broker will start (Kafka %1, %2).");
+}
+
+/// For the startup after a failed one, with the same arguments.
+const char* secondStartupPattern(StartPrediction::Outcome outcome)
+{
+    switch (outcome) {
+    case StartPrediction::Outcome::StartAborted:
+        return CORE_TEXT("core", "A second attempt (%2) fails too: %3");
+    case StartPrediction::Outcome::DirOffline:
+        return CORE_TEXT("core", "A second attempt (%2) takes the log directory offline: %3");
+    case StartPrediction::Outcome::Started:
+        break;
+    }
+    return CORE_TEXT("core", "A second attempt (%2) succeeds.");
+}
+
+Text outcomeText(const char* pattern, const StartPrediction& prediction)
+{
+    return sentence(pattern, {arg::name(releaseText(prediction.release)), arg::text(shutdownPhrase(prediction)),
                               arg::text(prediction.failure ? prediction.failure->reason : Text{})});
+}
+
+Text secondStartupSentence(const StartPrediction& first, const StartPrediction& second)
+{
+    const bool failsAlike = first.failure && second.failure && first.outcome == second.outcome &&
+                            first.failure->reason == second.failure->reason;
+    return failsAlike ? sentence(CORE_TEXT("core", "A second attempt fails in the same way."))
+                      : outcomeText(secondStartupPattern(second.outcome), second);
+}
+
+/// Counts the actions at the beginning of `actions` that rebuild the indexes of segments for the same cause.
+std::size_t leadingRebuildsOf(std::span<const StartAction> actions)
+{
+    const auto other = std::ranges::find_if(actions, [&first = actions.front()](const StartAction& each) {
+        return each.op != StartOp::RebuildIndexes || !each.segment || each.cause != first.cause;
+    });
+    return static_cast<std::size_t>(other - actions.begin());
 }
 
 } // namespace
 
 ActionText actionText(const StartAction& action)
 {
-    return {sentence(deedOf(action)), subjectOf(action), changeOf(action)};
+    return {sentence(actionNameOf(action)), subjectOf(action), changeOf(action)};
 }
 
 SheetTable actionTable(std::span<const StartAction> actions)
@@ -151,10 +208,23 @@ SheetTable actionTable(std::span<const StartAction> actions)
                      CORE_TEXT("core", "Actions in order"),
                      {CORE_TEXT("core", "Broker action"), CORE_TEXT("core", "File or segment"),
                       CORE_TEXT("core", "Change"), CORE_TEXT("core", "Reason")}};
-    for (const StartAction& action : actions) {
+    while (!actions.empty()) {
+        const StartAction& action = actions.front();
         const ActionText text = actionText(action);
         table.rows.push_back(
             {.cells = {text.name, text.subject, text.change, action.reason}, .tone = actionTone(action)});
+
+        // Log recovery can rebuild the indexes of hundreds of segments, whose rows would bury the other actions.
+        constexpr std::size_t kMostListedRebuilds = 5;
+        const std::size_t rebuilds = leadingRebuildsOf(actions);
+        if (rebuilds <= kMostListedRebuilds) {
+            actions = actions.subspan(1);
+            continue;
+        }
+        const Text rest = sentence(CORE_TEXT("core", "%1 more segments, up to segment %2"),
+                                   {cell::count(rebuilds - 1), cell::offset(*actions[rebuilds - 1].segment)});
+        table.rows.push_back({.cells = {text.name, rest, Text{}, Text{}}});
+        actions = actions.subspan(rebuilds);
     }
     return table;
 }
@@ -165,14 +235,19 @@ Sheet startupAnswer(const StartPrediction& prediction)
     std::erase_if(actions, [&](const StartAction& action) { // the answer gives that reason
         return endsStartup(action) && prediction.failure && action.reason == prediction.failure->reason;
     });
-    Sheet sheet{.answer = {outcomeText(prediction, sentence(CORE_TEXT("core", "The next startup of Kafka %1"),
-                                                            {arg::name(releaseText(prediction.release))}))},
+    Sheet sheet{.answer = {outcomeText(nextStartupPattern(prediction.outcome), prediction)},
                 .tone = prediction.failure ? SheetTone::Loss : SheetTone::Info,
                 .tables = {actionTable(actions)}};
+    // `next` is the startup after a failed one, which finds the files as the first attempt has left them.
     if (prediction.next != nullptr) {
-        sheet.explanation = {outcomeText(*prediction.next, sentence(CORE_TEXT("core", "The following startup")))};
+        sheet.explanation = {secondStartupSentence(prediction, *prediction.next)};
     }
     return sheet;
+}
+
+Text loadableSentence(const StartPrediction& prediction)
+{
+    return outcomeText(CORE_TEXT("core", "The broker can load these files (Kafka %1, %2)."), prediction);
 }
 
 Sheet startupAnswer(const PartitionStart& partition)
@@ -183,17 +258,20 @@ Sheet startupAnswer(const PartitionStart& partition)
         sheet.answer = {sentence(CORE_TEXT("core", "Not loaded: %1"), {arg::text(partition.failure->reason)})};
         sheet.tone = SheetTone::Loss;
     }
+
     for (const LostRange& lost : joined(partition.lost)) {
         const TextArg bytes = arg::fileSize(lost.bytes);
         sheet.answer.push_back(
             lost.to > lost.from ? sentence(CORE_TEXT("core", "Lost: offsets %1 to %2, %3."),
                                            {cell::offset(lost.from), cell::offset(lost.to + -1), bytes})
-                                : sentence(CORE_TEXT("core", "Truncated: %1 containing no complete batch."), {bytes}));
+                                : sentence(CORE_TEXT("core", "Truncated: %1 that held no complete batch."), {bytes}));
         sheet.tone = lost.to > lost.from ? SheetTone::Loss : sheet.tone;
     }
+
     if (partition.actions.empty()) {
         sheet.explanation = {sentence(CORE_TEXT("core", "No file is changed."))};
     }
+    // A partition that could not be loaded has no result.
     if (const std::optional<PartitionStart::Result>& result = partition.result) {
         sheet.explanation.push_back(sentence(
             CORE_TEXT("core", "Afterwards: log start offset %1, log end offset %2, recovery point %3. Segments: %4."),
@@ -212,6 +290,7 @@ Sheet startupAnswer(const PartitionStart& partition)
 
 Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions)
 {
+    // The metadata log is counted apart, because a broker recovers it even after a clean shutdown.
     Recovered all;
     Recovered metadata;
     for (const PartitionStart* const partition : partitions) {
@@ -220,6 +299,7 @@ Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions)
         sum.segments += recovered.segments;
         sum.bytes += recovered.bytes;
     }
+
     Sheet sheet{
         .explanation = {cell::counted(
             {CORE_TEXT_N("core",
@@ -227,19 +307,20 @@ Sheet routineStartupAnswer(std::span<const PartitionStart* const> partitions)
              "%n partition loads without loss. To see the actions for it, pass its directory."},
             partitions.size())}};
     if (all.segments > 0) {
-        sheet.explanation.push_back(
-            cell::counted({CORE_TEXT_N("core", "For these, the broker reads %1 to rebuild the indexes of %n segments."),
-                           "For these, the broker reads %1 to rebuild the indexes of %n segment."},
-                          all.segments, {arg::fileSize(all.bytes)}));
+        sheet.explanation.push_back(cell::counted(
+            {CORE_TEXT_N("core", "For the partitions that load without loss, the broker reads %1 to rebuild the "
+                                 "indexes of %n segments."),
+             "For the partitions that load without loss, the broker reads %1 to rebuild the indexes of %n segment."},
+            all.segments, {arg::fileSize(all.bytes)}));
     }
     if (metadata.segments > 0) {
         sheet.explanation.push_back(
             sentence(CORE_TEXT("core", "As at every startup, the broker reads %1 to recover the metadata log."),
                      {arg::fileSize(metadata.bytes)}));
     }
-    sheet.explanation.push_back(sentence(
-        CORE_TEXT("core", "Startup does not notice damage in the segments and indexes that it does not recover. "
-                          "seglens check finds it.")));
+    sheet.explanation.push_back(
+        sentence(CORE_TEXT("core", "At startup, the broker does not detect corruption in segments and indexes that log "
+                                   "recovery skips. Run seglens check to find it.")));
     return sheet;
 }
 

@@ -1,3 +1,9 @@
+// stateSheet() shows what an internal topic describes at a point in its log:
+//   1. replayLimit() turns the query's time or offset into an offset, and seekReplay() finds the last record up to it.
+//   2. The topic is replayed from its start up to that record: __transaction_state here, groups in group_state.cpp,
+//      and the cluster metadata in cluster_tables.cpp.
+//   3. The sheet gets what all replays share: the last record, a warning about compaction, and the events.
+
 #include "core/report/sheets/state_sheet.h"
 
 #include <algorithm>
@@ -11,6 +17,7 @@ namespace core {
 
 namespace {
 
+/// "orders-0, orders-1": the partitions that take part in a transaction, as many as fit in a cell.
 std::string transactionPartitions(const PayloadValue& value)
 {
     constexpr std::size_t kMaxBytes = 512;
@@ -27,6 +34,16 @@ std::string transactionPartitions(const PayloadValue& value)
     return names;
 }
 
+/// "Ongoing", or the number of a state that has no name.
+std::string coordinatorStateName(const PayloadValue& value)
+{
+    const PayloadValue& status = value.at("TransactionStatus");
+    const auto number = static_cast<std::size_t>(status.number);
+    return number < status.field->names.size() ? status.field->names[number] : std::to_string(status.number);
+}
+
+/// Replays __transaction_state. The last record of each transactional ID is its row, and a tombstone removes it.
+/// Removals and aborts are the events.
 void addCoordinatorState(StateReplay& replay)
 {
     std::map<std::pair<std::string, std::uint64_t>, SheetRow> rows; // the hash tells shortened ids apart
@@ -37,6 +54,7 @@ void addCoordinatorState(StateReplay& replay)
             complete = false;
             return;
         }
+
         const TextArg id = cell::text(decoded.key->root.at("TransactionalId").text());
         const std::pair key(id.text, hashOf(*record.key));
         rows.erase(key);
@@ -44,14 +62,14 @@ void addCoordinatorState(StateReplay& replay)
             replay.addEvent(record.offset, record.timestamp, cell::record(decoded));
             return;
         }
+
         const PayloadValue& value = decoded.value->root;
-        const PayloadValue& status = value.at("TransactionStatus");
-        const auto number = static_cast<std::size_t>(status.number);
-        const std::string state =
-            number < status.field->names.size() ? status.field->names[number] : std::to_string(status.number);
+        const std::string state = coordinatorStateName(value);
         if (state == "PrepareAbort") {
             replay.addEvent(record.offset, record.timestamp, cell::record(decoded));
         }
+
+        // The limit bounds the memory. An ID that has a row was erased above, so only new IDs are turned away.
         if (rows.size() == 2 * SheetTable::kMaxRows) {
             complete = false;
             return;
@@ -62,8 +80,10 @@ void addCoordinatorState(StateReplay& replay)
              cell::knownTime(TimestampMs{value.at("TransactionLastUpdateTimestampMs").number}),
              cell::text(transactionPartitions(value))},
             record.offset);
-        row.tone = state == "Ongoing" || state.starts_with("Prepare") ? SheetTone::Info : SheetTone::Plain;
+        const bool isUnfinished = state == "Ongoing" || state.starts_with("Prepare");
+        row.tone = isUnfinished ? SheetTone::Info : SheetTone::Plain;
     });
+
     SheetTable table{"transactions",
                      CORE_TEXT("core", "Transactional IDs"),
                      {CORE_TEXT("core", "Transactional ID"), CORE_TEXT("core", "State"), CORE_TEXT("core", "Producer"),
@@ -75,18 +95,19 @@ void addCoordinatorState(StateReplay& replay)
         table.add(std::move(row));
     }
     replay.sheet.tables.push_back(std::move(table));
-    replay.sheet.answer = {cell::counted(
-        {CORE_TEXT_N(
-             "core",
-             "As of offset %1, the coordinator knows %n transactional IDs, %2 of them with an unfinished transaction."),
-         "As of offset %1, the coordinator knows %n transactional ID; unfinished transactions: %2."},
-        rows.size(), {cell::offset(replay.until), cell::count(unfinished)})};
+
+    replay.sheet.answer = {
+        cell::counted({CORE_TEXT_N("core", "As of offset %1, the coordinator tracks %n transactional IDs, %2 of them "
+                                           "with an unfinished transaction."),
+                       "As of offset %1, the coordinator tracks %n transactional ID. Unfinished transactions: %2."},
+                      rows.size(), {cell::offset(replay.until), cell::count(unfinished)})};
     if (!intact || !complete) {
         replay.sheet.markIncomplete();
     }
 }
 
-/// Moves to the last record at or below `limit`, and returns what it says. Log compaction leaves gaps of any width.
+/// Moves `at` to the last record at or below `limit`, and returns what that record says. Log compaction leaves gaps of
+/// any width, so each attempt starts about eight times as far back as the one before.
 Text seekReplay(const SheetQuery& query, Offset limit, const RunContext& context, SheetReplay& at)
 {
     const PartitionDir& partition = *query.partition;
@@ -114,6 +135,7 @@ Text seekReplay(const SheetQuery& query, Offset limit, const RunContext& context
     }
 }
 
+/// The last offset to replay. For a time, that is the offset before the first record that is later.
 Result<Offset> replayLimit(const SheetQuery& query, const RunContext& context)
 {
     const Offset last = glanceLogEnd(*query.partition).value_or(Offset{}) + -1;
@@ -169,6 +191,7 @@ std::optional<InternalTopic> replayedTopicOf(const PartitionDir& partition)
 {
     const auto topic =
         partition.name && !partition.segments.empty() ? internalTopicOf(partition.name->topic) : std::nullopt;
+    // readClusterState() finds the metadata log only under its usual name.
     const bool renamed = topic == InternalTopic::ClusterMetadata && partition.dir != kClusterMetadataDir;
     return renamed || topic == InternalTopic::RemoteLogMetadata ? std::nullopt : topic;
 }
@@ -179,6 +202,7 @@ Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
     if (!limit) {
         return limit.error();
     }
+
     Sheet sheet{.replay = SheetReplay{query.partition->segments.front().base}};
     const Text last = seekReplay(query, limit.value(), context, *sheet.replay);
     StateReplay replay{query,
@@ -188,6 +212,7 @@ Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
                        {"events",
                         CORE_TEXT("core", "Events"),
                         {CORE_TEXT("core", "Offset"), CORE_TEXT("core", "Time"), CORE_TEXT("core", "Event")}}};
+
     const std::optional<InternalTopic> topic = replayedTopicOf(*query.partition);
     if (topic == InternalTopic::Transactions) {
         addCoordinatorState(replay);
@@ -196,6 +221,7 @@ Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
     } else if (const Status added = addClusterState(replay); !added) {
         return added.error();
     }
+
     if (!last.empty()) {
         sheet.explanation = {sheet.replay->time.value < 0
                                  ? last
@@ -203,16 +229,22 @@ Result<Sheet> stateSheet(const SheetQuery& query, const RunContext& context)
                                             {arg::time(sheet.replay->time.value), arg::text(last)})};
         sheet.place = SheetPlace{replay.until};
     } else if (topic != InternalTopic::ClusterMetadata) {
+        // The metadata log keeps its answer, because a snapshot can supply its state without any record.
         sheet.answer.front() = sentence(CORE_TEXT("core", "The log has no records up to this point."));
     }
+
+    // The cleaner checkpoint is the offset up to which the log is compacted. A replay to the end misses nothing.
     if (sheet.replay->next && replay.until + 1 < query.partition->cleanerPoint) {
         sheet.answer.push_back(sentence(CORE_TEXT(
             "core", "This part of the log is compacted, so values that were overwritten later are missing.")));
     }
+
     for (const SheetRow& event : replay.events.rows) {
         sheet.replay->events.push_back(*event.place->offset);
     }
-    (sheet.detailTables.empty() ? sheet.tables : sheet.detailTables).push_back(std::move(replay.events));
+    // Beside detail tables, the events are one more of those, so that they follow the selected group.
+    std::vector<SheetTable>& tables = sheet.detailTables.empty() ? sheet.tables : sheet.detailTables;
+    tables.push_back(std::move(replay.events));
     return sheet;
 }
 

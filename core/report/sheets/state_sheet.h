@@ -6,6 +6,7 @@
 
 namespace core {
 
+/// One replay of an internal topic up to an offset, which fills `sheet`.
 struct StateReplay {
     const SheetQuery& query;
     const RunContext& context;
@@ -21,7 +22,9 @@ struct StateReplay {
     bool read(const std::function<void(const Record&)>& sink) const;
 };
 
+/// Adds the groups of __consumer_offsets or of the share group state topic (group_state.cpp).
 void addGroupState(StateReplay& replay);
+/// Adds the tables of the cluster metadata (cluster_tables.cpp).
 Status addClusterState(StateReplay& replay);
 
 } // namespace core

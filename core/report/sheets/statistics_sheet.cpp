@@ -1,3 +1,6 @@
+// The statistics of one partition as facts and tables (statisticsAnswer), and two tables that other sheets use too:
+// the most frequent keys, and the density of the indexes.
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <unordered_map>
@@ -11,15 +14,7 @@ namespace core {
 
 namespace {
 
-SheetCard sizeCard(const char* title, const SizeStats& sizes)
-{
-    return {
-        title,
-        sentence(CORE_TEXT("core", "Largest %1, null: %2"), {arg::fileSize(sizes.largest), cell::count(sizes.nulls)}),
-        sentence(CORE_TEXT("core", "%1 on average"),
-                 {arg::fileSize((sizes.bytes + sizes.count / 2) / std::max<std::uint64_t>(sizes.count, 1))})};
-}
-
+/// Each bin holds the records from half a power of two up to that power.
 SheetTable histogramTable(const PartitionStats& stats)
 {
     SheetTable table{"sizes",
@@ -54,6 +49,7 @@ SheetTable partTable(const PartitionStats& stats)
                      CORE_TEXT("core", "Parts of records"),
                      {CORE_TEXT("core", "Part"), CORE_TEXT("core", "Count"), CORE_TEXT("core", "Size"), "null",
                       CORE_TEXT("core", "Min bytes"), CORE_TEXT("core", "Average"), CORE_TEXT("core", "Max bytes")}};
+    // `exact`: the smallest and largest size and the number of nulls are shown, which they are not for headers.
     const auto add = [&table](const char* title, const SizeStats& sizes, bool exact) {
         const auto bound = [&](std::uint64_t bytes) {
             return exact && sizes.count > 0 ? cell::count(bytes) : SheetCell();
@@ -74,6 +70,7 @@ std::vector<SheetFact> statisticsFacts(const PartitionDir& partition, const Part
     const auto add = [&facts](const char* label, const char* pattern, TextArgs args) {
         facts.push_back({sentence(label), sentence(pattern, std::move(args))});
     };
+
     if (stats.badCrc + stats.undecodableBatches + stats.damagedBytes > 0) {
         add(CORE_TEXT("core", "Corrupt batches"),
             CORE_TEXT("core", "%1 with a CRC mismatch, %2 undecodable, %3 outside batches"),
@@ -94,6 +91,7 @@ std::vector<SheetFact> statisticsFacts(const PartitionDir& partition, const Part
         add(CORE_TEXT("core", "Rate"), CORE_TEXT("core", "%1 records/s, %2 bytes/s"),
             {rate(stats.records - stats.controlRecords), rate(stats.logBytes)});
     }
+
     add(CORE_TEXT("core", "Batches"), CORE_TEXT("core", "%1 (%2 control, %3 transactional, %4 empty)"),
         {cell::count(stats.batches), cell::count(stats.controlBatches), cell::count(stats.transactionalBatches),
          cell::count(stats.emptyBatches)});
@@ -103,6 +101,7 @@ std::vector<SheetFact> statisticsFacts(const PartitionDir& partition, const Part
     add(CORE_TEXT("core", "Uncompressed"), CORE_TEXT("core", "%1 of keys, values and headers"),
         {arg::fileSize(stats.payloadBytes)});
     add(CORE_TEXT("core", "Index size"), "%1", {arg::fileSize(indexBytes(partition))});
+
     if (!partition.segments.empty()) {
         const auto [least, most] =
             std::ranges::minmax_element(partition.segments, {}, [](const Segment& each) { return each.log.size; });
@@ -129,41 +128,40 @@ SheetTable codecTable(const PartitionStats& stats)
     return table;
 }
 
-SheetTable formatTable(const PartitionStats& stats)
+const char* deviatingPartTitle(Deviation::Of part)
 {
-    SheetTable table{
-        "formats",
-        CORE_TEXT("core", "Formats"),
-        {CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Key"), CORE_TEXT("core", "Value"),
-         CORE_TEXT("core", "Batches"), CORE_TEXT("core", "Records"), CORE_TEXT("core", "Share")},
-        sentence(CORE_TEXT(
-            "core",
-            "Batches grouped by the format of their keys and values, the first JSON field and the header names."))};
-    for (const auto& [shape, count] : stats.shapes.counts()) {
-        if (!count.examples.empty()) {
-            const Offset first = count.examples.front().first;
-            table.add({{cell::offset(first), shapeText(shape.key), shapeText(shape.value), cell::count(count.batches),
-                        cell::count(count.records), cell::share(count.records, stats.shapes.records())},
-                       SheetPlace{first}});
-        }
+    switch (part) {
+    case Deviation::Of::Headers:
+        return CORE_TEXT("core", "Headers");
+    case Deviation::Of::Key:
+        return CORE_TEXT("core", "Key");
+    case Deviation::Of::Value:
+        break;
     }
-    return table;
+    return CORE_TEXT("core", "Value");
 }
 
+/// One part of a batch's records whose format differs from that of most batches.
 SheetRow outlierRow(const Outlier& outlier, const ShapeCounter::Example& batch, const Deviation& deviation)
 {
-    const bool headers = deviation.of == Deviation::Of::Headers;
-    const bool key = deviation.of == Deviation::Of::Key;
-    const bool onlyNames =
-        headers || (deviation.theirs.kind == ShapeKind::Json && deviation.others.kind == ShapeKind::Json);
+    constexpr std::uint64_t kPerMille = 1000;
+    const bool isOfHeaders = deviation.of == Deviation::Of::Headers;
+    // `theirs` is the format of this batch, and `others` that of most batches. Two JSON formats would both be worded as
+    // JSON, so the row says how they differ.
+    const bool differsOnlyInNames =
+        isOfHeaders || (deviation.theirs.kind == ShapeKind::Json && deviation.others.kind == ShapeKind::Json);
+    const Text thisShape =
+        differsOnlyInNames ? sentence(CORE_TEXT("core", "different field names")) : shapeText(deviation.theirs);
+    Text usualShape;
+    SheetCell bytes;
+    if (!isOfHeaders) {
+        usualShape = shapeText(deviation.others);
+        bytes = cell::count(deviation.of == Deviation::Of::Key ? batch.keyBytes : batch.valueBytes);
+    }
+
     SheetRow row{{cell::offset(batch.first), cell::offset(batch.last), cell::knownNumber(batch.producerId),
-                  sentence(headers ? CORE_TEXT("core", "Headers")
-                           : key   ? CORE_TEXT("core", "Key")
-                                   : CORE_TEXT("core", "Value")),
-                  onlyNames ? sentence(CORE_TEXT("core", "different field names")) : shapeText(deviation.theirs),
-                  headers ? Text{} : shapeText(deviation.others),
-                  headers ? SheetCell() : cell::count(key ? batch.keyBytes : batch.valueBytes),
-                  cell::share(deviation.share, 1000)},
+                  sentence(deviatingPartTitle(deviation.of)), thisShape, usualShape, bytes,
+                  cell::share(deviation.share, kPerMille)},
                  SheetPlace{batch.first},
                  SheetTone::Info};
     row.details = {sentence(CORE_TEXT("core", "Batches in this format: %1. Their records: %2."),
@@ -194,6 +192,7 @@ void addOutliers(Sheet& sheet, const std::vector<Outlier>& outliers, std::uint64
         }
     }
     table.keepFirst(limit);
+
     if (!table.rows.empty()) {
         sheet.answer.push_back(cell::counted({CORE_TEXT_N("core", "%n records differ in format from the rest."),
                                               "%n record differs in format from the rest."},
@@ -215,20 +214,23 @@ SheetTable frequentKeysTable(const PartitionDir& partition, const RunContext& co
         std::uint64_t records = 0;
         Offset last = {};
     };
+
+    // Count the keys in the end of the log, until the sample is read or too many different keys are known.
     std::unordered_map<std::uint64_t, KeyUse> byHash;
     std::uint64_t records = 0;
-    const RangeRead read = readRecordRange(partition, {.maxBytes = kSampleBytes, .tail = true}, context,
-                                           [&](const BatchHeader& batch, const Record& record) {
-                                               if (record.key && !batch.isControl()) {
-                                                   KeyUse& use = byHash[hashOf(*record.key)];
-                                                   if (use.records++ == 0) {
-                                                       use.key = cell::payload(record.key);
-                                                   }
-                                                   use.last = record.offset;
-                                                   ++records;
-                                               }
-                                               return byHash.size() < kMaxKeys;
-                                           });
+    const auto countKey = [&](const BatchHeader& batch, const Record& record) {
+        if (record.key && !batch.isControl()) {
+            KeyUse& use = byHash[hashOf(*record.key)];
+            if (use.records++ == 0) {
+                use.key = cell::payload(record.key);
+            }
+            use.last = record.offset;
+            ++records;
+        }
+        return byHash.size() < kMaxKeys;
+    };
+    const RangeRead read = readRecordRange(partition, {.maxBytes = kSampleBytes, .tail = true}, context, countKey);
+
     std::vector<const KeyUse*> uses;
     uses.reserve(byHash.size());
     for (const auto& [hash, use] : byHash) {
@@ -236,6 +238,7 @@ SheetTable frequentKeysTable(const PartitionDir& partition, const RunContext& co
     }
     std::ranges::sort(uses, std::greater{}, [](const KeyUse* use) { return std::pair(use->records, use->last.value); });
     uses.resize(std::min(uses.size(), kFrequentKeys));
+
     SheetTable table{"keys",
                      CORE_TEXT("core", "Top keys"),
                      {CORE_TEXT("core", "Key"), CORE_TEXT("core", "Records"), CORE_TEXT("core", "Last offset"),
@@ -283,6 +286,7 @@ Sheet statisticsAnswer(const PartitionDir& partition, const PartitionStats& stat
              "%n of them is a control record, such as a transaction marker, which consumers do not receive."},
             stats.controlRecords));
     }
+
     if (stats.batches > 0) {
         sheet.answer.push_back(sentence(stats.distinctKeys.exact() ? CORE_TEXT("core", "Distinct keys: %1.")
                                                                    : CORE_TEXT("core", "Distinct keys: about %1."),
@@ -295,36 +299,6 @@ Sheet statisticsAnswer(const PartitionDir& partition, const PartitionStats& stat
         addOutliers(sheet, outliersOf(stats.shapes), std::max(top, kOutlierRows));
     }
     if (stats.damagedBytes + stats.badCrc + stats.undecodableBatches > 0) {
-        sheet.markIncomplete();
-    }
-    return sheet;
-}
-
-Result<Sheet> statisticsSheet(const SheetQuery& query, const RunContext& context)
-{
-    const PartitionDir& partition = *query.partition;
-    bool readable = true;
-    const Result<PartitionStats> result =
-        partitionStats(partition, partition.segments, context, [&readable](const Error&) { readable = false; });
-    if (!result) {
-        return result.error();
-    }
-    const PartitionStats& stats = result.value();
-    Sheet sheet = statisticsAnswer(partition, stats, SheetTable::kMaxRows);
-    if (stats.records > stats.controlRecords) {
-        sheet.cards = {
-            {CORE_TEXT("core", "Batches"),
-             sentence(CORE_TEXT("core", "Largest %1, total: %2"),
-                      {arg::fileSize(stats.largestBatch.bytes), cell::count(stats.batches)}),
-             sentence(CORE_TEXT("core", "%1 on average"), {arg::fileSize((stats.logBytes - stats.damagedBytes) /
-                                                                         std::max<std::uint64_t>(stats.batches, 1))})},
-            sizeCard(CORE_TEXT("core", "Keys"), stats.keys),
-            sizeCard(CORE_TEXT("core", "Values"), stats.values)};
-        // The cards take the place of that table.
-        std::erase_if(sheet.tables, [](const SheetTable& table) { return table.id == std::string_view("parts"); });
-        sheet.tables.insert(sheet.tables.end(), {frequentKeysTable(partition, context), formatTable(stats)});
-    }
-    if (!readable && sheet.tone < SheetTone::Degraded) {
         sheet.markIncomplete();
     }
     return sheet;

@@ -1,3 +1,9 @@
+// Lists the settings that are in effect for one partition, and takes the user's edits in the window's settings panel.
+//
+// Settings has typed members, with Kafka's defaults, for the values that are used most. Its map `given` has everything
+// that was set anywhere, as text, and sourceOf() tells where. SettingSource::Given is narrower: set by the user.
+// `Settings::topics` has the values that apply to one topic only.
+
 #include "core/report/sheets/topic_settings.h"
 
 #include "core/base/typed_value.h"
@@ -11,6 +17,9 @@ namespace core {
 
 namespace {
 
+/// In local.retention.ms and local.retention.bytes, -2 means the same limit as for the whole log.
+constexpr std::int64_t kSameAsTotalRetention = -2;
+
 SheetCell meaningOf(const TopicSetting& setting)
 {
     const bool duration = setting.name.ends_with(".ms");
@@ -18,7 +27,7 @@ SheetCell meaningOf(const TopicSetting& setting)
     if (!number || (!duration && !setting.name.ends_with(".bytes"))) {
         return {};
     }
-    if (*number == -2 && setting.name.starts_with("local.")) {
+    if (*number == kSameAsTotalRetention && setting.name.starts_with("local.")) {
         return sentence(CORE_TEXT("core", "as total"));
     }
     if (*number < 0 || *number == INT64_MAX) {
@@ -27,7 +36,7 @@ SheetCell meaningOf(const TopicSetting& setting)
     return duration ? arg::duration(*number) : arg::size(*number);
 }
 
-/// setSetting() keeps the values of some settings without looking at them.
+/// setSetting() keeps the values of some settings without looking at them, so what the user types is checked here.
 bool isPlausible(const std::string& name, const std::string& value)
 {
     if (name.ends_with(".ratio")) {
@@ -35,7 +44,16 @@ bool isPlausible(const std::string& name, const std::string& value)
         return ratio >= 0 && ratio <= 1;
     }
     const bool canBeUnlimited = name.starts_with("retention.") || name.starts_with("local.");
-    return name == "cleanup.policy" || parseTypedNumber(value) >= (canBeUnlimited ? -2 : 0);
+    // A value that is no number gives an empty optional, which compares as less than any number.
+    return name == "cleanup.policy" || parseTypedNumber(value) >= (canBeUnlimited ? kSameAsTotalRetention : 0);
+}
+
+std::string cleanupPolicyValue(const CleanupPolicy& policy)
+{
+    if (policy.compacts) {
+        return policy.deletes ? "compact,delete" : "compact";
+    }
+    return policy.deletes ? "delete" : "";
 }
 
 } // namespace
@@ -46,15 +64,16 @@ std::vector<TopicSetting> topicSettings(const PartitionDir& partition, const Set
     const auto add = [&](const char* name, std::int64_t value) {
         list.push_back({name, std::to_string(value), {}, settings.sourceOf(name)});
     };
+    // The topic's setting wins over the broker's, and `fallback` is Kafka's default.
     const auto addGiven = [&](const char* name, const char* brokerName, const char* fallback) {
         const char* const used = settings.isGiven(name) ? name : brokerName;
         list.push_back(
             {name, settings.isGiven(used) ? settings.given.at(used) : fallback, {}, settings.sourceOf(used)});
     };
+
+    // If the policy is not `known`, it was inferred from the cleaner checkpoint.
     const CleanupPolicy policy = cleanupPolicyOf(partition, settings);
-    list.push_back({"cleanup.policy",
-                    std::string(policy.compacts ? "compact" : "") + (policy.compacts && policy.deletes ? "," : "") +
-                        (policy.deletes ? "delete" : ""),
+    list.push_back({"cleanup.policy", cleanupPolicyValue(policy),
                     policy.known ? SheetCell() : SheetCell(sentence(CORE_TEXT("core", "assumed"))),
                     settings.sourceOf("cleanup.policy")});
     if (scope != SettingScope::Compaction) {
@@ -78,6 +97,8 @@ std::vector<TopicSetting> topicSettings(const PartitionDir& partition, const Set
         add("segment.index.bytes", settings.segmentIndexBytes);
         add("max.message.bytes", settings.maxMessageBytes);
     }
+
+    // cleanup.policy comes first, and has its meaning already.
     for (TopicSetting& setting : std::span(list).subspan(1)) {
         setting.meaning = meaningOf(setting);
     }
@@ -87,6 +108,7 @@ std::vector<TopicSetting> topicSettings(const PartitionDir& partition, const Set
 Result<Settings> readSettingsFiles(const std::vector<std::string>& paths)
 {
     Settings settings{.files = paths};
+    // readConfigFile() keeps the values that are already there, so the last file is read first.
     for (auto path = paths.rbegin(); path != paths.rend(); ++path) {
         const Result<FileContent> file = openSavedText(*path);
         const Result<std::size_t> used = file ? readConfigFile(settings, textOf(file.value().bytes())) : file.error();
@@ -103,6 +125,7 @@ Result<Settings> readSettingsFiles(const std::vector<std::string>& paths)
 Status overrideSetting(Settings& given, const PartitionDir& partition, const std::string& name,
                        const std::string& typed)
 {
+    // `given.topics` is shared and immutable, so a changed copy replaces it.
     TopicSettings topics = given.topics ? *given.topics : TopicSettings{};
     std::map<std::string, std::string>& values = topics[partition.name ? partition.name->topic : std::string()];
     values.erase(name);

@@ -1,3 +1,6 @@
+// One pass over the log gives a span for each transaction. A log can have millions, so the offsets are divided into
+// kBuckets buckets, and the spans that start in the same bucket and have the same state are merged.
+
 #include "core/report/sheets/transaction_spans.h"
 
 #include <algorithm>
@@ -10,6 +13,7 @@ namespace core {
 
 namespace {
 
+/// Whether the log is worth reading. A small one always is.
 bool mayHaveTransactions(const PartitionDir& partition)
 {
     constexpr std::uint64_t kAlwaysReadBytes = std::uint64_t{64} << 20;
@@ -20,6 +24,8 @@ bool mayHaveTransactions(const PartitionDir& partition)
     if (partition.logBytes() <= kAlwaysReadBytes || std::ranges::any_of(partition.segments, showsOne)) {
         return true;
     }
+
+    // A snapshot has a coordinator epoch for each producer that has had a transaction marker.
     const auto newest = std::find_if(partition.files.rbegin(), partition.files.rend(),
                                      [](const NamedFile& file) { return file.entry.name.ends_with(".snapshot"); });
     if (newest == partition.files.rend()) {
@@ -32,6 +38,23 @@ bool mayHaveTransactions(const PartitionDir& partition)
            });
 }
 
+/// %3 is the number of transactions in a merged span, and else the producer.
+const char* transactionSpanPattern(TransactionSpan::State state, bool merged)
+{
+    switch (state) {
+    case TransactionSpan::State::Committed:
+        return merged ? CORE_TEXT("core", "%3 committed transactions: offsets %1 to %2")
+                      : CORE_TEXT("core", "Committed transaction of producer %3: offsets %1 to %2");
+    case TransactionSpan::State::Aborted:
+        return merged ? CORE_TEXT("core", "%3 aborted transactions: offsets %1 to %2")
+                      : CORE_TEXT("core", "Aborted transaction of producer %3: offsets %1 to %2");
+    case TransactionSpan::State::Open:
+        break;
+    }
+    return merged ? CORE_TEXT("core", "%3 open transactions: they block offsets %1 to %2")
+                  : CORE_TEXT("core", "Open transaction of producer %3: blocks offsets %1 to %2");
+}
+
 } // namespace
 
 Result<std::vector<TransactionSpan>> transactionSpans(const PartitionDir& partition, const RunContext& context)
@@ -42,18 +65,25 @@ Result<std::vector<TransactionSpan>> transactionSpans(const PartitionDir& partit
     if (partition.segments.empty() || !mayHaveTransactions(partition)) {
         return spans;
     }
+
     const Offset start = partition.segments.front().base;
     const std::int64_t width =
         std::max<std::int64_t>(0, glanceLogEnd(partition).value_or(start) - start) / kBuckets + 1;
     std::map<std::pair<std::int64_t, State>, TransactionSpan> buckets;
     const auto add = [&](const TransactionSpan& span) {
+        // A span can start outside the log, as when retention has deleted the first batch of its transaction.
         const auto [at, added] = buckets.try_emplace(
             {std::clamp<std::int64_t>((span.first - start) / width, -1, +kBuckets), span.state}, span);
         if (TransactionSpan& merged = at->second; !added) {
-            merged = {std::min(merged.first, span.first), std::max(merged.last, span.last), span.state, -1,
-                      merged.count + 1};
+            merged = {.first = std::min(merged.first, span.first),
+                      .last = std::max(merged.last, span.last),
+                      .state = span.state,
+                      .producerId = -1,
+                      .count = merged.count + 1};
         }
     };
+
+    // The callback gets each marker that ends a transaction. `step.closed` is that transaction's first offset.
     const OpenTransactions open = findOpenTransactions(
         partition, context, [&](const Segment&, const BatchHeader& marker, const ReplayStep& step) {
             add({*step.closed, marker.lastOffset, step.abort ? State::Aborted : State::Committed, marker.producerId});
@@ -64,6 +94,7 @@ Result<std::vector<TransactionSpan>> transactionSpans(const PartitionDir& partit
     for (const OpenTransaction& each : open.list) {
         add({each.producer.currentTxnFirstOffset, open.end + -1, State::Open, each.producer.producerId});
     }
+
     spans.reserve(buckets.size());
     for (const auto& [bucket, span] : buckets) {
         spans.push_back(span);
@@ -74,17 +105,10 @@ Result<std::vector<TransactionSpan>> transactionSpans(const PartitionDir& partit
 
 Text spanText(const TransactionSpan& span)
 {
-    constexpr const char* kSentences[][2] = {
-        {CORE_TEXT("core", "Committed transaction of producer %3: offsets %1 to %2"),
-         CORE_TEXT("core", "%3 committed transactions: offsets %1 to %2")},
-        {CORE_TEXT("core", "Aborted transaction of producer %3: offsets %1 to %2"),
-         CORE_TEXT("core", "%3 aborted transactions: offsets %1 to %2")},
-        {CORE_TEXT("core", "Open transaction of producer %3: blocks offsets %1 to %2"),
-         CORE_TEXT("core", "%3 open transactions: they block offsets %1 to %2")}};
     const bool merged = span.count > 1;
-    return sentence(kSentences[static_cast<std::size_t>(span.state)][merged ? 1 : 0],
-                    {cell::offset(span.first), cell::offset(span.last),
-                     merged ? cell::count(span.count) : arg::number(span.producerId)});
+    const TextArg countOrProducer = merged ? cell::count(span.count) : arg::number(span.producerId);
+    return sentence(transactionSpanPattern(span.state, merged),
+                    {cell::offset(span.first), cell::offset(span.last), countOrProducer});
 }
 
 } // namespace core

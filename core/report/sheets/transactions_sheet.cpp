@@ -1,3 +1,7 @@
+// The transactions sheet of one partition. One pass over the log finds the open transactions, and reports each marker
+// that ends one. An aborted transaction is also looked up in the transaction index: if it is missing there, the broker
+// does not tell read_committed consumers to skip its records, and they leak. A second pass lists the producers.
+
 #include <algorithm>
 
 #include "core/report/sheets/answers.h"
@@ -28,9 +32,12 @@ public:
         if (!producers) {
             return producers.error();
         }
-        // Archives and version control lose file times.
+
+        // Archives and version control lose file times, so the time of the newest record counts too, unless it is in
+        // the future.
         const TimestampMs newest = open_.newestRecord <= context_.clock() ? open_.newestRecord : TimestampMs{};
         const TimestampMs now = query_.now.value_or(std::max(latestFileTime(partition_), newest));
+
         answer();
         if (!open_.list.empty()) {
             addOpen(now);
@@ -43,6 +50,7 @@ public:
                 sheet_.tables.push_back(std::move(*table));
             }
         }
+
         Sheet writers = producersAnswer(producers.value(), now, SheetTable::kMaxRows,
                                         [this](std::int64_t producerId) { return idOf(producerId); });
         sheet_.tables.push_back(std::move(writers.tables.front()));
@@ -58,6 +66,7 @@ private:
 
     Offset lastStable() const
     {
+        // The list is sorted by first offset. Retention can have deleted the start of the oldest transaction.
         return open_.list.empty() ? open_.end : std::max(open_.list.front().producer.currentTxnFirstOffset, logStart());
     }
 
@@ -67,6 +76,7 @@ private:
         return id ? SheetCell(cell::text(*id)) : SheetCell();
     }
 
+    /// Whether the segment's transaction index has an entry for this ABORT marker.
     bool isIndexed(const Segment& segment, const BatchHeader& marker)
     {
         if (indexed_ != &segment) {
@@ -85,12 +95,17 @@ private:
     void addEnded(const Segment& segment, const BatchHeader& marker, const ReplayStep& step)
     {
         const bool indexed = step.abort && isIndexed(segment, marker);
+        // Nothing can leak from a transaction without records, or from one below the log start offset.
         const bool leaks = step.abort && !indexed && step.closedHasRecords && marker.lastOffset > logStart();
         ++(step.abort ? aborts_ : commits_);
         leaks_ += leaks ? 1U : 0U;
+
+        // With an offset in the query, earlier transactions are only counted.
         if (marker.lastOffset < query_.offset) {
             return;
         }
+
+        // `step.closed` is the first offset of the transaction that this marker ends.
         SheetRow row{{cell::offset(*step.closed), cell::offset(marker.lastOffset), arg::number(marker.producerId),
                       arg::number(marker.producerEpoch), idOf(marker.producerId), cell::knownTime(marker.maxTimestamp)},
                      cell::placeOf(segment, marker),
@@ -119,6 +134,7 @@ private:
                     : sentence(CORE_TEXT(
                           "core", "No transaction is open, so the last stable offset follows the high watermark."))};
         }
+
         if (leaks_ > 0) {
             sheet_.answer.push_back(cell::counted(
                 {CORE_TEXT_N("core", "%n aborted transactions are missing from the transaction index. Until it is "
@@ -128,6 +144,7 @@ private:
                 leaks_));
             sheet_.tone = SheetTone::Wrong;
         }
+
         if (commits_ + aborts_ + open_.list.size() > 0) {
             sheet_.cards = {{CORE_TEXT("core", "Last stable offset"), {}, sentence("%1", {cell::offset(lastStable())})},
                             {CORE_TEXT("core", "Blocked offsets"),
@@ -144,32 +161,41 @@ private:
         const GroupTable groups = readGroups(LocalReplicas({partition_.directory}, query_.cluster), {}, context_);
         addOpenTransactions(sheet_, transactionRows(partition_, open_, coordinator_, groups, query_.settings, now),
                             query_.settings.release);
+        // addOpenTransactions() has added a note with an abort command for each transaction that may be hanging.
         sheet_.notes.resize(std::min(sheet_.notes.size(), kMaxCommands));
+
+        // A row leads to the first record of its transaction, if the log still has it.
         for (std::size_t i = 0; i < open_.list.size(); ++i) {
             SheetRow& row = sheet_.tables.back().rows[i];
             if (const Offset first = open_.list[i].producer.currentTxnFirstOffset;
                 partition_.segmentOf(first) != nullptr) {
                 row.place = SheetPlace{first};
             } else {
-                row.details.push_back(sentence(CORE_TEXT(
-                    "core",
-                    "Its first batch is no longer in the log; the start is known only from a producer snapshot.")));
+                row.details.push_back(
+                    sentence(CORE_TEXT("core", "The transaction's first batch is no longer in the log. Its first "
+                                               "offset is known only from a producer snapshot.")));
             }
         }
     }
 
+    /// Replaces the first sentence with what a read_committed consumer gets from this offset on.
     void addFetch(Offset from)
     {
+        // addEnded() has already left out the transactions that end before `from`.
         SheetTable table = aborted_;
         table.id = "fetch";
         table.title = CORE_TEXT("core", "Aborted in this fetch");
         table.caption = sentence(
             CORE_TEXT("core", "The broker sends the aborted records too, with these ranges from the transaction index. "
                               "The consumer discards the producer's records in each range."));
+
+        // The fetch ends at the last stable offset, so transactions that start there or later are not in it.
         const bool readable = from >= logStart() && from < lastStable();
         std::erase_if(table.rows, [&](const SheetRow& row) {
-            return !readable || std::get<TextArg>(row.cells.front()).number >= lastStable().value;
+            const std::int64_t firstOffset = std::get<TextArg>(row.cells.front()).number;
+            return !readable || firstOffset >= lastStable().value;
         });
+
         sheet_.answer.front() =
             readable
                 ? sentence(
@@ -184,12 +210,14 @@ private:
 
     static SheetTable endedTable(bool aborted)
     {
-        SheetTable table{aborted ? "aborted" : "committed",
-                         aborted ? CORE_TEXT("core", "Aborted") : CORE_TEXT("core", "Committed"),
+        SheetTable table{"committed",
+                         CORE_TEXT("core", "Committed"),
                          {CORE_TEXT("core", "First offset"), CORE_TEXT("core", "Marker"), CORE_TEXT("core", "Producer"),
                           CORE_TEXT("core", "Epoch"), CORE_TEXT("core", "Transactional ID"),
                           CORE_TEXT("core", "Ended at")}};
         if (aborted) {
+            table.id = "aborted";
+            table.title = CORE_TEXT("core", "Aborted");
             table.columns.push_back(CORE_TEXT("core", "Transaction index"));
         }
         return table;
@@ -204,10 +232,10 @@ private:
     SheetTable committed_ = endedTable(false);
     std::uint64_t commits_ = 0;
     std::uint64_t aborts_ = 0;
-    std::uint64_t leaks_ = 0;
-    const Segment* indexed_ = nullptr; // whose transaction index is open
+    std::uint64_t leaks_ = 0;          // aborted transactions that the transaction index lacks
+    const Segment* indexed_ = nullptr; // the segment whose transaction index is open
     FileContent txnIndex_;
-    std::size_t entries_ = 0;
+    std::size_t entries_ = 0; // of txnIndex_
     Sheet sheet_;
 };
 

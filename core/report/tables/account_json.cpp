@@ -10,6 +10,8 @@ void writeAccountRange(JsonWriter& json, const AccountRange& range)
     json.member("state", offsetStateName(range.state));
     json.member("firstOffset", range.offsets.from.value);
     json.member("lastOffset", (range.offsets.to + -1).value);
+
+    // The other members appear only where they apply.
     if (range.holes > 0) {
         json.member("holes", range.holes);
         json.member("holeState", offsetStateName(range.holeState));
@@ -20,11 +22,13 @@ void writeAccountRange(JsonWriter& json, const AccountRange& range)
     if (range.inferred) {
         json.member("inferred", true);
     }
+
     if (isDamage(range.state)) {
         json.member("correctable", range.correctable);
         json.member("onOtherReplica", range.onOtherReplica);
         json.member("inTieredStorage", range.uploaded);
     }
+
     if (isLostOrNotSent(range.state)) {
         json.member("writtenAfter", valueOf(range.writtenAfter));
         json.member("writtenBefore", valueOf(range.writtenBefore));
@@ -49,6 +53,7 @@ void writeAccount(JsonWriter& json, const Account& account)
         }
     }
     json.endObject();
+
     json.key("ranges").beginArray();
     for (const AccountRange& range : account.ranges) {
         writeAccountRange(json, range);

@@ -1,3 +1,12 @@
+// The answer is built as a list of paragraphs, shortened until it fits, and only then wrapped into lines. There are
+// three kinds of screen:
+//   - withProblems(): what was read, each incident with its reason, place and steps, and an ending. Incidents that do
+//     not fit in kScreenLines get only their title;
+//   - withoutProblems(): the all-clear in kHealthyLines, or in kIncidentLines if notes explain what the user sees;
+//   - withOpenQuestions(): no problem was found, but something may be lost.
+// Each paragraph says how easily it can be spared. fitted() leaves out one class of paragraphs after the other, until
+// the screen is short enough.
+
 #include "core/report/tables/answer_text.h"
 
 #include <algorithm>
@@ -7,7 +16,12 @@
 
 #include "core/base/escape.h"
 #include "core/health/catalogue/finding_draft.h"
+#include "core/health/catalogue/named_facts.h"
+#include "core/health/loss_headline.h"
+#include "core/health/loss_words.h"
+#include "core/health/note_interest.h"
 #include "core/health/replicas/replica_findings.h"
+#include "core/health/source_question.h"
 #include "core/offsets/account_text.h"
 #include "core/report/tables/check_text.h"
 #include "core/report/text/readable.h"
@@ -27,23 +41,62 @@ constexpr std::size_t kMostPlaceNames = 40;
 constexpr std::size_t kAssumedColumns = 120;
 
 /// What a screen that is too tall can do without, in the order in which it is left out.
-enum class Spare : std::uint8_t { Table, Blank, Aside, HowRead, Detail, Place, Never };
+enum class Spare : std::uint8_t {
+    Table,   // the rows that list the other partitions of an incident
+    Blank,   // empty lines
+    Aside,   // what the user did not ask about
+    HowRead, // how the paths were read
+    Detail,  // further reasons and figures
+    Place,   // the finding's id and file, and warnings about the paths
+    Never
+};
 
 struct Paragraph {
     std::string text = {};
     Tone tone = Tone::Plain;
-    std::string lead = {};
-    std::size_t indent = 0;
-    bool wraps = true; // commands and paths are copied, so they stay on one line
+    std::string lead = {};  // before the first line
+    std::size_t indent = 0; // of the other lines
+    bool wraps = true;      // commands and paths are copied, so they stay on one line
     Spare spare = Spare::Never;
-    std::string shorter = {}; // what remains of it then
+    std::string shorter = {}; // replaces the text when the paragraph is spared; empty: nothing remains
 };
 using Paragraphs = std::vector<Paragraph>;
+
+/// A paragraph of which all lines are indented by two spaces.
+Paragraph indentedParagraph(std::string text, Tone tone, Spare spare = Spare::Never)
+{
+    return {.text = std::move(text), .tone = tone, .lead = "  ", .indent = 2, .spare = spare};
+}
+
+Paragraph commandParagraph(std::string command, const char* lead = "  ")
+{
+    return {.text = std::move(command), .tone = Tone::Strong, .lead = lead, .wraps = false};
+}
+
+const char* severityBanner(Severity severity)
+{
+    switch (severity) {
+    case Severity::Fatal:
+        return CORE_TEXT("core", "FATAL");
+    case Severity::Offline:
+        return CORE_TEXT("core", "OFFLINE");
+    case Severity::Loss:
+        return CORE_TEXT("core", "DATA LOSS");
+    case Severity::Wrong:
+        return CORE_TEXT("core", "WRONG RESULTS");
+    case Severity::Degraded:
+        return CORE_TEXT("core", "DEGRADED");
+    case Severity::Info:
+        break;
+    }
+    return CORE_TEXT("core", "NOTE");
+}
 
 /// Chinese characters and their punctuation take three bytes and two columns.
 bool startsWide(char lead)
 {
     const auto byte = static_cast<std::uint8_t>(lead);
+    // In UTF-8, 0xe3 to 0xe9 begin U+3000 to U+9FFF, and 0xef begins the full-width forms.
     return (byte >= 0xe3 && byte <= 0xe9) || byte == 0xef;
 }
 
@@ -67,7 +120,7 @@ TextArg counted(std::size_t count, const char* one, const char* many)
     return arg::text(sentence(count == 1 ? one : many, {arg::count(static_cast<std::int64_t>(count))}));
 }
 
-/// Chinese punctuation has its own space.
+/// Joins two sentences with a space, except after Chinese punctuation, which has its own.
 std::string spacedAfter(const std::string& text, const std::string& next)
 {
     return text + (text.empty() || text.ends_with("。") || text.ends_with("：") ? "" : " ") + next;
@@ -97,7 +150,8 @@ public:
     std::vector<TonedLine> lines() const
     {
         std::vector<TonedLine> out;
-        for (const Paragraph& paragraph : problems_.empty() ? withoutProblems() : withProblems()) {
+        const Paragraphs screen = problems_.empty() ? withInventoryHint(withoutProblems()) : withProblems();
+        for (const Paragraph& paragraph : screen) {
             for (std::string& line :
                  wrapped(paragraph.text, paragraph.wraps ? layout_.columns : 0, paragraph.lead, paragraph.indent)) {
                 out.push_back({std::move(line), paragraph.tone});
@@ -110,7 +164,7 @@ private:
     std::string say(const Text& text) const { return layout_.say(text); }
     std::string say(const char* english, TextArgs args = {}) const { return say(sentence(english, std::move(args))); }
 
-    /// The wording may add --lang to it.
+    /// The command goes through say(), which may add --lang to it.
     std::string commandOf(const Step& step) const { return say("%1", {arg::words(step.command)}); }
 
     std::string joinedSentences(const std::vector<Text>& sentences) const
@@ -124,16 +178,14 @@ private:
 
     Paragraph titleParagraph(const CaseIncident& incident) const
     {
-        constexpr std::array kLabels{CORE_TEXT("core", "FATAL"),     CORE_TEXT("core", "OFFLINE"),
-                                     CORE_TEXT("core", "DATA LOSS"), CORE_TEXT("core", "WRONG RESULTS"),
-                                     CORE_TEXT("core", "DEGRADED"),  CORE_TEXT("core", "NOTE")};
         const Severity severity = incident.first.severity;
-        const Text label = sentence(kLabels.at(static_cast<std::size_t>(severity)));
+        const Text label = sentence(severityBanner(severity));
         return {say(incident.title), toneOf(severity),
                 say(incident.inferred ? CORE_TEXT("core", "%1 (inferred)") : "%1", {arg::text(label)}) + "  ", 2};
     }
 
-    Paragraph stepParagraph(const Step& step, std::size_t number, bool named) const
+    /// With `namesPartition`, a step about one partition starts with its name, unless its text has the name already.
+    Paragraph stepParagraph(const Step& step, std::size_t number, bool namesPartition) const
     {
         std::string text = say(step.loses.empty() ? "%1" : CORE_TEXT("core", "%1 What is lost: %2"),
                                {arg::text(step.text), arg::text(step.loses)});
@@ -141,19 +193,25 @@ private:
             endWithColon(text);
         }
         if (const std::string place = escapeName(lastName(step.partition));
-            named && !step.isShared() && text.find(place) == std::string::npos) {
+            namesPartition && !step.isShared() && text.find(place) == std::string::npos) {
             text = say(CORE_TEXT("core", "%1: %2"), {arg::name(place), arg::words(text)});
         }
         const std::string lead = fmt::format("  {}. ", number);
         return {text, Tone::Plain, lead, lead.size()};
     }
 
-    /// The rows of a terminal, which breaks a long command by itself.
+    /// The rows that the paragraphs take on a terminal, which breaks a long command by itself.
     std::size_t heightOf(const Paragraphs& paragraphs) const
     {
         const std::size_t columns = layout_.columns > 0 ? layout_.columns : kAssumedColumns;
         std::size_t height = 0;
         for (const Paragraph& each : paragraphs) {
+            // In output that is not wrapped, the summary of what was read counts as one row. However long it is, it
+            // then pushes no advice off the screen.
+            if (layout_.columns == 0 && !layout_.read.empty() && each.text == layout_.read.front()) {
+                ++height;
+                continue;
+            }
             for (const std::string& line : wrapped(each.text, each.wraps ? columns : 0, each.lead, each.indent)) {
                 height += layout_.columns == 0 || line.empty() ? 1 : (shownWidth(line) + columns - 1) / columns;
             }
@@ -161,6 +219,7 @@ private:
         return height;
     }
 
+    /// Leaves out one class of paragraphs after the other, up to `last`, until the screen has at most `rows`.
     Paragraphs fitted(Paragraphs screen, std::size_t rows, Spare last = Spare::Place) const
     {
         const auto spareOf = [](const Paragraph& each) { return each.text.empty() ? Spare::Blank : each.spare; };
@@ -190,26 +249,40 @@ private:
         for (const std::string& line : layout_.read) {
             const std::size_t end = std::min(line.find(". "), line.find("。"));
             const bool warns = end != std::string::npos && end + std::string_view("。").size() < line.size();
-            out.push_back({.text = line, .spare = out.empty() ? Spare::Never : warns ? Spare::Place : Spare::HowRead});
+            Spare spare = warns ? Spare::Place : Spare::HowRead;
+            if (out.empty()) {
+                spare = Spare::Never; // the summary
+            }
+            out.push_back({.text = line, .spare = spare});
         }
         return out;
     }
 
-    /// Of a single partition. Someone who gave a folder that only happens to hold one can do without it.
-    void addSum(Paragraphs& out, Spare ifWanted = Spare::Detail) const
+    /// Adds the offset summary if the case has a single partition. Someone who gave a folder that only happens to hold
+    /// one, and has no problem there, can do without it.
+    void addOffsetSummary(Paragraphs& out, Spare ifWanted = Spare::Detail) const
     {
         if (assessment_.accounts.size() != 1 || assessment_.accounts.front().account.ranges.empty()) {
             return;
         }
         const ReplicaAccount& only = assessment_.accounts.front();
+        // originOf() takes a finding, so one is made up. An origin has no `dir` if the user named the partition.
         Finding place;
         place.dir = only.name;
         place.input = static_cast<std::uint32_t>(only.input);
-        const bool wanted = layout_.originOf(place).dir.empty() || !problems_.empty();
-        out.push_back({.text = say(sumSentence(only.account)), .spare = wanted ? ifWanted : Spare::Aside});
+        const bool isNamedByUser = layout_.originOf(place).dir.empty();
+        const bool wanted = isNamedByUser || !problems_.empty();
+
+        // Below a problem of the whole broker, bare offsets would seem to be part of that problem.
+        std::string summary = say(sumSentence(only.account));
+        if (!isNamedByUser && !problems_.empty() && causeOf(*problems_.front()).partition().empty()) {
+            summary = say(CORE_TEXT("core", "%1: %2"), {arg::path(lastName(only.name)), arg::words(summary)});
+        }
+        out.push_back({.text = std::move(summary), .spare = wanted ? ifWanted : Spare::Aside});
     }
 
-    /// A normal state that looks odd can be what the user asks about, but only if there is no problem.
+    /// The hint at --verbose, or nothing. Normal states that look odd count only if there is no problem, since only
+    /// then can they be what the user asks about.
     std::string notesCount() const
     {
         const auto normal = static_cast<std::size_t>(
@@ -217,42 +290,21 @@ private:
         if (layout_.findingsListed || notes_.size() + normal == 0) {
             return {};
         }
-        return say({{CORE_TEXT_N("core", "Add --verbose for %n minor details."), "Add --verbose for %n minor detail."},
-                    {},
-                    static_cast<std::int64_t>(notes_.size() + normal)});
+        return say(
+            {{CORE_TEXT_N("core", "Add --verbose to see %n minor details."), "Add --verbose to see %n minor detail."},
+             {},
+             static_cast<std::int64_t>(notes_.size() + normal)});
     }
 
     const Finding& causeOf(const CaseIncident& incident) const { return assessment_.findings[incident.first.cause]; }
 
-    /// In the order of how well a note may explain what the user saw.
-    enum class Interest : std::uint8_t { Mistake, Symptom, Notice, Retention, Setting, Overview, None };
-
-    Interest interestOf(const CaseIncident& note) const
+    NoteInterest interestOf(const CaseIncident& note) const
     {
-        const Finding& cause = causeOf(note);
-        const bool ofSettings = cause.has(Trait::DependsOnSettings);
-        if (layout_.findingsListed || cause.has(Trait::LimitsCoverage | Trait::Unsettled)) {
-            return Interest::None;
-        }
-        if (cause.has(Trait::Symptom)) {
-            return Interest::Symptom;
-        }
-        if (note.first.kind == Incident::Kind::Notice) {
-            return ofSettings && cause.has(Trait::Topic) && cause.dir.empty() ? Interest::Mistake : Interest::Notice;
-        }
-        if (ofSettings && cause.titleFrom != nullptr && verdict_.startup.notes.empty()) {
-            return Interest::Retention;
-        }
-        // Someone who adds a log has a complaint.
-        const bool complains = !assessment_.further || assessment_.coverage.onlyEvidence;
-        if (complains && cause.has(Trait::Overview)) {
-            return Interest::Overview;
-        }
-        return ofSettings && complains && cause.has(Trait::Topic) && cause.dir.empty() ? Interest::Setting
-                                                                                       : Interest::None;
+        return layout_.findingsListed ? NoteInterest::None : interestOfNote(note, assessment_);
     }
 
-    std::vector<const CaseIncident*> notesWorthShowing(Interest least, std::size_t most) const
+    /// At most `most` notes that are at least as interesting as `least`, the most interesting first.
+    std::vector<const CaseIncident*> notesWorthShowing(NoteInterest least, std::size_t most) const
     {
         std::vector<const CaseIncident*> notes;
         std::ranges::copy_if(notes_, std::back_inserter(notes),
@@ -271,23 +323,36 @@ private:
         return {named ? words : dir + ": " + words, Tone::Plain, say(CORE_TEXT("core", "NOTE")) + "  ", 2};
     }
 
+    void addRequests(Paragraphs& out) const
+    {
+        // A request asks for files that the broker has and the answer needs, but that were left out of the copy.
+        for (const Step& request : assessment_.requests) {
+            out.push_back({say(request.text)});
+            out.push_back(commandParagraph(commandOf(request)));
+        }
+    }
+
     void addCaveats(Paragraphs& out) const
     {
         for (const Text& note : verdict_.startup.notes) {
             out.push_back({say(note)});
         }
+
+        // `onlyEvidence` means that the case has server logs or settings, but no data files. `further` is then the step
+        // that collects those.
         const bool asksForFiles = assessment_.coverage.onlyEvidence && assessment_.further;
         if (!verdict_.notChecked.empty()) {
             out.push_back({joinedSentences(notChecked()), verdict_.complete ? Tone::Dim : Tone::Warning});
             out.back().spare = asksForFiles && verdict_.notChecked.size() == 1 ? Spare::Aside : Spare::Never;
         }
+        addRequests(out);
         if (asksForFiles) {
             out.push_back({say(assessment_.further->text)});
-            out.push_back({commandOf(*assessment_.further), Tone::Strong, "  ", 0, false});
+            out.push_back(commandParagraph(commandOf(*assessment_.further)));
         }
     }
 
-    /// With the option that reads more. The window has a button for that.
+    /// What was not checked, with the option that reads more. The verdict does not name it, as the window has a button.
     std::vector<Text> notChecked() const
     {
         std::vector<Text> gaps = verdict_.notChecked;
@@ -299,17 +364,20 @@ private:
 
     std::string scopedTitle() const
     {
-        const std::string title = say(CORE_TEXT("core", "%1."), {arg::text(verdict_.problem.title)});
+        std::string title = say(CORE_TEXT("core", "%1."), {arg::text(verdict_.problem.title)});
+        if (const Text givenUp = givenUpSentence(verdict_.loss); !givenUp.empty()) {
+            title = spacedAfter(title, say(givenUp));
+        }
         const bool hasScope = verdict_.complete && !verdict_.scope.empty();
         return hasScope ? spacedAfter(title, joinedSentences(verdict_.scope)) : title;
     }
 
-    /// `shownNotes` are the answer, rather than an aside.
+    /// `shownNotes`: how many notes follow that are the real answer, rather than an aside.
     std::string allClear(std::size_t shownNotes) const
     {
         std::string text = scopedTitle();
         if (shownNotes > 0) { // a reader would stop at the all-clear
-            text = spacedAfter(text, say(CORE_TEXT("core", "But the following may explain what you see.")));
+            text = spacedAfter(text, say(CORE_TEXT("core", "However, the following notes may explain your symptoms.")));
             return shownNotes == notes_.size() ? text : spacedAfter(text, notesCount());
         }
         if (verdict_.startup.rating == Rating::Healthy && !layout_.loader.empty() && verdict_.complete) {
@@ -340,14 +408,18 @@ private:
     {
         Paragraphs out = whatWasRead();
         out.insert(out.end(), {{}, {scopedTitle(), Tone::Strong}});
-        out.push_back({joinedSentences(notChecked()), Tone::Warning, "  ", 2});
-        out.push_back({say(verdict_.action.explanation), Tone::Plain, "  ", 2});
+        out.push_back(indentedParagraph(joinedSentences(notChecked()), Tone::Warning));
+        if (assessment_.requests.empty()) {
+            out.push_back(indentedParagraph(say(verdict_.action.explanation), Tone::Plain));
+        }
+
         out.push_back({});
-        addSum(out);
+        addRequests(out);
+        addOffsetSummary(out);
         for (const Text& note : verdict_.startup.notes) {
             out.push_back({say(note)});
         }
-        for (const CaseIncident* const note : notesWorthShowing(Interest::Symptom, kMostNotes)) {
+        for (const CaseIncident* const note : notesWorthShowing(NoteInterest::Symptom, kMostNotes)) {
             out.push_back(noteParagraph(*note));
         }
         if (const std::string notes = notesCount(); !notes.empty()) {
@@ -356,58 +428,128 @@ private:
         return fitted(std::move(out), kIncidentLines);
     }
 
-    Paragraphs withoutProblems() const
+    /// The notes of a screen without problems.
+    struct ChosenNotes {
+        std::vector<const CaseIncident*> shown = {};
+        bool areTheAnswer = false; // rather than an aside to the all-clear
+    };
+
+    /// Notes that explain a symptom come first. Without one, notes of ever less interest will do.
+    ChosenNotes chooseNotes() const
     {
-        // Without data files, or with a symptom, the notes are the answer.
         const bool onlyEvidence = assessment_.coverage.onlyEvidence;
-        std::vector<const CaseIncident*> shown = notesWorthShowing(Interest::Symptom, kMostNotes);
+        std::vector<const CaseIncident*> shown = notesWorthShowing(NoteInterest::Symptom, kMostNotes);
+        // The notes are sorted by interest, and Symptom is the lowest that was asked for. So a symptom comes last.
         const bool explains = !shown.empty() && causeOf(*shown.back()).has(Trait::Symptom);
         if (!explains || onlyEvidence) {
-            shown = notesWorthShowing(Interest::Setting, onlyEvidence ? kMostNotes : 1);
+            shown = notesWorthShowing(NoteInterest::Setting, onlyEvidence ? kMostNotes : 1);
         }
         if (shown.empty()) {
-            shown = notesWorthShowing(Interest::Overview, 2);
+            shown = notesWorthShowing(NoteInterest::Overview, 2);
         }
+        // Without data files, or with a symptom, the notes are the answer.
+        return {.shown = std::move(shown), .areTheAnswer = onlyEvidence || explains};
+    }
+
+    /// Each note with its fix. Without any note, what else could be checked.
+    Paragraphs noteParagraphs(const ChosenNotes& chosen) const
+    {
         Paragraphs notes;
-        for (const CaseIncident* const note : shown) {
+        for (const CaseIncident* const note : chosen.shown) {
             notes.push_back(noteParagraph(*note));
             if (causeOf(*note).has(Trait::Logged)) { // its quote can be long
-                notes.back().spare = onlyEvidence || explains ? Spare::Detail : Spare::Aside;
+                notes.back().spare = chosen.areTheAnswer ? Spare::Detail : Spare::Aside;
                 notes.back().shorter = say(note->title);
             }
-            const bool answers = !onlyEvidence && causeOf(*note).has(Trait::Logged);
+
+            // This note only says how the files got here, such as by copying a running broker, so no fix is shown.
+            if (causeOf(*note).has(Trait::NamesSource)) {
+                continue;
+            }
+            const bool answers = !assessment_.coverage.onlyEvidence && causeOf(*note).has(Trait::Logged);
             notes.push_back(
-                {say(causeOf(*note).repair.how), Tone::Plain, "  ", 2, true, answers ? Spare::Detail : Spare::Aside});
+                indentedParagraph(say(causeOf(*note).repair.how), Tone::Plain, answers ? Spare::Detail : Spare::Aside));
         }
-        if (const std::optional<Step>& further = assessment_.further; shown.empty() && further && verdict_.complete) {
+
+        const std::optional<Step>& further = assessment_.further;
+        if (chosen.shown.empty() && further && verdict_.complete) {
             notes.push_back(
-                {spacedAfter(say(further->text), commandOf(*further)), Tone::Plain, "", 0, false, Spare::Aside});
+                {.text = spacedAfter(say(further->text), commandOf(*further)), .wraps = false, .spare = Spare::Aside});
         }
+        return notes;
+    }
+
+    Paragraphs withoutProblems() const
+    {
+        const ChosenNotes chosen = chooseNotes();
+        const Paragraphs notes = noteParagraphs(chosen);
+        const auto addNotes = [&notes](Paragraphs& to) { to.insert(to.end(), notes.begin(), notes.end()); };
         if (!verdict_.complete && assessment_.coverage.isComplete() && !verdict_.action.explanation.empty()) {
             return withOpenQuestions();
         }
+
         Paragraphs out = whatWasRead();
-        out.insert(out.end(), {{}, {allClear(onlyEvidence || explains ? shown.size() : 0), Tone::Strong}});
-        addSum(out);
-        const auto addNotes = [&notes](Paragraphs& to) { to.insert(to.end(), notes.begin(), notes.end()); };
-        if (onlyEvidence || explains) {
+        out.insert(out.end(), {{}, {allClear(chosen.areTheAnswer ? chosen.shown.size() : 0), Tone::Strong}});
+        addOffsetSummary(out);
+        if (chosen.areTheAnswer) {
             addNotes(out);
             addCaveats(out);
-            return fitted(std::move(out), shown.empty() ? kHealthyLines : kIncidentLines);
+            return fitted(std::move(out), chosen.shown.empty() ? kHealthyLines : kIncidentLines);
         }
+
         addCaveats(out);
         addNotes(out);
         out = fitted(std::move(out), kHealthyLines, Spare::HowRead);
         if (heightOf(out) <= kHealthyLines || !verdict_.complete) {
             return out;
         }
+
+        // The screen is still too tall, so the all-clear and its caveats become one paragraph.
         Paragraphs shortest = whatWasRead();
         shortest.push_back(shortestAllClear());
-        addSum(shortest, Spare::Never);
+        addOffsetSummary(shortest, Spare::Never);
         addNotes(shortest);
         return fitted(std::move(shortest), kHealthyLines);
     }
 
+    /// Many who get an all-clear only wanted to know what is on the disk. Where the screen is full, this line takes the
+    /// place of the blank one, and then of the one that says how the paths were read.
+    Paragraphs withInventoryHint(Paragraphs screen) const
+    {
+        if (layout_.inventoryCommand.empty() || !verdict_.complete) {
+            return screen;
+        }
+        const auto fits = [this](const Paragraphs& all) {
+            return (layout_.columns == 0 ? all.size() : heightOf(all)) <= kHealthyLines;
+        };
+
+        Paragraphs longer = screen;
+        const std::string line = say(CORE_TEXT("core", "Size, retention and codec of each topic: %1"),
+                                     {arg::words(layout_.inventoryCommand)});
+        longer.push_back({.text = line, .wraps = false});
+        if (!fits(longer)) {
+            std::erase_if(longer, [](const Paragraph& each) { return each.text.empty(); });
+        }
+        if (!fits(longer)) {
+            std::erase_if(longer, [](const Paragraph& each) { return each.spare == Spare::HowRead; });
+        }
+        return fits(longer) ? longer : screen;
+    }
+
+    /// For an incident about a full disk, says what fills it.
+    void addDiskUse(Paragraphs& out, const CaseIncident& incident) const
+    {
+        const auto full = std::ranges::find_if(
+            incident.findings, [this](std::size_t i) { return saysDiskIsFull(assessment_.findings[i]); });
+        const std::vector<Text> use = full != incident.findings.end() && layout_.diskUseOf
+                                          ? layout_.diskUseOf(assessment_.findings[*full].logDir)
+                                          : std::vector<Text>();
+        if (!use.empty()) {
+            out.push_back(indentedParagraph(joinedSentences(use), Tone::Plain, Spare::Aside));
+        }
+    }
+
+    /// The id of the incident's cause, its file and position, and how many more places have it.
     std::string placeOf(const CaseIncident& incident) const
     {
         const Finding& cause = causeOf(incident);
@@ -424,6 +566,7 @@ private:
         return place.empty() ? cause.id : cause.id + "  " + place;
     }
 
+    /// How many records a replica has lost, or else the first offset concerned. Empty if neither is known.
     std::string extentOf(const Finding& cause) const
     {
         const std::optional<TextArg> count = cause.facts.find(kPluralFact);
@@ -437,43 +580,72 @@ private:
         return first ? say(CORE_TEXT("core", "offset %1"), {arg::offset(first->number)}) : "";
     }
 
-    /// The other partitions of an incident, one to a row.
-    void addOtherPlaces(Paragraphs& out, const CaseIncident& incident) const
+    /// The other partitions of an incident.
+    struct OtherPlaces {
+        struct Row {
+            std::string path;
+            const Finding* cause = nullptr;
+        };
+        std::vector<Text> names = {};
+        std::vector<Row> rows = {}; // for the first few of `names`
+        std::size_t pathWidth = 0;
+    };
+
+    OtherPlaces otherPlacesOf(const CaseIncident& incident) const
     {
+        OtherPlaces places;
         std::set<std::string> seen{lastName(causeOf(incident).partition()), ""};
-        std::vector<std::pair<std::string, const Finding*>> rows;
-        std::vector<Text> names;
-        std::size_t width = 0;
         for (const std::size_t i : incident.repeats) {
             const Finding& cause = assessment_.findings[i];
-            if (const std::string name = lastName(cause.partition()); seen.insert(name).second) {
-                names.push_back(sentence("%1", {arg::path(name)}));
-                if (rows.size() < kMostPlaceRows) {
-                    width = std::max(
-                        width,
-                        shownWidth(rows.emplace_back(findingPath(layout_.originOf(cause), cause), &cause).first));
-                }
+            const std::string name = lastName(cause.partition());
+            if (!seen.insert(name).second) {
+                continue;
+            }
+            places.names.push_back(sentence("%1", {arg::path(name)}));
+
+            // Entries of one checkpoint file would all get the same row, so they are only named.
+            const bool isOnlyAnEntry = cause.dir.empty() && extentOf(cause).empty();
+            const bool haveEarlierOnesRows = places.rows.size() + 1 == places.names.size();
+            if (places.rows.size() < kMostPlaceRows && haveEarlierOnesRows && !isOnlyAnEntry) {
+                places.rows.push_back({findingPath(layout_.originOf(cause), cause), &cause});
+                places.pathWidth = std::max(places.pathWidth, shownWidth(places.rows.back().path));
             }
         }
+        return places;
+    }
+
+    /// Adds a row for each of the first other partitions, and a sentence that names the rest.
+    void addOtherPlaces(Paragraphs& out, const CaseIncident& incident) const
+    {
+        const OtherPlaces places = otherPlacesOf(incident);
         const auto list = [this](const std::vector<Text>& some) {
             return say(CORE_TEXT("core", "Also in %1."), {arg::text(listPhrase(some, kMostPlaceNames))});
         };
-        for (const auto& [path, cause] : rows) {
-            const std::string extent = extentOf(*cause);
-            out.push_back({extent.empty() ? path : std::string(path).append(width + 2 - shownWidth(path), ' ') + extent,
-                           Tone::Dim, "    ", 0, false, Spare::Table, cause == rows.front().second ? list(names) : ""});
+
+        for (const OtherPlaces::Row& row : places.rows) {
+            Paragraph line{.text = row.path, .tone = Tone::Dim, .lead = "    ", .wraps = false, .spare = Spare::Table};
+            if (const std::string extent = extentOf(*row.cause); !extent.empty()) {
+                line.text.append(places.pathWidth + 2 - shownWidth(row.path), ' ').append(extent);
+            }
+            // If the table is spared, one sentence with all the names takes the place of its first row.
+            if (&row == &places.rows.front()) {
+                line.shorter = list(places.names);
+            }
+            out.push_back(std::move(line));
         }
-        if (names.size() > rows.size()) {
-            out.push_back(
-                {list({names.begin() + std::ssize(rows), names.end()}), Tone::Dim, "    ", 4, true, Spare::Table});
+
+        if (places.names.size() > places.rows.size()) {
+            const std::vector<Text> rest(places.names.begin() + std::ssize(places.rows), places.names.end());
+            out.push_back({.text = list(rest), .tone = Tone::Dim, .lead = "    ", .indent = 4, .spare = Spare::Table});
         }
     }
 
-    /// Steps that stop or repair a broker serve several incidents, so all steps then follow them as one list.
-    bool hasOneList() const
+    /// Steps that stop or repair a broker serve several incidents, so all steps then follow them as one list. So they
+    /// do if a step forbids a start, which the separate list of an earlier incident could ask for.
+    bool hasOneStepList() const
     {
         return problems_.size() > 1 && std::ranges::any_of(assessment_.steps, [](const Step& step) {
-                   return step.kind == StepSpec::Stop || step.kind == StepSpec::Repair;
+                   return step.kind == StepSpec::Stop || step.kind == StepSpec::Repair || step.kind == StepSpec::Hold;
                });
     }
 
@@ -483,9 +655,9 @@ private:
         std::size_t number = 0;
         for (const Step& step : assessment_.steps) {
             if (wanted(step)) {
-                out.push_back(stepParagraph(step, ++number, hasOneList()));
+                out.push_back(stepParagraph(step, ++number, hasOneStepList()));
                 if (!step.command.empty()) {
-                    out.push_back({commandOf(step), Tone::Strong, "       ", 0, false});
+                    out.push_back(commandParagraph(commandOf(step), "       "));
                 }
             }
         }
@@ -496,14 +668,23 @@ private:
         out.push_back({});
         out.push_back(titleParagraph(incident));
         if (!incident.why.empty()) {
-            out.push_back(
-                {joinedSentences(incident.why), Tone::Plain, "  ", 2, true, Spare::Detail, say(incident.why.front())});
+            out.push_back(indentedParagraph(joinedSentences(incident.why), Tone::Plain, Spare::Detail));
+            out.back().shorter = say(incident.why.front());
         }
-        out.push_back({placeOf(incident), Tone::Dim, "  ", 0, false, Spare::Place});
+        addDiskUse(out, incident);
+        out.push_back(
+            {.text = placeOf(incident), .tone = Tone::Dim, .lead = "  ", .wraps = false, .spare = Spare::Place});
         addOtherPlaces(out, incident);
-        Paragraphs steps{{}};
+        // These problems are real if the broker crashed, but not if it was copied while running. The files do not tell.
+        if (incident.asksForSource()) {
+            out.push_back(indentedParagraph(say(howToSettleSource()), Tone::Strong));
+        }
+
+        // With several problems, the step that checks again comes once, in the ending.
+        Paragraphs steps{{}}; // starts with a blank line
+        // A step that serves several incidents is shown with the first of them.
         addSteps(steps, [&](const Step& step) {
-            return !hasOneList() && step.incidents.front() == incident.index &&
+            return !hasOneStepList() && step.incidents.front() == incident.index &&
                    (problems_.size() == 1 || step.kind != StepSpec::Check);
         });
         if (steps.size() > 1) {
@@ -516,43 +697,58 @@ private:
     {
         const NextStartup& startup = verdict_.startup;
         const StartOutlook& outlook = assessment_.outlook;
-        const bool told =
-            readable(problems_.front()->title).find(' ' + readableCount(outlook.lostRecords) + " record") !=
-            std::string::npos;
-        if (outlook.lostRecords > 0 ? !told && !assessment_.losesOnlyInReplicaIncidents() : outlook.recordsAtRisk > 0) {
-            out.push_back({say(startup.lossSentence), Tone::Warning});
+        if (const Text discard = discardSentence(verdict_.loss);
+            !discard.empty() && !headlineNamesDiscard(assessment_)) {
+            out.push_back({say(discard), Tone::Warning});
+        }
+        if (const Text givenUp = givenUpSentence(verdict_.loss); !givenUp.empty()) {
+            out.push_back({.text = say(givenUp), .spare = Spare::Detail});
         }
         if (!outlook.failure && !outlook.possibleFailure.empty()) {
             out.push_back({say(CORE_TEXT("core", "Startup can fail after an unclean shutdown. %1"),
                                {arg::text(outlook.possibleFailure)})});
         }
+        // The first detail is the reason for the failure. The second, if there is one, is about the next attempt.
         if (outlook.failure && outlook.retry == StartPrediction::Outcome::Started && startup.details.size() > 1) {
             out.push_back({say(startup.details.back())});
         }
     }
 
+    /// Where each of several incidents has its own steps, the step that checks again follows them all.
+    void addFinalCheck(Paragraphs& out) const
+    {
+        const auto check = std::ranges::find(assessment_.steps, StepSpec::Check, &Step::kind);
+        if (problems_.size() <= 1 || hasOneStepList() || check == assessment_.steps.end()) {
+            return;
+        }
+
+        std::string text = say(check->text);
+        text.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(text.front())));
+        if (!check->command.empty()) {
+            endWithColon(text);
+        }
+        out.push_back({say(CORE_TEXT("core", "After these steps, %1"), {arg::words(text)})});
+        if (!check->command.empty()) {
+            out.push_back(commandParagraph(commandOf(*check)));
+        }
+    }
+
+    /// What follows the incidents and their steps.
     Paragraphs ending() const
     {
-        Paragraphs out{{}};
-        const auto checked = std::ranges::find(assessment_.steps, StepSpec::Check, &Step::kind);
-        if (problems_.size() > 1 && !hasOneList() && checked != assessment_.steps.end()) {
-            const Step& check = *checked;
-            std::string text = say(check.text);
-            text.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(text.front())));
-            if (!check.command.empty()) {
-                endWithColon(text);
-            }
-            out.push_back({say(CORE_TEXT("core", "After these steps, %1"), {arg::words(text)})});
-            if (!check.command.empty()) {
-                out.push_back({commandOf(check), Tone::Strong, "  ", 0, false});
-            }
-        }
-        addSum(out);
+        Paragraphs out{{}}; // starts with a blank line
+        addFinalCheck(out);
+        addOffsetSummary(out);
         addStartup(out);
-        for (const CaseIncident* const note : notesWorthShowing(Interest::Mistake, 1)) {
+
+        // A failure that only the server log shows can have its cause in a note, such as a topic that was deleted.
+        const bool isOnlyLogged = !problems_.empty() && causeOf(*problems_.front()).has(Trait::Logged);
+        const NoteInterest least = isOnlyLogged ? NoteInterest::Symptom : NoteInterest::Mistake;
+        for (const CaseIncident* const note : notesWorthShowing(least, 1)) {
             out.push_back(noteParagraph(*note));
             out.back().spare = Spare::Detail;
         }
+
         addCaveats(out);
         if (const std::string notes = notesCount(); !notes.empty()) {
             out.push_back({notes, Tone::Dim});
@@ -561,7 +757,7 @@ private:
     }
 
     /// Only the titles of the problems from `first` on.
-    Paragraphs remaining(std::size_t first) const
+    Paragraphs remainingTitles(std::size_t first) const
     {
         if (first == problems_.size()) {
             return {};
@@ -582,15 +778,18 @@ private:
     Paragraphs withProblems() const
     {
         const Paragraphs end = ending();
+        // The whole screen, if only the first `listed` incidents are shown in full.
         const auto completed = [&](Paragraphs screen, std::size_t listed) {
-            std::ranges::copy(remaining(listed), std::back_inserter(screen));
-            if (hasOneList()) {
+            std::ranges::copy(remainingTitles(listed), std::back_inserter(screen));
+            if (hasOneStepList()) {
                 screen.insert(screen.end(), {{}, {say(CORE_TEXT("core", "What to do")), Tone::Strong}});
                 addSteps(screen, [listed](const Step& step) { return step.isListed(listed); });
             }
             std::ranges::copy(end, std::back_inserter(screen));
             return screen;
         };
+
+        // Without --limit, incidents are added for as long as the whole screen fits. The first one is always shown.
         Paragraphs out = whatWasRead();
         std::size_t listed = 0;
         for (; listed < std::min<std::uint64_t>(problems_.size(), layout_.limit.value_or(UINT64_MAX)); ++listed) {
@@ -601,6 +800,7 @@ private:
                 break;
             }
         }
+
         out = completed(std::move(out), listed);
         return problems_.size() == 1 ? fitted(std::move(out), kIncidentLines) : out;
     }
@@ -620,9 +820,10 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t columns, con
     if (columns == 0) {
         return {lead + std::string(text)};
     }
+
     std::vector<std::string> lines{lead};
     std::size_t width = shownWidth(lead);
-    bool spaced = false;
+    bool spaced = false; // whether a space came before the next word
     for (std::size_t start = 0; start < text.size();) {
         const std::string_view word = unbreakableStart(text.substr(start));
         if (start > 0 && width + (spaced ? 1 : 0) + shownWidth(word) > columns) {

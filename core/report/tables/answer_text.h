@@ -14,6 +14,9 @@ struct AnswerLayout {
     std::string loader = {};                 // who loads the files, as the start of a sentence; empty: it is running
     bool findingsListed = false;             // so notes are not mentioned again
     Translate say = readable;
+    std::string inventoryCommand = {}; // that lists the topics; empty: the case has only one partition
+    /// For an incident about a full disk: what fills the disk of this log dir.
+    std::function<std::vector<Text>(std::size_t logDir)> diskUseOf = {};
 };
 
 /// A case without a problem takes at most five rows, and one with one incident at most twenty.

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 
 #include "core/base/escape.h"
 
@@ -190,6 +191,11 @@ void writePlanLines(const RepairPlan& plan, bool verbose, const std::function<vo
         line(sentence(indent, {arg::text(sentence(english, std::move(args)))}));
     };
     writeFileChanges(plan, verbose, line);
+
+    std::set<std::string> changedFiles;
+    for (const PlanStep& step : plan.steps) {
+        changedFiles.insert(step.path());
+    }
     for (const PlanOmission& omission : plan.omissions) {
         if (omission.file.empty() && !omission.segment) {
             indented("  %1", CORE_TEXT("core", "note: %1"), {arg::text(omission.why)});
@@ -198,7 +204,12 @@ void writePlanLines(const RepairPlan& plan, bool verbose, const std::function<vo
         const Text what = omission.file.empty()
                               ? sentence(CORE_TEXT("core", "segment %1"), {arg::offset(omission.segment->value)})
                               : sentence("%1", {arg::path(omission.file)});
-        indented("  %1", CORE_TEXT("core", "skipped: %1. %2"), {arg::text(what), arg::text(omission.why)});
+        // A plan for one partition names its files without the directory.
+        const bool alsoChanges = changedFiles.contains(omission.file) ||
+                                 changedFiles.contains(joinPath(lastName(plan.partitionPath), omission.file));
+        indented("  %1",
+                 alsoChanges ? CORE_TEXT("core", "note on %1: %2") : CORE_TEXT("core", "skipped %1: %2"),
+                 {arg::text(what), arg::text(omission.why)});
     }
 }
 

@@ -10,14 +10,14 @@ namespace core {
 
 namespace {
 
-/// What the broker's sentence is about, for people.
+/// The pattern that introduces the sentence about what the broker does.
 const char* brokerLabel(BrokerEffect effect)
 {
     switch (effect) {
     case BrokerEffect::WillNotStart:
         return CORE_TEXT("core", "broker does not start: %1");
     case BrokerEffect::DirOffline:
-        return CORE_TEXT("core", "broker takes the log dir offline: %1");
+        return CORE_TEXT("core", "broker takes the log directory offline: %1");
     case BrokerEffect::MakesWorse:
         return CORE_TEXT("core", "broker makes it worse: %1");
     case BrokerEffect::DoesNotNotice:
@@ -41,8 +41,9 @@ TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, co
         const FindingPlace& place = finding.places.front();
         text += ' ' +
                 say(sentence(CORE_TEXT("core", "position %1"), {arg::byte(static_cast<std::int64_t>(place.filePos))}));
-        text +=
-            place.offset ? ' ' + say(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(place.offset->value)})) : "";
+        if (place.offset) {
+            text += ' ' + say(sentence(CORE_TEXT("core", "offset %1"), {arg::offset(place.offset->value)}));
+        }
     }
     if (finding.count > 1) {
         text += ' ' +
@@ -56,11 +57,12 @@ TonedLine findingHeading(const FindingOrigin& origin, const Finding& finding, co
 std::string findingPath(const FindingOrigin& origin, const Finding& finding)
 {
     std::string path;
+    // A finding without a `dir` is about the top level of the log dir.
     for (const std::string& part : {origin.path, finding.dir.empty() ? "" : origin.dir, escapeName(finding.file)}) {
         path += path.empty() || part.empty() ? "" : "/";
         path += part;
     }
-    // A finding about the folder beside a log dir.
+    // The path of a finding about a folder beside a log dir contains "../", which is resolved here.
     return finding.file.find("../") == std::string::npos ? path
                                                          : std::filesystem::path(path).lexically_normal().string();
 }

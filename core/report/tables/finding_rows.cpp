@@ -1,5 +1,7 @@
 #include "core/report/tables/finding_rows.h"
 
+#include <algorithm>
+#include <array>
 #include <fmt/format.h>
 
 #include "core/base/escape.h"
@@ -118,8 +120,51 @@ void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& 
     json.key("repair");
     writeRepair(json, finding.repair);
     json.member("harmless", finding.harmless);
+    if (finding.copyExplains) {
+        json.member("copyExplains", true);
+    }
     json.key("places");
     writePlaces(json, finding.places);
+}
+
+static void writeLostRecords(JsonWriter& json, const LostRecords& lost)
+{
+    constexpr std::size_t kMostRanges = 100;
+    const std::span<const OffsetSpan> spans = lost.offsets.spans();
+    json.beginObject();
+    json.member("count", lost.count);
+    json.key("ranges").beginArray();
+    for (const OffsetSpan& span : spans.first(std::min(spans.size(), kMostRanges))) {
+        json.beginObject();
+        json.member("from", span.from.value);
+        json.member("to", span.to.value);
+        json.endObject();
+    }
+    json.endArray();
+    json.endObject();
+}
+
+void writeLoss(JsonWriter& json, const Loss& loss)
+{
+    using Figure = std::pair<const char*, LossKind>;
+    constexpr std::array kFigures{
+        Figure{"missing", &PartitionLoss::missing}, Figure{"suspected", &PartitionLoss::suspected},
+        Figure{"givenUp", &PartitionLoss::givenUp}, Figure{"discarded", &PartitionLoss::discarded}};
+    for (const auto& [name, kind] : kFigures) {
+        json.member(name, loss.total(kind));
+    }
+
+    json.key("partitions").beginArray();
+    for (const PartitionLoss& partition : loss.partitions) {
+        json.beginObject();
+        json.member("partition", escapeName(partition.partition));
+        for (const auto& [name, kind] : kFigures) {
+            json.key(name);
+            writeLostRecords(json, partition.*kind);
+        }
+        json.endObject();
+    }
+    json.endArray();
 }
 
 void writeVerdict(JsonWriter& json, const Verdict& verdict)
@@ -142,6 +187,7 @@ void writeVerdict(JsonWriter& json, const Verdict& verdict)
     json.member("records", startup.lostRecords);
     json.member("intactRecords", startup.intactRecords);
     json.member("sentence", english(startup.lossSentence));
+    writeLoss(json, verdict.loss);
     json.endObject();
     json.key("readers").beginObject();
     json.member("findings", startup.misleading);
@@ -179,6 +225,9 @@ static void writeStep(JsonWriter& json, const Step& step)
 void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident)
 {
     json.member("title", english(incident.title));
+    if (incident.asksForSource()) {
+        json.member("ifCrashed", english(incident.ifCrashed));
+    }
     json.member("certainty", std::string_view(incident.inferred ? "inferred" : "proven"));
     writeSentences(json, "why", incident.why);
     json.key("steps").beginArray();
@@ -218,10 +267,11 @@ void writeIncidents(JsonWriter& json, const Assessment& assessment, std::uint64_
     json.endArray();
 }
 
-void writeBrokers(JsonWriter& json, const Case& subject)
+void writeBrokers(JsonWriter& json, const Case& subject, std::span<const BrokerSource> sources)
 {
     json.beginArray();
-    for (const Broker& broker : subject.brokers()) {
+    for (std::size_t i = 0; i < subject.brokers().size(); ++i) {
+        const Broker& broker = subject.brokers()[i];
         if (!broker.inView) {
             continue;
         }
@@ -232,6 +282,7 @@ void writeBrokers(JsonWriter& json, const Case& subject)
         json.beginObject();
         json.member("nodeId", broker.nodeId ? std::optional<std::int64_t>(*broker.nodeId) : std::nullopt);
         json.member("running", broker.running);
+        json.member("source", sourceName(i < sources.size() ? sources[i] : broker.source));
         json.member("release", releaseText(broker.settings.release));
         json.member("releaseSource", source);
         json.endObject();

@@ -18,13 +18,15 @@ struct FindingOrigin {
 
 void writeFinding(JsonWriter& json, const FindingOrigin& origin, const Finding& finding);
 void writeVerdict(JsonWriter& json, const Verdict& verdict);
+/// The members `missing`, `suspected`, `givenUp`, `discarded` and `partitions`.
+void writeLoss(JsonWriter& json, const Loss& loss);
 /// The members `title`, `certainty` and `steps`.
 void writeIncidentSteps(JsonWriter& json, const CaseIncident& incident);
 /// An array. Only the first `listed` findings are in the output, so the others are not referred to.
 void writeSteps(JsonWriter& json, std::span<const Step> steps);
 void writeIncidents(JsonWriter& json, const Assessment& assessment, std::uint64_t listed);
 /// An array: the Kafka version that each broker in view is judged by, and how it is known.
-void writeBrokers(JsonWriter& json, const Case& subject);
+void writeBrokers(JsonWriter& json, const Case& subject, std::span<const BrokerSource> sources = {});
 void writeScanned(JsonWriter& json, const CheckScanned& scanned, double seconds);
 
 Tone toneOf(Severity severity);

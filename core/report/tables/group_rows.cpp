@@ -14,21 +14,27 @@ void writeTimeAndAge(JsonWriter& json, const char* name, TimestampMs time, Times
     json.memberIf(time.value >= 0 && time <= now, "ageMs", now - time);
 }
 
+/// Whether the group is held up by the producer's open transaction in the partition `key`.
 /// The isolation level is not stored, so a group counts if it stands where read_committed has to stop, or if its own
 /// commit is part of the transaction.
 bool waitsFor(const Group& group, const PartitionKey& key, const ProducerEntry& producer, Offset lastStable)
 {
+    // `key` is the partition of __consumer_offsets that stores the group, so the transaction may hold its commit.
     if (group.source == key) {
         return std::ranges::any_of(group.offsets, [&producer](const auto& each) {
             return each.second.pending && each.second.pendingProducerId == producer.producerId;
         });
     }
+
+    // With `movedTo`, the coordinator reads the group from another partition, so these offsets are not in use.
     const auto at = group.offsets.find(key);
-    // The offset before can be the marker of the previous transaction, which a consumer need not commit.
+    // The offset before `lastStable` can be the marker of the previous transaction, which a consumer need not commit.
     return !group.movedTo && at != group.offsets.end() && at->second.offset.value >= 0 &&
            at->second.offset >= lastStable + -1 && at->second.offset <= producer.currentTxnFirstOffset;
 }
 
+/// The catalogue's texts about an open transaction, so that these rows and the check say the same.
+/// An empty or unknown `variant` gives the main texts of the finding.
 const FindingText& openTransactionText(std::string_view variant)
 {
     const CheckRow& row = checkRow("txn-open-hanging");
@@ -37,34 +43,52 @@ const FindingText& openTransactionText(std::string_view variant)
     return text != row.variants.end() ? *text : row.text;
 }
 
+/// The offsets between which a consumer can fetch from the local replica.
+struct FetchableBounds {
+    std::optional<Offset> start = {};
+    std::optional<Offset> end = {};
+};
+
 } // namespace
 
 std::vector<GroupRow> groupRows(const GroupTable& table, const LocalReplicas& replicas,
                                 const std::set<PartitionKey>& selected, const GroupQuery& query, TimestampMs now)
 {
     std::vector<GroupRow> rows;
-    std::map<PartitionKey, std::pair<std::optional<Offset>, std::optional<Offset>>> bounds;
+    std::map<PartitionKey, FetchableBounds> boundsByPartition;
+    const bool isAboutPresent = !query.untilOffset && !query.untilTime; // the bounds of the past are unknown
     for (const Group& group : table.groups) {
-        const bool stored = selected.contains(group.source);
+        const bool isStoredInSelected = selected.contains(group.source);
         for (const auto& [key, at] : group.offsets) {
-            if ((!stored && !selected.contains(key)) || (at.offset.value < 0 && !at.pending && !at.expiry)) {
+            const bool isWanted = isStoredInSelected || selected.contains(key);
+            const bool hasAnyOffset = at.offset.value >= 0 || at.pending || at.expiry;
+            if (!isWanted || !hasAnyOffset) {
                 continue;
             }
-            const auto [known, added] = bounds.try_emplace(key);
-            if (added && !query.untilOffset && !query.untilTime) {
+
+            const auto [known, added] = boundsByPartition.try_emplace(key);
+            FetchableBounds& bounds = known->second;
+            if (added && isAboutPresent) {
                 if (const std::optional<PartitionDir> partition = replicas.open(key)) {
-                    known->second = {replicas.fetchableFrom(*partition), glanceLogEnd(*partition)};
+                    bounds = {replicas.fetchableFrom(*partition), glanceLogEnd(*partition)};
                 }
             }
+
+            // A share group has its members and its offsets in different topics, so it is in the table more than once.
+            // The table is sorted by ID, so a row that was added for the members alone is the last one, and gives way.
             if (!rows.empty() && rows.back().group->id == group.id && rows.back().at == nullptr) {
-                rows.pop_back(); // a share group has its members and its offsets in different topics
+                rows.pop_back();
             }
-            rows.push_back({&group, now, &key, &at, known->second.first, known->second.second});
+            rows.push_back({&group, now, &key, &at, bounds.start, bounds.end});
         }
-        if (stored && !group.removed && group.members && (rows.empty() || rows.back().group->id != group.id)) {
+
+        // A group that has no offsets still gets a row.
+        const bool hasRow = !rows.empty() && rows.back().group->id == group.id;
+        if (isStoredInSelected && !group.removed && group.members && !hasRow) {
             rows.push_back({&group, now});
         }
     }
+
     std::ranges::stable_sort(rows, {}, [](const GroupRow& row) {
         static const PartitionKey kNoPartition;
         return std::tie(row.group->id, row.partition != nullptr ? *row.partition : kNoPartition);
@@ -79,9 +103,10 @@ std::optional<std::int64_t> GroupRow::lag() const
 
 std::optional<bool> GroupRow::outOfRange() const
 {
-    return at != nullptr && at->offset.value >= 0 && logEnd
-               ? std::optional(at->offset < logStart || at->offset > logEnd)
-               : std::nullopt;
+    if (at == nullptr || at->offset.value < 0 || !logEnd) {
+        return std::nullopt;
+    }
+    return at->offset < logStart || at->offset > logEnd;
 }
 
 void writeGroupRow(JsonWriter& json, const GroupRow& item)
@@ -96,6 +121,7 @@ void writeGroupRow(JsonWriter& json, const GroupRow& item)
     json.member("members", group.members);
     json.member("generation", group.generation);
     json.member("storedIn", group.source.shown());
+
     json.memberIf(item.partition != nullptr, "topic", escapeName(key.topic));
     json.memberIf(item.partition != nullptr, "partition", key.partition);
     json.memberIf(at.offset.value >= 0, "offset", at.offset.value);
@@ -106,6 +132,8 @@ void writeGroupRow(JsonWriter& json, const GroupRow& item)
     json.member("pendingOffset", valueOf(at.pending));
     json.member("expiredOffset", at.expiry ? std::optional(at.expiry->offset.value) : std::nullopt);
     json.member("outOfRange", item.outOfRange());
+
+    // The records that a share group has archived: after several deliveries, and at the first one.
     json.memberIf(!at.exhausted.text().empty(), "archived", at.exhausted.text());
     json.memberIf(!at.rejected.text().empty(), "rejected", at.rejected.text());
 }
@@ -115,7 +143,8 @@ std::vector<TransactionRow> transactionRows(const PartitionDir& partition, const
                                             const Settings& settings, TimestampMs now)
 {
     std::vector<TransactionRow> rows;
-    // For any other directory, an abort command would hit the live partition instead.
+    // Only the live directory gets an abort command. For a -future, -delete or -stray copy, it would hit the live
+    // partition instead.
     const std::optional<PartitionKey> live = liveKeyOf(partition.name);
     for (const OpenTransaction& each : open.list) {
         const ProducerEntry& producer = each.producer;
@@ -125,12 +154,19 @@ std::vector<TransactionRow> transactionRows(const PartitionDir& partition, const
                            live ? coordinator.fateOf(producer, *partition.name) : TransactionFate::Unknown,
                            now,
                            open.end - producer.currentTxnFirstOffset};
+
+        // The list is sorted by first offset, so its first transaction sets the last stable offset.
+        const Offset lastStable = open.list.front().producer.currentTxnFirstOffset;
         for (const Group& group : groups.groups) {
-            if (waitsFor(group, row.partition, producer, open.list.front().producer.currentTxnFirstOffset)) {
+            if (waitsFor(group, row.partition, producer, lastStable)) {
                 row.blockedGroups.push_back(escapeName(group.id));
             }
         }
-        if (live && mayHang(row.fate, std::min(now, open.newestRecord) - each.lastWrite, settings)) {
+
+        // The files may be an old copy, so only the newest record proves how long the broker ran without ending the
+        // transaction. A client can stamp a record with a future time, hence the limit of `now`.
+        const TimestampMs brokerRanUntil = std::min(now, open.newestRecord);
+        if (live && mayHang(row.fate, brokerRanUntil - each.lastWrite, settings)) {
             row.abortCommand = abortCommand(*partition.name, producer, settings.release);
         }
         rows.push_back(std::move(row));
@@ -166,6 +202,7 @@ Text fateExplanation(TransactionFate fate)
 
 Text abortCaution(const Release& release)
 {
+    // The main text relies on find-hanging of kafka-transactions.sh, which brokers before KIP-664 cannot answer.
     return sentence(openTransactionText(rulesOf(release).describesProducers ? "" : "no-find-hanging").fix.how);
 }
 

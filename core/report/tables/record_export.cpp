@@ -1,3 +1,9 @@
+// Formats one record as one line, for the records that the user copies or exports in the window. The CSV cells are
+// built here, and JSON is left to RecordJson.
+//
+// A SearchHit is a record with its `place`: the segment, the batch header, the type of a control record, and the
+// outcome of its transaction. `decoder.schemas()` turns keys and values into JSON by their schemas.
+
 #include "core/report/tables/record_export.h"
 
 #include <fmt/format.h>
@@ -17,7 +23,9 @@ bool hasControlCodes(std::string_view utf8)
 {
     for (std::size_t i = 0; i < utf8.size(); ++i) {
         const auto c = static_cast<unsigned char>(utf8[i]);
-        if ((c < ' ' && c != '\t' && c != '\n' && c != '\r') || (i > 0 && utf8[i - 1] == '\xc2' && c < 0xa0)) {
+        const bool isC0 = c < ' ' && c != '\t' && c != '\n' && c != '\r';
+        const bool isC1 = i > 0 && utf8[i - 1] == '\xc2' && c < 0xa0; // U+0080 to U+009F
+        if (isC0 || isC1) {
             return true;
         }
     }
@@ -32,6 +40,7 @@ std::string csvPayload(const std::optional<Bytes>& bytes)
     }
     const std::string_view text = textOf(*bytes);
     if (isUtf8(text) && !hasControlCodes(text)) {
+        // csvText() puts an apostrophe before a text that a spreadsheet would run as a formula.
         return csvText(text) + (looksLikeFormula(text) ? ",escaped" : ",text");
     }
     std::string hex = "0x";
@@ -47,13 +56,19 @@ std::string csvDecoded(const Record& record, const SchemaDecoder& schemas)
     for (const RecordPart part : {RecordPart::Key, RecordPart::Value}) {
         std::string json;
         if (const Text why = schemas.appendJson(json, record, part).why; !why.empty()) {
-            problems += (part == RecordPart::Key ? "Key: " : problems.empty() ? "" : " Value: ") + english(why);
+            if (part == RecordPart::Key) {
+                problems += "Key: ";
+            } else if (!problems.empty()) {
+                problems += " Value: ";
+            }
+            problems += english(why);
         }
         cells += (json.empty() ? "" : csvText(json)) + ',';
     }
     return cells + (problems.empty() ? "" : csvText(problems));
 }
 
+/// One cell: a JSON array of [key, value] pairs.
 std::string csvHeaders(const Record& record)
 {
     std::string json = "[";
@@ -67,35 +82,48 @@ std::string csvHeaders(const Record& record)
     return csvText(json + ']');
 }
 
+/// The cells are in the order of exportHeading().
+std::string csvRecordLine(const SearchHit& hit, const InternalDecoder& decoder, const std::string& dir)
+{
+    const RecordPlace& place = hit.place;
+    const Record& record = *hit.record;
+    const std::string dirCell = dir.empty() ? "" : csvText(escapeName(dir)) + ',';
+    const std::string time = record.timestamp.value < 0 ? "" : englishTime(record.timestamp.value);
+    const std::string_view control = place.control ? controlTypeName(*place.control) : "";
+    // A control record has no application data to decode, so its three cells stay empty.
+    const std::string decoded = place.batch.isControl() ? ",," : csvDecoded(record, decoder.schemas());
+    return dirCell + fmt::format("{},{},{},{},{},{},{},{},{},{},{},{},{}\r\n", record.offset.value,
+                                 record.timestamp.value, time, csvPayload(record.key), csvPayload(record.value),
+                                 csvHeaders(record), place.batch.producerId, control, place.segment.value,
+                                 place.batch.pos.value, hit.crcValid, outcomeName(place.transaction), decoded);
+}
+
 } // namespace
 
 std::string exportHeading(ExportFormat format, bool withDir)
 {
-    return format == ExportFormat::Csv
-               ? std::string(withDir ? "dir," : "") +
-                     "offset,timestamp,time,key,keyEncoding,value,valueEncoding,headers,producerId,"
-                     "control,segment,position,crcValid,transaction,decodedKey,decodedValue,"
-                     "schemaProblem\r\n"
-               : "";
+    if (format != ExportFormat::Csv) {
+        return "";
+    }
+    return std::string(withDir ? "dir," : "") +
+           "offset,timestamp,time,key,keyEncoding,value,valueEncoding,headers,producerId,"
+           "control,segment,position,crcValid,transaction,decodedKey,decodedValue,"
+           "schemaProblem\r\n";
 }
 
 std::string exportRecord(ExportFormat format, const SearchHit& hit, const InternalDecoder& decoder,
                          const std::string& dir)
 {
+    if (format == ExportFormat::Csv) {
+        return csvRecordLine(hit, decoder, dir);
+    }
+
     const RecordPlace& place = hit.place;
     const Record& record = *hit.record;
-    if (format == ExportFormat::Csv) {
-        return (dir.empty() ? "" : csvText(escapeName(dir)) + ',') +
-               fmt::format("{},{},{},{},{},{},{},{},{},{},{},{},{}\r\n", record.offset.value, record.timestamp.value,
-                           record.timestamp.value < 0 ? "" : englishTime(record.timestamp.value),
-                           csvPayload(record.key), csvPayload(record.value), csvHeaders(record), place.batch.producerId,
-                           place.control ? controlTypeName(*place.control) : "", place.segment.value,
-                           place.batch.pos.value, hit.crcValid, outcomeName(place.transaction),
-                           place.batch.isControl() ? ",," : csvDecoded(record, decoder.schemas()));
-    }
     RecordJson json({.dir = escapeName(dir), .segment = place.segment.value}, decoder, PayloadForm::Decoded);
     json.beginBatch(place.batch, place.transaction);
     std::string line;
+    // The last argument ends the line: it adds one member and closes the object.
     json.append(line, record, fmt::format(",\"crcValid\":{}}}\n", hit.crcValid));
     return line;
 }

@@ -1,3 +1,10 @@
+// This is the inner loop of `records --jsonl`, so it is written for speed:
+//   - the members that all records of a batch share are formatted once, in beginBatch();
+//   - lines are gathered in a buffer on the stack (Lines), which is appended to the output when it is full. Whatever
+//     does not fit, or needs a decoder, is appended to the output directly after a flush;
+//   - digits come from a table, and an offset, timestamp or sequence reuses the thousands of the record before it;
+//   - copies have a fixed size where possible, so they write past the end of their text. The buffer has room for that.
+
 #include "core/report/tables/record_json.h"
 
 #include <algorithm>
@@ -18,9 +25,9 @@ namespace core {
 namespace {
 
 constexpr std::size_t kNumberRoom = 24;
-constexpr std::uint64_t kEachByte = 0x0101010101010101;
+constexpr std::uint64_t kEachByte = 0x0101010101010101; // times a byte: that byte in all eight places
 
-/// Four bytes for each number, so that one load fetches it.
+/// "000" to "999", with four bytes for each number, so that one load fetches it.
 constexpr auto kThreeDigits = [] {
     std::array<char, 4004> digits = {};
     for (std::size_t i = 0; i < 1000; ++i) {
@@ -40,9 +47,11 @@ constexpr auto kThreeDigits = [] {
 [[gnu::always_inline]] inline char* writeDecimal(char* to, std::int64_t number)
 {
     const auto value = static_cast<std::uint64_t>(number);
-    if (value >= 1000) {
+    if (value >= 1000) { // includes all negative numbers
         return number == -1 ? writePiece(to, "-1") : std::to_chars(to, to + kNumberRoom, number).ptr;
     }
+
+    // The copy starts after the leading zeros of the table's three digits.
     const std::size_t zeros = (value < 100 ? 1U : 0U) + (value < 10 ? 1U : 0U);
     std::memcpy(to, kThreeDigits.data() + 4 * value + zeros, 4);
     return to + 3 - zeros;
@@ -53,7 +62,8 @@ constexpr auto kThreeDigits = [] {
     return writeDecimal(to, bytes ? std::ssize(*bytes) : -1);
 }
 
-/// False unless `text` has 8 to 16 bytes that need no escape, as most keys do.
+/// Copies a text of 8 to 16 bytes, as most keys are, in two words that may overlap. Returns false if it has another
+/// length or may need an escape; the caller then overwrites the copy.
 [[gnu::always_inline]] inline bool copyShortKey(char* to, std::string_view text)
 {
     if (text.size() < 8 || text.size() > 16) {
@@ -64,6 +74,8 @@ constexpr auto kThreeDigits = [] {
     std::memcpy(&words[1], text.data() + text.size() - 8, 8);
     std::memcpy(to, words.data(), 8);
     std::memcpy(to + text.size() - 8, &words[1], 8);
+
+    // Sets the top bit of a byte that is a quote, a backslash, a control character or beyond ASCII.
     const auto special = [](std::uint64_t word) {
         return word | (word - kEachByte * ' ') | ((word ^ (kEachByte * '"')) - kEachByte) |
                ((word ^ (kEachByte * '\\')) - kEachByte);
@@ -93,8 +105,9 @@ public:
         return storage_;
     }
 
-    /// Without the closing brace. Like all that write here, it leaves kSpare bytes for short pieces.
-    /// `Plain`: nothing is decoded. No call then needs the record in memory, so the reader does not build it there.
+    /// Writes a record without its closing brace. Like all that write here, it leaves kSpare bytes for short pieces.
+    /// `Plain` promises that nothing is decoded. No call then needs the record's address, so the compiler can keep the
+    /// record in registers.
     template <bool Plain>
     [[gnu::always_inline]] char* record(char* at, const Record& record)
     {
@@ -105,9 +118,12 @@ public:
             at = flush(at);
             out_ += json_.start_;
         }
-        at = running(at, record.offset.value, json_.offset_);
+
+        at = writeRunning(at, record.offset.value, json_.offset_);
         at = writePiece(at, R"(,"timestamp":)");
-        at = json_.batch_.magic != 0 ? running(at, record.timestamp.value, json_.timestamp_) : writePiece(at, "null");
+        // Messages of magic 0 have no timestamp.
+        at = json_.batch_.magic != 0 ? writeRunning(at, record.timestamp.value, json_.timestamp_)
+                                     : writePiece(at, "null");
         at = writeSize(writePiece(at, R"(,"keySize":)"), record.key);
         at = writeSize(writePiece(at, R"(,"valueSize":)"), record.value);
         at = writePiece(at, R"(,"headers":[)");
@@ -115,7 +131,8 @@ public:
             at = headers(at, record.headers);
         }
         at = writePiece(at, R"(],"sequence":)");
-        at = !json_.batch_.isLegacy() ? running(at, record.sequence, json_.sequence_) : writePiece(at, "null");
+        at = !json_.batch_.isLegacy() ? writeRunning(at, record.sequence, json_.sequence_) : writePiece(at, "null");
+
         if (json_.outcome_ == TxnOutcome::None) {
             at = writePiece(at, R"(,"transaction":null,"control":)");
         } else {
@@ -128,6 +145,7 @@ public:
         } else {
             at = writePiece(at, "null");
         }
+
         at = payload(writePiece(at, R"(,"key":)"), record.key);
         at = payload(writePiece(at, R"(,"value":)"), record.value);
         at = writePiece(at, R"(,"decoded":)");
@@ -146,12 +164,15 @@ private:
         return static_cast<std::size_t>(at - storage_) + bytes <= kGathered;
     }
 
-    [[gnu::always_inline]] static char* running(char* at, std::int64_t number, RunningNumber& column)
+    /// Writes a number. Its thousands are formatted only if they differ from those of the column's previous number.
+    [[gnu::always_inline]] static char* writeRunning(char* at, std::int64_t number, RunningNumber& column)
     {
         const auto value = static_cast<std::uint64_t>(number);
         if (number < 1000) {
             return writeDecimal(at, number);
         }
+
+        // The difference is unsigned, so this also holds for a value below the previous thousands.
         if (value - column.thousands >= 1000) {
             char* const digits = column.digits.data();
             column.thousands = value / 1000 * 1000;
@@ -189,9 +210,12 @@ private:
         if (!fits(at, room)) [[unlikely]] {
             at = flush(at);
         }
+
         if (form == PayloadForm::Hidden) {
             return writePiece(writePayloadHash(writePiece(at, R"({"hash":")"), *bytes), "\"}");
         }
+
+        // Text is escaped straight into the buffer. If it turns out not to be UTF-8, what was written is abandoned.
         if ((form == PayloadForm::Text || form == PayloadForm::Decoded) && room <= kGathered) {
             std::string_view rest = textOf(*bytes);
             *at = '"';
@@ -203,17 +227,22 @@ private:
                 return writePiece(end, "\"");
             }
         }
+
         at = flush(at);
         appendPayloadJson(out_, Bytes(*bytes), form);
         return at;
     }
 
+    /// Writes the CRC-32C of the bytes as eight hex digits, all computed at once.
     static char* writePayloadHash(char* at, Bytes bytes)
     {
-        std::uint64_t digits = crc32c(bytes); // a byte for each
+        // Spread the eight nibbles over eight bytes.
+        std::uint64_t digits = crc32c(bytes);
         digits = (digits | digits << 16U) & 0x0000ffff0000ffffULL;
         digits = (digits | digits << 8U) & 0x00ff00ff00ff00ffULL;
         digits = (digits | digits << 4U) & (kEachByte * 0x0f);
+
+        // Adding 6 carries into the upper nibble exactly for the digits a to f.
         const std::uint64_t letters = (digits + kEachByte * 6) >> 4U & kEachByte;
         storeBe(reinterpret_cast<std::byte*>(at), digits + kEachByte * '0' + letters * ('a' - '0' - 10));
         return at + 8;
@@ -221,7 +250,7 @@ private:
 
     RecordJson& json_;
     std::string& out_;
-    std::array<char, 96> start_ = {}; // of each line, if it fits: a copy of a fixed size is no call
+    std::array<char, 96> start_ = {}; // RecordJson::start_, if it fits here: a copy of a fixed size is no call
     char storage_[kGathered + kSpare];
 };
 
@@ -264,6 +293,8 @@ DecodeOutcome RecordJson::appendAll(TextOut& out, BatchDecoder& decoder, Bytes l
     Lines lines(*this, out.text());
     char* end = lines.begin();
     std::size_t flushed = out.text().size();
+
+    // Makes the callback for the decoder. `plain` is a type, so that each of the two loops is compiled by itself.
     const auto sink = [&](auto plain) {
         return [&](const Record& record) __attribute__((always_inline))
         {
@@ -276,7 +307,7 @@ DecodeOutcome RecordJson::appendAll(TextOut& out, BatchDecoder& decoder, Bytes l
                 out.stop();
                 return false;
             }
-            if (out.text().size() == flushed) {
+            if (out.text().size() == flushed) { // everything new is still in the buffer
                 return true;
             }
             end = lines.flush(end); // the text is only handed on in whole lines
@@ -285,6 +316,8 @@ DecodeOutcome RecordJson::appendAll(TextOut& out, BatchDecoder& decoder, Bytes l
             return goOn;
         };
     };
+
+    // Of the payload forms, only Decoded comes after Base64.
     const bool plain = !batch_.isControl() && decoder_.neverDecodes() && payload_ <= PayloadForm::Base64;
     DecodeOutcome outcome = plain ? decoder.decodeInline(log, batch_, sink(std::true_type()))
                                   : decoder.decode(log, batch_, sink(std::false_type()));

@@ -1,3 +1,10 @@
+// escapeCharacter() handles any one character, and is all that runs on a processor without SSE 4.2.
+//
+// With SSE 4.2, escapeInBlocks() takes printable ASCII 16 bytes at a time, where only quotes and backslashes need an
+// escape. For each half of a block, a mask of those bytes selects a shuffle from a table, and the shuffle spreads the 8
+// bytes out with a backslash before each of them. Control characters and bytes beyond ASCII end a block, and go through
+// escapeCharacter().
+
 #include "core/report/text/json_escape.h"
 
 #include <algorithm>
@@ -15,7 +22,16 @@ namespace core {
 
 namespace {
 
-/// False at a byte that is not UTF-8.
+/// The letter after the backslash, for a line feed, a carriage return or a tab.
+[[gnu::always_inline]] inline char escapeLetterOf(char c)
+{
+    if (c == '\n') {
+        return 'n';
+    }
+    return c == '\r' ? 'r' : 't';
+}
+
+/// Escapes one character and advances both pointers. Returns false at a byte that is not UTF-8.
 [[gnu::always_inline]] inline bool escapeCharacter(char*& to, const char*& from, const char* end)
 {
     const char c = *from;
@@ -27,14 +43,16 @@ namespace {
         }
         return length > 0;
     }
+
     ++from;
     if (byte >= 0x20) {
+        // The backslash is always written, and overwritten unless it is needed. That saves a branch.
         *to = '\\';
         to += c == '"' || c == '\\' ? 1 : 0;
         *to++ = c;
     } else if (c == '\n' || c == '\r' || c == '\t') {
         *to++ = '\\';
-        *to++ = c == '\n' ? 'n' : c == '\r' ? 'r' : 't';
+        *to++ = escapeLetterOf(c);
     } else {
         to = std::copy_n("\\u00", 4, to);
         *to++ = byte < 0x10 ? '0' : '1';
@@ -94,6 +112,8 @@ __m128i loadShort(std::string_view text)
     std::int64_t last = 0;
     std::memcpy(&first, text.data(), sizeof first);
     std::memcpy(&last, text.data() + text.size() - sizeof last, sizeof last);
+    // The first word is shifted up by the 16 - size bytes that the text lacks. That takes two shifts, because a single
+    // one by 64 bits is undefined.
     return _mm_set_epi64x(last, static_cast<std::int64_t>(first << 8 * (15 - text.size()) << 8));
 }
 
@@ -115,17 +135,22 @@ __m128i loadShort(std::string_view text)
             }
             to = escapeBlock(escapeBlock(escapeBlock(escapeBlock(to, a, 16), b, 16), c, 16), d, 16);
         }
+
         for (; end - from >= 16 && unprintable(load16(from)) == 0; from += 16) {
             to = escapeBlock(to, load16(from), 16);
         }
-        // The last block overlaps the one before it, since nothing outside the text may be read.
+
+        // The rest, up to the next unprintable byte. Nothing outside the text may be read, so this load overlaps the
+        // block before it, and a shuffle moves the `left` new bytes to the front.
         const auto left = static_cast<unsigned>(std::min<std::ptrdiff_t>(end - from, 16));
         const __m128i order = _mm_add_epi8(_mm_setr_epi8(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15),
                                            _mm_set1_epi8(static_cast<char>(16 - left)));
         const __m128i block = _mm_shuffle_epi8(text.size() >= 16 ? load16(from + left - 16) : loadShort(text), order);
+        // The bit at `left` ends the count at the end of the text.
         const auto count = static_cast<unsigned>(std::countr_zero(unprintable(block) | 1U << left));
         to = escapeBlock(to, block, count);
         from += count;
+
         while (from != end && valid && static_cast<signed char>(*from) < 0x20) {
             valid = escapeCharacter(to, from, end);
         }

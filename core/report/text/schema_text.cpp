@@ -10,7 +10,8 @@ namespace core {
 
 namespace {
 
-// By Decoding::State, SchemaFormat and FramingKind.
+// Pieces of JSON, in the order of Decoding::State, SchemaFormat and FramingKind. They are joined in advance, because
+// they are appended for every record. A state continues the name that `"key` or `"value` has begun.
 constexpr auto kDecodingStates =
     std::to_array<std::string_view>({"", R"(Schema":{"state":"decoded")", R"(Schema":{"state":"tolerated")",
                                      R"(Schema":{"state":"unknown")", R"(Schema":{"state":"mismatch")"});
@@ -20,7 +21,7 @@ constexpr auto kDecodedFramings =
     std::to_array<std::string_view>({"", "", R"(,"framing":"apicurio")", R"(,"framing":"glue")",
                                      R"(,"framing":"single-object")", R"(,"framing":"container")"});
 
-/// Two members and a comma, or nothing.
+/// Appends `"key":...,"keySchema":{...},` or the same for the value. Appends nothing if no schema applies.
 void appendDecodedPart(std::string& out, const Record& record, RecordPart part, const SchemaDecoder& schemas)
 {
     const std::size_t start = out.size();
@@ -34,6 +35,7 @@ void appendDecodedPart(std::string& out, const Record& record, RecordPart part, 
     if (!decoding.hasValue()) {
         out += "null";
     }
+
     out += key ? std::string_view(R"(,"key)") : R"(,"value)";
     out += kDecodingStates[static_cast<std::size_t>(decoding.state)];
     if (decoding.format) {
@@ -63,6 +65,8 @@ bool appendSchemaJson(std::string& out, const Record& record, const SchemaDecode
     out += '{';
     appendDecodedPart(out, record, RecordPart::Key, schemas);
     appendDecodedPart(out, record, RecordPart::Value, schemas);
+
+    // Remove the last comma, or the opening brace if neither part was appended.
     const bool any = out.back() == ',';
     out.pop_back();
     if (any) {

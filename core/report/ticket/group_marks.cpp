@@ -14,25 +14,38 @@ GroupTable groupsKnownTo(const Case& subject, const Broker& broker, const RunCon
     return readGroups({subject.directoriesOf(logDirs), broker.cluster}, {.maxBytes = kMostBytes}, context);
 }
 
-std::vector<GroupMark> groupMarksOf(const GroupPositions& positions, const std::string& partition)
+std::vector<GroupMark> committedOffsetsOf(const GroupPositions& positions, const std::string& partition)
 {
-    constexpr std::size_t kMostOffsets = 4;
     const std::optional<PartitionKey> key = liveKeyOf(parsePartitionDirName(partition));
     const auto found = key ? positions.find(*key) : positions.end();
     if (found == positions.end()) {
         return {};
     }
-    std::map<std::int64_t, GroupMark> byOffset;
+
+    std::multimap<std::int64_t, std::string> byOffset;
     for (const auto& [group, at] : found->second) {
         if (!group->removed && at->offset.value >= 0) {
-            const auto [mark, isNew] =
-                byOffset.try_emplace(at->offset.value, GroupMark{at->offset.value, escapeName(group->id)});
-            mark->second.others += isNew ? 0U : 1U;
+            byOffset.emplace(at->offset.value, escapeName(group->id));
         }
     }
     std::vector<GroupMark> marks;
-    for (auto each = byOffset.begin(); each != byOffset.end() && marks.size() < kMostOffsets; ++each) {
-        marks.push_back(each->second);
+    marks.reserve(byOffset.size());
+    for (const auto& [offset, group] : byOffset) {
+        marks.push_back({.offset = offset, .group = group});
+    }
+    return marks;
+}
+
+std::vector<GroupMark> groupMarksOf(const GroupPositions& positions, const std::string& partition)
+{
+    constexpr std::size_t kMostOffsets = 4;
+    std::vector<GroupMark> marks;
+    for (const GroupMark& committed : committedOffsetsOf(positions, partition)) {
+        if (!marks.empty() && marks.back().offset == committed.offset) {
+            ++marks.back().others;
+        } else if (marks.size() < kMostOffsets) {
+            marks.push_back(committed);
+        }
     }
     return marks;
 }

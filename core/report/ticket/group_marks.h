@@ -1,5 +1,5 @@
 #pragma once
-// Where the groups stand in a partition, for the pictures of reports and of the window.
+// The committed offsets of consumer groups in a partition, as marks for the pictures of reports and of the window.
 
 #include "core/case/case.h"
 #include "core/insight/group_table.h"
@@ -7,10 +7,13 @@
 
 namespace core {
 
-/// From the newest records that this broker and its peers have.
+/// Reads the groups from the newest records of __consumer_offsets that this broker and its peers have.
 GroupTable groupsKnownTo(const Case& subject, const Broker& broker, const RunContext& context);
 
-/// The few lowest committed offsets in the partition with this directory name.
+/// A mark for each group in the partition with this directory name, the lowest committed offset first.
+std::vector<GroupMark> committedOffsetsOf(const GroupPositions& positions, const std::string& partition);
+
+/// The few lowest committed offsets in the partition with this directory name. Groups at the same offset share a mark.
 std::vector<GroupMark> groupMarksOf(const GroupPositions& positions, const std::string& partition);
 
 } // namespace core

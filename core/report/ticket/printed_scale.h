@@ -6,7 +6,7 @@
 
 namespace core {
 
-/// 1 if the text would become too small to read.
+/// Returns the largest scale at which the blocks fit, or 1 if the text would become too small to read.
 double printedScale(std::span<const ReportBlock> front);
 
 } // namespace core

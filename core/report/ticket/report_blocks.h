@@ -10,7 +10,7 @@
 
 namespace core {
 
-/// Text is not escaped yet, except in SVG.
+/// One element of a report. Its kind decides which members are used. Text is not escaped yet, except in SVG.
 struct ReportBlock {
     enum class Kind : std::uint8_t {
         Title,    // the first block. Its row has the subject, what was read, the footer, and the name of the contents
@@ -44,7 +44,7 @@ struct ReportBlock {
 
 /// The first sentence of a step, which is set in bold, and the rest.
 std::pair<std::string_view, std::string_view> leadAndRest(std::string_view text);
-/// Its rows as running text.
+/// Joins the rows of a Verdict or an Incident into running text.
 std::string sentencesOf(const ReportBlock& block);
 /// "Kafka incident report · orders-0"
 std::string titleOf(std::span<const ReportBlock> blocks);

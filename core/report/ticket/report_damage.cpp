@@ -1,3 +1,13 @@
+// Turns findings into the rows of the timeline picture, and those rows into the risks of page 1.
+//
+// 1. Each replica gets a row: from the comparison of replicas if a finding rests on it (comparedRows), and otherwise
+//    from its own offsets (intactRow).
+// 2. The replica's findings add ranges of harmed offsets to the row (harmOf).
+// 3. The replica's account, where one is wanted, replaces the corrupt and missing ranges (paintAccount).
+// 4. The worst harm in the rows is put into words (riskOf).
+//
+// Offsets come from damaged files and can have any value, so saneOffset() clamps them.
+
 #include "core/report/ticket/report_damage.h"
 
 #include <algorithm>
@@ -35,26 +45,55 @@ Text brokerName(std::int32_t node)
     return sentence(CORE_TEXT("core", "Broker %1"), {arg::number(node)});
 }
 
-/// The facts of a finding describe its first place.
+bool isMissingOrCorrupt(Harm harm)
+{
+    return harm == Harm::Missing || harm == Harm::Corrupt;
+}
+
+/// Whether the harm is to the records themselves, rather than to the way in which consumers get them.
+bool harmsRecords(Harm harm)
+{
+    return harm != Harm::BadIndex && harm != Harm::Blocked;
+}
+
+/// The offset after the first corrupt place of the finding, or 0 if it is unknown.
+std::int64_t endOfFirstCorruptPlace(const Finding& finding)
+{
+    if (finding.has(Trait::WrongCrc)) {
+        return offsetFact(finding, "lastOffset", 1).value_or(0);
+    }
+    return offsetFact(finding, "nextGoodOffset").value_or(0);
+}
+
+/// The first offset of a corrupt place, or -1 if it is unknown.
+std::int64_t startOfCorruptPlace(const Finding& finding, const FindingPlace& place, bool isFirst)
+{
+    if (place.offset) {
+        return place.offset->value;
+    }
+    return isFirst ? offsetFact(finding, "expectedOffset").value_or(-1) : -1;
+}
+
+/// Adds a range for each corrupt place. The facts of a finding describe only its first place, so the end of the others
+/// is unknown.
 void addCorruptRanges(std::vector<HarmedRange>& ranges, const Finding& finding, const TimelineRow& row,
                       std::int64_t segmentEnd)
 {
-    const std::int64_t base = finding.segment.value_or(Offset{}).value;
-    const std::int64_t to = offsetFact(finding, finding.has(Trait::WrongCrc) ? "lastOffset" : "nextGoodOffset",
-                                       finding.has(Trait::WrongCrc) ? 1 : 0)
-                                .value_or(0);
+    const std::int64_t segmentStart = std::max(row.from, finding.segment.value_or(Offset{}).value);
+    const std::int64_t to = endOfFirstCorruptPlace(finding);
     for (const FindingPlace& place : finding.places) {
-        const bool first = &place == &finding.places.front();
-        const std::int64_t from = place.offset ? place.offset->value
-                                  : first      ? offsetFact(finding, "expectedOffset").value_or(-1)
-                                               : -1;
-        if (from < std::max(row.from, base) || from > segmentEnd) { // the offset is corrupt, or that of another log
-            if (first && from >= 0 && to > std::max(row.from, base) && to <= segmentEnd) {
-                ranges.push_back({Harm::Corrupt, to - 1, to, false});
+        const bool isFirst = &place == &finding.places.front();
+        const std::int64_t from = startOfCorruptPlace(finding, place, isFirst);
+
+        // An offset outside the segment is corrupt itself, or belongs to another log. The end may still mark the place.
+        if (from < segmentStart || from > segmentEnd) {
+            if (isFirst && from >= 0 && to > segmentStart && to <= segmentEnd) {
+                ranges.push_back({.harm = Harm::Corrupt, .from = to - 1, .to = to, .endKnown = false});
             }
             continue;
         }
-        const bool endKnown = first && to > from && to <= row.to;
+
+        const bool endKnown = isFirst && to > from && to <= row.to;
         ranges.push_back({Harm::Corrupt, from, endKnown ? to : from + 1, endKnown});
     }
 }
@@ -67,6 +106,7 @@ std::vector<OffsetSpan> offsetsServedBy(const Finding& finding, const ReportPart
     if (!namesAll || replica.files == nullptr) {
         return {};
     }
+
     const Result<FileContent> file = openFile(replica.files->partition, finding.file);
     const OffsetIndexView index(file ? file.value() : FileContent(), *finding.segment);
     std::vector<Offset> starts(index.entries());
@@ -77,6 +117,7 @@ std::vector<OffsetSpan> offsetsServedBy(const Finding& finding, const ReportPart
     if (!std::ranges::is_sorted(starts) || starts.front() < segment.from) {
         return {};
     }
+
     const std::size_t entryBytes = entryBytesOf(IndexFile::OffsetIndex);
     std::vector<OffsetSpan> spans;
     for (const FindingPlace& place : finding.places) {
@@ -89,6 +130,7 @@ std::vector<OffsetSpan> offsetsServedBy(const Finding& finding, const ReportPart
     return spans;
 }
 
+/// The offsets of the replica that one finding concerns. `row` supplies the log start and end offsets.
 std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& replica, const TimelineRow& row)
 {
     std::vector<HarmedRange> ranges;
@@ -100,10 +142,15 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
     if (!isProblem(finding)) {
         return ranges;
     }
+
+    // Records can be missing inside the log, and between its end and the high watermark.
     add(Harm::Missing, offsetFact(finding, "firstMissing"), offsetFact(finding, "lastMissing", 1));
+    // Severities are ordered worst first, so this means a loss or worse. Without a known log end, `row.to` is only a
+    // lower bound.
     if (finding.severity <= Severity::Loss && replica.logEnd) {
         add(Harm::Missing, row.to, offsetFact(finding, "highWatermark"));
     }
+
     const auto next = finding.segment ? std::ranges::upper_bound(replica.bases, *finding.segment) : replica.bases.end();
     const std::int64_t segmentEnd = next == replica.bases.end() ? row.to : next->value;
     if (finding.has(Trait::CorruptLog | Trait::WrongCrc)) {
@@ -120,6 +167,9 @@ std::vector<HarmedRange> harmOf(const Finding& finding, const ReportPartition& r
             add(Harm::BadIndex, std::max(span.from.value, row.from), span.to.value);
         }
     }
+
+    // What the next startup would discard is at risk.
+    // `avoidable` means that the startup discards intact records or can fail, and that a repair prevents it.
     if (replica.start != nullptr && (finding.severity <= Severity::Loss || finding.cost.avoidable)) {
         for (const LostRange& lost : replica.start->lost) {
             add(Harm::AtRisk, lost.from.value, lost.to.value);
@@ -150,14 +200,19 @@ const char* outlookOf(Harm harm)
 Text recordsText(const std::string& partition, const std::vector<HarmedRange>& ranges)
 {
     const HarmedRange& first = ranges.front();
-    const char* const pattern = ranges.size() > 1            ? CORE_TEXT("core", "%1, in several places from %2 on")
-                                : !first.endKnown            ? CORE_TEXT("core", "%1, at %2")
-                                : first.to - first.from == 1 ? "%1, %2"
-                                                             : CORE_TEXT("core", "%1, %2 to %3");
+    const char* pattern = CORE_TEXT("core", "%1, %2 to %3");
+    if (ranges.size() > 1) {
+        pattern = CORE_TEXT("core", "%1, in several places starting at %2");
+    } else if (!first.endKnown) {
+        pattern = CORE_TEXT("core", "%1, at %2");
+    } else if (first.to - first.from == 1) {
+        pattern = "%1, %2";
+    }
     return sentence(pattern, {arg::path(partition), arg::offset(first.from), arg::offset(first.to - 1)});
 }
 
-/// By the records on both sides, since those within may not be found. Empty if the times are unknown or out of order.
+/// Says when the range was written, by the records on both sides of it, since those within may not be found. Empty if
+/// the times are unknown or out of order.
 Text writtenText(const PartitionDir& files, const HarmedRange& range)
 {
     const DamagedRecords times{.writtenAfter = timestampAt(files, {std::max<std::int64_t>(range.from - 1, 0)}, {}),
@@ -170,29 +225,30 @@ Text writtenText(const PartitionDir& files, const HarmedRange& range)
 bool isIntactElsewhere(const HarmedRange& range, std::span<const TimelineRow> rows)
 {
     const auto spoils = [&](const HarmedRange& other) {
-        return other.harm >= Harm::Missing && other.from < range.to && range.from < other.to;
+        return isMissingOrCorrupt(other.harm) && other.from < range.to && range.from < other.to;
     };
     return std::ranges::any_of(rows, [&](const TimelineRow& row) {
         return row.from <= range.from && range.to <= row.to && std::ranges::none_of(row.ranges, spoils);
     });
 }
 
-/// Promises only what the steps say themselves.
-void addResult(FrontPage::Risk& risk, std::span<const Step> steps, bool exists)
+/// Says what becomes of the records after the steps. It promises only what the steps say themselves.
+void addResult(FrontPage::Risk& risk, std::span<const Step> steps, bool recordsExist)
 {
     const auto losing = std::ranges::find_if(steps, [](const Step& step) { return !step.loses.empty(); });
     const auto repairs = [](const Step& step) { return step.kind == StepSpec::Repair; };
     if (losing != steps.end()) {
         risk.result = sentence(CORE_TEXT("core", "What is lost: %1"), {arg::text(losing->loses)});
-    } else if (!exists) {
-        risk.result = sentence(CORE_TEXT("core", "These files cannot bring the records back."));
+    } else if (!recordsExist) {
+        risk.result = sentence(CORE_TEXT("core", "The records cannot be restored from these files."));
     } else {
         risk.saved = std::ranges::any_of(steps, repairs);
         risk.result = sentence(risk.saved ? CORE_TEXT("core", "The repair fixes this, and no record is lost.")
-                                          : CORE_TEXT("core", "This depends on the manual steps."));
+                                          : CORE_TEXT("core", "The outcome depends on the manual steps."));
     }
 }
 
+/// Null unless the replicas of the partition were compared.
 const SurveyedPartition* surveyOf(const Report& report, const std::string& name)
 {
     const auto& all = report.assessment->replicas;
@@ -208,41 +264,57 @@ const Account* accountAt(std::span<const ReplicaAccount> all, std::size_t logDir
     return own != all.end() ? &own->account : nullptr;
 }
 
-/// What these findings say about each replica of the partition. The comparison of replicas knows more about corrupt and
-/// missing batches.
+/// The index of the compared replica that lies in this log directory, if there is one.
+std::optional<std::size_t> comparedReplicaIn(const SurveyedPartition* survey, std::size_t logDir)
+{
+    if (survey == nullptr) {
+        return std::nullopt;
+    }
+    const auto& replicas = survey->partition.replicas;
+    const auto found = std::ranges::find(replicas, logDir, &ReplicaState::logDir);
+    if (found == replicas.end()) {
+        return std::nullopt;
+    }
+    return static_cast<std::size_t>(found - replicas.begin());
+}
+
+/// What these findings say about each replica of the partition. `logDirs` gets the log directory of each row.
 std::vector<TimelineRow> paintedRows(const Report& report, const std::string& name,
                                      const std::vector<const Finding*>& findings,
                                      std::vector<std::size_t>* logDirs = nullptr)
 {
+    // If a finding rests on the comparison of replicas, start from that. It knows more about corrupt and missing
+    // batches.
     const auto compares = [](const Finding* finding) { return finding->has(Trait::Replicas) && isProblem(*finding); };
     const SurveyedPartition* const survey = std::ranges::any_of(findings, compares) ? surveyOf(report, name) : nullptr;
     std::vector<TimelineRow> rows =
         survey != nullptr ? comparedRows(survey->partition, survey->comparison) : std::vector<TimelineRow>();
-    std::vector<std::size_t> places;
+    std::vector<std::size_t> rowLogDirs;
     for (std::size_t i = 0; survey != nullptr && i < rows.size(); ++i) {
-        places.push_back(survey->partition.replicas[i].logDir);
+        rowLogDirs.push_back(survey->partition.replicas[i].logDir);
         const std::string& shown = survey->files.at(i).shown;
-        rows[i].name = rows[i].name.empty() ? cell::asText(arg::path(shown)) : rows[i].name;
+        if (rows[i].name.empty()) {
+            rows[i].name = cell::asText(arg::path(shown));
+        }
     }
+
+    // Every replica in the report is painted with its findings. One that was not compared gets a new row first.
     for (const ReportPartition& replica : report.partitions) {
         if (replica.localDir != name) {
             continue;
         }
-        const std::size_t place = report.logDirs.at(replica.logDir).index;
-        const auto at =
-            survey == nullptr
-                ? rows.size()
-                : static_cast<std::size_t>(std::ranges::find(survey->partition.replicas, place, &ReplicaState::logDir) -
-                                           survey->partition.replicas.begin());
-        const bool compared = survey != nullptr && at < survey->partition.replicas.size();
-        const std::optional<std::int32_t> node = report.logDirs.at(replica.logDir).broker.nodeId;
-        TimelineRow& row = compared ? rows[at] : rows.emplace_back(intactRow(replica));
-        row.name = compared || !node ? row.name : brokerName(*node);
-        places.resize(rows.size(), place);
-        paintFindings(row, replica, findings, compared);
+        const ReportLogDir& logDir = report.logDirs.at(replica.logDir);
+        const std::optional<std::size_t> comparedRow = comparedReplicaIn(survey, logDir.index);
+        TimelineRow& row = comparedRow ? rows[*comparedRow] : rows.emplace_back(intactRow(replica));
+        if (!comparedRow && logDir.broker.nodeId) {
+            row.name = brokerName(*logDir.broker.nodeId);
+        }
+        rowLogDirs.resize(rows.size(), logDir.index);
+        paintFindings(row, replica, findings, comparedRow.has_value());
     }
+
     if (logDirs != nullptr) {
-        *logDirs = std::move(places);
+        *logDirs = std::move(rowLogDirs);
     }
     return rows;
 }
@@ -269,7 +341,10 @@ void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<c
         }
     }
     row.ranges = joinedRanges(std::move(row.ranges));
-    if (!row.ranges.empty() && row.ranges.back().harm > Harm::Blocked) { // the index only follows the log
+
+    // Where the log itself is harmed, a wrong index is only a consequence. The ranges are sorted by kind, so the last
+    // one tells.
+    if (!row.ranges.empty() && harmsRecords(row.ranges.back().harm)) {
         std::erase_if(row.ranges, [](const HarmedRange& range) { return range.harm == Harm::BadIndex; });
     }
 }
@@ -277,9 +352,12 @@ void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<c
 std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const ReplicaComparison& comparison)
 {
     const OffsetSet discardable = outcomeOf(partition, comparison).discardable();
-    const std::optional<Offset> cut = discardable.empty() ? std::nullopt : std::optional(discardable.first());
+    const std::optional<Offset> firstDiscardable =
+        discardable.empty() ? std::nullopt : std::optional(discardable.first());
+
     std::vector<TimelineRow> rows;
     for (std::size_t i = 0; i < comparison.needs.size(); ++i) {
+        // An absent replica is drawn as an empty log at the start of the reference replica.
         const ReplicaState& replica = partition.replicas[i];
         const ReplicaNeeds& needs = comparison.needs[i];
         const Offset start = partition.replicas[replica.absent ? comparison.reference : i].start;
@@ -291,17 +369,28 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
                 row.ranges.push_back({harm, saneOffset(from.value), saneOffset(to.value)});
             }
         };
-        add(Harm::AtRisk, std::max(start, std::min(cut.value_or(end), replica.recoveryCut.value_or(end))), end);
+
+        // Records are at risk in two ways: a shorter replica can be elected, so that this one truncates to follow it
+        // (`discardable`), or its own log recovery truncates it (`recoveryCut`).
+        const Offset truncatedAt = std::min(firstDiscardable.value_or(end), replica.recoveryCut.value_or(end));
+        add(Harm::AtRisk, std::max(start, truncatedAt), end);
+        // A replica with another topic ID, as after the topic was created again, differs from its start.
         add(Harm::Diverged, needs.otherTopic ? start : needs.divergedAt.value_or(end), end);
         for (const SurveyedHole& hole : replica.holes) {
             add(hole.isCorrupt() ? Harm::Corrupt : Harm::Missing, hole.offsets.from, hole.offsets.to);
         }
+
+        // A replica that needs no restore may just be behind, so its shorter log is not drawn as missing records.
+        // `needs.lost` has the offsets that no replica has intact.
         if (replica.absent || needsRestoring(partition, comparison, i)) {
             add(Harm::Missing, end, std::max(comparison.end, needs.lost.empty() ? end : needs.lost.back().to));
         }
+
+        // Corrupt bytes after the last valid batch have no offsets, so they are marked at the log end.
         if (replica.tail.isCorrupt()) {
-            row.ranges.push_back({Harm::Corrupt, row.to, row.to + 1, false});
+            row.ranges.push_back({.harm = Harm::Corrupt, .from = row.to, .to = row.to + 1, .endKnown = false});
         }
+
         row.ranges = joinedRanges(std::move(row.ranges));
         rows.push_back(std::move(row));
     }
@@ -326,7 +415,9 @@ void paintAccount(TimelineRow& row, const Account& account)
     if (damaged.empty()) {
         return;
     }
-    std::erase_if(row.ranges, [](const HarmedRange& range) { return range.harm >= Harm::Missing && range.endKnown; });
+
+    std::erase_if(row.ranges,
+                  [](const HarmedRange& range) { return isMissingOrCorrupt(range.harm) && range.endKnown; });
     for (const auto& [harm, state] :
          {std::pair(Harm::Missing, OffsetState::Missing), std::pair(Harm::Corrupt, OffsetState::Corrupt)}) {
         for (const OffsetSet own = commonOffsets(damaged, offsetsIn(account, state)); const auto& span : own.spans()) {
@@ -345,6 +436,7 @@ std::vector<TimelineRow> timelineRows(const Report& report, const std::string& l
             findings.push_back(&finding);
         }
     }
+
     std::vector<std::size_t> logDirs;
     std::vector<TimelineRow> rows = paintedRows(report, localDir, findings, &logDirs);
     for (std::size_t i = 0; accounts != nullptr && i < rows.size(); ++i) {
@@ -359,6 +451,7 @@ std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<co
                                       std::span<const TimelineRow> all, std::span<const Step> steps,
                                       const PartitionDir* files)
 {
+    // The first of these harms that any row has is the one to report.
     for (const Harm harm :
          {Harm::AtRisk, Harm::Missing, Harm::Corrupt, Harm::Diverged, Harm::Blocked, Harm::BadIndex}) {
         std::vector<HarmedRange> ranges;
@@ -372,18 +465,24 @@ std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<co
             std::ranges::copy_if(row.ranges, std::back_inserter(ranges), holdsRecords);
             replicas.push_back(ranges.size() > before ? row.name : Text{});
         }
-        if (!ranges.empty()) {
-            ranges = joinedRanges(std::move(ranges));
-            FrontPage::Risk risk{harm, partition, recordsText(partition, ranges),
-                                 sentence(outlookOf(harm), {arg::text(cell::list(replicas))})};
-            const bool isDated = files != nullptr && ranges.size() == 1 && ranges.front().endKnown;
-            if (const Text written = isDated ? writtenText(*files, ranges.front()) : Text(); !written.empty()) {
-                risk.records = sentence("%1 · %2", {arg::text(risk.records), arg::text(written)});
-            }
-            const auto survives = [&](const HarmedRange& range) { return isIntactElsewhere(range, all); };
-            addResult(risk, steps, harm != Harm::Missing || std::ranges::all_of(ranges, survives));
-            return risk;
+        if (ranges.empty()) {
+            continue;
         }
+
+        ranges = joinedRanges(std::move(ranges));
+        FrontPage::Risk risk{.harm = harm,
+                             .partition = partition,
+                             .records = recordsText(partition, ranges),
+                             .outlook = sentence(outlookOf(harm), {arg::text(cell::list(replicas))})};
+        const bool isDated = files != nullptr && ranges.size() == 1 && ranges.front().endKnown;
+        if (const Text written = isDated ? writtenText(*files, ranges.front()) : Text(); !written.empty()) {
+            risk.records = sentence("%1 · %2", {arg::text(risk.records), arg::text(written)});
+        }
+
+        const auto survives = [&](const HarmedRange& range) { return isIntactElsewhere(range, all); };
+        const bool recordsExist = harm != Harm::Missing || std::ranges::all_of(ranges, survives);
+        addResult(risk, steps, recordsExist);
+        return risk;
     }
     return std::nullopt;
 }
@@ -399,6 +498,7 @@ std::vector<FrontPage::Risk> risksOf(const Report& report, const CaseIncident& i
             partitions[name].push_back(&finding);
         }
     }
+
     std::vector<FrontPage::Risk> risks;
     for (const auto& [name, findings] : partitions) {
         const auto read =
@@ -406,8 +506,13 @@ std::vector<FrontPage::Risk> risksOf(const Report& report, const CaseIncident& i
                 return each.dir == dir && each.files != nullptr;
             });
         const PartitionDir* const files = read != report.partitions.end() ? &read->files->partition : nullptr;
+
         if (auto risk =
                 riskOf(name, paintedRows(report, name, findings), timelineRows(report, name), incident.steps, files)) {
+            const auto isRefetched = [](const Finding* finding) { return finding->has(Trait::Refetched); };
+            if (risk->harm == Harm::Missing && std::ranges::any_of(findings, isRefetched)) {
+                risk->outlook = sentence(CORE_TEXT("core", "The broker fetches these records again after startup."));
+            }
             risks.push_back(std::move(*risk));
         }
     }

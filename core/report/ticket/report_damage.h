@@ -7,7 +7,8 @@
 
 namespace core {
 
-/// A row per replica of the partition with this directory name. `accounts` gets one for each.
+/// A row per replica of the partition with this directory name. If `accounts` is given, it gets the account of each
+/// row, and the rows are painted with them.
 std::vector<TimelineRow> timelineRows(const Report& report, const std::string& localDir,
                                       std::vector<RowAccount>* accounts = nullptr);
 /// Replaces what the row says about corrupt and missing offsets, unless the account has none.
@@ -15,8 +16,8 @@ void paintAccount(TimelineRow& row, const Account& account);
 
 /// The offsets and segments of a replica, named after its directory.
 TimelineRow intactRow(const ReportPartition& replica);
-/// Adds what its findings say. A row from comparedRows() is `compared`, and knows more about corrupt and missing
-/// batches.
+/// Adds the harm that the replica's findings describe. Pass `compared` for a row from comparedRows(): such a row
+/// already knows more about corrupt and missing batches, so only open transactions are added.
 void paintFindings(TimelineRow& row, const ReportPartition& replica, std::span<const Finding* const> findings,
                    bool compared);
 
@@ -25,8 +26,8 @@ std::vector<TimelineRow> comparedRows(const PartitionReplicas& partition, const 
 /// The same, with corrupt and missing offsets as the accounts have them.
 std::vector<TimelineRow> comparedRows(const SurveyedPartition& survey, std::span<const ReplicaAccount> accounts);
 
-/// The worst in `harmed`; nothing if they have no range. `all` are the replicas with all their damage. The
-/// `files` of one of them tell when the records were written.
+/// Describes the worst harm in the rows `harmed`; nothing if they have no range. `all` are the replicas with all their
+/// damage, and show whether an intact copy exists. The `files` of one replica tell when the records were written.
 std::optional<FrontPage::Risk> riskOf(const std::string& partition, std::span<const TimelineRow> harmed,
                                       std::span<const TimelineRow> all, std::span<const Step> steps,
                                       const PartitionDir* files = nullptr);

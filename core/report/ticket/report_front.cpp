@@ -1,3 +1,10 @@
+// Lays out a FrontPage, which report_summary.cpp has gathered, as ReportBlocks. These are elements with translated
+// texts that do not depend on the output format. The kind of a block decides what its `rows` hold.
+//
+// An incident is a group of findings with one cause, and a step is one thing for the user to do. The story tells of a
+// repair that has been made. Coverage is the two lists of what was and was not checked. The evidence is the part of the
+// report after page 1.
+
 #include "core/report/ticket/report_front.h"
 
 #include <algorithm>
@@ -10,6 +17,7 @@ namespace core {
 
 namespace {
 
+/// Translates a FrontPage and lays it out as blocks, from top to bottom. A section without content has no heading.
 class FrontWriter {
 public:
     FrontWriter(const FrontPage& page, const ReportLanguage& language)
@@ -22,12 +30,13 @@ public:
     std::vector<ReportBlock> write() &&
     {
         addTitle();
-        blocks_.push_back({.kind = Kind::Verdict,
-                           .text = said(page_.headline),
-                           .rows = linesOf(page_.outlook),
-                           .style = page_.style,
-                           .loss = said(page_.loss),
-                           .records = recordRows(page_.records, FrontPage::kMaxRecords, language_)});
+        blocks_.push_back(
+            {.kind = Kind::Verdict,
+             .text = said(page_.headline),
+             .rows = linesOf(page_.outlook),
+             .style = page_.style,
+             .loss = said(page_.loss),
+             .records = recordRows(page_.records, FrontPage::kMaxRecords, language_, page_.unlistedRecords)});
         if (!page_.note.empty()) {
             blocks_.push_back({Kind::Quote, page_.note});
         }
@@ -35,6 +44,8 @@ public:
             !svg.empty()) {
             blocks_.push_back({Kind::Picture, std::move(svg)});
         }
+
+        // After a repair no incident may be left. The story of the repair then says what happened.
         addIncidents();
         if (told_.empty() && !page_.story.empty()) {
             section(CORE_TEXT("core", "What happened"));
@@ -45,6 +56,7 @@ public:
             section(CORE_TEXT("core", "What was done"));
             addEvents(page_.done);
         }
+
         addRisks();
         addSteps();
         if (!leavesCoverageOut(page_)) {
@@ -74,6 +86,7 @@ private:
         return rows;
     }
 
+    /// The title and the items of a coverage list. If they are too many, the last place counts the rest.
     std::vector<std::string> column(const char* title, const std::vector<Text>& items) const
     {
         constexpr std::size_t kMaxItems = FrontPage::kMaxCoverageItems;
@@ -90,7 +103,8 @@ private:
     void addTitle()
     {
         const std::string time = englishTime(page_.madeMs);
-        const std::string scope = said(page_.scope) + "  " + said("%1", {arg::name(time.substr(0, time.find(' ')))});
+        const std::string date = time.substr(0, time.find(' '));
+        const std::string scope = said(page_.scope) + "  " + said("%1", {arg::name(date)});
         const std::string ticket = page_.ticket.empty() ? "" : page_.ticket + " · ";
         const char* const footer =
             page_.hasPayloads ? CORE_TEXT("core", "Made with Seglens. This report can contain record keys and values.")
@@ -152,6 +166,8 @@ private:
     {
         const bool several = told_.size() > 1;
         for (const Step& step : page_.steps) {
+            // A step is left out if it serves only incidents that did not fit on the page. A shared step (stop, repair,
+            // start or check) belongs to the whole procedure, so it is not labelled with a partition.
             if (step.isListed(told_.size())) {
                 const bool named = several && !step.isShared() && !step.partition.empty();
                 addStep(step, named ? sentence("%1", {arg::path(lastName(step.partition))}) : Text{});
@@ -170,23 +186,32 @@ private:
         if (steps_++ == 0) {
             section(page_.done.empty() ? CORE_TEXT("core", "What to do") : CORE_TEXT("core", "What remains to do"));
         }
+
+        // Only commands of Seglens need the note on where to run them.
+        // A step of kind Own is advice, perhaps with a command of Kafka's. But `further` has that kind too, and can run
+        // `seglens check`.
+        const bool isSeglensCommand =
+            step.kind != StepSpec::Start && !step.command.empty() && (step.kind != StepSpec::Own || page_.further);
+        runsSeglens_ = runsSeglens_ || isSeglensCommand;
+
         const std::string text = said(step.text);
         const std::string where = said(place);
-        runsSeglens_ = runsSeglens_ || (step.kind != StepSpec::Start && !step.command.empty() &&
-                                        (step.kind != StepSpec::Own || page_.further));
+        // Chinese is the only translation. With --lang, the command answers in the language of the report.
         const std::string command = language_.code == "en" ? step.command : withLanguageOption(step.command, "zh_CN");
-        blocks_.push_back(
-            {.kind = Kind::Step,
-             .text = text,
-             .rows = {{command.empty() ? "" : said("%1", {arg::words(command)}),
-                       step.loses.empty() ? "" : said(CORE_TEXT("core", "What is lost: %1"), {arg::text(step.loses)}),
-                       text.find(where) == std::string::npos ? where : ""}},
-             .badge = std::to_string(steps_)});
+        const std::string commandCell = command.empty() ? "" : said("%1", {arg::words(command)});
+        const std::string lossCell =
+            step.loses.empty() ? "" : said(CORE_TEXT("core", "What is lost: %1"), {arg::text(step.loses)});
+        // The partition is not named again if the step's text has it already.
+        const std::string subjectCell = text.find(where) == std::string::npos ? where : "";
+        blocks_.push_back({.kind = Kind::Step,
+                           .text = text,
+                           .rows = {{commandCell, lossCell, subjectCell}},
+                           .badge = std::to_string(steps_)});
     }
 
     const FrontPage& page_;
     const ReportLanguage& language_;
-    std::span<const FrontPage::Incident> told_;
+    std::span<const FrontPage::Incident> told_; // the incidents that fit on the page
     std::vector<ReportBlock> blocks_;
     std::size_t steps_ = 0;
     bool runsSeglens_ = false;
@@ -200,38 +225,48 @@ std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage
 }
 
 std::vector<std::vector<std::string>> recordRows(std::span<const DamagedRecords> records, std::size_t most,
-                                                 const ReportLanguage& language)
+                                                 const ReportLanguage& language, std::int64_t unlisted)
 {
     if (records.empty()) {
         return {};
     }
-    const bool several = std::ranges::any_of(
+
+    // The table has a column for the partition only if there are several.
+    const bool severalPartitions = std::ranges::any_of(
         records, [&records](const DamagedRecords& each) { return each.partition != records.front().partition; });
     std::vector<std::vector<std::string>> rows;
     const auto add = [&](const Text& count, const Text& partition, const Text& offsets, const Text& written) {
         std::vector<std::string>& row = rows.emplace_back();
         for (const Text* const cell : {&count, &partition, &offsets, &written}) {
-            if (several || cell != &partition) {
+            if (severalPartitions || cell != &partition) {
                 row.push_back(cell->empty() ? "" : language.text(*cell));
             }
         }
     };
+    // Unless `onlyRecords` is set, some offsets may be those of transaction markers or of compacted records.
     const auto counted = [](RecordCount count) {
         return sentence(count.onlyRecords ? "%1" : CORE_TEXT("core", "up to %1"), {arg::count(count.offsets)});
     };
+
     add(sentence(CORE_TEXT("core", "Records")), sentence(CORE_TEXT("core", "Partition")),
         sentence(CORE_TEXT("core", "Offsets")), sentence(CORE_TEXT("core", "Written")));
     const std::size_t listed = records.size() > most ? most - 1 : records.size();
     for (const DamagedRecords& range : records.first(listed)) {
         const Text time = timeSpanPhrase(range);
-        add(counted(countOf({&range, 1})), cell::asText(arg::path(range.partition)),
-            sentence(range.offsets.size() == 1 ? "%1" : CORE_TEXT("core", "%1 to %2"),
-                     {arg::offset(range.offsets.from.value), arg::offset(range.offsets.to.value - 1)}),
+        const Text offsets = sentence(range.offsets.size() == 1 ? "%1" : CORE_TEXT("core", "%1 to %2"),
+                                      {arg::offset(range.offsets.from.value), arg::offset(range.offsets.to.value - 1)});
+        add(counted(countOf({&range, 1})), cell::asText(arg::path(range.partition)), offsets,
             time.empty() ? sentence(CORE_TEXT("core", "unknown")) : time);
     }
+
+    // What is not listed is still counted.
     if (listed < records.size()) {
         add(counted(countOf(records.subspan(listed))), {},
             sentence(CORE_TEXT("core", "in %1 more ranges"), {cell::count(records.size() - listed)}), {});
+    }
+    if (unlisted > 0) {
+        add(counted({unlisted, countOf(records).onlyRecords}), {}, sentence(CORE_TEXT("core", "in further places")),
+            {});
     }
     return rows;
 }

@@ -9,6 +9,7 @@
 
 namespace core {
 
+/// The content of page 1, before it is translated and laid out by frontBlocks().
 struct FrontPage {
     static constexpr std::size_t kMaxIncidents = 4;
     static constexpr std::size_t kMaxRisks = 5;
@@ -63,16 +64,18 @@ struct FrontPage {
     Text story = {};                          // what a repair found
     std::vector<Event> happened = {};
     std::vector<Event> done = {};
-    bool hasEvidence = false; // further pages follow
+    bool hasEvidence = false;         // further pages follow
+    std::int64_t unlistedRecords = 0; // that are lost too, in more places than the accounts list
 };
 
 /// Each incident links to a heading with the id incidentAnchor().
 std::vector<ReportBlock> frontBlocks(const FrontPage& page, const ReportLanguage& language);
-/// With a header, and at most `most` rows.
+/// The table of lost or damaged records: a header and at most `most` rows, plus one if records are `unlisted`.
 std::vector<std::vector<std::string>> recordRows(std::span<const DamagedRecords> records, std::size_t most,
-                                                 const ReportLanguage& language);
-/// Page 1 leaves it to the evidence if it lists records or repairs.
+                                                 const ReportLanguage& language, std::int64_t unlisted = 0);
+/// The lists of what was checked and what was not.
 ReportBlock coverageBlock(const FrontPage& page, const ReportLanguage& language);
+/// Whether page 1 leaves those lists to the evidence, as it does when it lists records or repairs.
 bool leavesCoverageOut(const FrontPage& page);
 std::string incidentAnchor(std::size_t index);
 

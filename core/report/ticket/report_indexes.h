@@ -10,10 +10,11 @@ namespace core {
 struct ReportIndexes {
     IndexHealth health;
     IndexPicture picture = {};
-    std::int64_t interval = 0;
+    std::int64_t interval = 0; // index.interval.bytes
 };
 
-/// Requires segments with offsets. Beyond `limitBytes` of index files, only those with a problem are read.
+/// Fills `indexes.picture`. Requires segments with offsets. Beyond `limitBytes` of index files, only those with a
+/// problem are read.
 void readIndexPicture(ReportIndexes& indexes, const PartitionDir& partition, std::uint64_t limitBytes,
                       const RunContext& context);
 /// Null for a partition without records, and for one of several whose indexes have no problem.

@@ -1,3 +1,9 @@
+// Translates reports into Chinese without Qt. The build embeds the context "core" of the Qt Linguist file, which
+// chinesePatterns() parses into a map from English patterns to Chinese ones.
+//
+// A Text normally has its pattern and its arguments apart, so it is translated by one lookup (inChinese). A sentence
+// from a result file is finished English instead. StoredTranslator has to find its pattern and arguments again.
+
 #include "core/report/ticket/report_language.h"
 
 #include <algorithm>
@@ -37,6 +43,7 @@ std::string elementText(std::string_view xml, std::string_view tag)
     return text;
 }
 
+/// The Chinese pattern for each English one. The catalogue is parsed on first use.
 const auto& chinesePatterns()
 {
     static const auto patterns = [] {
@@ -48,6 +55,7 @@ const auto& chinesePatterns()
             const std::string counted = elementText(message, "<numerusform>");
             all[elementText(message, "<source>")] = counted.empty() ? elementText(message, "<translation>") : counted;
         }
+
         // The singular of a finding can have other words than its plural, which is the key of the translation.
         const auto addSingulars = [&all](const FindingText& text) {
             for (const Sentence& forms : {text.message, text.consequence}) {
@@ -78,56 +86,66 @@ constexpr std::string_view kStoredKey = "storedEnglish";
 
 /// Finds the pattern that a sentence was made from. What fills a placeholder must be a value or a known phrase itself,
 /// so a sentence is never half translated.
+///
+/// The search backtracks over all patterns. `depth` is 0 for the stored text, and one more for each placeholder that
+/// a phrase is nested in. Results are cached, and a budget of steps bounds the work.
 class StoredTranslator {
 public:
+    /// Nothing if some words of the text are not accounted for.
     std::optional<std::string> translated(std::string_view text, int depth = 0)
     {
         if (text.find(' ') == std::string_view::npos) {
             return isValue(text) ? std::optional(std::string(text)) : std::nullopt;
         }
-        const auto [known, isNew] = known_.try_emplace(std::string(text));
-        if (isNew) {
-            known->second = byPattern(text, depth);
+
+        // The entry exists before the search begins, so a search that comes back to the same text ends there.
+        const auto [entry, isNew] = known_.try_emplace(std::string(text));
+        std::optional<std::string>& result = entry->second;
+        if (!isNew) {
+            return result;
         }
-        if (const std::string plural = isNew && !known->second ? withPlurals(text) : "";
-            !plural.empty() && plural != text) {
-            known->second = byPattern(plural, depth);
+
+        result = byPattern(text, depth);
+        if (!result) {
+            if (const std::string plural = withPlurals(text); plural != text) {
+                result = byPattern(plural, depth);
+            }
         }
-        if (isNew && !known->second) {
-            known->second =
-                isValue(text) || (depth > 0 && isProductName(text)) ? std::string(text) : bySentence(text, depth);
+        if (!result) {
+            const bool staysEnglish = isValue(text) || (depth > 0 && isProductName(text));
+            result = staysEnglish ? std::string(text) : bySentence(text, depth);
         }
-        return known->second;
+        return result;
     }
 
 private:
+    using Values = std::map<std::string_view, std::string>; // the translated text of each placeholder
+
+    /// Translates by the matching pattern that has the most fixed text.
     std::optional<std::string> byPattern(std::string_view text, int depth)
     {
         constexpr int kStepsOfAPass = 200;
         if (const std::string_view exact = chinesePattern(text); !exact.empty()) {
             return std::string(exact);
         }
+
         stepsLeft_ -= kStepsOfAPass;
-        std::optional<std::string> best; // by the pattern with the most fixed words
+        std::optional<std::string> best;
+        // A pattern needs at least this many characters besides its placeholders. Each match raises the bar.
         std::size_t leastFixed = depth == 0 ? 3 : 2;
         for (const auto& [source, chinese] : chinesePatterns()) {
-            // In a phrase, the patterns that begin with a placeholder come first, and they join the others.
+            // A nested phrase takes its first match. The patterns that begin with a placeholder sort first, and they
+            // are the ones that join other phrases.
             if (stepsLeft_ < 0 || (best && depth > 0)) {
                 break;
             }
-            std::map<std::string_view, std::string> values;
+
+            Values values;
             const std::size_t fixed = chinese.empty() ? 0 : fixedLength(source, text);
-            const bool takesSentence = source.ends_with('.') || source.ends_with(": %1") || source.ends_with(": %2") ||
-                                       source.ends_with('}') || source.find(". %") != std::string::npos ||
-                                       source == "%1 %2";
-            if (fixed >= leastFixed && (takesSentence || !text.ends_with('.')) && match(source, text, depth, values)) {
+            if (fixed >= leastFixed && (canEndSentence(source) || !text.ends_with('.')) &&
+                match(source, text, depth, values)) {
                 leastFixed = fixed + 1;
-                best.emplace();
-                for (std::string_view rest = chinese; !rest.empty();) {
-                    const std::string_view next = firstPiece(rest);
-                    *best += values.contains(next) ? values[next] : next;
-                    rest.remove_prefix(next.size());
-                }
+                best = filledIn(chinese, values);
                 if (best->find('{') != std::string::npos && text.find('{') == std::string_view::npos) {
                     best.reset(); // the singular lacks a value of the plural
                 }
@@ -136,17 +154,40 @@ private:
         return best;
     }
 
-    /// Sentences were joined, or a title was given a full stop.
+    /// Whether the pattern ends with a full stop, or with a placeholder that can hold a whole sentence.
+    static bool canEndSentence(std::string_view pattern)
+    {
+        return pattern.ends_with('.') || pattern.ends_with(": %1") || pattern.ends_with(": %2") ||
+               pattern.ends_with('}') || pattern.find(". %") != std::string_view::npos || pattern == "%1 %2";
+    }
+
+    /// A placeholder without a value stays as it is.
+    static std::string filledIn(std::string_view pattern, const Values& values)
+    {
+        std::string text;
+        while (!pattern.empty()) {
+            const std::string_view piece = firstPiece(pattern);
+            const auto value = values.find(piece);
+            text += value != values.end() ? std::string_view(value->second) : piece;
+            pattern.remove_prefix(piece.size());
+        }
+        return text;
+    }
+
+    /// For a text that has no pattern of its own, because sentences were joined or a title was given a full stop.
     std::optional<std::string> bySentence(std::string_view text, int depth)
     {
         std::size_t stop = text.find(". ");
         if (stepsLeft_ < 0 || (stop == std::string_view::npos && (depth > 0 || !text.ends_with('.')))) {
             return std::nullopt;
         }
+
         if (stop == std::string_view::npos) {
             const std::optional<std::string> title = translated(text.substr(0, text.size() - 1), depth);
             return title ? std::optional(*title + "\u3002") : std::nullopt;
         }
+
+        // Not every ". " is a border between two patterns, so each is tried.
         for (; stop != std::string_view::npos && stepsLeft_ > 0; stop = text.find(". ", stop + 1)) {
             const std::optional<std::string> first = translated(text.substr(0, stop + 1), depth);
             if (const auto rest = first ? translated(text.substr(stop + 2), depth) : std::nullopt) {
@@ -167,7 +208,7 @@ private:
         return plural;
     }
 
-    /// "Debezium (schema history)"
+    /// A name such as "Debezium (schema history)", which is not translated.
     static bool isProductName(std::string_view text)
     {
         static const RE2 name(R"([A-Z]\w+(?: [A-Z]\w+)*(?: \([a-z. ]+\))?)");
@@ -194,16 +235,17 @@ private:
         return piece.size() > 1 && (piece[0] == '%' || piece[0] == '{');
     }
 
-    /// A placeholder, or the text before the next one.
+    /// The placeholder that the pattern begins with ("{topic}", "%1"), or else the text before the next one.
     static std::string_view firstPiece(std::string_view pattern)
     {
-        const std::size_t close = pattern[0] == '{'   ? pattern.find('}')
-                                  : pattern[0] == '%' ? 1
-                                                      : std::string_view::npos;
+        if (pattern[0] == '%') {
+            return pattern.substr(0, 2);
+        }
+        const std::size_t close = pattern[0] == '{' ? pattern.find('}') : std::string_view::npos;
         return pattern.substr(0, close != std::string_view::npos ? close + 1 : pattern.find_first_of("%{", 1));
     }
 
-    /// Of the pattern without its placeholders; 0 if the text lacks any of those words.
+    /// The length of the pattern without its placeholders; 0 if the text lacks any of those words.
     static std::size_t fixedLength(std::string_view pattern, std::string_view text)
     {
         std::size_t fixed = 0;
@@ -217,8 +259,8 @@ private:
         return fixed;
     }
 
-    bool match(std::string_view pattern, std::string_view text, int depth,
-               std::map<std::string_view, std::string>& values)
+    /// Whether the whole text fits the pattern. If so, `values` has the translation of what fills each placeholder.
+    bool match(std::string_view pattern, std::string_view text, int depth, Values& values)
     {
         if (pattern.empty() || --stepsLeft_ < 0) {
             return pattern.empty() && text.empty();
@@ -228,13 +270,19 @@ private:
         if (!isPlaceholder(piece)) {
             return text.starts_with(piece) && match(pattern, text.substr(piece.size()), depth, values);
         }
+
+        // The placeholder can end wherever the fixed text after it occurs. The shortest value is tried first.
         const std::string_view next = pattern.empty() || isPlaceholder(firstPiece(pattern)) ? "" : firstPiece(pattern);
         for (std::size_t length = pattern.empty() ? text.size() : text.find(next, 1);
              length > 0 && length <= text.size() && stepsLeft_ > 0; length = text.find(next, length + 1)) {
-            const bool fits = match(pattern, text.substr(length), depth, values);
+            if (!match(pattern, text.substr(length), depth, values)) {
+                continue;
+            }
+
+            // A quotation from a server log stays in English.
             const std::string_view words = text.substr(0, length);
-            const bool isQuote = next.starts_with('"') && words.find("\", ") == std::string_view::npos; // of a log
-            const auto value = !fits ? std::nullopt : isQuote ? std::string(words) : translated(words, depth + 1);
+            const bool isQuote = next.starts_with('"') && words.find("\", ") == std::string_view::npos;
+            const std::optional<std::string> value = isQuote ? std::string(words) : translated(words, depth + 1);
             if (value) {
                 values[piece] = *value;
                 return true;
@@ -244,20 +292,22 @@ private:
     }
 
     std::map<std::string, std::optional<std::string>> known_;
-    int stepsLeft_ = 100'000; // the text is not trusted
+    int stepsLeft_ = 100'000; // the text comes from a file, and must not cause an endless search
 };
 
-// As readable() writes them. A unit comes before those that are its prefix.
+// The units of sizes and durations, as readable() writes them. A unit comes before those that are its prefix.
 constexpr std::array kValueUnits = {CORE_TEXT("core", " bytes"), CORE_TEXT("core", " byte"), CORE_TEXT("core", " d"),
                                     CORE_TEXT("core", " h"),     CORE_TEXT("core", " min"),  CORE_TEXT("core", " ms"),
                                     CORE_TEXT("core", " s")};
 
 std::string inChinese(const Text& text)
 {
+    // storedSentence() marks finished English with this key. What cannot be translated in full stays in English.
     if (text.args.find(kStoredKey)) {
         const std::string stored = readable(text);
         return StoredTranslator().translated(stored).value_or(stored);
     }
+
     const std::string_view pattern = chinesePattern(text.sentence.many);
     return fillIn(pattern.empty() ? text.sentence.many : pattern, text, [](const TextArg& value) {
         std::string shown = value.nested != nullptr ? inChinese(*value.nested) : readable(sentence("%1", {value}));

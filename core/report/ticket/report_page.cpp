@@ -1,3 +1,10 @@
+// A report is what a user attaches to a ticket. This file chooses its content as a flat list of blocks, such as
+// headings, tables and pictures, without any markup. Page 1 has the verdict and the first incidents; an incident is a
+// finding together with those related to it. The evidence after page 1 has the details.
+//
+// A partition has two names: `dir` is its path in the input, such as broker-1/orders-0, and `localDir` is orders-0,
+// which its replicas share.
+
 #include "core/report/ticket/report_page.h"
 
 #include <algorithm>
@@ -18,6 +25,9 @@ namespace {
 constexpr std::size_t kListedItems = 20;
 constexpr std::size_t kListedRanges = 200;
 
+/// Appends the blocks of a report in reading order; build() is the table of contents. The length of the report decides
+/// how much follows page 1: a short one has only repairs and bookmarks, a standard one cuts each list off after
+/// kListedItems, and a full one has everything.
 class PageBuilder {
 public:
     PageBuilder(const Report& report, const ReportLanguage& language)
@@ -37,13 +47,18 @@ public:
             addBookmarks();
             return std::move(blocks_);
         }
+
+        // The evidence does not repeat the sentences of page 1.
         for (const ReportBlock& block : blocks_) {
-            frontText_ += block.kind == Kind::Incident || block.kind == Kind::Verdict ? sentencesOf(block) : "";
+            if (block.kind == Kind::Incident || block.kind == Kind::Verdict) {
+                frontText_ += sentencesOf(block);
+            }
         }
+
         heading(1, sentence(CORE_TEXT("core", "Evidence")));
         addIncidents();
         if (front.records.size() > FrontPage::kMaxRecords) {
-            section(CORE_TEXT("core", "Records that cannot be read"), false);
+            section(CORE_TEXT("core", "Records that cannot be read"), Fold::Open);
             add(Kind::Table).rows = recordRows(front.records, full_ ? SIZE_MAX : kListedRanges, language_);
         }
         addRepairs();
@@ -53,16 +68,7 @@ public:
         addLogDirs();
         addVersions();
         addChecksums();
-        section(CORE_TEXT("core", "About this report"));
-        pairs(identityLines(report_));
-        pairs(makingOf(report_));
-        if (leavesCoverageOut(front)) {
-            blocks_.push_back(coverageBlock(front, language_));
-        }
-        if (!leavesCoverageOut(front) || front.notChecked.size() > FrontPage::kMaxCoverageItems) {
-            addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
-        }
-        addSentences(CORE_TEXT("core", "Omitted from this report"), report_.omitted);
+        addAbout(front);
         if (!report_.partitions.empty()) {
             addSettings();
         }
@@ -73,6 +79,9 @@ private:
     using Kind = ReportBlock::Kind;
     using Cells = std::vector<std::string>;
 
+    /// How a section appears at first.
+    enum class Fold : std::uint8_t { Open, Closed };
+
     std::string translated(const Text& text) const { return language_.text(text); }
     ReportBlock& add(Kind kind, const Text& text = {})
     {
@@ -80,21 +89,23 @@ private:
         return blocks_.back();
     }
     void heading(int level, const Text& text) { add(Kind::Heading, text).level = level; }
-    void section(const char* title, bool folded = true) { section(sentence(title), folded); }
-    void section(const Text& title, bool folded)
+    void section(const char* title, Fold fold = Fold::Closed) { section(sentence(title), fold); }
+    void section(const Text& title, Fold fold)
     {
         heading(2, title);
         blocks_.back().id = "section-" + std::to_string(blocks_.size());
-        blocks_.back().folded = folded && !short_;
+        blocks_.back().folded = fold == Fold::Closed && !short_;
     }
     void subsection(const char* title) { heading(3, sentence(title)); }
     void code(const std::string& text) { add(Kind::Code, cell::asText(arg::words(text))); }
 
+    /// Appends a row to the last block.
     void row(const std::vector<Text>& cells)
     {
         std::ranges::transform(cells, blocks_.back().rows.emplace_back(cells.size()).begin(), language_.text);
     }
 
+    /// Appends labels with their values. Consecutive calls share one block.
     void pairs(const std::vector<SheetFact>& lines)
     {
         if (!lines.empty() && blocks_.back().kind != Kind::Pairs) {
@@ -152,6 +163,7 @@ private:
         return joinedPlace(parts);
     }
 
+    /// Findings with the same sentence share one item, which names all their locations.
     void findingList(const char* label, std::span<const Finding* const> findings)
     {
         if (findings.empty()) {
@@ -182,6 +194,23 @@ private:
         }
     }
 
+    void addAbout(const FrontPage& front)
+    {
+        section(CORE_TEXT("core", "About this report"));
+        pairs(identityLines(report_));
+        pairs(makingOf(report_));
+        // The coverage lists what was checked and what was not. It moves here if page 1 lists records or repairs.
+        if (leavesCoverageOut(front)) {
+            blocks_.push_back(coverageBlock(front, language_));
+        }
+
+        // The verdict's list is left out only if the block above has just shown all of it.
+        if (!leavesCoverageOut(front) || front.notChecked.size() > FrontPage::kMaxCoverageItems) {
+            addSentences(CORE_TEXT("core", "What was not checked"), report_.verdict.notChecked);
+        }
+        addSentences(CORE_TEXT("core", "Omitted from this report"), report_.omitted);
+    }
+
     void addSettings()
     {
         section(CORE_TEXT("core", "Settings"));
@@ -190,14 +219,17 @@ private:
             table(std::move(used));
             return;
         }
-        SheetTable own{"topic-settings", CORE_TEXT("core", "Settings used for single topics"), used.columns};
+
+        // With several partitions, a table of its own lists where a topic differs from the common settings.
+        SheetTable own{"topic-settings", CORE_TEXT("core", "Topic-level settings used"), used.columns};
         own.columns.insert(own.columns.begin(), CORE_TEXT("core", "Topic"));
         used.title = CORE_TEXT("core", "Settings used where a topic has none of its own");
         const std::vector<SettingValue> common = settingValues(report_.settings);
         std::set<std::string> topics;
         for (const ReportPartition& partition : report_.partitions) {
             const std::optional<PartitionDirName> name = parsePartitionDirName(partition.localDir);
-            if (!name || partition.dir == kClusterMetadataDir || !topics.insert(name->topic).second) {
+            // One partition speaks for its topic. The KRaft metadata log is named like one, but has no topic settings.
+            if (!name || partition.localDir == kClusterMetadataDir || !topics.insert(name->topic).second) {
                 continue;
             }
             const std::vector<SettingValue> values = settingValues(settingsOf(report_, partition));
@@ -208,6 +240,7 @@ private:
                 }
             }
         }
+
         table(std::move(own));
         table(std::move(used));
     }
@@ -216,39 +249,49 @@ private:
 
     void addIncidents()
     {
-        std::size_t count = 0;
+        std::size_t index = 0;
         for (const ReportIncident& incident : report_.incidents) {
-            if (!incident.isProblem()) {
-                continue;
+            if (incident.isProblem()) {
+                addIncident(incident, index++);
             }
-            const Finding& cause = incident.cause.finding;
-            blocks_.push_back({.kind = Kind::Heading,
-                               .text = translated(incident.told.title),
-                               .style = std::string(severityName(incident.severity)),
-                               .level = 2,
-                               .badge = translated(severityTitle(incident.severity)),
-                               .id = incidentAnchor(count),
-                               .folded = count >= FrontPage::kMaxIncidents});
-            if (!isOnFrontPage(cause.sentence)) {
-                add(Kind::Paragraph, cause.sentence);
-            }
-            add(Kind::Aside).text = location(cause);
-            std::vector<SheetFact> lines = {{sentence(CORE_TEXT("core", "Likely cause")), cause.cause},
-                                            {sentence(CORE_TEXT("core", "Broker behaviour")), cause.broker}};
-            if (count < FrontPage::kMaxIncidents && isOnFrontPage(cause.cause)) {
-                lines.erase(lines.begin());
-            }
-            if (count++ >= FrontPage::kMaxIncidents) {
-                lines.push_back({sentence(CORE_TEXT("core", "Fix")), incident.fix.repair.how});
-                lines.push_back({sentence(CORE_TEXT("core", "Cost of the fix")), incident.fix.repair.loses});
-            }
-            std::erase_if(lines, [](const SheetFact& line) { return line.value.empty(); });
-            pairs(lines);
-            addEvidence(incident);
         }
     }
 
-    /// One line for each kind. Normal states are only in the full report.
+    /// `index` counts the incidents that are problems. Page 1 has told the first few, with their steps.
+    void addIncident(const ReportIncident& incident, std::size_t index)
+    {
+        const bool isToldOnFrontPage = index < FrontPage::kMaxIncidents;
+        const Finding& cause = incident.cause.finding;
+        blocks_.push_back({.kind = Kind::Heading,
+                           .text = translated(incident.told.title),
+                           .style = std::string(severityName(incident.severity)),
+                           .level = 2,
+                           .badge = translated(severityTitle(incident.severity)),
+                           .id = incidentAnchor(index),
+                           .folded = !isToldOnFrontPage});
+        if (!isOnFrontPage(cause.sentence)) {
+            add(Kind::Paragraph, cause.sentence);
+        }
+        add(Kind::Aside).text = location(cause);
+
+        std::vector<SheetFact> lines;
+        // `cause` is the finding that leads the incident, and `cause.cause` is its likely cause in words. Page 1 is
+        // only sure to name that for the first incident, so its text is searched. An incident that page 1 has not told
+        // always gets the line, even if another one has the same words there.
+        if (!isToldOnFrontPage || !isOnFrontPage(cause.cause)) {
+            lines.push_back({sentence(CORE_TEXT("core", "Likely cause")), cause.cause});
+        }
+        lines.push_back({sentence(CORE_TEXT("core", "Broker behaviour")), cause.broker});
+        if (!isToldOnFrontPage) {
+            lines.push_back({sentence(CORE_TEXT("core", "Fix")), incident.fix.repair.how});
+            lines.push_back({sentence(CORE_TEXT("core", "Cost of the fix")), incident.fix.repair.loses});
+        }
+        std::erase_if(lines, [](const SheetFact& line) { return line.value.empty(); });
+        pairs(lines);
+        addEvidence(incident);
+    }
+
+    /// The findings that are not problems, one for each kind. The full report has them all, and the normal states too.
     void addNotes()
     {
         std::vector<const Finding*> notes;
@@ -264,8 +307,9 @@ private:
                 normal.push_back(&finding);
             }
         }
+
         if (!notes.empty() || !normal.empty()) {
-            section(CORE_TEXT("core", "Notes"), report_.verdict.problem.severity.has_value());
+            section(CORE_TEXT("core", "Notes"), report_.verdict.problem.severity ? Fold::Closed : Fold::Open);
         }
         findingList(CORE_TEXT("core", "For information"), notes);
         findingList(CORE_TEXT("core", "Normal, nothing to do"), normal);
@@ -273,14 +317,17 @@ private:
 
     void addEvidence(const ReportIncident& incident)
     {
+        // `marked` says what the faulty field is and should be. The excerpt shows the bytes at that place.
         pairs(incident.marked);
         pairs(evidenceOf(incident.cause.finding));
         if (incident.cause.excerpt) {
             code(excerptText(*incident.cause.excerpt, report_.payload));
         }
+
+        // If records are hidden, excerptAt() cuts the excerpt of a batch down to its header. Its size shows that.
         if (incident.cause.excerpt && report_.payload == PayloadForm::Hidden &&
             incident.cause.excerpt->bytes.size() == kMinBatchBytesV2 && incident.cause.finding.file.ends_with(".log")) {
-            add(Kind::Aside, sentence(CORE_TEXT("core", "The header of the batch. Its records are not shown.")));
+            add(Kind::Aside, sentence(CORE_TEXT("core", "Only the batch header is shown, not the records.")));
         }
         findingList(CORE_TEXT("core", "Related findings"), incident.related);
         findingList(CORE_TEXT("core", "Similar findings elsewhere"), incident.repeats);
@@ -291,7 +338,7 @@ private:
         if (report_.repairs.empty()) {
             return;
         }
-        section(CORE_TEXT("core", "Repairs made with Seglens"), false);
+        section(CORE_TEXT("core", "Repairs made with Seglens"), Fold::Open);
         if (report_.beforeRepair) {
             const Problem& before = *report_.beforeRepair;
             pairs({{sentence(CORE_TEXT("core", "Before the last repair")), headlineOf(before, language_.text)},
@@ -312,7 +359,7 @@ private:
     void addBookmarks()
     {
         if (!report_.bookmarks.empty()) {
-            section(CORE_TEXT("core", "Bookmarks"), false);
+            section(CORE_TEXT("core", "Bookmarks"), Fold::Open);
             add(Kind::List);
         }
         for (const ReportBookmark& bookmark : report_.bookmarks) {
@@ -340,6 +387,7 @@ private:
 
     void addLogDirs()
     {
+        // `known` is false if the root files, such as meta.properties and the checkpoints, were not given.
         if (std::ranges::none_of(report_.logDirs, [](const ReportLogDir& each) { return each.root->known; })) {
             return;
         }
@@ -351,25 +399,31 @@ private:
         }
     }
 
+    /// `actions` is an actionTable(): what the broker does at startup. Routine rows have the plain tone, and the last
+    /// cell of each row is the reason.
     void addActions(SheetTable actions, const char* title)
     {
         actions.title = title;
-        // Of too many, the routine ones go first, so that a truncation is never left out.
+
+        // If the actions are too many, routine ones are dropped first, so that a truncation is never left out.
         const std::size_t count = actions.rows.size();
-        auto routine =
+        auto roomForRoutine =
             static_cast<std::ptrdiff_t>(listed(count)) -
             std::ranges::count_if(actions.rows, [](const SheetRow& each) { return each.tone != SheetTone::Plain; });
         std::vector<SheetRow> rows;
         for (SheetRow& each : actions.rows) {
-            if (rows.size() < listed(count) && (each.tone != SheetTone::Plain || routine-- > 0)) {
+            if (rows.size() < listed(count) && (each.tone != SheetTone::Plain || roomForRoutine-- > 0)) {
                 rows.push_back(std::move(each));
             }
         }
+
+        // This goes from the bottom up, so that each row is compared with one that still has its own words.
         for (std::size_t i = rows.size(); i > 1; --i) {
             if (cell::asText(rows[i - 1].cells.back()) == cell::asText(rows[i - 2].cells.back())) {
                 rows[i - 1].cells.back() = sentence(CORE_TEXT("core", "As above."));
             }
         }
+
         actions.rows = std::move(rows);
         table(std::move(actions));
         noteUnlisted(count);
@@ -377,10 +431,13 @@ private:
 
     void addPartitions(const std::string& onFrontPage)
     {
+        // A picture shows all replicas of a partition, so only the first replica gets one.
         std::set<std::string> pictured = {onFrontPage};
         for (const ReportPartition& partition : report_.partitions) {
+            // `detailed` marks the partitions that were chosen for a section of their own. Only these have their
+            // `files`.
             if (partition.detailed && (report_.partitions.size() == 1 || !isEmptyAndHealthy(partition))) {
-                section(cell::asText(arg::path(partition.dir)), true);
+                section(cell::asText(arg::path(partition.dir)), Fold::Closed);
                 if (const std::string name = escapeName(partition.localDir); pictured.insert(name).second) {
                     std::vector<RowAccount> accounts;
                     const std::vector<TimelineRow> rows = timelineRows(report_, partition.localDir, &accounts);
@@ -389,9 +446,11 @@ private:
                 addPartition(partition);
             }
         }
+
         if (report_.partitions.size() > 1) {
             section(CORE_TEXT("core", "Partitions"));
             SheetTable all = partitionTable(report_);
+            // partitionTable() leaves out the partitions that are empty and healthy.
             const std::size_t empty = report_.partitions.size() - all.rows.size();
             table(std::move(all));
             if (empty > 0) {
@@ -410,7 +469,10 @@ private:
             picture(indexChartSvg(*partition.indexes, language_));
             table(indexTable(*partition.indexes));
         }
+
+        // listed(SIZE_MAX) is the most rows that table() will show.
         table(withWorstFindings(segmentTable(info), partition, listed(SIZE_MAX)));
+
         if (partition.start != nullptr) {
             subsection(CORE_TEXT("core", "Next startup"));
             const Sheet sheet = startupAnswer(*partition.start);
@@ -421,11 +483,14 @@ private:
                 addActions(sheet.tables.front(), sheet.tables.front().title);
             }
         }
-        SheetTable numbers = densityTable();
-        for (const ReportDensity& density : full_ ? partition.densities : std::vector<ReportDensity>()) {
-            numbers.add(densityRow(density.segment, density.index));
+
+        if (full_) {
+            SheetTable numbers = densityTable();
+            for (const ReportDensity& density : partition.densities) {
+                numbers.add(densityRow(density.segment, density.index));
+            }
+            table(std::move(numbers));
         }
-        table(std::move(numbers));
     }
 
     void picture(std::string svg)
@@ -453,7 +518,7 @@ private:
     bool short_;
     bool full_;
     std::vector<ReportBlock> blocks_;
-    std::string frontText_;
+    std::string frontText_; // what page 1 says in its verdict and its incidents
 };
 
 } // namespace

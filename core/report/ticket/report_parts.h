@@ -15,6 +15,7 @@ struct ReportInput {
     const RunContext& context;
     const Opened& opened = subject.inputs().front().opened;
 
+    /// Whether whole log directories are in view, rather than some of their partitions.
     bool isWhole() const
     {
         return std::ranges::none_of(subject.logDirs(),
@@ -28,14 +29,14 @@ struct ReportInput {
     }
 };
 
-/// Named as in its own log dir.
+/// Lists the partition's files. The result is named as in its own log dir, while readFiles() names it as in the input.
 Result<PartitionDir> glancePartition(const Report& report, const ReportPartition& partition);
 Result<std::shared_ptr<const ReportFiles>> readFiles(const Report& report, const ReportPartition& partition);
 Settings settingsOf(const Report& report, const ReportPartition& partition);
-/// Those of the partition if there is only one.
+/// The settings of the partition if the report has only one, and otherwise the common ones.
 Settings settingsOf(const Report& report);
 
-/// Of the segments with problems, or else of the largest.
+/// The index density of the first few segments with problems, or else of the largest segment.
 std::vector<ReportDensity> densitiesOf(const ReportPartition& partition, const Settings& settings,
                                        const RunContext& context);
 

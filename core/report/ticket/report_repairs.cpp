@@ -1,4 +1,6 @@
-// The repairs that journals record, and the verdict on the files as they were before the last one.
+// The repairs that journals record, and the verdict on the files as they were before the last one. For that
+// verdict, the steps of the last repair are reverted from its backups on an overlay in memory, and the overlay is
+// checked. Nothing on disk changes.
 
 #include <algorithm>
 #include <set>
@@ -24,19 +26,22 @@ bool restoreFile(Overlay& files, const std::string& path, const std::string& bac
 /// For a backup that has only the end that was cut off, or the bytes that were overwritten in place.
 bool restorePart(Overlay& files, const JournalStep& step, const std::string& backup)
 {
-    const Result<FileContent> head = files.open(step.path);
-    const Result<FileContent> tail = openDiskFile(backup);
-    if (!head || !tail || head.value().size() + tail.value().size() > kMaxRejoinedBytes) {
+    const Result<FileContent> current = files.open(step.path);
+    const Result<FileContent> saved = openDiskFile(backup);
+    if (!current || !saved || current.value().size() + saved.value().size() > kMaxRejoinedBytes) {
         return false;
     }
-    std::vector<std::byte> whole(head.value().bytes().begin(), head.value().bytes().end());
+
+    std::vector<std::byte> whole(current.value().bytes().begin(), current.value().bytes().end());
+    // Only a write in place has a position. The end that a truncation cut off is appended.
     const std::uint64_t from = std::min<std::uint64_t>(step.pos.value_or(whole.size()), whole.size());
-    whole.resize(std::max<std::uint64_t>(whole.size(), from + tail.value().size()));
-    std::ranges::copy(tail.value().bytes(), whole.begin() + static_cast<std::ptrdiff_t>(from));
+    whole.resize(std::max<std::uint64_t>(whole.size(), from + saved.value().size()));
+    std::ranges::copy(saved.value().bytes(), whole.begin() + static_cast<std::ptrdiff_t>(from));
     return files.write(step.path, std::move(whole)) &&
            files.setTime(step.path, mtimeMsOf(step.attributes.mtimeSeconds));
 }
 
+/// Undoes one step on the overlay. Returns false if that is not possible.
 bool revertInMemory(Overlay& files, const JournalStep& step, const std::string& backup)
 {
     switch (step.kind) {
@@ -55,6 +60,8 @@ bool revertInMemory(Overlay& files, const JournalStep& step, const std::string& 
         if (step.pos) {
             return restorePart(files, step, backup);
         }
+
+        // Without `before`, there was no file, so the step has created it.
         return step.before ? restoreFile(files, step.path, backup, step.attributes.mtimeSeconds)
                            : bool(files.unlink(step.path));
     case StepKind::MoveOut:
@@ -71,16 +78,19 @@ bool revertInMemory(Overlay& files, const JournalStep& step, const std::string& 
 std::optional<Problem> problemBefore(const Journal& repair, const std::string& journalPath, const ReportInput& input)
 {
     const Result<ChangeOutlook> outlook = outlookOf(journalPath, input.context);
-    if (repair.state != ChangeRecord::State::Done || !outlook || outlook.value().undo ||
+    const bool canBeUndone = outlook && !outlook.value().undo; // `undo` is the reason against it
+    if (repair.state != ChangeRecord::State::Done || !canBeUndone ||
         realPath(input.opened.directory->diskPath().value_or("")) != repair.rootPath) {
         return std::nullopt;
     }
+
     const auto files = std::make_shared<Overlay>(input.opened.directory);
     for (std::size_t i = repair.steps.size(); i-- > 0;) {
         if (!revertInMemory(*files, repair.steps[i], backupPathIn(parentPath(journalPath), i))) {
             return std::nullopt;
         }
     }
+
     const Case& subject = input.subject;
     const auto dirs = subject.logDirs().at(subject.indexOf()).onlyDirs().value_or(std::vector<std::string>());
     const Assessment before =
@@ -88,7 +98,8 @@ std::optional<Problem> problemBefore(const Journal& repair, const std::string& j
     return before.error ? std::nullopt : std::optional(before.verdict.problem);
 }
 
-/// Newest first, without those that were undone or concern other partitions.
+/// The changes made to the report's log directories, newest first, without those that were undone or concern other
+/// partitions.
 std::vector<ChangeRecord> changesIn(const Report& report, const ReportInput& input)
 {
     std::set<std::string> dirs;
@@ -124,18 +135,22 @@ void addRepairHistory(Report& report, const ReportInput& input)
                                               {arg::time(change.startedMs)}));
         }
     }
+
+    // If the newest journal is unreadable, `report.repairs.front()` is not the last repair.
     if (report.repairs.empty() || changes.front().state == ChangeRecord::State::Unreadable) {
         return;
     }
     if (report.scanned.bytes > input.limitBytes()) {
-        report.omitted.push_back(sentence(CORE_TEXT(
-            "core", "The verdict before the last repair. Only the full report checks this much data twice.")));
+        report.omitted.push_back(
+            sentence(CORE_TEXT("core", "The check results from before the last repair, because there is too much data "
+                                       "for this report. The full report includes them.")));
         return;
     }
     report.beforeRepair = problemBefore(report.repairs.front(), changes.front().journal, input);
     if (!report.beforeRepair) {
-        report.omitted.push_back(sentence(
-            CORE_TEXT("core", "The verdict before the last repair, because that state cannot be reconstructed.")));
+        report.omitted.push_back(
+            sentence(CORE_TEXT("core", "The result of checking the files as they were before the last repair, because "
+                                       "that state cannot be reconstructed.")));
     }
 }
 

@@ -1,7 +1,18 @@
+// The check sees only the files as they are now. The journals of repairs also keep what each log looked like before,
+// which offsets were corrected or copied, and which were given up. StoryTeller joins the two:
+//
+// 1. It reads the completed journals, oldest first, into one RepairedReplica for each replica that they changed.
+// 2. It works out which of the given-up offsets are still lost.
+// 3. It always adds the lost or damaged records to the page.
+// 4. After a repair, it adds what was done.
+// 5. If no problem is left, the repair becomes the subject of the page: headline, what happened, a picture of before
+//    and after, and what remains to do.
+
 #include "core/report/ticket/report_story.h"
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "core/health/catalogue/check_row.h"
 #include "core/health/replicas/replica_findings.h"
@@ -19,8 +30,8 @@ namespace {
 struct RepairedReplica {
     const ReplicaAccount* now = nullptr;
     const ReportLogDir* logDir = nullptr;
-    const FormerLog* first = nullptr; // before the oldest repair; null: its journal does not have that
-    std::optional<Account> before = {};
+    const FormerLog* first = nullptr;   // before the oldest repair; null: its journal does not have that
+    std::optional<Account> before = {}; // the account of `first`
     OffsetSet corrected = {};
     OffsetSet copied = {};
     std::vector<DamagedRecords> givenUp = {}; // with the times of their journal
@@ -33,6 +44,7 @@ public:
         : page_(page)
         , report_(report)
     {
+        // `report.repairs` is sorted newest first.
         for (auto repair = report.repairs.rbegin(); repair != report.repairs.rend(); ++repair) {
             if (repair->state == ChangeRecord::State::Done) {
                 read(*repair);
@@ -43,12 +55,16 @@ public:
 
     void tell(const Translate& translate)
     {
+        // `beforeRepair` is the verdict on the files before the last repair, and has a severity if they had a problem.
+        // It shows the repairs that change no records, such as a rebuilt index.
         const bool repaired = !replicas_.empty() || (report_.beforeRepair && report_.beforeRepair->severity);
         addRecords();
         if (!repaired) {
             return;
         }
         addDone();
+
+        // A problem that is still there remains the subject of the page.
         if (report_.verdict.problem.severity) {
             return;
         }
@@ -62,11 +78,20 @@ public:
 
 private:
     using Prospect = DamagedRecords::Prospect;
-    using Key = std::pair<std::string, std::size_t>; // the partition dir and its log dir
+
+    struct Key {
+        std::string partition; // the name of its directory
+        std::size_t logDir = 0;
+
+        bool operator<(const Key& other) const
+        {
+            return std::tie(partition, logDir) < std::tie(other.partition, other.logDir);
+        }
+    };
 
     static TextArg records(std::span<const DamagedRecords> ranges) { return arg::text(recordsPhrase(countOf(ranges))); }
 
-    /// Null if it is not in the report.
+    /// Finds or adds the entry of a replica. Null if the replica is not in the report.
     RepairedReplica* replicaOf(const ReportLogDir& logDir, const std::string& dir)
     {
         if (const auto known = replicas_.find({dir, logDir.index}); known != replicas_.end()) {
@@ -75,7 +100,12 @@ private:
         const std::vector<ReplicaAccount>& all = report_.assessment->accounts;
         const auto now = std::ranges::find_if(
             all, [&](const ReplicaAccount& each) { return each.logDir == logDir.index && lastName(each.name) == dir; });
-        return now == all.end() ? nullptr : &(replicas_[{dir, logDir.index}] = {&*now, &logDir});
+        if (now == all.end()) {
+            return nullptr;
+        }
+        RepairedReplica& added = replicas_[{dir, logDir.index}];
+        added = {.now = &*now, .logDir = &logDir};
+        return &added;
     }
 
     void read(const Journal& repair)
@@ -87,6 +117,8 @@ private:
             return;
         }
         files_ += repair.steps.size();
+
+        // What each log was like before this repair, and which of its offsets the repair brought back.
         std::map<std::string, Account> accounts;
         for (const FormerLog& log : repair.formerLogs) {
             const std::optional<Account> account = accountOf(log);
@@ -110,6 +142,8 @@ private:
             replica->copied = replica->copied | remedied("copied");
             replica->lostEnds = replica->lostEnds - replica->copied;
         }
+
+        // The offsets that this repair gave up. If they reach the former log end offset, the log now ends earlier.
         for (const LostRange& gap : repair.gaps) {
             RepairedReplica* const replica = gap.from < gap.to ? replicaOf(*logDir, gap.dir) : nullptr;
             if (replica == nullptr) {
@@ -118,6 +152,13 @@ private:
             const auto former = accounts.find(gap.dir);
             replica->givenUp.push_back(rangeIn(former != accounts.end() ? former->second : replica->now->account,
                                                gap.dir, {gap.from, gap.to}, Prospect::GivenUp));
+
+            // A compacted log has fewer records than offsets, so a restore counts those that it drops. It enters 1 if
+            // it could not count them.
+            DamagedRecords& range = replica->givenUp.back();
+            if (gap.bytes == 0 && gap.records > 1 && gap.records < static_cast<std::uint64_t>(range.size())) {
+                range.scattered = static_cast<std::int64_t>(gap.records);
+            }
             if (repair.verb == "repair" && former != accounts.end() && gap.to >= former->second.end()) {
                 replica->lostEnds = replica->lostEnds | OffsetSet({{gap.from, gap.to}});
             }
@@ -130,24 +171,32 @@ private:
         std::map<std::string, OffsetSet> readable;
         for (const ReplicaAccount& each : report_.assessment->accounts) {
             const std::string dir = lastName(each.name);
-            if (const auto own = replicas_.lower_bound({dir, 0}); own != replicas_.end() && own->first.first == dir) {
+            if (const auto own = replicas_.lower_bound({dir, 0});
+                own != replicas_.end() && own->first.partition == dir) {
                 readable[dir] = readable[dir] | offsetsIn(each.account, OffsetState::Readable);
             }
         }
+
+        // Several replicas can have given up the same offsets, which are listed once.
         std::map<std::string, OffsetSet> listed;
         const auto add = [&](DamagedRecords range, const OffsetSet& except) {
             OffsetSet& own = listed[range.partition];
             const OffsetSet unlisted = OffsetSet({range.offsets}) - except - own;
             own = own | unlisted;
+            if (range.scattered > 0 && range.prospect == Prospect::GivenUp && unlisted.size() != range.offsets.size()) {
+                range.scattered = 0; // the count is of the whole range
+                range.onlyRecords = false;
+            }
             for (const OffsetSpan& span : unlisted.spans()) {
                 range.offsets = span;
                 givenUp_.push_back(range);
             }
         };
         for (const auto& [key, replica] : replicas_) {
-            const OffsetSet present = readable[key.first] - replica.lostEnds;
+            // Readable offsets in a lost end belong to new records, so they do not bring the old ones back.
+            const OffsetSet present = readable[key.partition] - replica.lostEnds;
             for (DamagedRecords range : replica.givenUp) {
-                range.onlyRecords = replica.now->account.onlyRecords;
+                range.onlyRecords = replica.now->account.onlyRecords || range.scattered > 0;
                 add(std::move(range), present);
             }
         }
@@ -156,31 +205,67 @@ private:
         }
     }
 
+    /// The ranges of the accounts, as far as they count as missing.
+    std::vector<DamagedRecords> missingRanges(const Loss& loss) const
+    {
+        std::vector<DamagedRecords> ranges = withProspect(damaged_, Prospect::NoCopy);
+        // `loss` has the figure that all answers share. A partition for which it counts nothing missing gets no rows.
+        std::erase_if(ranges, [&loss](const DamagedRecords& range) {
+            const PartitionLoss* const own = loss.find(range.partition);
+            return own == nullptr || own->missing.count == 0;
+        });
+        return ranges;
+    }
+
+    static Text cannotBeRestored(RecordCount count)
+    {
+        return {count.onlyRecords
+                    ? Sentence{CORE_TEXT_N("core", "%n records cannot be restored from these files."),
+                               "%n record cannot be restored from these files."}
+                    : Sentence{CORE_TEXT_N("core", "Up to %n records cannot be restored from these files."),
+                               "Up to %n record cannot be restored from these files."},
+                {},
+                count.offsets};
+    }
+
+    static Text lostForGood(RecordCount count)
+    {
+        return {count.onlyRecords ? Sentence{CORE_TEXT_N("core", "%n records are permanently lost."),
+                                             "%n record is permanently lost."}
+                                  : Sentence{CORE_TEXT_N("core", "Up to %n records are permanently lost."),
+                                             "Up to %n record is permanently lost."},
+                {},
+                count.offsets};
+    }
+
     void addRecords()
     {
-        const std::vector<DamagedRecords> noCopy = withProspect(damaged_, Prospect::NoCopy);
+        const Loss& loss = report_.verdict.loss;
+        const std::vector<DamagedRecords> noCopy = missingRanges(loss);
         std::vector<DamagedRecords> restorable = withProspect(damaged_, Prospect::Correctable);
         std::ranges::copy(withProspect(damaged_, Prospect::Elsewhere), std::back_inserter(restorable));
         std::vector<DamagedRecords> lost = givenUp_;
         std::ranges::copy(noCopy, std::back_inserter(lost));
-        const RecordCount count = countOf(lost);
-        if (!noCopy.empty()) {
-            page_.loss = {count.onlyRecords
-                              ? Sentence{CORE_TEXT_N("core", "%n records cannot be restored from these files."),
-                                         "%n record cannot be restored from these files."}
-                              : Sentence{CORE_TEXT_N("core", "Up to %n records cannot be restored from these files."),
-                                         "Up to %n record cannot be restored from these files."},
-                          {},
-                          count.offsets};
-        } else if (!lost.empty()) {
-            page_.loss = {count.onlyRecords ? Sentence{CORE_TEXT_N("core", "%n records are lost for good."),
-                                                       "%n record is lost for good."}
-                                            : Sentence{CORE_TEXT_N("core", "Up to %n records are lost for good."),
-                                                       "Up to %n record is lost for good."},
-                          {},
-                          count.offsets};
-            page_.style = report_.verdict.problem.severity ? page_.style : "loss";
+
+        // The headline has the figure that all answers share, and the ranges only show where the records were. What
+        // was given up has a sentence of its own while other records are missing.
+        const std::int64_t missing = loss.total(&PartitionLoss::missing);
+        const RecordCount count = missing > 0 ? RecordCount{missing, countOf(noCopy).onlyRecords} : countOf(lost);
+        page_.unlistedRecords = std::max<std::int64_t>(missing - countOf(noCopy).offsets, 0);
+        if (missing > 0 && !givenUp_.empty()) {
+            page_.outlook.push_back(sentence(
+                CORE_TEXT("core", "In addition, an earlier repair recorded the loss of %1."), {records(givenUp_)}));
         }
+        if (missing > 0) {
+            page_.loss = cannotBeRestored(count);
+        } else if (!lost.empty()) {
+            page_.loss = lostForGood(count);
+            if (!report_.verdict.problem.severity) {
+                page_.style = "loss";
+            }
+        }
+
+        // The table lists the lost records. Only if there are none does it list those that can be restored.
         page_.records = lost.empty() ? restorable : lost;
         std::ranges::sort(page_.records, {},
                           [](const DamagedRecords& each) { return std::tie(each.partition, each.offsets.from); });
@@ -191,9 +276,10 @@ private:
                     : CORE_TEXT("core", "Further damage to %1 can be repaired without loss."),
                 {records(restorable)}));
         }
-        // The table above says more about them.
+
+        // Missing and corrupt records need no entry among the risks, because the table says more about them.
         std::erase_if(page_.risks, [this](const FrontPage::Risk& risk) {
-            return risk.harm >= Harm::Missing &&
+            return (risk.harm == Harm::Missing || risk.harm == Harm::Corrupt) &&
                    std::ranges::count(damaged_, risk.partition, &DamagedRecords::partition) > 0;
         });
     }
@@ -202,7 +288,7 @@ private:
     {
         std::set<std::string> names;
         for (const auto& [key, replica] : replicas_) {
-            names.insert(key.first);
+            names.insert(key.partition);
         }
         if (names.empty() && report_.partitions.size() == 1) {
             names.insert(report_.partitions.front().localDir);
@@ -213,17 +299,22 @@ private:
     void addHeadline()
     {
         const std::set<std::string> names = partitions();
-        page_.headline = names.empty() ? sentence(CORE_TEXT("core", "The files are repaired."))
-                         : names.size() == 1
-                             ? sentence(CORE_TEXT("core", "Partition %1 is repaired."), {arg::path(*names.begin())})
-                             : sentence(CORE_TEXT("core", "%1 partitions are repaired."), {cell::count(names.size())});
+        if (names.empty()) {
+            page_.headline = sentence(CORE_TEXT("core", "The files are repaired."));
+        } else if (names.size() == 1) {
+            page_.headline = sentence(CORE_TEXT("core", "Partition %1 is repaired."), {arg::path(*names.begin())});
+        } else {
+            page_.headline = sentence(CORE_TEXT("core", "%1 partitions are repaired."), {cell::count(names.size())});
+        }
+
+        // The outlook now opens with what the repair kept. The next startup is left to a step of addWhatRemains().
         std::vector<Text> later = std::exchange(page_.outlook, {});
-        std::erase(later, report_.verdict.startup.sentence); // a step says that
+        std::erase(later, report_.verdict.startup.sentence);
         if (givenUp_.empty()) {
-            const bool announced =
+            const bool gaveUpOffsets =
                 std::ranges::any_of(report_.repairs, [](const Journal& each) { return !each.gaps.empty(); });
-            if (!announced) {
-                page_.outlook = {sentence(CORE_TEXT("core", "The repair gave up no record."))};
+            if (!gaveUpOffsets) {
+                page_.outlook = {sentence(CORE_TEXT("core", "The repair discarded no records."))};
             }
         } else if (const Account& account = report_.assessment->accounts.front().account;
                    report_.partitions.size() == 1 && account.onlyRecords) {
@@ -261,30 +352,35 @@ private:
         return replica.before && !damagedOffsets(*replica.before).empty();
     }
 
+    /// Tells the first few places that were damaged before the repairs, or else the verdict before the last one.
     void addHappened(const Translate& translate)
     {
         constexpr std::size_t kMostEvents = 4;
         std::size_t places = 0;
         for (const auto& [key, replica] : replicas_) {
+            // accountOf() makes one range of each range in the journal, so the same index serves both.
             for (std::size_t i = 0; replica.before && i < replica.first->ranges.size(); ++i) {
                 AccountRange range = replica.before->ranges[i];
                 const std::vector<FormerRange>& all = replica.first->ranges;
                 const std::string& finding = all[i].finding;
+                // The journal splits a damaged place where the remedy differs. The story tells it as one.
                 for (; i + 1 < all.size() && all[i + 1].state == all[i].state && all[i + 1].finding == finding; ++i) {
-                    range.offsets.to = all[i + 1].to; // only the remedy differs
+                    range.offsets.to = all[i + 1].to;
                 }
                 if (isDamage(range.state) && places++ < kMostEvents) {
                     page_.happened.push_back(eventOf(replica, range, finding));
                 }
             }
         }
+
         if (places > 0) {
             page_.story = {{CORE_TEXT_N("core", "The logs of %1 had damage in %n places."),
                             "The log of %1 had damage in %n place."},
                            {arg::text(brokersWhere(wasDamaged))},
                            static_cast<std::int64_t>(places)};
             if (places > kMostEvents) {
-                page_.story = sentence(CORE_TEXT("core", "%1 These are the first."), {arg::text(page_.story)});
+                page_.story =
+                    sentence(CORE_TEXT("core", "%1 The first ones are listed here."), {arg::text(page_.story)});
             }
         } else if (report_.beforeRepair && report_.beforeRepair->severity) {
             page_.story = sentence(CORE_TEXT("core", "Before the last repair: %1"),
@@ -297,16 +393,17 @@ private:
     {
         const bool missing = range.state == OffsetState::Missing;
         const CheckInfo* const cause = findCheck(finding);
-        const Text title = sentence(cause != nullptr ? cause->title
-                                    : missing        ? CORE_TEXT("core", "Missing records")
-                                                     : CORE_TEXT("core", "Corrupt data"));
+        const char* const plainTitle =
+            missing ? CORE_TEXT("core", "Missing records") : CORE_TEXT("core", "Corrupt data");
+        const Text title = sentence(cause != nullptr ? cause->title : plainTitle);
+
         Text place = offsetsPhrase(OffsetSet({range.offsets}));
         if (replicas_.size() > 1) {
             place = sentence(CORE_TEXT("core", "%1 of %2"), {arg::text(place), arg::path(replica.now->name)});
         }
         return {range.state, sentence(CORE_TEXT("core", "%1."), {arg::text(title)}),
-                sentence(missing ? CORE_TEXT("core", "The log lacked %1, at %2.")
-                                 : CORE_TEXT("core", "That made %1 unreadable, at %2."),
+                sentence(missing ? CORE_TEXT("core", "The log was missing %1 at %2.")
+                                 : CORE_TEXT("core", "This made %1 unreadable at %2."),
                          {arg::text(recordsPhrase({range.offsets.size(), replica.now->account.onlyRecords})),
                           arg::text(place)})};
     }
@@ -317,8 +414,8 @@ private:
         std::map<std::string, OffsetSet> byPartition;
         RecordCount count;
         for (const auto& [key, replica] : replicas_) {
-            const OffsetSet unlisted = replica.*how - byPartition[key.first];
-            byPartition[key.first] = byPartition[key.first] | unlisted;
+            const OffsetSet unlisted = replica.*how - byPartition[key.partition];
+            byPartition[key.partition] = byPartition[key.partition] | unlisted;
             count = {(Offset{count.offsets} + unlisted.size()).value,
                      count.onlyRecords && (unlisted.empty() || replica.now->account.onlyRecords)};
         }
@@ -332,15 +429,22 @@ private:
                 page_.done.push_back({mark, sentence(lead, {arg::text(recordsPhrase(count))}), sentence(rest)});
             }
         };
-        add(OffsetState::Readable, CORE_TEXT("core", "A correction recovered %1."),
-            recovered(&RepairedReplica::corrected), CORE_TEXT("core", "Their checksums confirm it."));
-        add(OffsetState::Readable, CORE_TEXT("core", "A copy from another replica restored %1."),
-            recovered(&RepairedReplica::copied), CORE_TEXT("core", "Their checksums confirm it."));
+        add(OffsetState::Readable, CORE_TEXT("core", "The repair recovered %1 by correcting the corrupt data."),
+            recovered(&RepairedReplica::corrected),
+            CORE_TEXT("core", "The checksums confirm that the data is intact."));
+        add(OffsetState::Readable, CORE_TEXT("core", "The repair restored %1 from another replica."),
+            recovered(&RepairedReplica::copied), CORE_TEXT("core", "The checksums confirm that the data is intact."));
+
         const bool wereDamaged =
             std::ranges::all_of(givenUp_, [](const DamagedRecords& each) { return isDamage(each.state); });
-        add(OffsetState::GivenUp, CORE_TEXT("core", "The repair gave up %1."), countOf(givenUp_),
-            wereDamaged ? CORE_TEXT("core", "No intact copy of them was supplied.")
-                        : CORE_TEXT("core", "What was removed is in the backup."));
+        if (!givenUp_.empty()) {
+            page_.done.push_back(
+                {OffsetState::GivenUp, acceptedLossSentence(givenUp_),
+                 sentence(wereDamaged ? CORE_TEXT("core", "No intact copy of these records was provided.")
+                                      : CORE_TEXT("core", "The removed data is in the backup."))});
+        }
+
+        // A repair that neither recovered nor gave up records, such as a rebuilt index, is told by its files.
         if (page_.done.empty()) {
             page_.done.push_back({OffsetState::Readable,
                                   {{CORE_TEXT_N("core", "%n files were repaired."), "%n file was repaired."},
@@ -354,7 +458,7 @@ private:
         }
     }
 
-    /// Of the replica that lost most, or else of the first that was damaged.
+    /// Draws one replica before and after the repairs: the one that lost most, or else the first that was damaged.
     void addPicture()
     {
         const auto weight = [](const auto& each) {
@@ -364,11 +468,13 @@ private:
         if (worst == replicas_.end() || !worst->second.before) {
             return;
         }
+
         const RepairedReplica& replica = worst->second;
         page_.pictured = english(arg::path(replica.now->name));
         page_.accounts = {{*replica.before},
                           {withLostEnd(replica.now->account, replica.lostEnds), replica.corrected | replica.copied}};
         for (const char* const name : {CORE_TEXT("core", "Before"), CORE_TEXT("core", "After")}) {
+            // The page had no picture yet, so the number of rows so far is the index of this row's account.
             const Account& account = page_.accounts[page_.replicas.size()].account;
             page_.replicas.push_back({sentence(name), account.logStart().value, account.end().value});
             paintAccount(page_.replicas.back(), account);
@@ -377,7 +483,15 @@ private:
 
     void addWhatRemains()
     {
-        const auto add = [this](Text text) { page_.steps.push_back({.text = std::move(text)}); };
+        addStartStep();
+        addResendStep();
+        addCauseStep();
+    }
+
+    void addStep(Text text) { page_.steps.push_back({.text = std::move(text)}); }
+
+    void addStartStep()
+    {
         const auto isStopped = [](const RepairedReplica& each) { return !each.logDir->broker.running; };
         const NextStartup& startup = report_.verdict.startup;
         const bool starts = startup.rating == Rating::Healthy && startup.outcome != NextStartup::Outcome::Unknown;
@@ -386,42 +500,55 @@ private:
             const Text start = report_.brokers > 1
                                    ? sentence(CORE_TEXT("core", "Start the brokers."))
                                    : sentence(CORE_TEXT("core", "Start %1."), {arg::text(brokersWhere(isStopped))});
+            // Consumers skip only a gap that has records after it. A lost end of the log is no such gap.
             const bool hasGaps = std::ranges::any_of(replicas_, [](const auto& each) {
                 const Account& account = each.second.now->account;
                 const OffsetSet gaps = offsetsIn(account, OffsetState::GivenUp);
                 return !gaps.empty() && gaps.spans().front().to < account.end();
             });
-            add(!hasGaps ? start
-                         : sentence(CORE_TEXT("core", "%1 Consumers will skip the lost offsets without an error."),
-                                    {arg::text(start)}));
+            addStep(!hasGaps ? start
+                             : sentence(CORE_TEXT("core", "%1 Consumers will skip the lost offsets without an error."),
+                                        {arg::text(start)}));
         }
+    }
+
+    void addResendStep()
+    {
         if (!givenUp_.empty()) {
             const bool timed =
                 std::ranges::none_of(givenUp_, [](const DamagedRecords& each) { return timeSpanPhrase(each).empty(); });
-            add(sentence(timed
-                             ? CORE_TEXT("core", "Send the lost records again. If the producing application still has "
-                                                 "them, use the time spans above. Some records at both ends of each "
-                                                 "will then exist twice.")
-                             : CORE_TEXT("core", "Send the lost records again, if the producing application still "
-                                                 "has them.")));
+            addStep(sentence(
+                timed ? CORE_TEXT(
+                            "core",
+                            "Send the lost records again if the producing application still has them. Use the time "
+                            "ranges above. Some records at the start and end of each range will then be duplicated.")
+                      : CORE_TEXT("core", "Send the lost records again, if the producing application still "
+                                          "has them.")));
         }
-        if (!page_.happened.empty()) {
-            const bool corrupt = std::ranges::count(page_.happened, OffsetState::Corrupt, &FrontPage::Event::mark) > 0;
-            const bool missing = std::ranges::count(page_.happened, OffsetState::Missing, &FrontPage::Event::mark) > 0;
-            add(sentence(!corrupt  ? CORE_TEXT("core", "Find out what removed the records from %1.")
-                         : missing ? CORE_TEXT("core", "Have the disks of %1 checked. Also find out what removed the "
-                                                       "missing records.")
-                                   : CORE_TEXT("core", "Have the disks of %1 checked."),
-                         {arg::text(brokersWhere(wasDamaged))}));
+    }
+
+    void addCauseStep()
+    {
+        if (page_.happened.empty()) {
+            return;
         }
+        const bool corrupt = std::ranges::count(page_.happened, OffsetState::Corrupt, &FrontPage::Event::mark) > 0;
+        const bool missing = std::ranges::count(page_.happened, OffsetState::Missing, &FrontPage::Event::mark) > 0;
+        const char* advice = CORE_TEXT("core", "Find out what removed the records from %1.");
+        if (corrupt && missing) {
+            advice = CORE_TEXT("core", "Have the disks of %1 checked. Also find out what removed the missing records.");
+        } else if (corrupt) {
+            advice = CORE_TEXT("core", "Have the disks of %1 checked.");
+        }
+        addStep(sentence(advice, {arg::text(brokersWhere(wasDamaged))}));
     }
 
     FrontPage& page_;
     const Report& report_;
     std::vector<DamagedRecords> damaged_ = damagedRanges(report_.assessment->accounts);
     std::map<Key, RepairedReplica> replicas_;
-    std::vector<DamagedRecords> givenUp_;
-    std::size_t files_ = 0;
+    std::vector<DamagedRecords> givenUp_; // and still lost
+    std::size_t files_ = 0;               // that the repairs changed
 };
 
 } // namespace

@@ -6,8 +6,8 @@
 
 namespace core {
 
-/// For a page that has its incidents and risks, and no picture yet. It draws one if a journal has the account before a
-/// repair.
+/// Adds this to a page that has its incidents and risks, and no picture yet. The page gets a picture if a journal has
+/// the account before a repair.
 void addStory(FrontPage& page, const Report& report, const Translate& translate);
 
 } // namespace core

@@ -1,11 +1,20 @@
-// Page 1 of the report on a case.
+// Gathers the content of page 1 from the report on a case. report_front.cpp lays it out.
+//
+// A case is everything that the user gave. Its assessment is the whole answer of the check, and the verdict is the
+// rating with the headline. An incident is a group of findings with one cause: `told.first` is its first occurrence,
+// and `repeats` are those in other places. A risk is a set of records that it endangers. Coverage is how much was
+// checked: Depth::Glance reads only names, sizes and small files, Walk checks every CRC, and Decode reads the records
+// too. `Assessment::outlook` is the predicted next startup, and a discard is what that startup removes. The story tells
+// of a repair that has been made. Severity is ordered worst first, so a greater value is milder.
 
 #include <algorithm>
 
 #include "core/health/first_minutes.h"
-#include "core/health/incident_text.h"
+#include "core/health/loss_headline.h"
+#include "core/health/loss_words.h"
 #include "core/io/path.h"
 #include "core/report/ticket/report_damage.h"
+#include "core/report/ticket/report_opening.h"
 #include "core/report/ticket/report_page.h"
 #include "core/report/ticket/report_story.h"
 #include "core/report/ticket/report_words.h"
@@ -14,25 +23,42 @@ namespace core {
 
 namespace {
 
+/// The CSS class of the verdict: the severity of the worst finding, or else one that suits the rating.
 std::string verdictStyle(const Problem& problem)
 {
-    if (problem.severity || problem.rating == Rating::Healthy) {
-        return problem.severity ? std::string(severityName(*problem.severity)) : "none";
+    if (problem.severity) {
+        return std::string(severityName(*problem.severity));
     }
-    return problem.rating == Rating::Unknown ? "info" : problem.rating == Rating::Loss ? "loss" : "fatal";
+    switch (problem.rating) {
+    case Rating::Healthy:
+        return "none";
+    case Rating::Unknown:
+        return "info";
+    case Rating::Loss:
+        return "loss";
+    default:
+        return "fatal";
+    }
+}
+
+Text checkedBatchesText(const Report& report)
+{
+    const Coverage& coverage = report.assessment->coverage;
+    const TextArgs amounts = {arg::fileSize(report.scanned.bytes), cell::count(report.scanned.batches)};
+    if (!report.verdict.complete) {
+        return sentence(CORE_TEXT("core", "Part of the partition data: %1 (batches: %2)"), amounts);
+    }
+    if (coverage.depth == Depth::Decode && coverage.undecodedPartitions == 0) {
+        return sentence(CORE_TEXT("core", "Every record in the partitions (%1)"), amounts);
+    }
+    return sentence(CORE_TEXT("core", "The checksum of every batch (%1)"), amounts);
 }
 
 void addCoverage(FrontPage& page, const Report& report)
 {
     const Coverage& coverage = report.assessment->coverage;
-    const TextArgs amounts = {arg::fileSize(report.scanned.bytes), cell::count(report.scanned.batches)};
-    const bool decoded = coverage.depth == Depth::Decode && coverage.undecodedPartitions == 0;
     if (report.scanned.batches > 0) {
-        page.checked.push_back(sentence(!report.verdict.complete
-                                            ? CORE_TEXT("core", "Part of the logs: %1 (batches: %2)")
-                                        : decoded ? CORE_TEXT("core", "Every record of the logs (%1)")
-                                                  : CORE_TEXT("core", "The checksum of every batch (%1)"),
-                                        amounts));
+        page.checked.push_back(checkedBatchesText(report));
     }
     if (!report.partitions.empty()) {
         page.checked.push_back(sentence(coverage.depth == Depth::Glance
@@ -44,17 +70,22 @@ void addCoverage(FrontPage& page, const Report& report)
         page.checked.push_back(sentence(CORE_TEXT("core", "The cluster metadata")));
     }
     if (report.assessment->outlook.known) {
-        page.checked.push_back(sentence(CORE_TEXT("core", "The next startup, by simulating it")));
+        page.checked.push_back(sentence(CORE_TEXT("core", "The next startup (simulated)")));
     }
+
+    // The server log and the other replicas go into one list or the other, by what was given.
     page.notChecked = report.verdict.notChecked;
-    (report.hasLogs ? page.checked : page.notChecked)
-        .push_back(sentence(CORE_TEXT("core", "The broker's application log (server.log)")));
+    std::vector<Text>& serverLogList = report.hasLogs ? page.checked : page.notChecked;
+    serverLogList.push_back(sentence(CORE_TEXT("core", "The broker's application log (server.log)")));
+    // With several brokers and Depth::Glance, neither list names the replicas.
     if (!report.partitions.empty() && (report.brokers == 1 || coverage.depth != Depth::Glance)) {
-        (report.brokers > 1 ? page.checked : page.notChecked)
-            .push_back(sentence(report.brokers > 1
-                                    ? CORE_TEXT("core", "Whether the replicas of the given brokers agree")
-                                    : CORE_TEXT("core", "Replicas on other brokers")));
+        if (report.brokers > 1) {
+            page.checked.push_back(sentence(CORE_TEXT("core", "Whether the replicas of the given brokers agree")));
+        } else {
+            page.notChecked.push_back(sentence(CORE_TEXT("core", "Replicas on other brokers")));
+        }
     }
+
     page.notChecked.push_back(sentence(CORE_TEXT("core", "The disks, the network and the clients")));
     page.notChecked.push_back(sentence(CORE_TEXT("core", "Changes since these files were copied or read")));
 }
@@ -62,10 +93,15 @@ void addCoverage(FrontPage& page, const Report& report)
 void addIncident(FrontPage& page, const Report& report, const ReportIncident& incident)
 {
     const CaseIncident& told = incident.told;
-    page.incidents.push_back({incident.severity, told.title, told.why, told.inferred});
+    const Finding& cause = report.assessment->findings[told.first.cause];
+    page.incidents.push_back(
+        {incident.severity, told.title, whatHappened(told, cause, page.incidents.empty()), told.inferred});
+
+    // All incidents are listed, but page 1 tells only the first few, and shows only the risks of those.
     if (page.incidents.size() > FrontPage::kMaxIncidents) {
         return;
     }
+
     for (const FrontPage::Risk& risk : risksOf(report, told)) {
         const auto same = [&](const FrontPage::Risk& each) {
             return each.harm == risk.harm && each.records == risk.records;
@@ -76,29 +112,77 @@ void addIncident(FrontPage& page, const Report& report, const ReportIncident& in
     }
 }
 
-/// What the headline leaves open. That a broker starts is no comfort if it then loses records.
+/// Adds the sentences below the headline, which say what it leaves open.
 void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& assessment)
 {
     const StartOutlook& outlook = assessment.outlook;
     const Severity worst = page.incidents.empty() ? Severity::Info : page.incidents.front().severity;
-    if ((outlook.lostRecords > 0 && !assessment.losesOnlyInReplicaIncidents()) || outlook.recordsAtRisk > 0) {
-        page.outlook.push_back(startup.lossSentence);
+    if (const Text discard = discardSentence(assessment.verdict.loss);
+        !discard.empty() && !headlineNamesDiscard(assessment)) {
+        page.outlook.push_back(discard);
     }
+    // `possibleFailure` is for a log dir without its top-level files, whose last shutdown is unknown.
     if (!outlook.failure && !outlook.possibleFailure.empty()) {
         page.outlook.push_back(sentence(CORE_TEXT("core", "Startup can fail after an unclean shutdown. %1"),
                                         {arg::text(outlook.possibleFailure)}));
     }
-    if (startup.outcome != NextStartup::Outcome::Unknown && worst > Severity::Loss) {
+
+    // That a broker starts is no comfort if it then loses records.
+    const bool isMilderThanLoss = worst > Severity::Loss;
+    if (startup.outcome != NextStartup::Outcome::Unknown && isMilderThanLoss) {
         page.outlook.push_back(startup.sentence);
     }
+
+    // A full list of risks may have been cut off, and then nothing can be promised for all records.
     if (page.incidents.size() == 1 && worst == Severity::Loss && !page.risks.empty() &&
         page.risks.size() < FrontPage::kMaxRisks && std::ranges::all_of(page.risks, &FrontPage::Risk::saved)) {
         page.outlook.push_back(sentence(CORE_TEXT("core", "The steps below save all of these records.")));
     }
+
+    // `startup.notes` are the firstMinutesNotes() of the whole outlook. They are made again without the routine one.
     if (!startup.notes.empty()) {
         StartOutlook unusual = outlook;
         unusual.timedOutTransactions = 0; // the coordinator aborts those after every restart
         std::ranges::copy(firstMinutesNotes(unusual), std::back_inserter(page.outlook));
+    }
+}
+
+/// The title of the first incident may end with what is lost for good. The page says that in its second headline, so
+/// the title is made again without it.
+void dropLossFromHeadline(FrontPage& page, const Report& report)
+{
+    if (page.incidents.empty() || page.loss.empty()) {
+        return;
+    }
+    const CaseIncident& first = report.assessment->incidents.front();
+    if (first.repeats.empty() && page.headline == first.title) {
+        Loss discardOnly = report.verdict.loss;
+        for (PartitionLoss& partition : discardOnly.partitions) {
+            // `missing` are the records that nothing in the case brings back.
+            partition.missing = {};
+        }
+        page.headline = page.incidents.front().title = headlineWithLoss(*report.assessment, discardOnly);
+    }
+}
+
+/// The partition of the first risk, or else the only partition. Empty if there is neither.
+std::string partitionToPicture(const FrontPage& page, const Report& report)
+{
+    if (!page.risks.empty()) {
+        return page.risks.front().partition;
+    }
+    return report.partitions.size() == 1 ? report.partitions.front().localDir : "";
+}
+
+void addReplicaPicture(FrontPage& page, const Report& report, const std::string& partition)
+{
+    page.pictured = english(arg::path(partition));
+    page.replicas = timelineRows(report, partition, &page.accounts);
+    for (const ReportPartition& replica : report.partitions) {
+        // `localDir` is "orders-0" for every replica. The first one that has consumer groups supplies them.
+        if (replica.localDir == partition && page.groups.empty()) {
+            page.groups = replica.groups;
+        }
     }
 }
 
@@ -107,41 +191,45 @@ void addOutlook(FrontPage& page, const NextStartup& startup, const Assessment& a
 FrontPage frontPageOf(const Report& report, const Translate& translate)
 {
     const Verdict& verdict = report.verdict;
-    FrontPage page{report.title,
-                   report.assessment->summary,
-                   report.madeMs,
-                   report.ticket,
-                   report.note,
-                   report.payload != PayloadForm::Hidden,
-                   sentenceOf(verdict.problem, translate),
-                   verdictStyle(verdict.problem)};
-    page.steps = report.assessment->steps;
+    FrontPage page{.subject = report.title,
+                   .scope = report.assessment->summary,
+                   .madeMs = report.madeMs,
+                   .ticket = report.ticket,
+                   .note = report.note,
+                   .hasPayloads = report.payload != PayloadForm::Hidden,
+                   .headline = sentenceOf(verdict.problem, translate),
+                   .style = verdictStyle(verdict.problem)};
+
+    // Requests for further files come first, because the other steps may change once those files are here.
+    page.steps = report.assessment->requests;
+    std::ranges::copy(report.assessment->steps, std::back_inserter(page.steps));
     for (const ReportIncident& incident : report.incidents) {
         if (incident.isProblem()) {
             addIncident(page, report, incident);
         }
     }
-    std::string pictured = report.partitions.size() == 1 ? report.partitions.front().localDir : "";
-    pictured = page.risks.empty() ? pictured : page.risks.front().partition;
-    page.headline = page.incidents.empty() ? page.headline : page.incidents.front().title;
+    if (!page.incidents.empty()) {
+        page.headline = page.incidents.front().title;
+    }
     page.hasEvidence = report.length != ReportLength::Short;
     addOutlook(page, verdict.startup, *report.assessment);
+
+    // The partition is chosen before addStory(), which can remove risks and can draw a picture of its own.
+    std::string pictured = partitionToPicture(page, report);
     addStory(page, report, translate);
-    const CaseIncident* const first = page.incidents.empty() ? nullptr : &report.assessment->incidents.front();
-    if (first != nullptr && first->repeats.empty() && page.headline == first->title && !page.loss.empty()) {
-        // The title may end with what is lost for good, which has a line of its own here.
-        const auto at = [&report](std::size_t i) -> const Finding& { return report.assessment->findings[i]; };
-        page.headline = page.incidents.front().title = incidentTitle(at, {&first->first});
+    dropLossFromHeadline(page, report);
+    if (pictured.empty() && !page.records.empty()) {
+        pictured = page.records.front().partition;
     }
-    pictured = pictured.empty() && !page.records.empty() ? page.records.front().partition : pictured;
     if (!pictured.empty() && page.replicas.empty()) {
-        page.pictured = english(arg::path(pictured));
-        page.replicas = timelineRows(report, pictured, &page.accounts);
-        for (const ReportPartition& replica : report.partitions) {
-            page.groups = replica.localDir == pictured && page.groups.empty() ? replica.groups : page.groups;
-        }
+        addReplicaPicture(page, report, pictured);
     }
+
+    // `page.done` lists what a repair did. A report on a repair does not suggest further checks.
     page.further = page.done.empty() ? report.assessment->further : std::nullopt;
+
+    // The page shortens local paths, also in commands, so it has to say where those work. The paths of the data come
+    // first in `localPaths`, and all count from one folder.
     if (!report.showsPaths && !report.localPaths.empty() && report.localPaths.front().isData) {
         page.whereToRun =
             sentence(CORE_TEXT("core", "Paths in the commands are relative to the folder that contains %1."),

@@ -1,3 +1,10 @@
+// Turns parts of a finished Report into table cells and labelled lines. Nothing is read from disk here.
+//
+// A ReportPartition is one replica. Its `dir` is its path in the input, such as "broker-1/orders-0", and `localDir` is
+// "orders-0". It is `detailed` if it has a section of its own, and `complete` if it was fully checked. A problem is a
+// finding above the severity info. A Journal is the record of one repair, with a step for each change to a file. `root`
+// has the files at the top of a log dir: `known` if they were given, and `cleanMarker` for the clean shutdown file.
+
 #include "core/report/ticket/report_tables.h"
 
 #include <algorithm>
@@ -18,6 +25,7 @@ SheetCell cellOf(const std::optional<std::string>& text)
 
 Text contentCell(const std::optional<Fingerprint>& content)
 {
+    // Without a fingerprint, the file does not exist.
     return content ? sentence("%1, CRC-32 %2", {arg::fileSize(content->size), arg::hex32(content->crc32)})
                    : sentence(CORE_TEXT("core", "absent"));
 }
@@ -30,6 +38,7 @@ Text attributeCell(const FileAttributes& attributes)
 
 Text worstCell(const ReportPartition& partition)
 {
+    // The findings are sorted worst first.
     for (const ReportFinding& each : partition.findings) {
         if (isProblem(each.finding)) {
             return findingTitle(each.finding);
@@ -51,6 +60,7 @@ std::optional<std::string> metaValue(const ReportLogDir& logDir, const std::stri
     if (const std::string* value = logDir.root->meta ? logDir.root->meta->find(key) : nullptr) {
         return escapeName(*value);
     }
+    // In ZooKeeper mode, the file has broker.id instead of node.id.
     return key == "node.id" ? metaValue(logDir, "broker.id") : std::nullopt;
 }
 
@@ -72,6 +82,7 @@ std::vector<SheetFact> identityLines(const Report& report)
         }
         return values;
     };
+
     add(CORE_TEXT("core", "Path"), report.showsPaths ? report.path : "");
     add(CORE_TEXT("core", "Broker ID"), distinct("node.id"));
     add(CORE_TEXT("core", "Cluster ID"), distinct("cluster.id"));
@@ -114,9 +125,10 @@ std::pair<Text, Text> beforeAndAfter(const JournalStep& step)
         return {present, sentence(CORE_TEXT("core", "moved into the backup"))};
     case StepKind::MoveIn:
         return {contentCell({}), sentence(CORE_TEXT("core", "moved here from %1"), {arg::path(step.to)})};
+    // A change of owner, mode or modification time.
     case StepKind::Attributes:
         return {attributeCell(step.attributes), attributeCell(step.attributesAfter.value_or(step.attributes))};
-    case StepKind::Truncate: // a few bytes matter here
+    case StepKind::Truncate: // exact positions, because a rounded size would hide a truncation of a few bytes
         return {sentence(CORE_TEXT("core", "ends at position %1"), {cell::count(step.size)}),
                 sentence(CORE_TEXT("core", "ends at position %1"), {cell::count(step.after ? step.after->size : 0)})};
     default:
@@ -141,6 +153,7 @@ SheetTable versionTable(const ReportLogDir& logDir)
     SheetTable table{
         "versions", "", {CORE_TEXT("core", "Kafka versions"), CORE_TEXT("core", "Next startup")}, logDir.versionScope};
     for (const ReportVersion& version : logDir.versions) {
+        // Neighbouring versions with the same outcome share a row.
         if (!table.rows.empty() && std::get<Text>(table.rows.back().cells.back()) == version.sentence) {
             std::get<TextArg>(table.rows.back().cells.front()).text += ", " + releaseText(version.release);
         } else {
@@ -168,29 +181,32 @@ SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partiti
 {
     const PartitionDir& files = partition.files->partition;
     std::map<std::size_t, Text> problems; // by row
-    std::set<std::size_t> first;
+    std::set<std::size_t> shownRows;
     for (const ReportFinding& each : partition.findings) {
         const Segment* const segment = each.finding.segment ? files.segment(*each.finding.segment) : nullptr;
         if (segment != nullptr && isProblem(each.finding)) {
             const auto row = static_cast<std::size_t>(segment - files.segments.data());
+            // The findings are sorted worst first, so the first one of a segment stays.
             problems.try_emplace(row, findingTitle(each.finding));
-            if (first.size() < listed) {
-                first.insert(row);
+            if (shownRows.size() < listed) {
+                shownRows.insert(row);
             }
         }
     }
     if (problems.empty()) {
         return segments;
     }
+
+    // The earliest other rows fill the room that is left. The rest stay in the table, so that they are counted.
     segments.columns.insert(segments.columns.begin() + 1, CORE_TEXT("core", "Worst finding"));
     std::vector<SheetRow> rest;
     std::vector<SheetRow> rows = std::exchange(segments.rows, {});
     for (std::size_t i = 0; i < rows.size(); ++i) {
         rows[i].cells.insert(rows[i].cells.begin() + 1, problems.contains(i) ? SheetCell(problems[i]) : SheetCell());
-        if (first.size() < listed) {
-            first.insert(i);
+        if (shownRows.size() < listed) {
+            shownRows.insert(i);
         }
-        (first.contains(i) ? segments.rows : rest).push_back(std::move(rows[i]));
+        (shownRows.contains(i) ? segments.rows : rest).push_back(std::move(rows[i]));
     }
     std::ranges::move(rest, std::back_inserter(segments.rows));
     return segments;
@@ -198,26 +214,32 @@ SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partiti
 
 SheetTable partitionTable(const Report& report)
 {
+    // The set has directory names, so all replicas of a partition with details come first. In a full report, none does:
+    // the empty name matches no partition.
     std::set<std::string_view> detailed;
     for (const ReportPartition& each : report.partitions) {
         detailed.insert(each.detailed && report.length != ReportLength::Full ? each.localDir : std::string_view());
     }
+
+    // The key sorts partitions with details first, then by topic, then by partition number.
     std::multimap<std::tuple<bool, std::string, std::int64_t>, const ReportPartition*> sorted;
     for (const ReportPartition& each : report.partitions) {
-        const std::optional<PartitionDirName> name = parsePartitionDirName(each.localDir);
-        if (!isEmptyAndHealthy(each) || detailed.contains(each.localDir)) {
-            sorted.emplace(std::tuple(!detailed.contains(each.localDir), name ? name->topic : each.localDir,
-                                      name ? name->partition : 0),
-                           &each);
+        const bool hasDetails = detailed.contains(each.localDir);
+        if (hasDetails || !isEmptyAndHealthy(each)) {
+            const std::optional<PartitionDirName> name = parsePartitionDirName(each.localDir);
+            const std::string& topic = name ? name->topic : each.localDir;
+            const std::int64_t number = name ? name->partition : 0;
+            sorted.emplace(std::tuple(!hasDetails, topic, number), &each);
         }
     }
+
     SheetTable table{"overview",
                      CORE_TEXT("core", "Offsets and checkpoints of each replica"),
                      {CORE_TEXT("core", "Partition"), CORE_TEXT("core", "Log start offset"),
                       CORE_TEXT("core", "Log end offset"), CORE_TEXT("core", "Recovery point"),
                       CORE_TEXT("core", "High watermark"), CORE_TEXT("core", "Log size"),
                       CORE_TEXT("core", "Worst finding")}};
-    for (const auto& [name, each] : sorted) {
+    for (const auto& [key, each] : sorted) {
         table.rows.push_back({{arg::path(each->dir), cell::knownOffset(each->logStart), cell::knownOffset(each->logEnd),
                                cell::knownOffset(each->recoveryPoint), cell::knownOffset(each->highWatermark),
                                arg::fileSize(each->logBytes), worstCell(*each)}});

@@ -8,7 +8,7 @@
 
 namespace core {
 
-/// Journals are read from disk, so their times may be anything.
+/// Converts to milliseconds without overflow. Journals are read from disk, so their times may be anything.
 inline std::int64_t mtimeMsOf(std::int64_t seconds)
 {
     return std::clamp<std::int64_t>(seconds, 0, std::int64_t{1} << 40) * 1000;
@@ -24,13 +24,13 @@ SheetTable repairTable(std::span<const JournalStep> steps);
 SheetTable versionTable(const ReportLogDir& logDir);
 SheetTable logDirTable(const Report& report);
 bool isEmptyAndHealthy(const ReportPartition& partition);
-/// `segments` has a row a segment, and gets a column for its problem. The first `listed` rows are in order, and include
-/// those with a problem.
+/// Adds a column with the worst finding to a table that has one row for each segment. The caller shows only the first
+/// `listed` rows, so rows with a problem are moved among those, in the order of their offsets.
 SheetTable withWorstFindings(SheetTable segments, const ReportPartition& partition, std::size_t listed);
 /// The replicas of a partition are adjacent. Those with details come first, and empty ones are left out.
 SheetTable partitionTable(const Report& report);
 
-/// Escaped; nothing if meta.properties does not have it.
+/// The escaped value of a key in meta.properties; nothing if the file does not have it.
 std::optional<std::string> metaValue(const ReportLogDir& logDir, const std::string& key);
 
 } // namespace core

@@ -29,7 +29,7 @@ constexpr ThemedColour kDeletedFill = {0xE7EAEF, 0x252B35};
 constexpr auto kHarmLooks = std::to_array<HarmLook>({
     {Severity::Wrong, "-", CORE_TEXT("core", "faulty index"), ""},
     {Severity::Degraded, "|", CORE_TEXT("core", "blocked"), CORE_TEXT("core", "%1 blocked")},
-    {Severity::Wrong, "\\", CORE_TEXT("core", "diverged"), CORE_TEXT("core", "%1 diverged")},
+    {Severity::Wrong, "\\", CORE_TEXT("core", "diverged"), CORE_TEXT("core", "diverged offsets: %1")},
     {Severity::Loss, "/", CORE_TEXT("core", "at risk"), CORE_TEXT("core", "%1 at risk")},
     {Severity::Loss, "", CORE_TEXT("core", "missing"), CORE_TEXT("core", "%1 missing")},
     {Severity::Wrong, "/\\", CORE_TEXT("core", "corrupt"), CORE_TEXT("core", "%1 corrupt")},

@@ -1,4 +1,10 @@
-// How other Kafka versions would start on the files of a report.
+// How other Kafka versions would start on the files of a report. For each log directory, the startup is predicted once
+// per version. A prediction reads the segments that log recovery would read, so only as many partitions take part as
+// the report's limits allow.
+//
+// The entry point is addVersionOutcomes(), declared in report_parts.h. A StartOutlook sums up the predictions for one
+// log directory. `root->known` says that the input has the directory's top-level files, such as meta.properties and
+// the checkpoints. They are missing if only partition directories were copied.
 
 #include <algorithm>
 #include <array>
@@ -16,7 +22,7 @@ namespace {
 constexpr std::array kComparedVersions = {"4.0", "3.9", "3.6", "3.3", "2.8", "2.2", "1.1"};
 constexpr std::size_t kComparedPartitions = 200;
 
-/// About what one prediction reads.
+/// Estimates the bytes that one prediction reads: the segments that log recovery scans, and those with a problem.
 std::uint64_t recoveredBytes(const ReportPartition& partition, const PartitionDir& files, bool clean)
 {
     std::set<Offset> suspect;
@@ -25,6 +31,8 @@ std::uint64_t recoveredBytes(const ReportPartition& partition, const PartitionDi
             suspect.insert(*each.finding.segment);
         }
     }
+
+    // The metadata log is recovered at every startup, even after a clean shutdown.
     const bool recovers = !clean || files.dir == kClusterMetadataDir;
     std::uint64_t bytes = 0;
     for (const Segment& segment : files.segments) {
@@ -41,11 +49,13 @@ ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
     };
     if (outlook.failure && outlook.failure->effect != StartFailure::Effect::AbortStart) {
         return {release, "dir-offline",
-                because(CORE_TEXT("core", "Takes the log dir offline"), outlook.failure->reason)};
+                because(CORE_TEXT("core", "Takes the log directory offline"), outlook.failure->reason)};
     }
     if (outlook.failure) {
         return {release, "start-aborted", because(CORE_TEXT("core", "Fails to start"), outlook.failure->reason)};
     }
+
+    // The broker starts. The sentence names the worst that it does on the way.
     Text text =
         sentence(outlook.rebuiltSegments > 0 ? CORE_TEXT("core", "Starts, rebuilds indexes and discards no records.")
                                              : CORE_TEXT("core", "Starts and discards no records."));
@@ -54,12 +64,33 @@ ReportVersion outcomeWith(const Release& release, const StartOutlook& outlook)
                 {},
                 static_cast<std::int64_t>(outlook.lostRecords)};
     } else if (!outlook.stray.empty()) {
+        // `stray` is the reason why the broker sets a partition directory aside instead of serving it.
         text = because(CORE_TEXT("core", "Starts without a stray partition"), outlook.stray);
     } else if (outlook.lostBytes > 0) {
-        text = sentence(CORE_TEXT("core", "Starts and truncates %1 containing no complete batch."),
+        text = sentence(CORE_TEXT("core", "Starts and truncates %1 that held no complete batch."),
                         {arg::fileSize(outlook.lostBytes)});
     }
     return {release, "started", text, outlook.lostRecords};
+}
+
+/// Says what the predictions for a log directory assume, and what they leave out.
+Text versionScopeOf(const ReportLogDir& logDir, bool clean, std::size_t compared, std::size_t all)
+{
+    const Text covered =
+        sentence(logDir.root->known ? CORE_TEXT("core", "Covers the top-level files and %1 of %2 partitions.")
+                                    : CORE_TEXT("core", "Covers only whether the partitions load (%1 of %2), not "
+                                                        "whether the Kafka version is compatible with the cluster."),
+                 {cell::count(compared), cell::count(all)});
+    Text scope = sentence(clean ? CORE_TEXT("core", "After a clean shutdown. %1")
+                                : CORE_TEXT("core", "After an unclean shutdown. %1"),
+                          {arg::text(covered)});
+    if (logDir.broker.kraft && logDir.broker.cluster == nullptr) {
+        return sentence(
+            CORE_TEXT("core",
+                      "%1 The metadata log was not read; its metadata.version may rule out older Kafka versions."),
+            {arg::text(scope)});
+    }
+    return scope;
 }
 
 class VersionComparison {
@@ -74,12 +105,15 @@ public:
         }
     }
 
+    /// Fills in the versions of the report's log directory with this index.
     void add(std::size_t index)
     {
         ReportLogDir& logDir = report_.logDirs[index];
         const StartOptions start = input_.subject.startOptions(logDir.index);
+        // Unless the user has stated the kind of the last shutdown, the clean shutdown file decides.
         const bool clean =
             start.kind == StartOptions::Kind::Auto ? logDir.root->cleanMarker : start.kind == StartOptions::Kind::Clean;
+
         const auto all =
             static_cast<std::size_t>(std::ranges::count(report_.partitions, index, &ReportPartition::logDir));
         const std::vector<PartitionDir> partitions = select(index, clean);
@@ -91,9 +125,11 @@ public:
         if (partitions.empty()) {
             return;
         }
-        const bool kraft = logDir.broker.kraft;
+
         for (const Release& release : releases_) {
-            if (kraft && release.major < 3 && release != start.settings.release) {
+            // A KRaft broker is not compared with versions before 3.0, unless that is the version that it runs.
+            // They cannot serve its log directory, so "starts" would mislead.
+            if (logDir.broker.kraft && release.major < 3 && release != start.settings.release) {
                 continue;
             }
             const Result<StartOutlook> outlook = predict(logDir, partitions, start, release);
@@ -103,26 +139,11 @@ public:
                                         sentence(CORE_TEXT("core", "The next startup cannot be predicted: %1."),
                                                  {arg::error(outlook.error())})});
         }
-        const Text covered = sentence(
-            logDir.root->known
-                ? CORE_TEXT("core", "Covers the top-level files and %1 of %2 partitions.")
-                : CORE_TEXT(
-                      "core",
-                      "Covers only the loading of partitions (%1 of %2), not whether the version fits the cluster."),
-            {cell::count(partitions.size()), cell::count(all)});
-        logDir.versionScope = sentence(clean ? CORE_TEXT("core", "After a clean shutdown. %1")
-                                             : CORE_TEXT("core", "After an unclean shutdown. %1"),
-                                       {arg::text(covered)});
-        if (kraft && logDir.broker.cluster == nullptr) {
-            logDir.versionScope = sentence(
-                CORE_TEXT("core",
-                          "%1 The metadata log was not read, and its metadata.version can rule out older versions."),
-                {arg::text(logDir.versionScope)});
-        }
+        logDir.versionScope = versionScopeOf(logDir, clean, partitions.size(), all);
     }
 
 private:
-    /// Within the limits, those with findings first.
+    /// Chooses the partitions that fit within the limits, those with a section of their own first.
     std::vector<PartitionDir> select(std::size_t logDir, bool clean)
     {
         std::vector<PartitionDir> selected;
@@ -136,6 +157,7 @@ private:
         return selected;
     }
 
+    /// Adds the partition to `selected`, unless it is unreadable or exceeds a limit.
     bool take(const ReportPartition& partition, bool clean, std::vector<PartitionDir>& selected)
     {
         if (report_.length != ReportLength::Full && selected.size() == kComparedPartitions) {
@@ -157,6 +179,7 @@ private:
         start.settings.release = release;
         const StartPredictor starts(logDir.directory, std::move(start));
         StartOutlook sum;
+        // Without the top-level files of the log directory, only the loading of its partitions can be predicted.
         if (logDir.root->known) {
             const Result<StartPrediction> root = starts.ofRoot(input_.context);
             if (!root) {
@@ -164,6 +187,7 @@ private:
             }
             sum = startOutlook(root.value());
         }
+
         for (const PartitionDir& partition : partitions) {
             if (input_.context.stopRequested() ||
                 (sum.failure && sum.failure->effect == StartFailure::Effect::AbortStart)) {
@@ -175,8 +199,8 @@ private:
             }
             StartOutlook outlook = startOutlook(*one.value(), partition.highWatermark);
             if (partition.dir == kClusterMetadataDir) {
-                outlook.rebuiltSegments =
-                    0; // happens at every startup, and would read as if a corrupt index were repaired
+                // Its indexes are rebuilt at every startup, which would read as if a corrupt index were repaired.
+                outlook.rebuiltSegments = 0;
             }
             sum.add(outlook);
         }
@@ -185,6 +209,8 @@ private:
 
     Report& report_;
     const ReportInput& input_;
+    /// What is left of the read limit, which all log directories share. A partition is charged once, although it is
+    /// predicted for each version. A full report has no limit.
     std::uint64_t leftBytes_;
     std::set<Release, std::greater<>> releases_ = {kNewestRelease, report_.settings.release};
 };

@@ -7,6 +7,37 @@
 
 namespace core {
 
+namespace {
+
+std::string horizontalHatch(Extent box, double top, double height)
+{
+    std::string path;
+    for (int i = 1; 4 * i < height; ++i) {
+        path += fmt::format("M{:.1f} {}H{:.1f}", box.left, top + 4 * i, box.right);
+    }
+    return path;
+}
+
+/// Lines from one horizontal edge of the box to the other, `step` pixels apart: upright for '|', otherwise at 45
+/// degrees. They are cut off at the sides here, because not everything that draws SVG knows patterns or clipping.
+std::string steepHatch(char direction, double step, Extent box, double top, double height)
+{
+    const double run = direction == '|' ? 0 : height; // the width of an uncut line
+    const auto y = [&](double risen) { return direction == '/' ? top + height - risen : top + risen; };
+
+    std::string path;
+    for (int i = 1; i * step < box.right - box.left + run; ++i) {
+        const double foot = box.left - run + i * step; // where the uncut line begins
+        const double from = std::max(foot, box.left);
+        const double to = std::min(foot + run, box.right);
+        path += fmt::format("M{:.1f} {:.1f}L{:.1f} {:.1f}", from, y(from - foot), to,
+                            y(direction == '|' ? height : to - foot));
+    }
+    return path;
+}
+
+} // namespace
+
 bool reserve(std::vector<Extent>& taken, Extent wanted)
 {
     if (std::ranges::any_of(
@@ -25,6 +56,7 @@ std::string svgText(double at, double baseline, const std::string& words, std::u
 
 double textWidth(std::string_view text, double size)
 {
+    // An ASCII character takes 0.6 of the font size. A Han character takes all of it, and has three bytes.
     const auto ascii = std::ranges::count_if(text, [](unsigned char c) { return c < 0x80; });
     return size * (0.6 * static_cast<double>(ascii) + static_cast<double>(std::ssize(text) - ascii) / 3);
 }
@@ -35,31 +67,24 @@ std::string svgBox(Extent box, double top, double height, std::uint32_t fill, co
                        box.right - box.left, height, fill, outline);
 }
 
-// The lines are cut off by hand, because not everything that draws SVG knows patterns or clipping.
 std::string hatchedBox(std::string_view hatch, Severity severity, Extent box, double top, double height)
 {
     const SeverityColours colours = coloursOf(severity);
-    const double step = hatch.size() > 1 ? 5 : 7;
+    const std::string stroke = fmt::format(R"( stroke="#{:06X}")", colours.foreground.light);
+    if (hatch.empty()) {
+        return svgBox(box, top, height, kPaper.light, stroke + R"( stroke-dasharray="3 2")");
+    }
+
+    // Crossed lines are denser and darker than lines in one direction.
+    const bool isCrossed = hatch.size() > 1;
+    const double step = isCrossed ? 5 : 7;
+    const double opacity = isCrossed ? 0.9 : 0.45;
     std::string path;
     for (const char direction : hatch) {
-        for (int i = 1; direction == '-' && 4 * i < height; ++i) {
-            path += fmt::format("M{:.1f} {}H{:.1f}", box.left, top + 4 * i, box.right);
-        }
-        const double run = direction == '|' ? 0 : height;
-        for (int i = 1; direction != '-' && i * step < box.right - box.left + run; ++i) {
-            const double foot = box.left - run + i * step;
-            const double from = std::max(foot, box.left);
-            const double to = std::min(foot + run, box.right);
-            const auto y = [&](double risen) { return direction == '/' ? top + height - risen : top + risen; };
-            path += fmt::format("M{:.1f} {:.1f}L{:.1f} {:.1f}", from, y(from - foot), to,
-                                y(direction == '|' ? height : to - foot));
-        }
+        path += direction == '-' ? horizontalHatch(box, top, height) : steepHatch(direction, step, box, top, height);
     }
-    const std::string stroke = fmt::format(R"( stroke="#{:06X}")", colours.foreground.light);
-    return hatch.empty() ? svgBox(box, top, height, kPaper.light, stroke + R"( stroke-dasharray="3 2")")
-                         : svgBox(box, top, height, colours.background.light, stroke) +
-                               fmt::format(R"(<path d="{}" fill="none"{} stroke-opacity="{}"/>)", path, stroke,
-                                           hatch.size() > 1 ? 0.9 : 0.45);
+    return svgBox(box, top, height, colours.background.light, stroke) +
+           fmt::format(R"(<path d="{}" fill="none"{} stroke-opacity="{}"/>)", path, stroke, opacity);
 }
 
 std::string svgPicture(const std::string& title, double height, const std::string& shapes)

@@ -18,6 +18,7 @@ inline constexpr ThemedColour kIntact = {0xBBD3EE, 0x2F4C70};
 inline constexpr ThemedColour kGroupInk = {0x00695C, 0x5FD3BF};
 inline constexpr ThemedColour kChartBar = {0x719CD3, 0x5677A0};
 
+/// A horizontal range of pixels.
 struct Extent {
     double left = 0;
     double right = 0;
@@ -25,13 +26,14 @@ struct Extent {
 
 /// Adds `wanted`, unless it comes too close to one of `taken`.
 bool reserve(std::vector<Extent>& taken, Extent wanted);
-/// An estimate that holds for wide fonts too. A Han character has three bytes.
+/// Estimates the pixels that UTF-8 text takes at this font size. The estimate holds for wide fonts too.
 double textWidth(std::string_view text, double size);
 
 std::string svgText(double at, double baseline, const std::string& words, std::uint32_t colour,
                     const char* attributes = "");
 std::string svgBox(Extent box, double top, double height, std::uint32_t fill, const std::string& outline = {});
-/// `hatch`: the directions of its lines; none: an empty, dashed box.
+/// A box with a set of parallel lines for each character of `hatch`: '-', '|', '/' or '\'. Without any, the box is
+/// empty and dashed.
 std::string hatchedBox(std::string_view hatch, Severity severity, Extent box, double top, double height);
 std::string svgPicture(const std::string& title, double height, const std::string& shapes);
 

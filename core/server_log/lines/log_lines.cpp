@@ -2,6 +2,7 @@
 // first time before that. Before the head, a line can have up to two prefixes, which are removed in this order:
 //   1. that of a tool which shows containers: docker compose, kubectl --prefix, or the frame of k9s,
 //   2. that of whatever collected the output: syslog and journalctl, or the container runtime.
+// Other tools have no fixed format, and learned_prefix.h removes their prefixes afterwards.
 //
 // Every line of a log of gigabytes passes through here. So there are no regular expressions and no allocations, and a
 // single character rules out most cases.
@@ -136,10 +137,11 @@ bool hasLevel(std::string_view text)
     return headOf(text).level != LogLevel::None;
 }
 
-/// Removes "kafka-1  | " of docker compose, if the line has that.
+/// Removes "kafka-1  | " of docker compose or "kafka.1.x7c@node-1  | " of Docker Swarm, if the line has that.
 BareLine withoutComposePrefix(std::string_view line)
 {
-    const auto nameSize = static_cast<std::size_t>(std::ranges::find_if_not(line, isNameCharacter) - line.begin());
+    const auto isOfName = [](char c) { return isNameCharacter(c) || c == '@'; };
+    const auto nameSize = static_cast<std::size_t>(std::ranges::find_if_not(line, isOfName) - line.begin());
     const std::string_view name = line.substr(0, nameSize);
     const std::size_t bar = line.find_first_not_of(' ', nameSize);
     const bool hasBarAfterBlanks = bar != std::string_view::npos && bar > nameSize && line[bar] == '|';
@@ -210,8 +212,8 @@ std::size_t syslogPrefixSize(std::string_view line)
 /// For a line that begins with a time: removes that if it is the container runtime's, and not the broker's own.
 std::string_view withoutRuntimeTime(std::string_view line)
 {
-    // The time ends at a blank, but the one between the date and the hour does not count.
-    const std::size_t blank = line.find(' ', kHourField.at);
+    // The time ends at a blank or a tab, but the blank between the date and the hour does not count.
+    const std::size_t blank = line.find_first_of(" \t", kHourField.at);
     const std::size_t restAt = blank == std::string_view::npos ? line.size() : blank + 1;
     const std::string_view rest = line.substr(restAt);
 
@@ -271,6 +273,29 @@ LineHead headOf(std::string_view line)
         }
     }
     return {};
+}
+
+std::optional<std::size_t> startOfEntryIn(std::string_view line)
+{
+    constexpr std::size_t kLongestPrefix = 400; // Loki's labels are long
+
+    const std::string_view start = line.substr(0, kLongestPrefix);
+    for (std::size_t at = start.find('2'); at != std::string_view::npos; at = start.find('2', at + 1)) {
+        if (leadingTime(line.substr(at)) == 0) {
+            continue;
+        }
+        const LineHead rest = headOf(line.substr(at + kSecondsEnd));
+        if (rest.level == LogLevel::None || rest.time != 0) {
+            continue;
+        }
+        // A message or an exception can quote a line of another log.
+        const std::string_view prefix = line.substr(0, at);
+        if (hasLevel(prefix) || prefix.find("Exception") != std::string_view::npos) {
+            return std::nullopt;
+        }
+        return prefix.ends_with('[') ? at - 1 : at;
+    }
+    return std::nullopt;
 }
 
 [[gnu::flatten]] BareLine withoutPrefix(std::string_view line)

@@ -2,6 +2,7 @@
 // Takes one line of a log apart: what Docker, Kubernetes or systemd has put before it, and its level and time.
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 namespace core {
@@ -20,6 +21,10 @@ struct LineHead {
 /// Finds the level near the start of a line, and the time before it. A line without a level has no head, so its time
 /// and size are 0 too.
 LineHead headOf(std::string_view line);
+
+/// Returns where the first line of an entry begins behind an unknown prefix: at the last time before its level, or at
+/// the bracket in front of that. Returns nothing for any other line.
+std::optional<std::size_t> startOfEntryIn(std::string_view line);
 
 /// A line as the broker wrote it. Both members are parts of the line that was given.
 struct BareLine {

@@ -61,10 +61,9 @@ const LogMessage kBrokerMessages[] = {
      .title = CORE_TEXT("core", "The nodes have different cluster IDs"),
      .meaning = CORE_TEXT(
          "core",
-         "This node was formatted with another cluster ID than the quorum, for example with a newly generated one."),
-     .fix = CORE_TEXT("core",
-                      "Compare cluster.id in meta.properties on all nodes. Format a node again, with the ID of the "
-                      "others, only if it holds no data."),
+         "This node was formatted with a different cluster ID from the quorum's, for example a newly generated one."),
+     .fix = CORE_TEXT("core", "Compare cluster.id in meta.properties on all nodes. Reformat a node with the other "
+                              "nodes' cluster ID only if it holds no data."),
      .impact = Impact::Startup},
 
     // ZooKeeper's client has the session ID 0x0 until it has connected. "for se" covers "server" and its misspelling
@@ -77,8 +76,8 @@ const LogMessage kBrokerMessages[] = {
                   "Socket error occurred: *Connection refused", "from server sessionid 0x0,"},
      .versions = "0.8–3.9",
      .title = CORE_TEXT("core", "ZooKeeper cannot be reached"),
-     .meaning =
-         CORE_TEXT("core", "The broker got no session with ZooKeeper. This says nothing about the broker's files."),
+     .meaning = CORE_TEXT("core", "The broker could not establish a ZooKeeper session. This does not indicate a "
+                                  "problem with the broker's files."),
      .fix = CORE_TEXT("core",
                       "Check that ZooKeeper is running and has a quorum, and that zookeeper.connect can be resolved "
                       "and reached from the broker's host."),
@@ -93,8 +92,9 @@ const LogMessage kBrokerMessages[] = {
                   "BindException: Cannot assign requested address", "Socket server failed to bind*Unresolved address",
                   "无法指定被请求的地址"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "listeners names an address that this host does not have"),
-     .meaning = CORE_TEXT("core", "A public address behind NAT, or that of a container's host, cannot be bound."),
+     .title = CORE_TEXT("core", "An address in the listeners setting does not belong to this host"),
+     .meaning =
+         CORE_TEXT("core", "The broker cannot bind to a public address behind NAT or to a container host's address."),
      .fix = CORE_TEXT("core",
                       "Leave out the host in listeners, as in PLAINTEXT://:9092, and put the external address into "
                       "advertised.listeners."),
@@ -105,7 +105,7 @@ const LogMessage kBrokerMessages[] = {
      .patterns = {"Socket server failed to bind", "BindException", "Port already in use"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The port of a listener is in use"),
-     .meaning = CORE_TEXT("core", "Another process has the port, often a broker that is still running."),
+     .meaning = CORE_TEXT("core", "Another process, often a broker that is still running, is using the port."),
      .fix = CORE_TEXT("core", "Find the process with ss -ltnp and stop it, or choose another port in listeners."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::EndsStart},
@@ -139,9 +139,9 @@ const LogMessage kBrokerMessages[] = {
      .patterns = {"provided settings can't connect to a server SSLEngine"},
      .versions = "1.1+",
      .title = CORE_TEXT("core", "The broker does not trust its own certificate"),
-     .meaning = CORE_TEXT(
-         "core", "At startup it tests its keystore against its truststore. The certificate has expired, its CA "
-                 "is missing there, or it may not be used as a client certificate."),
+     .meaning =
+         CORE_TEXT("core", "At startup the broker tests its keystore against its truststore. The certificate has "
+                           "expired, its CA is not in the truststore, or it is not valid for client authentication."),
      .fix = CORE_TEXT("core",
                       "Look at both stores with keytool -list -v. Renew the certificate, or add its whole chain to "
                       "the keystore and its CA to the truststore."),
@@ -152,9 +152,8 @@ const LogMessage kBrokerMessages[] = {
      .patterns = {"cannot use the nonroutable meta-address"},
      .versions = "0.10+",
      .title = CORE_TEXT("core", "A listener would be advertised as 0.0.0.0"),
-     .meaning = CORE_TEXT(
-         "core", "Without advertised.listeners, the addresses in listeners are advertised. In Kafka 3.9.0 that "
-                 "also holds for the controller listener."),
+     .meaning = CORE_TEXT("core", "If advertised.listeners is not set, the addresses in listeners are advertised. In "
+                                  "Kafka 3.9.0, this also applies to the controller listener."),
      .fix = CORE_TEXT("core", "Put host names that clients can reach into advertised.listeners, and write NAME://:PORT "
                               "instead of 0.0.0.0 in listeners."),
      .impact = Impact::Problem,
@@ -176,9 +175,8 @@ const LogMessage kBrokerMessages[] = {
                   "Error updating topic *with new configuration", "Dynamic password config"},
      .versions = "1.1+",
      .title = CORE_TEXT("core", "The broker cannot apply a dynamic setting"),
-     .meaning = CORE_TEXT("core",
-                          "It was set with kafka-configs and is stored in the cluster, so editing server.properties or "
-                          "restarting does not remove it."),
+     .meaning = CORE_TEXT("core", "The setting was made with kafka-configs and is stored in the cluster, so editing "
+                                  "server.properties or restarting does not remove it."),
      .fix =
          CORE_TEXT("core", "Find it with kafka-configs --describe, and correct it or remove it with --delete-config."),
      .impact = Impact::Problem,
@@ -191,9 +189,8 @@ const LogMessage kBrokerMessages[] = {
                   "Listeners are not identical across brokers"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "The listener settings are invalid or do not fit together"),
-     .meaning =
-         CORE_TEXT("core", "Each listener is written NAME://HOST:PORT, with a name and port of its own and an entry in "
-                           "listener.security.protocol.map."),
+     .meaning = CORE_TEXT("core", "Each listener must have the form NAME://HOST:PORT, a unique name and port, and an "
+                                  "entry in listener.security.protocol.map."),
      .fix = CORE_TEXT("core", "Correct the setting that the message names. advertised.listeners must include "
                               "inter.broker.listener.name, and the controller needs a listener of its own."),
      .impact = Impact::Problem},
@@ -201,7 +198,7 @@ const LogMessage kBrokerMessages[] = {
     {.id = "broker-id-reserved",
      .patterns = {"than reserved.broker.max.id"},
      .versions = "0.9–3.9",
-     .title = CORE_TEXT("core", "broker.id is in the range of generated IDs"),
+     .title = CORE_TEXT("core", "broker.id is higher than reserved.broker.max.id allows"),
      .meaning = CORE_TEXT(
          "core", "In ZooKeeper mode, IDs above reserved.broker.max.id, 1000 by default, cannot be set by hand."),
      .fix = CORE_TEXT("core", "To keep this ID, set broker.id.generation.enable=false."),
@@ -212,10 +209,9 @@ const LogMessage kBrokerMessages[] = {
      .patterns = {"ConfigException: *\"bootstrap.servers\"", "ConfigException: Invalid url in bootstrap.servers"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A client has no valid bootstrap.servers"),
-     .meaning =
-         CORE_TEXT("core", "That is not a setting of the broker. In a broker's log it is that of a client inside a "
-                           "plug-in, such as a metrics reporter."),
-     .fix = CORE_TEXT("core", "Set it as HOST:PORT. A plug-in has its own prefix for it, as in "
+     .meaning = CORE_TEXT("core", "bootstrap.servers is not a broker setting. In a server log, this error comes from a "
+                                  "client inside a plug-in, such as a metrics reporter."),
+     .fix = CORE_TEXT("core", "Set bootstrap.servers to HOST:PORT. A plug-in uses its own prefix, as in "
                               "cruise.control.metrics.reporter.bootstrap.servers."),
      .impact = Impact::Problem},
 
@@ -264,10 +260,11 @@ const LogMessage kBrokerMessages[] = {
      .versions = "0.9+",
      .title = CORE_TEXT("core", "The authorizer cannot load its ACLs"),
      .meaning = CORE_TEXT(
-         "core", "The store has an ACL that this Kafka version cannot read, usually one that a newer broker or "
-                 "tool has written."),
-     .fix = CORE_TEXT("core",
-                      "Upgrade this broker, or remove the ACL that the exception names with the newer kafka-acls."),
+         "core",
+         "This Kafka version cannot read one of the stored ACLs, usually because a newer broker or tool wrote it."),
+     .fix = CORE_TEXT(
+         "core",
+         "Upgrade this broker, or use the newer version of kafka-acls to remove the ACL named in the exception."),
      .impact = Impact::Problem},
 
     {.id = "security-setting",
@@ -279,9 +276,8 @@ const LogMessage kBrokerMessages[] = {
      .title = CORE_TEXT("core", "A keystore or JAAS configuration cannot be loaded"),
      .meaning =
          CORE_TEXT("core", "A listener uses TLS or SASL, but its file, password or login entry is missing or wrong."),
-     .fix = CORE_TEXT("core",
-                      "Check the ssl.* and sasl.* settings of every listener, including the controller listener, and "
-                      "that the broker may read those files."),
+     .fix = CORE_TEXT("core", "Check the ssl.* and sasl.* settings of every listener, including the controller "
+                              "listener, and make sure that the broker can read those files."),
      .impact = Impact::Problem},
 
     // Error code 31 is CLUSTER_AUTHORIZATION_FAILED.
@@ -291,9 +287,8 @@ const LogMessage kBrokerMessages[] = {
                   "LeaderAndIsrResponseData(errorCode=31"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A node or client is not authorized for the cluster"),
-     .meaning = CORE_TEXT(
-         "core", "The authorizer or an ACL in ZooKeeper rejects its principal. On a plaintext listener that is "
-                 "User:ANONYMOUS."),
+     .meaning = CORE_TEXT("core", "The authorizer or a ZooKeeper ACL rejects the principal of the node or client. On a "
+                                  "plaintext listener, the principal is User:ANONYMOUS."),
      .fix = CORE_TEXT("core", "Add the principals of brokers and controllers to super.users. For ZooKeeper, use the "
                               "credentials that created its nodes."),
      .impact = Impact::Startup},
@@ -344,9 +339,8 @@ const LogMessage kBrokerMessages[] = {
      .meaning =
          CORE_TEXT("core", "This is normal for a few seconds after a leader change, and after a topic is created or "
                            "deleted. The request is retried."),
-     .fix = CORE_TEXT(
-         "core",
-         "If it repeats for minutes, look up the leader with kafka-topics --describe, and read that broker's log."),
+     .fix = CORE_TEXT("core", "If it repeats for minutes, look up the leader with kafka-topics --describe, and read "
+                              "that broker's server log."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
@@ -356,7 +350,7 @@ const LogMessage kBrokerMessages[] = {
      .title = CORE_TEXT("core", "The broker took minutes to load its logs"),
      .meaning = kSlowRecovery,
      .fix = CORE_TEXT(
-         "core", "Let the broker finish its shutdowns. To shorten recovery, raise num.recovery.threads.per.data.dir."),
+         "core", "Let the broker shut down cleanly. To shorten log recovery, raise num.recovery.threads.per.data.dir."),
      .impact = Impact::Problem,
      .onlyIf = tookMinutes},
 
@@ -367,8 +361,8 @@ const LogMessage kBrokerMessages[] = {
      .findings = {.ids = "compaction-pending"},
      .title = CORE_TEXT("core", "A coordinator took minutes to load its groups"),
      .meaning =
-         CORE_TEXT("core", "Its groups can neither join nor commit meanwhile. __consumer_offsets is too large, usually "
-                           "because log compaction has stopped."),
+         CORE_TEXT("core", "While the coordinator is loading, consumers cannot join its groups or commit offsets. "
+                           "__consumer_offsets is too large, usually because log compaction has stopped."),
      .fix =
          CORE_TEXT("core", "Check log.cleaner.enable and log-cleaner.log, and run seglens check on the log directory."),
      .impact = Impact::Problem,
@@ -386,7 +380,7 @@ const LogMessage kBrokerMessages[] = {
          "core", "The groups or transactions in this partition have no coordinator or lose their state. A batch "
                  "is corrupt, or was written by a newer Kafka version."),
      .fix = CORE_TEXT(
-         "core", "Run seglens check on this partition on all its replicas, and move the leadership to an intact one."),
+         "core", "Run seglens check on all replicas of this partition, and move the leadership to an intact replica."),
      .impact = Impact::Wrapper,
      .runEffect = RunEffect::Lasting},
 
@@ -402,9 +396,8 @@ const LogMessage kBrokerMessages[] = {
      .meaning =
          CORE_TEXT("core", "The replica fetcher hit an error. The partition stays under-replicated until its leader "
                            "changes or this broker restarts."),
-     .fix = CORE_TEXT(
-         "core",
-         "Run seglens check on the log dirs of the leader and this follower together, then restart this broker."),
+     .fix = CORE_TEXT("core", "Run seglens check on the log directories of the leader and this follower together, then "
+                              "restart this broker."),
      .impact = Impact::Wrapper,
      .runEffect = RunEffect::Lasting},
 
@@ -414,9 +407,8 @@ const LogMessage kBrokerMessages[] = {
      .title = CORE_TEXT("core", "The quorum's leader is not in this node's list of voters"),
      .meaning =
          CORE_TEXT("core", "The nodes disagree on controller.quorum.voters, typically after controllers were added."),
-     .fix = CORE_TEXT("core",
-                      "Give all brokers and controllers the same controller.quorum.voters, and restart those that had "
-                      "another. Do not delete the metadata log."),
+     .fix = CORE_TEXT("core", "Set the same controller.quorum.voters on all brokers and controllers, and restart the "
+                              "nodes that had a different value. Do not delete the metadata log."),
      .impact = Impact::Problem},
 
     // The findings with the trait HealedByQuorum are those about damage to the metadata log.
@@ -425,9 +417,8 @@ const LogMessage kBrokerMessages[] = {
      .versions = "3.4+ (KRaft)",
      .findings = {.traits = Trait::HealedByQuorum},
      .title = CORE_TEXT("core", "The replication of the metadata log failed"),
-     .meaning = CORE_TEXT(
-         "core", "The node stops when it cannot read or append to __cluster_metadata-0, or finds that its state "
-                 "contradicts the quorum."),
+     .meaning = CORE_TEXT("core", "The node stops when it cannot read or append to __cluster_metadata-0, or when its "
+                                  "own state conflicts with the quorum's."),
      .fix = kFixMetadataLog,
      .impact = Impact::Wrapper},
 
@@ -439,9 +430,8 @@ const LogMessage kBrokerMessages[] = {
                   "UNKNOWN_SERVER_ERROR in VOTE response"},
      .versions = "2.8+ (KRaft)",
      .title = CORE_TEXT("core", "The controller quorum cannot be reached"),
-     .meaning =
-         CORE_TEXT("core", "No controller answered as leader. Fewer than a majority of the controllers run, or their "
-                           "addresses or security settings are wrong."),
+     .meaning = CORE_TEXT("core", "No controller answered as leader. Fewer than a majority of the controllers are "
+                                  "running, or their addresses or security settings are wrong."),
      .fix = kFixQuorum,
      .impact = Impact::Waiting},
 
@@ -454,9 +444,9 @@ const LogMessage kBrokerMessages[] = {
      .versions = "3.3+ (KRaft)",
      .findings = {.traits = Trait::HealedByQuorum, .ids = "kraft-duplicate-topic"},
      .title = CORE_TEXT("core", "A record of the metadata log cannot be applied"),
-     .meaning = CORE_TEXT("core",
-                          "The record contradicts the earlier ones, or this Kafka version does not know it. The node's "
-                          "metadata log may have a gap or come from another history."),
+     .meaning =
+         CORE_TEXT("core", "The record conflicts with earlier records, or this Kafka version does not recognise it. "
+                           "The node's metadata log may have a gap or come from a different cluster history."),
      .fix = kFixMetadataLog,
      .impact = Impact::Wrapper,
      .runEffect = RunEffect::Lasting},
@@ -470,13 +460,11 @@ const LogMessage kBrokerMessages[] = {
                   "Error while flushing log for*NoSuchFileException*-future",
                   "Error while flushing log for*NoSuchFileException*-delete"},
      .versions = "0.10+",
-     .title = CORE_TEXT("core", "The broker used a file that it had already closed or moved"),
-     .meaning = CORE_TEXT(
-         "core", "A flush or read raced with the deletion or move of its partition, or followed an earlier I/O "
-                 "error. By itself it does not mean that the disk is broken."),
-     .fix = CORE_TEXT(
-         "core",
-         "Make sure that neither the log nor dmesg shows an earlier I/O error. Upgrade Kafka if it happens again."),
+     .title = CORE_TEXT("core", "Kafka tried to use a file that it had already closed, moved or deleted"),
+     .meaning = CORE_TEXT("core", "A flush or read raced with the deletion or move of its partition, or followed an "
+                                  "earlier I/O error. This error alone does not mean that the disk is broken."),
+     .fix = CORE_TEXT("core", "Look for an earlier I/O error in the server log and in dmesg, and fix that first. If "
+                              "there is none and this error recurs, upgrade Kafka."),
      .impact = Impact::Fallback},
 
     {.id = "file-missing",
@@ -484,9 +472,9 @@ const LogMessage kBrokerMessages[] = {
      .versions = "0.8+",
      .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
      .title = CORE_TEXT("core", "A file that Kafka expected is missing"),
-     .meaning = CORE_TEXT(
-         "core", "If it is in a log directory, a cleanup job, a person or a second broker removed it while the broker "
-                 "was running, or the volume was unmounted. SMB shares such as Azure Files also cause it."),
+     .meaning = CORE_TEXT("core", "If the file was in a log directory, either the volume was unmounted or the file was "
+                                  "deleted while the broker was running (by a cleanup job, a user or a second broker). "
+                                  "SMB shares such as Azure Files also cause this error."),
      .fix = CORE_TEXT("core", "Check the path and the mount, and stop whatever deletes files there. Free space only by "
                               "lowering retention. seglens check shows whether records are missing."),
      .impact = Impact::Fallback},

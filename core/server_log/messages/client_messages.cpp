@@ -38,13 +38,13 @@ const LogMessage kClientMessages[] = {
                   "Tolerance exceeded in error handler*SerializationException",
                   "Deserialization exception handler is set to fail"},
      .versions = "0.10+",
+     .findings = {.traits = Trait::CorruptLog, .ids = "batch-undecodable"},
      .title = CORE_TEXT("core", "A consumer cannot deserialize a record"),
      .meaning = CORE_TEXT(
-         "core", "The record is stored intact, but is not in the format that the consumer expects. The consumer "
-                 "stops at it on every attempt."),
-     .fix =
-         CORE_TEXT("core", "Look at the record with seglens find --offset. Correct the deserializer, or move the group "
-                           "past that offset, which skips the record."),
+         "core", "The record is not in the format that the consumer expects, or it is corrupt (old clients use the "
+                 "same error for a CRC mismatch). The consumer stops at this record on every attempt."),
+     .fix = CORE_TEXT("core", "Look at the record with seglens find --offset. If it is intact, correct the "
+                              "deserializer, or move the group past that offset, which skips the record."),
      .impact = Impact::Reads},
 
     {.id = "poll-too-slow",
@@ -55,9 +55,8 @@ const LogMessage kClientMessages[] = {
                   "CommitFailedException: Offset commit cannot"},
      .versions = "0.10.1+",
      .title = CORE_TEXT("core", "A consumer polls too rarely and is removed from its group"),
-     .meaning =
-         CORE_TEXT("core", "Processing one batch took longer than max.poll.interval.ms. Its commit then fails, so the "
-                           "group reads the same records again."),
+     .meaning = CORE_TEXT("core", "Processing one batch took longer than max.poll.interval.ms. The consumer's commit "
+                                  "then fails, so the group reads the same records again."),
      .fix = CORE_TEXT("core", "Lower max.poll.records or raise max.poll.interval.ms in the consumer."),
      .impact = Impact::Problem},
 
@@ -69,9 +68,8 @@ const LogMessage kClientMessages[] = {
                   "Specified group generation id is not valid", "Broker: Unknown member", "UnknownMemberId"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A consumer stopped sending heartbeats and was removed from its group"),
-     .meaning = CORE_TEXT(
-         "core", "It crashed, was paused or lost its connection for session.timeout.ms. Each removal makes the "
-                 "group rebalance, which interrupts consumption."),
+     .meaning = CORE_TEXT("core", "The consumer crashed, was paused or lost its connection for session.timeout.ms. "
+                                  "Each removal makes the group rebalance, which interrupts consumption."),
      .fix = CORE_TEXT("core",
                       "Look for restarts and long pauses in that consumer's log, or raise its session.timeout.ms and "
                       "max.poll.interval.ms."),
@@ -86,9 +84,8 @@ const LogMessage kClientMessages[] = {
      .title = CORE_TEXT("core", "A consumer conflicts with another member of its group"),
      .meaning = CORE_TEXT(
          "core", "The members have no assignment strategy in common, or two of them have the same group.instance.id."),
-     .fix = CORE_TEXT("core",
-                      "Give each application its own group.id, its members the same partition.assignment.strategy, "
-                      "and each its own group.instance.id."),
+     .fix = CORE_TEXT("core", "Give each application its own group.id. Give the members of a group the same "
+                              "partition.assignment.strategy, and each member its own group.instance.id."),
      .impact = Impact::Problem},
 
     {.id = "group-limit",
@@ -96,7 +93,7 @@ const LogMessage kClientMessages[] = {
                   "session timeout is not within the range", "GroupMaxSizeReachedException", "GROUP_MAX_SIZE_REACHED"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "The broker's limits keep a consumer out of its group"),
-     .meaning = CORE_TEXT("core", "Its session.timeout.ms is outside group.min.session.timeout.ms and "
+     .meaning = CORE_TEXT("core", "The consumer's session.timeout.ms is not between group.min.session.timeout.ms and "
                                   "group.max.session.timeout.ms, or the group has reached group.max.size."),
      .fix = CORE_TEXT("core", "Change the consumer's setting, or that limit on the brokers."),
      .impact = Impact::Problem},
@@ -104,22 +101,19 @@ const LogMessage kClientMessages[] = {
     {.id = "offsets-unstable",
      .patterns = {"still have unstable offsets", "UNSTABLE_OFFSET_COMMIT", "There are unstable offsets"},
      .versions = "2.5+",
-     .title = CORE_TEXT("core", "A consumer waits for offsets of an open transaction"),
-     .meaning =
-         CORE_TEXT("core", "It cannot start until the transaction that committed them ends. If that takes longer than "
-                           "transaction.timeout.ms, the transaction hangs."),
-     .fix =
-         CORE_TEXT("core", "Run seglens check on the coordinator's log directory, which finds hanging transactions."),
+     .title = CORE_TEXT("core", "A consumer is waiting for offsets in an open transaction"),
+     .meaning = CORE_TEXT("core", "The consumer cannot start until the transaction that committed its offsets ends. If "
+                                  "that takes longer than transaction.timeout.ms, the transaction is hanging."),
+     .fix = CORE_TEXT("core", "Run seglens check on the coordinator's log directory to find hanging transactions."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
     {.id = "transaction-still-ending",
      .patterns = {"CONCURRENT_TRANSACTIONS", "another concurrent operation on the same transaction"},
      .versions = "0.11+",
-     .title = CORE_TEXT("core", "A producer waits for its previous transaction to end"),
-     .meaning = CORE_TEXT("core",
-                          "For a moment this is normal. If it lasts, the coordinator cannot write the marker to one of "
-                          "the transaction's partitions."),
+     .title = CORE_TEXT("core", "A producer is waiting for its previous transaction to end"),
+     .meaning = CORE_TEXT("core", "A short wait is normal. If it persists, the coordinator cannot write the "
+                                  "transaction marker to one of the transaction's partitions."),
      .fix = CORE_TEXT("core",
                       "Look for partitions without a leader or below min.insync.replicas in kafka-topics --describe, "
                       "including __transaction_state."),
@@ -147,9 +141,8 @@ const LogMessage kClientMessages[] = {
      .versions = "0.9+",
      .findings = {.ids = "compaction-pending"},
      .title = CORE_TEXT("core", "The coordinator is still loading its groups or transactions"),
-     .meaning = CORE_TEXT(
-         "core", "For a few seconds after a leader change this is normal. It takes minutes if __consumer_offsets "
-                 "is large, because log compaction has stopped."),
+     .meaning = CORE_TEXT("core", "This is normal for a few seconds after a leader change. Loading takes minutes if "
+                                  "log compaction has stopped and __consumer_offsets has grown large."),
      .fix =
          CORE_TEXT("core", "Check log.cleaner.enable and log-cleaner.log, and run seglens check on the log directory."),
      .impact = Impact::Problem,
@@ -165,14 +158,15 @@ const LogMessage kClientMessages[] = {
                   "Marking the coordinator *dead", "Group coordinator *is unavailable or invalid", "NotCoordinator"},
      .versions = "0.9+",
      .findings = {.ids = "setting-offsets-replicas described-unavailable"},
-     .title = CORE_TEXT("core", "Groups or transactions find no coordinator"),
-     .meaning = CORE_TEXT("core",
-                          "Their partition of __consumer_offsets or __transaction_state has no reachable leader, takes "
-                          "long to load because it is not compacted, or cannot be created with 3 replicas."),
-     .fix = CORE_TEXT(
-         "core", "Describe that topic with kafka-topics. If it is missing in a cluster of one or two brokers, lower "
-                 "offsets.topic.replication.factor, transaction.state.log.replication.factor and "
-                 "transaction.state.log.min.isr. Otherwise check that its leaders run, can be reached and compact it."),
+     .title = CORE_TEXT("core", "No coordinator is available for groups or transactions"),
+     .meaning = CORE_TEXT("core", "The __consumer_offsets or __transaction_state partition for the group or "
+                                  "transaction has no reachable leader, or loads slowly because it is not compacted. "
+                                  "It is also possible that the topic cannot be created with 3 replicas."),
+     .fix =
+         CORE_TEXT("core", "Describe that topic with kafka-topics. If it is missing in a cluster of one or two "
+                           "brokers, lower offsets.topic.replication.factor, transaction.state.log.replication.factor "
+                           "and transaction.state.log.min.isr. Otherwise check that its leaders are running and "
+                           "reachable, and that the topic is being compacted."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
@@ -182,11 +176,10 @@ const LogMessage kClientMessages[] = {
      .versions = "0.11+",
      .title = CORE_TEXT("core", "The coordinator aborted a transaction that timed out"),
      .meaning = CORE_TEXT(
-         "core", "It was open for longer than the producer's transaction.timeout.ms. The producer is fenced at "
-                 "its next request, as if another had its transactional.id."),
-     .fix = CORE_TEXT("core",
-                      "If the producer had not crashed, let it commit sooner, or raise its transaction.timeout.ms up "
-                      "to transaction.max.timeout.ms."),
+         "core", "The transaction was open for longer than the producer's transaction.timeout.ms. The producer is "
+                 "fenced at its next request, as if another producer had the same transactional.id."),
+     .fix = CORE_TEXT("core", "If the producer did not crash, make it commit sooner, or raise its "
+                              "transaction.timeout.ms up to transaction.max.timeout.ms."),
      .impact = Impact::Problem},
 
     {.id = "transaction-refused",
@@ -210,9 +203,9 @@ const LogMessage kClientMessages[] = {
                   "Failed to allocate *within the configured max blocking time"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A producer gave up waiting for the cluster"),
-     .meaning =
-         CORE_TEXT("core", "The topic does not exist, its leader cannot be reached at its advertised address, or the "
-                           "producer sends faster than the cluster accepts. These records may not be stored."),
+     .meaning = CORE_TEXT(
+         "core", "The topic does not exist, its leader cannot be reached at its advertised address, or the producer "
+                 "sends records faster than the cluster accepts them. These records may not have been stored."),
      .fix =
          CORE_TEXT("core", "Look up the leader with kafka-topics --describe, and check that the client can reach its "
                            "address in advertised.listeners."),
@@ -222,11 +215,11 @@ const LogMessage kClientMessages[] = {
      .patterns = {"Found no committed offset for partition {dir}", "NoOffsetForPartitionException"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A group has no committed offset"),
-     .meaning = CORE_TEXT("core", "The group is new, has never committed, or its offsets have expired. It starts from "
-                                  "auto.offset.reset, by default at the log end, and skips the earlier records."),
-     .fix = CORE_TEXT(
-         "core",
-         "Set auto.offset.reset=earliest to read them. seglens groups shows whether the group had offsets before."),
+     .meaning =
+         CORE_TEXT("core", "The group is new or has never committed, or its offsets have expired. It starts according "
+                           "to auto.offset.reset (by default at the log end) and skips the earlier records."),
+     .fix = CORE_TEXT("core", "Set auto.offset.reset=earliest to read the earlier records. seglens groups shows "
+                              "whether the group had offsets before."),
      .impact = Impact::Note},
 
     {.id = "read-failed",
@@ -247,9 +240,9 @@ const LogMessage kClientMessages[] = {
                   "Unexpected (unknown?) server error", "Error: UNKNOWN_SERVER_ERROR"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A request failed inside the broker"),
-     .meaning = CORE_TEXT("core", "The client is not told why. Only the broker's log has the exception."),
-     .fix = CORE_TEXT("core", "Run seglens check on the server.log of the partition's leader, or of the coordinator or "
-                              "controller, for this time."),
+     .meaning = CORE_TEXT("core", "The client is not told why. Only the broker's server log has the exception."),
+     .fix = CORE_TEXT("core", "Run seglens check on the server.log from that time. Take it from the partition's "
+                              "leader, the coordinator or the controller."),
      .impact = Impact::Wrapper},
 
     {.id = "request-timed-out",
@@ -258,12 +251,10 @@ const LogMessage kClientMessages[] = {
                   "TimeoutException: Timeout of {n}ms expired", "Timeout expired while fetching topic metadata"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A broker does not answer in time"),
-     .meaning = CORE_TEXT(
-         "core", "It is overloaded or paused, waits for a slow follower, or cannot be reached with this address "
-                 "and security.protocol."),
-     .fix = CORE_TEXT("core",
-                      "If no request succeeds, check advertised.listeners and security.protocol. Otherwise read that "
-                      "broker's log and GC log for this time."),
+     .meaning = CORE_TEXT("core", "The broker is overloaded, paused or waiting for a slow follower, or it cannot be "
+                                  "reached with this address and security.protocol."),
+     .fix = CORE_TEXT("core", "If no request succeeds, check advertised.listeners and security.protocol. Otherwise "
+                              "read that broker's server log and GC log for this time."),
      .impact = Impact::Waiting,
      .runEffect = RunEffect::Transient},
 
@@ -273,12 +264,12 @@ const LogMessage kClientMessages[] = {
                   "group is rebalancing", "group is already rebalancing", "Group rebalance in progress"},
      .versions = "0.11+",
      .title = CORE_TEXT("core", "Rebalances interrupt a consumer group"),
-     .meaning =
-         CORE_TEXT("core", "Each member that joins, leaves or changes its subscription causes one. If they do not end, "
-                           "members restart, exceed max.poll.interval.ms or subscribe to different topics."),
-     .fix = CORE_TEXT("core",
-                      "The coordinator's log gives the reason for each one. Keep consumers open between polls, and "
-                      "give each application its own group.id."),
+     .meaning = CORE_TEXT(
+         "core",
+         "A group rebalances whenever a member joins, leaves or changes its subscription. Constant rebalances mean "
+         "that members are restarting, exceeding max.poll.interval.ms or subscribing to different topics."),
+     .fix = CORE_TEXT("core", "The coordinator's server log gives the reason for each rebalance. Keep consumers open "
+                              "between polls, and give each application its own group.id."),
      .impact = Impact::Wrapper,
      .runEffect = RunEffect::Transient},
 };

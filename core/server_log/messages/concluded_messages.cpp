@@ -21,13 +21,13 @@ Text endOfLostLog(const LogValues& values)
     if (!values.lostLog || values.lostLog->endOffset == Offset{0}) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "%1 had reached offset %2, and was then created again, empty."),
+    return sentence(CORE_TEXT("core", "%1 had reached offset %2 before it was recreated as an empty partition."),
                     {arg::path(values.place.dir), arg::offset(values.lostLog->endOffset.value)});
 }
 
 constexpr const char* kFixLostLogDir =
-    CORE_TEXT("core", "Look for the old directory or volume, and back it up. Check that log.dirs is on the persistent "
-                      "volume. Only partitions with an in-sync replica on another broker come back by themselves.");
+    CORE_TEXT("core", "Look for the old directory or volume, and back it up. Make sure that log.dirs is on a "
+                      "persistent volume. Kafka restores a partition only if another broker has an in-sync replica.");
 
 } // namespace
 
@@ -35,13 +35,13 @@ constexpr const char* kFixLostLogDir =
 const LogMessage kKilledInRecovery = {
     .id = "killed-in-recovery",
     .versions = "0.8+",
-    .title = CORE_TEXT("core", "It is killed or stopped during log recovery"),
-    .meaning =
-        CORE_TEXT("core", "A liveness probe, a service timeout or a memory limit ends the process before its logs are "
-                          "loaded, and the next startup recovers them again."),
-    .fix = CORE_TEXT("core", "Give it more time: add a startupProbe or raise failureThreshold in Kubernetes, or raise "
-                             "TimeoutStartSec with systemd. If it was OOMKilled, raise the memory limit. A higher "
-                             "num.recovery.threads.per.data.dir shortens recovery. Do not delete files."),
+    .title = CORE_TEXT("core", "The broker is killed or stopped during log recovery"),
+    .meaning = CORE_TEXT("core", "A liveness probe, a service timeout or a memory limit ends the process too early, so "
+                                 "the next startup has to run log recovery again."),
+    .fix = CORE_TEXT("core",
+                     "If the broker was OOMKilled, raise its memory limit. Otherwise give it more time: add a "
+                     "startupProbe or raise failureThreshold in Kubernetes, or raise TimeoutStartSec with systemd. To "
+                     "shorten recovery, raise num.recovery.threads.per.data.dir. Do not delete files."),
     .impact = Impact::Problem};
 
 // Concluded in run_failures.cpp. The patterns are for lines that say so outright.
@@ -50,12 +50,13 @@ const LogMessage kKilledInStartup = {
     .patterns = {"Kafka server is still starting up, cannot shut down", "failed startup probe", "failed liveness probe",
                  "start operation timed out"},
     .versions = "0.8+",
-    .title = CORE_TEXT("core", "It is killed or stopped before it is ready"),
+    .title = CORE_TEXT("core", "The broker is killed or stopped before it is ready"),
     .meaning = CORE_TEXT(
         "core", "A liveness probe, a service timeout or a memory limit ends the process. The lines before that "
                 "show what it was waiting for."),
     .fix = CORE_TEXT(
-        "core", "Find out what stops it with kubectl describe pod or journalctl, and raise that timeout or limit."),
+        "core",
+        "Use kubectl describe pod or journalctl to find out what stops the broker, and raise that timeout or limit."),
     .impact = Impact::Wrapper};
 
 // Concluded in restarts.cpp.
@@ -66,10 +67,10 @@ const LogMessage kKilledWhileRunning = {
     .meaning =
         CORE_TEXT("core", "The process was ended by a memory limit, a power failure or a shutdown timeout that is too "
                           "short. Each time, the next startup runs log recovery."),
-    .fix = CORE_TEXT("core",
-                     "Look in the logs of its host or container for the reason, such as an out-of-memory kill or a "
-                     "reboot. If it was being stopped, give it more time: terminationGracePeriodSeconds in "
-                     "Kubernetes, TimeoutStopSec with systemd."),
+    .fix = CORE_TEXT(
+        "core",
+        "Look for the reason in the logs of the host or container, such as an out-of-memory kill or a reboot. If the "
+        "broker was being stopped, raise terminationGracePeriodSeconds in Kubernetes or TimeoutStopSec with systemd."),
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
@@ -89,12 +90,10 @@ const LogMessage kStoppedRepeatedly = {
     .id = "stopped-repeatedly",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker is repeatedly stopped from outside"),
-    .meaning = CORE_TEXT(
-        "core", "It becomes ready each time and then gets a signal, from a failing liveness probe, an operator "
-                "that rolls it, or a person."),
-    .fix = CORE_TEXT("core",
-                     "Find the sender in kubectl describe pod, the operator's log or journalctl. A probe must use the "
-                     "port and security settings of a listener."),
+    .meaning = CORE_TEXT("core", "The broker becomes ready each time and then receives a signal. The cause is a "
+                                 "failing liveness probe, a rolling restart by an operator, or a manual stop."),
+    .fix = CORE_TEXT("core", "Identify the signal's source with kubectl describe pod, the operator's log or "
+                             "journalctl. A probe must use the port and security settings of a listener."),
     .impact = Impact::Problem};
 
 // Concluded in restarts.cpp.
@@ -111,9 +110,8 @@ const LogMessage kRestartedEmpty = {
     .id = "restarted-empty",
     .versions = "0.8+",
     .title = CORE_TEXT("core", "The broker restarted with an empty log directory"),
-    .meaning = CORE_TEXT("core",
-                         "It had partitions before and loaded none. log.dirs is not on a persistent volume, lies below "
-                         "/tmp or has changed, or the disk was replaced."),
+    .meaning = CORE_TEXT("core", "The broker had partitions before. Either log.dirs is not on a persistent "
+                                 "volume, is under /tmp or has changed, or the disk was replaced."),
     .fix = kFixLostLogDir,
     .impact = Impact::Loss,
     .detail = endOfLostLog};
@@ -138,9 +136,9 @@ const LogMessage kCreatedAtStart = {
     .findings = {.ids = "setting-log-dir"},
     .title = CORE_TEXT("core",
                        "The broker started with an empty log directory, and created the partitions of existing topics"),
-    .meaning =
-        CORE_TEXT("core", "The cluster had assigned them to it before this start, so its log directory was probably "
-                          "replaced."),
+    .meaning = CORE_TEXT(
+        "core",
+        "The partitions were assigned to this broker before this startup, so its log directory was probably replaced."),
     .fix = CORE_TEXT("core",
                      "If the topics had records, check that log.dirs is on the persistent volume, and look for the old "
                      "directory. Add the logs of earlier runs to see what was lost."),
@@ -153,10 +151,10 @@ const LogMessage kStartedEmpty = {
     .versions = "0.8+",
     .findings = {.ids = "setting-log-dir"},
     .title = CORE_TEXT("core", "The broker created its log directory, and has no partitions"),
-    .meaning = CORE_TEXT("core", "That is normal for a new broker. One that had topics before has lost its volume."),
-    .fix = CORE_TEXT(
-        "core",
-        "If it had topics before, look for the old volume. Keep log.dirs and ZooKeeper's data on persistent volumes."),
+    .meaning =
+        CORE_TEXT("core", "This is normal for a new broker. If the broker had topics before, it has lost its volume."),
+    .fix = CORE_TEXT("core", "If the broker had topics before, look for the old volume. Keep log.dirs and ZooKeeper's "
+                             "data on persistent volumes."),
     .impact = Impact::Note};
 
 // Concluded in empty_start.cpp.
@@ -167,11 +165,11 @@ const LogMessage kNewBrokerId = {
     .meaning = CORE_TEXT(
         "core", "broker.id is not set and the log directory was empty, as in a recreated container, so a new ID "
                 "was generated. The partitions are still assigned to the old one and have no leader."),
-    .fix = CORE_TEXT("core",
-                     "Point log.dirs at the old directory, on a persistent volume: it holds the old ID. If it is "
-                     "gone, back up the other replicas first: partitions without a leader come back empty on all of "
-                     "them. Then remove the new meta.properties, and set broker.id to the ID that kafka-topics "
-                     "--describe lists under Replicas, with broker.id.generation.enable=false."),
+    .fix = CORE_TEXT(
+        "core", "If the old log directory still exists, point log.dirs at it, and keep it on a persistent volume. If "
+                "it is gone, back up the other replicas first, because partitions without a leader come back empty on "
+                "all replicas. After that backup, restore the old ID: remove the new meta.properties, set broker.id to "
+                "the ID that kafka-topics --describe lists under Replicas, and set broker.id.generation.enable=false."),
     .impact = Impact::Unavailable};
 
 // Concluded in run_failures.cpp.
@@ -179,7 +177,7 @@ const LogMessage kVotersMissing = {
     .id = "voters-missing",
     .versions = "3.9+ (KRaft)",
     .findings = {.ids = "quorum-voters-missing"},
-    .title = CORE_TEXT("core", "The controller knows no voters"),
+    .title = CORE_TEXT("core", "The controller has no list of voters"),
     .meaning = CORE_TEXT(
         "core", "A static quorum needs controller.quorum.voters. controller.quorum.bootstrap.servers replaces it "
                 "only in a dynamic quorum."),
@@ -197,11 +195,10 @@ const LogMessage kMetadataLost = {
     .meaning = CORE_TEXT(
         "core", "ZooKeeper or the controllers lost their data, or the broker joined another cluster. The topics "
                 "are unknown there, although their files are on disk."),
-    .fix = CORE_TEXT(
-        "core",
-        "Stop the broker and back up its log dirs. Correct zookeeper.connect, or restore the data of ZooKeeper or the "
-        "controllers. If ZooKeeper's is gone for good, create the topics again with the same replica assignment and "
-        "settings. From Kafka 2.8 on, also remove their partition.metadata while the broker is stopped."),
+    .fix = CORE_TEXT("core", "Stop the broker and back up its log directories. Correct zookeeper.connect, or restore "
+                             "the data of ZooKeeper or the controllers. If ZooKeeper's data cannot be restored, "
+                             "recreate the topics with the same replica assignment and settings. From Kafka 2.8 on, "
+                             "also remove their partition.metadata while the broker is stopped."),
     .impact = Impact::Loss};
 
 // Concluded in message_in_context.cpp.
@@ -209,14 +206,14 @@ const LogMessage kDeletedForZeroTime = {
     .id = "deleted-for-zero-time",
     .versions = "2.4+",
     .title = CORE_TEXT("core", "Retention deleted new records, because a time index ended in zeros"),
-    .meaning = CORE_TEXT("core",
-                         "At startup the broker takes a segment's largest timestamp from the last entry of its time "
-                         "index, and zeros mean 1970. They remain where the file system does not let the broker shrink "
-                         "the index, as on some network and container mounts. This recurs at every restart."),
-    .fix = CORE_TEXT("core",
-                     "Copy the .deleted files at once, if they are still there. This can recur at every restart, so "
-                     "run seglens check before each start, and seglens repair if it finds such an index. To end it, "
-                     "move log.dirs to a local file system."),
+    .meaning =
+        CORE_TEXT("core", "At startup the broker reads a segment's largest timestamp from the last entry of its time "
+                          "index, and zeros mean 1970. The zeros remain if the file system does not let the broker "
+                          "shrink the index, as on some network and container mounts. This recurs at every restart."),
+    .fix =
+        CORE_TEXT("core", "If the partition still has .deleted files, copy them at once, because they hold the "
+                          "records. To prevent another loss, move log.dirs to a local file system. Until then, run "
+                          "seglens check before each startup, and seglens repair if it finds zeros in a time index."),
     .impact = Impact::Loss};
 
 // Concluded from the data files, in core/health/files_on_log.cpp.
@@ -225,12 +222,12 @@ const LogMessage kChangedOnTheWay = {
     .versions = "0.8+",
     .file = ".log",
     .title = CORE_TEXT("core", "A batch is intact on disk, but arrived corrupt"),
-    .meaning = CORE_TEXT("core",
-                         "Its bytes changed on the way: in the memory of the broker or the reader, or on the network."),
-    .fix =
-        CORE_TEXT("core", "Repair nothing here. Let the consumer or follower read the offset again. If it fails again, "
-                          "check the replica that it reads from, if that is another one, and then the memory, network "
-                          "cards and proxies on the way."),
+    .meaning = CORE_TEXT("core", "The batch was corrupted in transit, either on the network or in the memory of the "
+                                 "broker, consumer or follower."),
+    .fix = CORE_TEXT(
+        "core",
+        "These files need no repair. Let the consumer or follower read the offset again. If the read fails again, "
+        "check any other replica that it reads from, and then the memory, network cards and proxies in between."),
     .impact = Impact::Reads};
 
 // Concluded in run_failures.cpp. The patterns are for lines that only report the end of the process.
@@ -243,7 +240,7 @@ const LogMessage kCauseMissing = {
     .title = CORE_TEXT("core", "These lines show the end of the process, but not its cause"),
     .meaning = CORE_TEXT("core", "The cause is in the first ERROR line of that run, or in the exception below it."),
     .fix = CORE_TEXT("core", "Check the whole server.log, or the output of kubectl logs --previous, docker logs or "
-                             "journalctl, with its stack traces."),
+                             "journalctl, including the stack traces."),
     .impact = Impact::Wrapper};
 
 // MatchCounter counts each error that matches no row under this message.

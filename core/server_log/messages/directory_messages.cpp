@@ -43,8 +43,8 @@ const LogMessage kDirectoryMessages[] = {
      .meaning =
          CORE_TEXT("core", "Retention does not apply to server.log and its rotated files, and Kafka's default logging "
                            "configuration never deletes them."),
-     .fix = CORE_TEXT(
-         "core", "Delete old files in LOG_DIR, but nothing in log.dirs, and limit them in the log4j configuration."),
+     .fix = CORE_TEXT("core", "Delete old files in LOG_DIR (but nothing in log.dirs), and limit their retention in the "
+                              "log4j configuration."),
      .impact = Impact::Problem},
 
     {.id = "disk-full",
@@ -66,12 +66,11 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"Exception*Too many open files", "打开的文件过多"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "File descriptor limit reached"),
-     .meaning = CORE_TEXT(
-         "core",
-         "The process has run out of file descriptors. A broker needs one for each segment and each connection."),
-     .fix = CORE_TEXT("core",
-                      "Raise the limit (ulimit -n, or LimitNOFILE with systemd). Look for what uses it up: a flood of "
-                      "new topics, a low segment.ms or segment.bytes, or clients that leave connections open."),
+     .meaning = CORE_TEXT("core", "The process has run out of file descriptors. A broker needs one for each segment "
+                                  "and each connection, so they can be used up by a flood of new topics, a low "
+                                  "segment.ms or segment.bytes, or connections that clients leave open."),
+     .fix = CORE_TEXT("core", "Raise the limit to 100000, or double it if it is that high already: ulimit -n before "
+                              "startup, or LimitNOFILE with systemd."),
      .impact = Impact::Problem},
 
     {.id = "map-failed",
@@ -92,9 +91,8 @@ const LogMessage kDirectoryMessages[] = {
                   "being used by another process", "另一个程序正在使用此文件"},
      .versions = "0.8+ (Windows)",
      .title = CORE_TEXT("core", "Windows does not let the broker rename an open file"),
-     .meaning = CORE_TEXT(
-         "core", "Retention, log compaction and topic deletion do that, and each failure takes the log directory "
-                 "offline. No record is corrupt."),
+     .meaning = CORE_TEXT("core", "Retention, log compaction and topic deletion rename open files, and each failure "
+                                  "takes the log directory offline. No records are corrupt."),
      .fix = CORE_TEXT("core",
                       "Run the broker on Linux, with a Linux file system. Until then, avoid deleting topics and set "
                       "log.retention.hours=-1 and log.cleaner.enable=false, which lets the disk fill."),
@@ -109,8 +107,8 @@ const LogMessage kDirectoryMessages[] = {
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The file system lacks an operation that Kafka needs"),
      .meaning = CORE_TEXT(
-         "core", "Kafka locks, memory-maps, resizes and renames open files. Folders shared with Windows, WSL or "
-                 "a virtual machine, and SMB, FUSE and some NFS mounts cannot do all of that."),
+         "core", "Kafka locks, memory-maps, resizes and renames open files. Not all of these operations work on SMB, "
+                 "FUSE and some NFS mounts, or in folders shared with Windows, WSL or a virtual machine."),
      .fix = CORE_TEXT("core",
                       "Move the log directory to a local Linux file system, a block volume or a named Docker volume."),
      .impact = Impact::Problem},
@@ -118,13 +116,12 @@ const LogMessage kDirectoryMessages[] = {
     {.id = "file-name-too-long",
      .patterns = {"-delete: File name too long"},
      .versions = "0.10.2–2.2",
-     .title = CORE_TEXT("core", "The name of a deleted topic is too long for its directory"),
+     .title = CORE_TEXT("core", "A topic cannot be deleted, because its name is too long"),
      .meaning = CORE_TEXT(
          "core", "The broker adds 40 characters to the name when it deletes a partition, and file systems allow "
                  "255 (KAFKA-4893). The disk is intact."),
-     .fix = CORE_TEXT("core",
-                      "With the broker stopped, move the directories of that topic out of the log dir. Kafka 2.3 and "
-                      "later shorten the name."),
+     .fix = CORE_TEXT("core", "With the broker stopped, move the directories of that topic out of the log directory. "
+                              "Kafka 2.3 and later do not have this problem."),
      .impact = Impact::Problem},
 
     // "writable] FAILED" is from the start script of Confluent's Docker image.
@@ -138,9 +135,8 @@ const LogMessage kDirectoryMessages[] = {
      .findings = {.ids =
                       "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable lock-not-writable"},
      .title = CORE_TEXT("core", "Access to a file was denied"),
-     .meaning = CORE_TEXT(
-         "core", "The process may not read or write a file, often because a tool was run as root. If the file is "
-                 "in a log directory, the broker takes that directory offline."),
+     .meaning = CORE_TEXT("core", "The process is not allowed to read or write a file, often because a tool was run as "
+                                  "root. If the file is in a log directory, the broker takes that directory offline."),
      .fix = CORE_TEXT(
          "core",
          "Make the broker's user the owner of the file, with read and write permission, before the next startup. "
@@ -169,9 +165,8 @@ const LogMessage kDirectoryMessages[] = {
      .file = "partition.metadata",
      .findings = {.traits = Trait::PartitionMetadata},
      .title = CORE_TEXT("core", "partition.metadata cannot be read"),
-     .meaning = CORE_TEXT(
-         "core", "The file does not contain a valid topic ID. The log directory goes offline; before Kafka 3.2.1 "
-                 "startup fails."),
+     .meaning = CORE_TEXT("core", "The file does not contain a valid topic ID. The log directory goes offline or, "
+                                  "before Kafka 3.2.1, startup fails."),
      .fix = CORE_TEXT("core",
                       "Stop the broker and run seglens repair --topic-id with the ID from kafka-topics --describe. Do "
                       "not delete the file on a KRaft broker."),
@@ -210,13 +205,12 @@ const LogMessage kDirectoryMessages[] = {
      .versions = "0.9+",
      .findings = {.ids = "dir-foreign-name"},
      .title = CORE_TEXT("core", "Unexpected directory in the log directory"),
-     .meaning =
-         CORE_TEXT("core", "Every subdirectory of a log directory must be named TOPIC-PARTITION. Any other, such as "
-                           "lost+found or a backup, stops startup."),
+     .meaning = CORE_TEXT("core", "Every subdirectory of a log directory must be named TOPIC-PARTITION. Any other "
+                                  "directory, such as lost+found or a backup, makes startup fail."),
      .fix = CORE_TEXT(
          "core",
-         "Move the directory out of the log directory. If it is lost+found or another program's, put the log directory "
-         "into a subdirectory of the volume instead. If it contains the partitions, point log.dirs at it."),
+         "Move the directory out of the log directory. If it is lost+found or belongs to another program, move the log "
+         "directory into a subdirectory of the volume instead. If it contains the partitions, point log.dirs at it."),
      .impact = Impact::Problem},
 
     {.id = "invalid-number",
@@ -235,9 +229,8 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"Duplicate log directories for", "Duplicate log directories found"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "Partition exists in two log directories"),
-     .meaning = CORE_TEXT(
-         "core", "The broker does not start with two copies of a partition. They remain after a manual copy, or "
-                 "after a disk failed during a replica move."),
+     .meaning = CORE_TEXT("core", "The broker does not start with two copies of a partition. Duplicates are left "
+                                  "behind after a manual copy, or after a disk fails during a replica move."),
      .fix = CORE_TEXT(
          "core",
          "Compare the two directories with seglens compare, and move the outdated one out of its log directory."),
@@ -251,14 +244,14 @@ const LogMessage kDirectoryMessages[] = {
                   "during KafkaServer startup*Invalid cluster.id in"},
      .versions = "2.4–3.9",
      .file = "meta.properties",
-     .title = CORE_TEXT("core", "ZooKeeper has another cluster ID than the log directory"),
+     .title = CORE_TEXT("core", "ZooKeeper and the log directory have different cluster IDs"),
      .meaning =
-         CORE_TEXT("core", "ZooKeeper lost its data and made a new ID, or zookeeper.connect names another ensemble or "
-                           "chroot. That ZooKeeper knows none of the topics in these files."),
+         CORE_TEXT("core", "ZooKeeper lost its data and generated a new ID, or zookeeper.connect points to another "
+                           "ensemble or chroot. Either way, ZooKeeper has none of the topics in these files."),
      .fix = CORE_TEXT(
          "core",
          "Correct zookeeper.connect, or restore ZooKeeper's dataDir and dataLogDir and keep both on a persistent "
-         "volume. If its data is gone for good, back up the log directory, remove cluster.id from "
+         "volume. If ZooKeeper's data cannot be restored, back up the log directory, remove cluster.id from "
          "meta.properties, delete every partition.metadata file, and create the topics again as they were."),
      .impact = Impact::Problem},
 
@@ -281,15 +274,15 @@ const LogMessage kDirectoryMessages[] = {
                   "BrokerMetadata is not consistent across log.dirs"},
      .versions = "0.9+",
      .file = "meta.properties",
-     .title = CORE_TEXT("core", "Log directory belongs to another cluster or node"),
+     .title = CORE_TEXT("core", "A log directory belongs to another cluster or node"),
      .meaning =
          CORE_TEXT("core", "The IDs in meta.properties differ from the configuration, the cluster or another log "
                            "directory. The wrong volume is mounted, or the cluster's metadata was recreated. After a "
                            "downgrade, directory.id lines can also cause this."),
-     .fix = CORE_TEXT("core",
-                      "Check the volume, the node ID and the ZooKeeper or controller address. If a variable or a Helm "
-                      "secret sets the cluster ID, set it to the stored one. Back up the data before you edit "
-                      "meta.properties: a broker can delete partitions that its cluster does not know."),
+     .fix =
+         CORE_TEXT("core", "Check the volume, the node ID and the ZooKeeper or controller address. If a variable or a "
+                           "Helm secret sets the cluster ID, set it to the stored one. Back up the data before you "
+                           "edit meta.properties: a broker can delete partitions that are unknown to its cluster."),
      .impact = Impact::Problem},
 
     // This row must come before malformed-meta-properties.
@@ -330,9 +323,8 @@ const LogMessage kDirectoryMessages[] = {
      .versions = "3.0+ (KRaft)",
      .findings = {.ids = "pmeta-missing"},
      .title = CORE_TEXT("core", "A partition has no topic ID"),
-     .meaning =
-         CORE_TEXT("core", "Its partition.metadata is missing, because the broker was killed while it created the "
-                           "partition, or the directory was copied without that file."),
+     .meaning = CORE_TEXT("core", "The partition.metadata file is missing because the broker was killed while it was "
+                                  "creating the partition, or because the directory was copied without that file."),
      .fix = CORE_TEXT("core", "Run seglens repair on the whole log directory, which restores the ID from the cluster "
                               "metadata. If the topic no longer exists, move the partition out of the log directory."),
      .impact = Impact::Problem,
@@ -366,8 +358,8 @@ const LogMessage kDirectoryMessages[] = {
                  "after ZooKeeper lost its data, or the directory was copied from another cluster."),
      .fix = CORE_TEXT("core",
                       "If the error persists, compare the ID that seglens info shows with kafka-topics --describe. "
-                      "Move the directory away only if it belongs to a deleted topic. If ZooKeeper lost its data, "
-                      "stop the broker, back the directory up and remove only partition.metadata."),
+                      "Move the directory out of the log directory only if it belongs to a deleted topic. If ZooKeeper "
+                      "lost its data, stop the broker, back the directory up and remove only partition.metadata."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Lasting},
 
@@ -381,9 +373,8 @@ const LogMessage kDirectoryMessages[] = {
      .title = CORE_TEXT("core", "quorum-state cannot be read"),
      .meaning = CORE_TEXT("core",
                           "The election state of the metadata log is empty or malformed, and the node does not start."),
-     .fix = CORE_TEXT("core",
-                      "Move quorum-state away; the node recreates it. The node forgets its vote, so do this on one "
-                      "node at a time."),
+     .fix = CORE_TEXT("core", "Move quorum-state out of the log directory; the node recreates it. This erases its "
+                              "recorded vote, so do this on one node at a time."),
      .impact = Impact::Problem},
 
     {.id = "corrupt-bootstrap-checkpoint",
@@ -391,7 +382,8 @@ const LogMessage kDirectoryMessages[] = {
      .versions = "3.3+ (KRaft)",
      .title = CORE_TEXT("core", "Bootstrap metadata is incomplete"),
      .meaning = CORE_TEXT("core", "bootstrap.checkpoint contains no metadata.version, and the node does not start."),
-     .fix = CORE_TEXT("core", "If the metadata log already contains records, move bootstrap.checkpoint away."),
+     .fix = CORE_TEXT(
+         "core", "If the metadata log already contains records, move bootstrap.checkpoint out of the log directory."),
      .impact = Impact::Problem},
 
     {.id = "unknown-metadata-version",
@@ -400,11 +392,11 @@ const LogMessage kDirectoryMessages[] = {
                   "Unable to register broker *UNSUPPORTED_VERSION", "Unable to register broker *API version problem"},
      .versions = "3.3+ (KRaft)",
      .title = CORE_TEXT("core", "Unsupported metadata.version"),
-     .meaning = CORE_TEXT(
-         "core", "The metadata has a feature level that this Kafka version does not know: after a downgrade, or "
-                 "after an upgrade to Kafka 4 from a metadata.version below 3.3."),
-     .fix = CORE_TEXT("core", "Start the node with the Kafka version that last ran on it. Before an upgrade, raise "
-                              "metadata.version there with kafka-features. Do not delete the metadata log."),
+     .meaning =
+         CORE_TEXT("core", "The metadata has a feature level that this Kafka version does not know. This happens after "
+                           "a downgrade, or after an upgrade to Kafka 4 from a metadata.version below 3.3."),
+     .fix = CORE_TEXT("core", "Start the node with the Kafka version that last ran on it. Before you upgrade, raise "
+                              "metadata.version with kafka-features on that version. Do not delete the metadata log."),
      .impact = Impact::Problem},
 
     {.id = "duplicate-topic-record",
@@ -413,8 +405,8 @@ const LogMessage kDirectoryMessages[] = {
      .findings = {.ids = "kraft-duplicate-topic"},
      .title = CORE_TEXT("core", "Topic created twice in the metadata log"),
      .meaning =
-         CORE_TEXT("core", "The metadata log creates a topic that already exists. Two quorums wrote to it, as after "
-                           "controllers were added to controller.quorum.voters. The controller stops."),
+         CORE_TEXT("core", "The metadata log creates a topic that already exists, so the controller stops. Two quorums "
+                           "wrote to this log, for example after controllers were added to controller.quorum.voters."),
      .fix = kFixMetadataLog,
      .impact = Impact::Problem},
 
@@ -470,9 +462,8 @@ const LogMessage kDirectoryMessages[] = {
      .meaning = CORE_TEXT(
          "core", "A batch has a wrong CRC or size. A producer can also get this error for a record without a key "
                  "in a compacted topic."),
-     .fix = CORE_TEXT("core",
-                      "For a consumer or follower, run seglens check on the leader's files. For a producer, look for "
-                      "the reason in the broker's log."),
+     .fix = CORE_TEXT("core", "For a consumer or follower, run seglens check on the leader's files. For a producer, "
+                              "look for the reason in the broker's server log."),
      .impact = Impact::Reads},
 
     {.id = "interrupted-swap",
@@ -480,9 +471,8 @@ const LogMessage kDirectoryMessages[] = {
      .versions = "0.8+",
      .findings = {.ids = "tmp-swap tmp-cleaned seg-duplicate-base-swap"},
      .title = CORE_TEXT("core", "Interrupted log compaction"),
-     .meaning = CORE_TEXT(
-         "core", "The broker stopped while it replaced segments with their compacted version. It completes the "
-                 "replacement at startup."),
+     .meaning = CORE_TEXT("core", "The broker stopped while it was replacing segments with their compacted version. It "
+                                  "completes the replacement at startup."),
      .fix = kFixNothing,
      .impact = Impact::Note},
 
@@ -490,9 +480,9 @@ const LogMessage kDirectoryMessages[] = {
      .patterns = {"Recovering unflushed segment", "since no clean shutdown file was found"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "Log recovery at startup"),
-     .meaning = CORE_TEXT("core",
-                          "After an unclean shutdown the broker verifies every segment from the recovery point on. The "
-                          "metadata log is verified at every startup. This message does not indicate corruption."),
+     .meaning = CORE_TEXT(
+         "core", "After an unclean shutdown, the broker verifies every segment from the recovery point onwards. The "
+                 "metadata log is verified at every startup. This message does not indicate corruption."),
      .fix = kFixRecovery,
      .impact = Impact::Note},
 
@@ -532,12 +522,11 @@ const LogMessage kDirectoryMessages[] = {
      .findings = {.ids = "fs-unreadable fs-log-not-writable fs-index-not-writable fs-dir-not-writable fs-disk-full "
                          "lock-not-writable ck-malformed lepoch-malformed pmeta-malformed"},
      .title = CORE_TEXT("core", "An I/O error in a log directory"),
-     .meaning = CORE_TEXT(
-         "core", "An I/O error takes a log directory offline. The broker stops if it was the last one or holds "
-                 "the metadata log."),
+     .meaning = CORE_TEXT("core", "An I/O error takes a log directory offline. The broker stops if that was its last "
+                                  "online log directory, or the one with the metadata log."),
      .fix =
          CORE_TEXT("core", "Check the free space, the owner of the files, the mount and dmesg, and whether something "
-                           "deletes files there. The first exception in the broker's log names the cause."),
+                           "deletes files there. The first exception in the broker's server log names the cause."),
      .impact = Impact::Wrapper},
 
     {.id = "log-loading-failed",

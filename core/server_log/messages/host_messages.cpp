@@ -38,8 +38,8 @@ const LogMessage kHostMessages[] = {
      .versions = "0.8+",
      .findings = {.ids = "idx-orphan seg-missing seg-gap seg-active-missing"},
      .title = CORE_TEXT("core", "Another program removed files from a log directory below /tmp"),
-     .meaning =
-         CORE_TEXT("core", "systemd-tmpfiles, tmpwatch and reboots clean /tmp, and the default of log.dirs is there."),
+     .meaning = CORE_TEXT(
+         "core", "Reboots, systemd-tmpfiles and tmpwatch clean out /tmp, which is where log.dirs points by default."),
      .fix = CORE_TEXT("core",
                       "With the broker stopped, move the log directory out of /tmp and set log.dirs to the new place. "
                       "The removed records can only come back from another replica."),
@@ -75,9 +75,10 @@ const LogMessage kHostMessages[] = {
      .patterns = {"fault occurred in a*unsafe memory access"},
      .versions = "0.8+",
      .findings = {.ids = "fs-disk-full"},
-     .title = CORE_TEXT("core", "A memory-mapped index lost its storage"),
+     .title = CORE_TEXT("core", "A memory-mapped index can no longer be accessed"),
      .meaning = CORE_TEXT(
-         "core", "Usually the disk is full. Otherwise it has failed, or the file was truncated while it was mapped."),
+         "core",
+         "Usually the disk is full. Otherwise the disk has failed, or the file was truncated while it was mapped."),
      .fix = CORE_TEXT(
          "core",
          "Look at df and dmesg. Enlarge or repair the volume, and run seglens check on it before the broker starts."),
@@ -114,12 +115,11 @@ const LogMessage kHostMessages[] = {
     {.id = "response-exhausts-memory",
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A client runs out of memory for a response"),
-     .meaning = CORE_TEXT(
-         "core",
-         "Usually it speaks plaintext to a TLS port, and reads the TLS alert as a size of about 352 million bytes."),
-     .fix = CORE_TEXT("core",
-                      "Set security.protocol of the client to that of the listener, for a tool with --command-config. "
-                      "If they agree, lower fetch.max.bytes or raise its heap."),
+     .meaning = CORE_TEXT("core", "Usually the client is connecting to a TLS port in plaintext, and misreads the TLS "
+                                  "alert as a response size of about 352 million bytes."),
+     .fix = CORE_TEXT(
+         "core", "Set the client's security.protocol to match the listener. For Kafka's tools, use --command-config. "
+                 "If the protocols already match, lower fetch.max.bytes or increase the client's heap."),
      .impact = Impact::Problem},
 
     // No pattern: out-of-memory becomes this row if the trace has NetworkReceive.readFrom below the broker's Processor.
@@ -127,8 +127,8 @@ const LogMessage kHostMessages[] = {
      .versions = "0.9+",
      .title = CORE_TEXT("core", "The broker runs out of memory for incoming requests"),
      .meaning =
-         CORE_TEXT("core", "It allocates as much as a request announces, up to socket.request.max.bytes. TLS on a "
-                           "plaintext listener announces about 369 million bytes."),
+         CORE_TEXT("core", "The broker allocates the size that a request declares, up to socket.request.max.bytes. A "
+                           "TLS handshake on a plaintext listener looks like a request of about 369 million bytes."),
      .fix = CORE_TEXT("core",
                       "If socket.request.max.bytes was raised, set it back to 104857600, and correct the client that "
                       "uses TLS on a plaintext port. Otherwise raise -Xmx, or set queued.max.request.bytes."),
@@ -138,9 +138,8 @@ const LogMessage kHostMessages[] = {
      .patterns = {"OutOfMemoryError: Direct buffer memory", "OutOfMemoryError: Cannot reserve *direct buffer"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The JVM ran out of direct memory"),
-     .meaning = CORE_TEXT(
-         "core", "Each network and fetcher thread keeps a buffer as large as its largest request. A TLS or HTTP "
-                 "client on a plaintext listener can also cause it."),
+     .meaning = CORE_TEXT("core", "Each network and fetcher thread keeps a buffer as large as its largest request. A "
+                                  "TLS or HTTP client on a plaintext listener can also cause this error."),
      .fix = CORE_TEXT("core", "Raise -XX:MaxDirectMemorySize and remove -XX:+DisableExplicitGC, or lower the fetch and "
                               "request sizes. Then restart the process."),
      .impact = Impact::Problem},
@@ -153,9 +152,8 @@ const LogMessage kHostMessages[] = {
      .title = CORE_TEXT("core", "The heap is too small for the log cleaner's buffer"),
      .meaning =
          CORE_TEXT("core", "The broker allocates log.cleaner.dedupe.buffer.size, 128 MiB by default, when it starts."),
-     .fix = CORE_TEXT("core",
-                      "Raise -Xmx in KAFKA_HEAP_OPTS, or lower log.cleaner.dedupe.buffer.size. A container without "
-                      "-Xmx gets only a quarter of its memory limit."),
+     .fix = CORE_TEXT("core", "Raise -Xmx in KAFKA_HEAP_OPTS, or lower log.cleaner.dedupe.buffer.size. Without -Xmx, "
+                              "the heap gets only a quarter of the container's memory limit."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Lasting},
 

@@ -40,9 +40,9 @@ const LogMessage kLaunchMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The heap and the JVM's other memory exceed what the host or container has, or the process has "
                  "reached its limit of memory mappings."),
-     .fix =
-         CORE_TEXT("core", "Raise the memory limit, or lower -Xmx and -Xms in KAFKA_HEAP_OPTS to about half of it. If "
-                           "memory was free and a mapping of a few KiB failed, raise vm.max_map_count instead."),
+     .fix = CORE_TEXT("core",
+                      "If a mapping of only a few KiB failed while memory was free, raise vm.max_map_count. Otherwise "
+                      "raise the memory limit, or lower -Xmx and -Xms in KAFKA_HEAP_OPTS to about half of that limit."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::EndsRun},
 
@@ -51,7 +51,7 @@ const LogMessage kLaunchMessages[] = {
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The JVM cannot start another thread"),
      .meaning = CORE_TEXT(
-         "core", "The limit on processes of the user or container is reached, or no memory is left outside the heap."),
+         "core", "The user or container has reached its process limit, or no memory is left outside the heap."),
      .fix = CORE_TEXT("core", "Raise ulimit -u, TasksMax or the container's PID limit. A larger heap does not help."),
      .impact = Impact::Problem},
 
@@ -60,8 +60,8 @@ const LogMessage kLaunchMessages[] = {
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The JVM crashed"),
      .meaning = CORE_TEXT(
-         "core", "SIGBUS means that a mapped index lost its storage: the disk is full or failed, or the file was "
-                 "truncated. SIGSEGV and SIGILL point to the JVM, a native library or the CPU type."),
+         "core", "SIGBUS means that a memory-mapped index can no longer be accessed: the disk is full or has failed, "
+                 "or the file was truncated. SIGSEGV and SIGILL point to the JVM, a native library or the CPU type."),
      .fix =
          CORE_TEXT("core", "Read the signal and the problematic frame in hs_err_pid*.log. For SIGBUS, look at df and "
                            "dmesg; otherwise update the JVM or the image."),
@@ -75,9 +75,8 @@ const LogMessage kLaunchMessages[] = {
                   "missing `server' JVM"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "Java is missing or too old"),
-     .meaning = CORE_TEXT("core",
-                          "Brokers of Kafka 4 need Java 17, and those of Kafka 2 and 3 need Java 8. Old builds of Java "
-                          "also fail on the cgroups of new Linux kernels."),
+     .meaning = CORE_TEXT("core", "Kafka 4 brokers need Java 17, and Kafka 2 and 3 brokers need Java 8. Old builds of "
+                                  "Java also fail on the cgroups of new Linux kernels."),
      .fix = CORE_TEXT(
          "core",
          "Point JAVA_HOME of the service at a current build of a supported Java version, or use a newer image."),
@@ -94,19 +93,17 @@ const LogMessage kLaunchMessages[] = {
      .meaning = CORE_TEXT("core",
                           "An option is unknown to this Java version, or a GC log or an agent such as the JMX exporter "
                           "cannot be opened. Kafka's files were not touched."),
-     .fix = CORE_TEXT("core",
-                      "Correct it in KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS or KAFKA_GC_LOG_OPTS, "
-                      "and let the broker's user write to LOG_DIR."),
+     .fix = CORE_TEXT("core", "Correct the option in KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS or "
+                              "KAFKA_GC_LOG_OPTS, and let the broker's user write to LOG_DIR."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::EndsStart},
 
     {.id = "kafka-not-on-classpath",
      .patterns = {"Could not find or load main class", "Classpath is empty. Please build"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "Java does not find Kafka's classes"),
-     .meaning =
-         CORE_TEXT("core", "The installation is the source release, is incomplete or unreadable, or has a space in its "
-                           "path or in CLASSPATH."),
+     .title = CORE_TEXT("core", "Java cannot find Kafka's classes"),
+     .meaning = CORE_TEXT("core", "Kafka was installed from the source release, the installation is incomplete or "
+                                  "unreadable, or its path or CLASSPATH contains a space."),
      .fix = CORE_TEXT("core",
                       "Install the binary release in a path without spaces, or pull the image again. Check that no "
                       "volume hides its libs folder."),
@@ -132,12 +129,10 @@ const LogMessage kLaunchMessages[] = {
      .patterns = {"'wmic' is not recognized", "The input line is too long"},
      .versions = "Windows",
      .title = CORE_TEXT("core", "The Windows start script fails"),
-     .meaning = CORE_TEXT(
-         "core", "Its class path exceeds the limit of a command line if Kafka's folder has a long path. It also "
-                 "calls wmic, which new versions of Windows lack."),
-     .fix = CORE_TEXT("core",
-                      "Move Kafka to a short path, directly below the drive. To do without wmic, set KAFKA_HEAP_OPTS "
-                      "before the start."),
+     .meaning = CORE_TEXT("core", "If the path of the Kafka folder is long, the class path exceeds the length limit of "
+                                  "a command line. The script also calls wmic, which new versions of Windows lack."),
+     .fix = CORE_TEXT("core", "Move Kafka to a short path, directly below the drive. To do without wmic, set "
+                              "KAFKA_HEAP_OPTS before startup."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::EndsStart},
 
@@ -155,10 +150,10 @@ const LogMessage kLaunchMessages[] = {
      .patterns = {"Terminating process due to signal"},
      .versions = "1.0+",
      .title = CORE_TEXT("core", "The broker was stopped from outside"),
-     .meaning =
-         CORE_TEXT("core", "It got a signal from a person, systemd, Docker or Kubernetes. Kafka itself did not fail."),
-     .fix = CORE_TEXT(
-         "core", "If nobody meant to stop it, find the sender in kubectl describe pod, docker events or journalctl."),
+     .meaning = CORE_TEXT(
+         "core", "The broker received a signal from a user, systemd, Docker or Kubernetes. Kafka itself did not fail."),
+     .fix = CORE_TEXT("core", "If nobody meant to stop the broker, identify the signal's source with kubectl describe "
+                              "pod, docker events or journalctl."),
      .impact = Impact::Note},
 
     {.id = "properties-unreadable",
@@ -167,8 +162,8 @@ const LogMessage kLaunchMessages[] = {
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The properties file cannot be read"),
      .meaning = CORE_TEXT("core", "Its path is wrong, or a backslash in one of its values was read as an escape."),
-     .fix = CORE_TEXT(
-         "core", "Pass its absolute path to the start script, and write Windows paths in it with forward slashes."),
+     .fix = CORE_TEXT("core", "Pass the file's absolute path to the start script. Inside the file, write Windows paths "
+                              "with forward slashes."),
      .impact = Impact::Problem},
 
     {.id = "jmx-port-in-use",
@@ -177,7 +172,8 @@ const LogMessage kLaunchMessages[] = {
      .title = CORE_TEXT("core", "The JMX port is in use"),
      .meaning = CORE_TEXT(
          "core", "Kafka's tools and a second broker inherit JMX_PORT from the environment of the running broker."),
-     .fix = CORE_TEXT("core", "Unset JMX_PORT and KAFKA_JMX_OPTS for a tool, and give each broker its own port."),
+     .fix = CORE_TEXT("core", "Unset JMX_PORT and KAFKA_JMX_OPTS before running Kafka's command-line tools, and give "
+                              "each broker its own JMX port."),
      .impact = Impact::Problem},
 
     {.id = "authorizer-removed",
@@ -187,16 +183,16 @@ const LogMessage kLaunchMessages[] = {
      .meaning = CORE_TEXT("core", "Kafka 3.0 removed SimpleAclAuthorizer, and Kafka 4.0 removed AclAuthorizer."),
      .fix = CORE_TEXT(
          "core",
-         "Set authorizer.class.name to org.apache.kafka.metadata.authorizer.StandardAuthorizer in KRaft mode, or "
-         "to kafka.security.authorizer.AclAuthorizer with ZooKeeper. Without it, no ACL is enforced."),
+         "Set authorizer.class.name to org.apache.kafka.metadata.authorizer.StandardAuthorizer in KRaft mode, or to "
+         "kafka.security.authorizer.AclAuthorizer with ZooKeeper. Without this setting, no ACLs are enforced."),
      .impact = Impact::Problem},
 
     {.id = "license-invalid",
      .patterns = {"Failed to start license store", "InvalidLicenseException", "A valid license must be configured"},
      .versions = "Confluent Server",
-     .title = CORE_TEXT("core", "Confluent Server finds no valid license"),
+     .title = CORE_TEXT("core", "Confluent Server cannot find a valid licence"),
      .meaning = CORE_TEXT(
-         "core", "The trial of 30 days has ended, or the license topic _confluent-command cannot be created or read."),
+         "core", "The 30-day trial has ended, or the licence topic _confluent-command cannot be created or read."),
      .fix = CORE_TEXT(
          "core",
          "Set confluent.license. With fewer than three brokers, lower confluent.license.topic.replication.factor."),
@@ -253,9 +249,8 @@ const LogMessage kLaunchMessages[] = {
      .patterns = {"is already formatted. Use --ignore-formatted"},
      .versions = "2.8+ (KRaft)",
      .title = CORE_TEXT("core", "The log directory is already formatted"),
-     .meaning = CORE_TEXT(
-         "core", "kafka-storage format refuses a directory that has meta.properties. A start script that formats "
-                 "every time fails from the second start on."),
+     .meaning = CORE_TEXT("core", "kafka-storage format refuses a directory that has meta.properties. A start script "
+                                  "that formats every time fails on every start after the first."),
      .fix = CORE_TEXT("core", "Add --ignore-formatted to that command. Do not delete the directory."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::EndsStart},
@@ -263,11 +258,12 @@ const LogMessage kLaunchMessages[] = {
     {.id = "jbod-unsupported",
      .patterns = {"(aka JBOD) are not supported", "Cannot enable ZooKeeper migration with multiple log directories"},
      .versions = "3.7+ (KRaft)",
-     .title = CORE_TEXT("core", "The cluster's metadata.version does not allow several log dirs"),
-     .meaning = CORE_TEXT("core", "KRaft supports several log dirs on one broker from metadata.version 3.7-IV2 on."),
-     .fix = CORE_TEXT("core",
-                      "Remove the new directory from log.dirs, raise metadata.version with kafka-features, and add it "
-                      "again. Before a migration, raise inter.broker.protocol.version instead."),
+     .title = CORE_TEXT("core", "The cluster's metadata.version does not allow multiple log directories"),
+     .meaning = CORE_TEXT(
+         "core", "In KRaft mode, multiple log directories on one broker require metadata.version 3.7-IV2 or later."),
+     .fix =
+         CORE_TEXT("core", "Remove the new directory from log.dirs, raise metadata.version with kafka-features, and "
+                           "add the directory again. Before a migration, raise inter.broker.protocol.version instead."),
      .impact = Impact::Problem},
 
     {.id = "voters-changed",
@@ -286,12 +282,10 @@ const LogMessage kLaunchMessages[] = {
      .patterns = {"INCONSISTENT_VOTER_SET", "INVALID_VOTER_KEY", "didn't match the receiver's replica key"},
      .versions = "2.8+ (KRaft)",
      .title = CORE_TEXT("core", "The controllers disagree about who the voters are"),
-     .meaning = CORE_TEXT(
-         "core", "controller.quorum.voters differs between the nodes, an address in it leads to another node, or "
-                 "a controller was formatted again and has a new directory ID."),
-     .fix =
-         CORE_TEXT("core", "Compare node.id and controller.quorum.voters on all controllers, and run seglens check on "
-                           "their log dirs together."),
+     .meaning = CORE_TEXT("core", "controller.quorum.voters differs between the nodes, an address in it leads to "
+                                  "another node, or a controller was reformatted and has a new directory ID."),
+     .fix = CORE_TEXT("core", "Compare node.id and controller.quorum.voters on all controllers, and run seglens check "
+                              "on their log directories together."),
      .impact = Impact::Startup},
 
     {.id = "migration-waits",
@@ -299,21 +293,21 @@ const LogMessage kLaunchMessages[] = {
                   "returned error BROKER_ID_NOT_REGISTERED", "Still waiting for all controller nodes ready",
                   "cannot register KRaft brokers until"},
      .versions = "3.4–3.9",
-     .title = CORE_TEXT("core", "The migration to KRaft waits for brokers to register"),
+     .title = CORE_TEXT("core", "The migration to KRaft is waiting for brokers to register"),
      .meaning =
-         CORE_TEXT("core", "It starts only when every broker that has replicas in ZooKeeper is registered with the "
-                           "controllers. A controller that is not in migration mode refuses them."),
+         CORE_TEXT("core", "The migration starts only when every broker that has replicas in ZooKeeper has registered "
+                           "with the controllers. A controller that is not in migration mode rejects these brokers."),
      .fix = CORE_TEXT("core",
                       "Run every broker in ZooKeeper mode, without process.roles, until the migration has completed. "
-                      "Set zookeeper.metadata.migration.enable=true and the quorum's address on them and on separate "
-                      "controllers. Reassign the replicas of brokers that no longer exist."),
+                      "Set zookeeper.metadata.migration.enable=true and the quorum's address on the brokers and on "
+                      "separate controllers. Reassign the replicas of brokers that no longer exist."),
      .impact = Impact::Startup},
 
     {.id = "metadata-log-has-gap",
      .patterns = {"Inconsistent snapshot state", "Snapshot expected since next offset of",
                   "which is below the current high watermark"},
      .versions = "3.0+ (KRaft)",
-     .title = CORE_TEXT("core", "The metadata log does not fit its snapshot or its leader"),
+     .title = CORE_TEXT("core", "The metadata log is inconsistent with its snapshot or its leader"),
      .meaning = CORE_TEXT(
          "core", "A snapshot or segment of __cluster_metadata-0 is missing, or the other controllers lost their "
                  "storage and began a new history."),
@@ -327,12 +321,11 @@ const LogMessage kLaunchMessages[] = {
                   "exiting abnormally*EOFException"},
      .versions = "ZooKeeper",
      .title = CORE_TEXT("core", "ZooKeeper cannot load its data"),
-     .meaning =
-         CORE_TEXT("core", "Its snapshot or transaction log is incomplete or missing, typically after a full disk, or "
-                           "because only one of dataDir and dataLogDir is persistent."),
-     .fix = CORE_TEXT("core",
-                      "Back up both directories. If the other servers have a quorum, empty the version-2 folders on "
-                      "this one. Otherwise restore them: an empty ZooKeeper knows none of Kafka's topics."),
+     .meaning = CORE_TEXT("core", "ZooKeeper's snapshot or transaction log is incomplete or missing, typically after a "
+                                  "full disk, or because only one of dataDir and dataLogDir is persistent."),
+     .fix = CORE_TEXT(
+         "core", "Back up both directories. If the other servers have a quorum, empty the version-2 folders on this "
+                 "server. Otherwise restore the data, because an empty ZooKeeper has none of Kafka's topics."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::EndsStart},
 
@@ -353,9 +346,9 @@ const LogMessage kLaunchMessages[] = {
                   "myid file is missing", "My id {n} not in the peer list",
                   "instance is not currently serving requests"},
      .versions = "ZooKeeper",
-     .title = CORE_TEXT("core", "A ZooKeeper server does not reach the others"),
-     .meaning = CORE_TEXT(
-         "core", "Without a majority of its servers, ZooKeeper serves no broker. While they start, this is normal."),
+     .title = CORE_TEXT("core", "A ZooKeeper server cannot reach the others"),
+     .meaning = CORE_TEXT("core", "ZooKeeper cannot serve brokers without a majority of its servers. This is normal "
+                                  "while the servers are starting."),
      .fix = CORE_TEXT("core",
                       "Start the other servers. Compare the server.N lines with each myid file, and open their two "
                       "ports between the hosts."),
@@ -365,9 +358,8 @@ const LogMessage kLaunchMessages[] = {
      .patterns = {"Packet len*is out of range", "IOException: Len error", "Unreasonable length = "},
      .versions = "0.8–3.9",
      .title = CORE_TEXT("core", "A ZooKeeper message exceeds jute.maxbuffer"),
-     .meaning =
-         CORE_TEXT("core", "A node has very many children, such as topics, ACLs or notifications. A length above 300 "
-                           "million means instead that the other side is not ZooKeeper, or uses TLS."),
+     .meaning = CORE_TEXT("core", "A znode has too many children, such as topics, ACLs or notifications. If the length "
+                                  "is above 300 million, however, the other side is not ZooKeeper or uses TLS."),
      .fix = CORE_TEXT("core",
                       "Check the port in zookeeper.connect. If it is right, raise -Djute.maxbuffer on the ZooKeeper "
                       "servers and the brokers."),
@@ -391,7 +383,7 @@ const LogMessage kLaunchMessages[] = {
                   "java.lang.IncompatibleClassChangeError", "cannot be cast to org.apache.kafka.",
                   "cannot be cast to class org.apache.kafka."},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "A class or library is missing or has another version"),
+     .title = CORE_TEXT("core", "A class or library is missing or has the wrong version"),
      .meaning = CORE_TEXT("core",
                           "A plug-in such as a metrics reporter or authorizer is not on the class path, or jars of two "
                           "versions are mixed, as after an upgrade into the same folder."),

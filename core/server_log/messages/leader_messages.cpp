@@ -45,6 +45,12 @@ bool electsCandidate(const LogValues& values)
     return values.numbers.contains(Quantity::EligibleReplica, values.numbers.at(Quantity::NewLeader));
 }
 
+/// The leader -1 means none. The line of a ZooKeeper controller has no such number, and is only logged for an election.
+bool namesNewLeader(const LogValues& values)
+{
+    return values.numbers.find(Quantity::NewLeader).value_or(0) >= 0;
+}
+
 Text recordsAheadOfLeader(const LogValues& values)
 {
     const std::optional<std::int64_t> leaderEnd = values.numbers.find(Quantity::LeaderEnd);
@@ -52,7 +58,7 @@ Text recordsAheadOfLeader(const LogValues& values)
     if (!leaderEnd || !followerEnd || *leaderEnd < 0 || *leaderEnd >= *followerEnd) {
         return {};
     }
-    return sentence(CORE_TEXT("core", "The leader lacks offsets %1 to %2, which are up to %3 records."),
+    return sentence(CORE_TEXT("core", "The leader is missing offsets %1 to %2 (up to %3 records)."),
                     {arg::offset(*leaderEnd), arg::offset(*followerEnd - 1), arg::count(*followerEnd - *leaderEnd)});
 }
 
@@ -66,13 +72,14 @@ const LogMessage kLeaderMessages[] = {
      .versions = "0.8.2–2.0",
      .findings = {.traits = Trait::Replicas},
      .title = CORE_TEXT("core", "The follower has records that its leader has lost"),
-     .meaning = CORE_TEXT(
-         "core", "The leader came back with a shorter log, typically after a power failure. The follower stops "
-                 "instead of discarding records, and may have their only copy."),
-     .fix = CORE_TEXT("core",
-                      "Back up the follower's partition directory. To keep the records, stop the leader and run "
-                      "seglens check on both brokers' log dirs, which prints the repair. Deleting that directory or "
-                      "enabling unclean.leader.election.enable lets the follower start, but discards them."),
+     .meaning =
+         CORE_TEXT("core", "The leader came back with a shorter log, typically after a power failure. The follower "
+                           "stops instead of discarding records, and may have the only remaining copy."),
+     .fix = CORE_TEXT(
+         "core",
+         "Back up the follower's partition directory. To keep the records, stop the leader and run seglens check on "
+         "both brokers' log directories, which prints the repair command. Deleting the partition directory or enabling "
+         "unclean.leader.election.enable lets the follower start, but discards the records."),
      .impact = Impact::Replication,
      .detail = recordsAheadOfLeader},
 
@@ -107,10 +114,9 @@ const LogMessage kLeaderMessages[] = {
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A partition has no leader"),
      .meaning = CORE_TEXT("core", "No in-sync replica is running, so nobody can read from or write to the partition."),
-     .fix = CORE_TEXT("core",
-                      "Start a broker that kafka-topics --describe lists under Isr, or in Kafka 4 under Elr. If it "
-                      "came back with a new ID, restore its old volume. An unclean election is the last resort: it "
-                      "discards the records that the new leader lacks."),
+     .fix = CORE_TEXT("core", "Start a broker that kafka-topics --describe lists under Isr, or in Kafka 4 under Elr. "
+                              "If that broker came back with a new ID, restore its old volume. An unclean election is "
+                              "the last resort: it discards the records that the new leader lacks."),
      .impact = Impact::Unavailable,
      .runEffect = RunEffect::Lasting},
 
@@ -144,9 +150,8 @@ const LogMessage kLeaderMessages[] = {
           "{n:oldLeader} -> {n:newLeader}"},
      .versions = "3.3+ (KRaft)",
      .title = CORE_TEXT("core", "A reassignment has moved the leader"),
-     .meaning = CORE_TEXT(
-         "core", "Kafka calls this unclean if the new leader joins the ISR in the same step. It had caught up, "
-                 "so nothing is lost."),
+     .meaning = CORE_TEXT("core", "Kafka logs the change as unclean if the new leader joins the ISR in the same step. "
+                                  "The new leader had caught up, so no records are lost."),
      .fix = CORE_TEXT("core", "Nothing to do."),
      .impact = Impact::Note,
      .onlyIf = electsAddedReplica},
@@ -159,16 +164,16 @@ const LogMessage kLeaderMessages[] = {
                   "{n:eligible}] ->"},
      .versions = "4.0+",
      .title = CORE_TEXT("core", "The last known leader, or an eligible replica, was elected"),
-     .meaning = CORE_TEXT(
-         "core", "Kafka calls this unclean because the ISR was empty, as after a crash of all replicas. That "
-                 "replica had all committed records, unless a power failure took the end of its log. Followers "
-                 "would then log a truncation below the high watermark."),
+     .meaning = CORE_TEXT("core",
+                          "Kafka logs the election as unclean because the ISR was empty, for example after all "
+                          "replicas crashed. The new leader had all committed records, unless it lost the end of its "
+                          "log in a power failure. In that case, followers log a truncation below the high watermark."),
      .fix = CORE_TEXT("core", "Nothing to do."),
      .impact = Impact::Note,
      .onlyIf = electsCandidate},
 
     {.id = "unclean-election",
-     .patterns = {"UNCLEAN partition change for {dir}", "There's potential data loss"},
+     .patterns = {"UNCLEAN partition change for {dir}*leader: *-> {n:newLeader}", "There's potential data loss"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A replica outside the ISR became leader"),
      .meaning = CORE_TEXT(
@@ -176,7 +181,17 @@ const LogMessage kLeaderMessages[] = {
      .fix = CORE_TEXT("core",
                       "Back up the partition on the previous leader before that broker starts again, then compare the "
                       "replicas with seglens compare."),
-     .impact = Impact::Loss},
+     .impact = Impact::Loss,
+     .onlyIf = namesNewLeader},
+
+    {.id = "recovering-partition-changed",
+     .patterns = {"UNCLEAN partition change for {dir}"},
+     .versions = "3.3+ (KRaft)",
+     .title = CORE_TEXT("core", "A partition changed while it was recovering from an election"),
+     .meaning = CORE_TEXT("core", "Kafka logs every change to a recovering partition as unclean. Only a line that "
+                                  "names a new leader, as in leader: -1 -> 2, is an election and can lose records."),
+     .fix = CORE_TEXT("core", "Nothing to do."),
+     .impact = Impact::Note},
 
     {.id = "leader-epoch-went-back",
      .patterns = {"Received a PartitionLeaderEpoch assignment for an epoch < latestEpoch",
@@ -195,12 +210,10 @@ const LogMessage kLeaderMessages[] = {
                   "ReassignmentInProgressException", "A partition reassignment is in progress"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "An earlier reassignment has not finished"),
-     .meaning =
-         CORE_TEXT("core", "It ends when all new replicas are in the ISR. A target broker that is down, or a throttle "
-                           "below the rate of writes, keeps it running."),
-     .fix = CORE_TEXT("core",
-                      "Find it with kafka-reassign-partitions --list. Start its target brokers, raise its throttle, "
-                      "or end it with --cancel."),
+     .meaning = CORE_TEXT("core", "A reassignment finishes when all new replicas are in the ISR. It cannot finish "
+                                  "while a target broker is down or the throttle is below the write rate."),
+     .fix = CORE_TEXT("core", "Find the reassignment with kafka-reassign-partitions --list. Start its target brokers, "
+                              "raise its throttle, or end it with --cancel."),
      .impact = Impact::Problem},
 
     {.id = "controlled-shutdown-failed",
@@ -211,9 +224,8 @@ const LogMessage kLeaderMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The controller did not answer, or a partition had no other in-sync replica. This is expected "
                  "when a whole cluster is stopped."),
-     .fix = CORE_TEXT("core",
-                      "Stop brokers one at a time, while no partition is under-replicated, and before ZooKeeper or "
-                      "the controllers."),
+     .fix = CORE_TEXT("core", "Stop brokers one at a time, and only while no partition is under-replicated. Stop "
+                              "ZooKeeper or the controllers last."),
      .impact = Impact::Note},
 };
 

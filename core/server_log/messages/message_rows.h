@@ -61,16 +61,16 @@ extern const LogMessage kChangedOnTheWay;
 
 // A meaning and the fixes that several rows share.
 inline constexpr const char* kSlowRecovery =
-    CORE_TEXT("core", "After an unclean shutdown it reads every segment behind the recovery point, with one thread for "
-                      "each log dir before Kafka 4.0.");
+    CORE_TEXT("core", "After an unclean shutdown, the broker reads every segment after the recovery point. Before "
+                      "Kafka 4.0, it uses one thread for each log directory.");
 inline constexpr const char* kFixRebuild = CORE_TEXT(
     "core", "Stop the broker and rebuild the index from the log with seglens rebuild. No records are lost. Do not "
             "delete index files in bulk: that triggers log recovery, which truncates corrupt segments.");
-inline constexpr const char* kFixRefetch = CORE_TEXT(
-    "core", "Run seglens check on all replicas. Copy the partition from one that has these offsets and all later "
-            "ones intact. Let the broker replicate it again only while another in-sync replica is the running "
-            "leader. If no replica has the records, copy the valid batches with seglens salvage, but never in the "
-            "metadata log.");
+inline constexpr const char* kFixRefetch =
+    CORE_TEXT("core", "Run seglens check on all replicas. Copy the partition from a replica in which these offsets and "
+                      "all later ones are intact. Let the broker replicate the partition again only while another "
+                      "in-sync replica is the running leader. If no replica has the records, copy the valid batches "
+                      "with seglens salvage. Never use salvage on the metadata log.");
 inline constexpr const char* kFixRescue = CORE_TEXT(
     "core", "If this is the only replica, copy the .deleted files at once: they are removed after file.delete.delay.ms "
             "(60 seconds by default) or at the next startup. A follower fetches the records from its leader again.");
@@ -83,8 +83,8 @@ inline constexpr const char* kFixNothing = CORE_TEXT("core", "No action is neede
 inline constexpr const char* kFixCompare =
     CORE_TEXT("core", "Compare the replicas with seglens compare before you change any of them.");
 inline constexpr const char* kFixMetadataLog =
-    CORE_TEXT("core", "Back up __cluster_metadata-0 on every controller, and run seglens check on their log dirs "
-                      "together. Do not delete it: it may be the newest copy.");
+    CORE_TEXT("core", "Back up __cluster_metadata-0 on every controller, and run seglens check on their log "
+                      "directories together. Do not delete __cluster_metadata-0: it may be the newest copy.");
 inline constexpr const char* kFixQuorum =
     CORE_TEXT("core", "Start a majority of the controllers and read their logs. Compare controller.quorum.voters or "
                       "controller.quorum.bootstrap.servers with the controllers' listeners.");

@@ -62,7 +62,7 @@ const LogMessage kNetworkMessages[] = {
      .patterns = {"UnknownHostException: {name}: {same}: ", "Local host name unknown"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The machine cannot resolve its own host name"),
-     .meaning = CORE_TEXT("core", "Java looks that name up for a listener without a host, and for JMX."),
+     .meaning = CORE_TEXT("core", "Java looks up the machine's host name for JMX and for listeners without a host."),
      .fix = CORE_TEXT(
          "core",
          "Add the name that the hostname command prints to /etc/hosts. Give a container a host name that resolves."),
@@ -73,9 +73,9 @@ const LogMessage kNetworkMessages[] = {
                   "Failed to resolve '"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A host name cannot be resolved"),
-     .meaning =
-         CORE_TEXT("core", "The name comes from advertised.listeners, the quorum's or ZooKeeper's addresses, or is the "
-                           "machine's own. In Kubernetes and Docker, a name exists only while its container runs."),
+     .meaning = CORE_TEXT("core",
+                          "The name comes from advertised.listeners or a quorum or ZooKeeper address, or it is the "
+                          "machine's own name. In Kubernetes and Docker, a name exists only while its container runs."),
      .fix = CORE_TEXT("core",
                       "Start that host, correct the name, or make it resolvable from here. A headless service needs "
                       "publishNotReadyAddresses."),
@@ -91,10 +91,10 @@ const LogMessage kNetworkMessages[] = {
      .title = CORE_TEXT("core", "A TLS certificate has expired"),
      .meaning = CORE_TEXT(
          "core",
-         "New connections fail, while those that are open keep working. So it often shows only after a restart."),
-     .fix = CORE_TEXT("core",
-                      "Find it with keytool -list -v on both sides, including the CA. Renew it, and restart its owner "
-                      "or reload the keystore."),
+         "New connections fail, but open connections keep working, so the problem often appears only after a restart."),
+     .fix = CORE_TEXT(
+         "core", "Find the expired certificate with keytool -list -v at both ends of the connection, and check the CA "
+                 "too. Renew the certificate, then reload the keystore or restart the process that uses it."),
      .impact = Impact::Problem},
 
     {.id = "follower-not-authenticated",
@@ -116,19 +116,17 @@ const LogMessage kNetworkMessages[] = {
      .meaning = CORE_TEXT(
          "core", "SCRAM credentials are in the metadata log, which a controller loads only once the quorum has a "
                  "leader (KAFKA-15513)."),
-     .fix = CORE_TEXT(
-         "core",
-         "Use PLAIN or TLS client certificates on the controller listener (sasl.mechanism.controller.protocol). "
-         "If the controllers already have a leader, correct this node's password instead."),
+     .fix = CORE_TEXT("core",
+                      "If the controllers already have a leader, correct this node's password. Otherwise use PLAIN or "
+                      "TLS client certificates on the controller listener (sasl.mechanism.controller.protocol)."),
      .impact = Impact::Startup},
 
     {.id = "tls-handshake-failed",
      .patterns = {"SSL handshake failed", "SSLHandshakeException", "SslAuthenticationException", "PKIX path "},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A TLS handshake fails"),
-     .meaning = CORE_TEXT(
-         "core", "A certificate has expired, is not trusted, lacks the host name or may not be used by a client, "
-                 "or one side does not use TLS."),
+     .meaning = CORE_TEXT("core", "A certificate has expired, is not trusted, lacks the host name or is not valid for "
+                                  "client authentication. Alternatively, one side is not using TLS."),
      .fix = CORE_TEXT("core",
                       "Check the dates, names and key usage of the certificate with openssl s_client, and compare the "
                       "truststores and security.protocol of both sides."),
@@ -146,9 +144,8 @@ const LogMessage kNetworkMessages[] = {
      .meaning = CORE_TEXT(
          "core",
          "The credentials or the mechanism are wrong, or the client does not use SASL on a listener that requires it."),
-     .fix =
-         CORE_TEXT("core", "Compare security.protocol, sasl.mechanism and the credentials of both sides. A SCRAM user "
-                           "between brokers must exist before they start."),
+     .fix = CORE_TEXT("core", "Compare security.protocol, sasl.mechanism and the credentials of both sides. A SCRAM "
+                              "user for inter-broker connections must exist before the brokers start."),
      .impact = Impact::Startup},
 
     {.id = "acl-denied",
@@ -159,13 +156,12 @@ const LogMessage kNetworkMessages[] = {
                   "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", "Transactional Id authorization failed",
                   "not authorized to access this"},
      .versions = "0.9+",
-     .title = CORE_TEXT("core", "An ACL denies a client its topic or group"),
+     .title = CORE_TEXT("core", "An ACL denies a client access to its topic or group"),
      .meaning =
          CORE_TEXT("core", "The client's principal lacks the permission. kafka-authorizer.log names the principal, the "
                            "operation and the resource."),
-     .fix = CORE_TEXT("core",
-                      "Grant it with kafka-acls: Write on the topic for a producer, Read on the topic and the group "
-                      "for a consumer."),
+     .fix = CORE_TEXT("core", "Grant the permission with kafka-acls: Write on the topic for a producer, or Read on the "
+                              "topic and the group for a consumer."),
      .impact = Impact::Problem},
 
     // --- Requests and connections that the broker refuses ---
@@ -212,8 +208,8 @@ const LogMessage kNetworkMessages[] = {
      .versions = "0.10+",
      .title = CORE_TEXT("core", "A client disconnected before its response was ready"),
      .meaning = CORE_TEXT("core", "The client was closed or its request timed out. No stored record is affected."),
-     .fix = CORE_TEXT("core",
-                      "If clients report timeouts, look at the load of this broker and at their request.timeout.ms."),
+     .fix = CORE_TEXT(
+         "core", "If clients report timeouts, look at the load on this broker and at the clients' request.timeout.ms."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
@@ -227,8 +223,8 @@ const LogMessage kNetworkMessages[] = {
                            "probably pinned for an upgrade."),
      .fix = CORE_TEXT(
          "core",
-         "Once all consumers support it, remove message.format.version from the topic and log.message.format.version "
-         "from the brokers. Until then, set enable.idempotence=false in the producer."),
+         "Once all consumers support the newer format, remove message.format.version from the topic and "
+         "log.message.format.version from the brokers. Until then, set enable.idempotence=false in the producer."),
      .impact = Impact::Problem},
 
     {.id = "unsupported-request",
@@ -238,12 +234,13 @@ const LogMessage kNetworkMessages[] = {
                   "Processor got uncaught exception*ArrayIndexOutOfBounds", "Wrong request type",
                   "Invalid version for API key", "The version of API is not supported"},
      .versions = "0.10+",
-     .title = CORE_TEXT("core", "The two sides have no protocol version in common"),
+     .title = CORE_TEXT("core", "A broker has no protocol version in common with a client or another broker"),
      .meaning = CORE_TEXT(
-         "core", "One side is too old for the request, the codec or the message format. Kafka 4 rejects clients "
-                 "older than 2.1. A client on a controller's port gets this too."),
-     .fix = CORE_TEXT("core", "Upgrade the older side, or configure the client and inter.broker.protocol.version for a "
-                              "version that both have. Check that the client connects to a broker's listener."),
+         "core", "One side is too old for the request, the codec or the message format. Kafka 4 rejects clients older "
+                 "than 2.1. A client that connects to a controller's port also gets this error."),
+     .fix = CORE_TEXT("core", "Upgrade the older client or broker. Until then, set the client's protocol version or "
+                              "inter.broker.protocol.version to a version that both support. Make sure that no client "
+                              "connects to a controller's port."),
      .impact = Impact::Problem},
 
     // --- Pauses, lost sessions and nodes that do not reach each other ---
@@ -255,10 +252,10 @@ const LogMessage kNetworkMessages[] = {
                   "[GC pause *), {n:pauseSeconds}"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "Garbage collection stopped the JVM for several seconds"),
-     .meaning = CORE_TEXT(
-         "core", "Meanwhile a broker sends no heartbeats and serves no requests, so it can lose its session and "
-                 "its place in the ISR."),
-     .fix = CORE_TEXT("core", "Give the heap more room if it is nearly full, and check for swapping and a CPU limit."),
+     .meaning = CORE_TEXT("core", "During such a pause, a broker sends no heartbeats and serves no requests, so it can "
+                                  "lose its session and its place in the ISR."),
+     .fix = CORE_TEXT("core", "Increase the heap size if the heap is nearly full. Also check whether the host is "
+                              "swapping or the broker has a CPU limit."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient,
      .onlyIf = pausesLong},
@@ -270,9 +267,9 @@ const LogMessage kNetworkMessages[] = {
                   "StaleBrokerEpochException", "STALE_BROKER_EPOCH", "larger than current broker epoch"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A broker lost its session with the controller or ZooKeeper"),
-     .meaning = CORE_TEXT("core",
-                          "Its heartbeats did not arrive in time, so it loses the leadership of its partitions. It was "
-                          "killed, paused by garbage collection or a slow disk, or cut off from the network."),
+     .meaning = CORE_TEXT(
+         "core", "The broker's heartbeats did not arrive in time, so it loses the leadership of its partitions. It was "
+                 "killed, paused by garbage collection or a slow disk, or cut off from the network."),
      .fix = CORE_TEXT("core",
                       "Look at that broker's GC log, CPU limit and disk latency at this time. If the pauses cannot be "
                       "avoided, raise broker.session.timeout.ms or zookeeper.session.timeout.ms."),
@@ -294,10 +291,10 @@ const LogMessage kNetworkMessages[] = {
                   "controller event queue overloaded"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The controller or ZooKeeper stalls for seconds"),
-     .meaning = CORE_TEXT(
-         "core", "Its disk is slow, or it is paused by garbage collection or a CPU limit. Brokers can then lose "
-                 "their sessions."),
-     .fix = CORE_TEXT("core", "Give its log a disk of its own, and look at its GC log and CPU limit."),
+     .meaning = CORE_TEXT("core", "The node's disk is slow, or the process is paused by garbage collection or a CPU "
+                                  "limit. Brokers can then lose their sessions."),
+     .fix = CORE_TEXT("core", "Put the metadata log or ZooKeeper's transaction log on a dedicated disk, and check that "
+                              "node's GC log and CPU limit."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
@@ -305,9 +302,8 @@ const LogMessage kNetworkMessages[] = {
      .patterns = {"Latest known controller epoch is", "ControllerMovedException", "STALE_CONTROLLER_EPOCH"},
      .versions = "0.8–3.9",
      .title = CORE_TEXT("core", "A controller's epoch is older than one that the cluster has seen"),
-     .meaning =
-         CORE_TEXT("core", "For a moment after a controller change this is normal. If it lasts, two brokers act as "
-                           "controller, or ZooKeeper lost its data and counts from 1 again."),
+     .meaning = CORE_TEXT("core", "This is normal just after a controller change. If it persists, two brokers are "
+                                  "acting as controller, or ZooKeeper lost its data and the epoch restarted at 1."),
      .fix = CORE_TEXT("core",
                       "If it repeats for minutes, check that ZooKeeper still has the topics. Then restart the broker "
                       "that sends the older epoch."),
@@ -319,9 +315,9 @@ const LogMessage kNetworkMessages[] = {
                   "Failed to update ISR", "INVALID_UPDATE_VERSION"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The leader cannot change the ISR"),
-     .meaning =
-         CORE_TEXT("core", "Its view of the partition is out of date, usually after it lost its session. Until that is "
-                           "corrected, followers cannot rejoin and writes with acks=all can time out."),
+     .meaning = CORE_TEXT("core",
+                          "The leader's partition state is out of date, usually because the broker lost its session. "
+                          "Until the state is updated, followers cannot rejoin and writes with acks=all can time out."),
      .fix = CORE_TEXT("core", "If it repeats for minutes, restart this broker."),
      .impact = Impact::Replication,
      .runEffect = RunEffect::Transient},
@@ -330,12 +326,10 @@ const LogMessage kNetworkMessages[] = {
      .patterns = {"Shrinking ISR from", "Shrinking ISR for partition"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A follower dropped out of the ISR"),
-     .meaning = CORE_TEXT(
-         "core", "It did not catch up within replica.lag.time.max.ms. It is down, or it or the leader is slowed "
-                 "by its disk, the network or garbage collection."),
-     .fix = CORE_TEXT("core",
-                      "Read the log of the broker that the line removes. If all followers drop out together, look at "
-                      "the leader instead."),
+     .meaning = CORE_TEXT("core", "The follower did not catch up within replica.lag.time.max.ms. Either it is down, or "
+                                  "a disk, the network or garbage collection is slowing the follower or the leader."),
+     .fix = CORE_TEXT("core", "Read the server log of the broker that was removed from the ISR. If all followers drop "
+                              "out together, look at the leader instead."),
      .impact = Impact::Replication,
      .runEffect = RunEffect::Transient},
 
@@ -348,17 +342,25 @@ const LogMessage kNetworkMessages[] = {
      .fix = CORE_TEXT("core", "Nothing to do."),
      .impact = Impact::Note},
 
+    {.id = "standby-controller-asked",
+     .patterns = {"NotControllerException: The active controller appears"},
+     .versions = "2.8+ (KRaft)",
+     .title = CORE_TEXT("core", "A request reached a controller that is not the active one"),
+     .meaning = CORE_TEXT(
+         "core", "The line names the quorum's current leader. The sender retries the request with that leader."),
+     .fix = CORE_TEXT("core", "Nothing to do."),
+     .impact = Impact::Note,
+     .runEffect = RunEffect::Transient},
+
     {.id = "quorum-without-leader",
      .patterns = {"still don't know the high water mark yet", "the leader is (none)", "Renouncing leadership",
                   "Completed transition to Unattached", "No controller appears to be active",
                   "name=heartbeat] Client requested disconnect", "Timed out when requesting AllocateProducerIds",
-                  "RegistrationResponseHandler: channel manager timed out",
-                  "NotControllerException: The active controller appears"},
+                  "RegistrationResponseHandler: channel manager timed out"},
      .versions = "2.8+ (KRaft)",
-     .title = CORE_TEXT("core", "This node finds no leader of the controller quorum"),
-     .meaning = CORE_TEXT(
-         "core", "Fewer than a majority of the controllers reach each other, or their votes time out on a slow "
-                 "disk. For a few seconds at startup this is normal."),
+     .title = CORE_TEXT("core", "This node cannot find the controller quorum's leader"),
+     .meaning = CORE_TEXT("core", "Fewer than a majority of the controllers can reach each other, or their votes time "
+                                  "out on a slow disk. This is normal for a few seconds at startup."),
      .fix = kFixQuorum,
      .impact = Impact::Waiting,
      .runEffect = RunEffect::Transient},
@@ -368,9 +370,8 @@ const LogMessage kNetworkMessages[] = {
                   "[Controller id={n:controller}, targetBrokerId={n:target}] Connection to node"},
      .versions = "0.9–3.9",
      .title = CORE_TEXT("core", "The broker cannot reach itself at its advertised address"),
-     .meaning =
-         CORE_TEXT("core", "As the controller it connects to every broker, itself included. Until that works, its "
-                           "partitions have no leader."),
+     .meaning = CORE_TEXT("core", "This broker is the controller, so it connects to every broker, including itself. "
+                                  "Until that connection works, its partitions have no leader."),
      .fix = CORE_TEXT("core",
                       "Correct advertised.listeners of the inter-broker listener. In a container, the host and port "
                       "must also work from inside."),
@@ -389,12 +390,10 @@ const LogMessage kNetworkMessages[] = {
                   "Error when sending leader epoch request", "Unable to bootstrap from"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A broker cannot be reached"),
-     .meaning =
-         CORE_TEXT("core", "It is down, hung or overloaded, or its address in advertised.listeners does not work from "
-                           "here, such as localhost in a container."),
-     .fix = CORE_TEXT("core",
-                      "Check that this broker runs, and read its log. If it does, correct advertised.listeners, the "
-                      "firewall or security.protocol."),
+     .meaning = CORE_TEXT("core", "The broker is down, hung or overloaded, or its address in advertised.listeners "
+                                  "(such as localhost in a container) is not reachable from here."),
+     .fix = CORE_TEXT("core", "Check that the broker is running, and read its server log. If it is running, correct "
+                              "advertised.listeners, the firewall or security.protocol."),
      .impact = Impact::Waiting,
      .runEffect = RunEffect::Transient},
 };

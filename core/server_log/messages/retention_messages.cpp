@@ -55,7 +55,7 @@ Text newLogStart(const LogValues& values)
 
 Text newLogEnd(const LogValues& values)
 {
-    return sentenceIfLogged(CORE_TEXT("core", "Its records from offset %1 on were removed."), arg::offset,
+    return sentenceIfLogged(CORE_TEXT("core", "The records from offset %1 onwards were removed."), arg::offset,
                             values.numbers.find(Quantity::TruncatedTo));
 }
 
@@ -95,9 +95,8 @@ const LogMessage kRetentionMessages[] = {
      .versions = "4.x",
      .findings = {.ids = "ts-far-future"},
      .title = CORE_TEXT("core", "Retention cannot delete a segment with a timestamp in the future"),
-     .meaning = CORE_TEXT(
-         "core", "The segment and all later ones stay until that time has passed, so the disk fills. A producer "
-                 "has a wrong clock, or sent microseconds."),
+     .meaning = CORE_TEXT("core", "The segment and all later ones stay until that time has passed, so the disk fills. "
+                                  "A producer's clock is wrong, or it sent timestamps in microseconds."),
      .fix = CORE_TEXT("core",
                       "Correct the producer. To free the space, set retention.bytes on the topic, which deletes the "
                       "oldest records. seglens retention shows the segment."),
@@ -121,8 +120,9 @@ const LogMessage kRetentionMessages[] = {
      .title = CORE_TEXT("core", "The log cleaner failed on a batch larger than max.message.bytes"),
      .meaning = CORE_TEXT(
          "core", "The limit was lowered after the batch was written, or the batch grew when it was compressed again."),
-     .fix =
-         CORE_TEXT("core", "Raise message.max.bytes on the brokers above the largest batch, and restart this broker."),
+     .fix = CORE_TEXT(
+         "core",
+         "On the brokers, raise message.max.bytes above the size of the largest batch, and restart this broker."),
      .impact = Impact::Compaction},
 
     // As a Problem, this counts while it is recent or recurs. The impact Compaction would keep it until a restart.
@@ -130,7 +130,7 @@ const LogMessage kRetentionMessages[] = {
      .patterns = {"cannot be aborted and paused since it is in", "cannot be resumed since it is",
                   "In-progress partition *cannot be in"},
      .versions = "0.8.1+",
-     .title = CORE_TEXT("core", "The log cleaner's state of a partition is inconsistent"),
+     .title = CORE_TEXT("core", "The log cleaner's state for a partition is inconsistent"),
      .meaning = CORE_TEXT(
          "core", "A truncation, deletion or move raced with log compaction. The state is only in memory, and no "
                  "file is corrupt."),
@@ -152,9 +152,9 @@ const LogMessage kRetentionMessages[] = {
      .patterns = {"\"producerStateSnapshotFile\" is null", "producerSnapshotIndex can not be null"},
      .versions = "3.6+",
      .title = CORE_TEXT("core", "Tiered storage cannot upload a segment without its producer snapshot"),
-     .meaning = CORE_TEXT(
-         "core", "Each upload needs the .snapshot file at the end of the segment. Segments from before Kafka 2.8 "
-                 "and restored ones can lack it. Later segments wait, so the disk fills."),
+     .meaning =
+         CORE_TEXT("core", "Each upload needs the .snapshot file at the end of the segment. Segments from before Kafka "
+                           "2.8 and restored segments may not have one. Later uploads wait, so the disk fills."),
      .fix = CORE_TEXT(
          "core",
          "Move the leadership to a replica that has the snapshot, or wait until retention has deleted that segment."),
@@ -175,10 +175,9 @@ const LogMessage kRetentionMessages[] = {
      .patterns = {"Halted deletion of topics", "Not retrying deletion of topic", "is already marked for deletion",
                   "' is marked for deletion"},
      .versions = "0.8.2–3.9",
-     .title = CORE_TEXT("core", "The deletion of a topic waits for one of its replicas"),
-     .meaning = CORE_TEXT(
-         "core", "In ZooKeeper mode it ends only when every replica is deleted. A broker or log directory that "
-                 "is down, or a reassignment, holds it up."),
+     .title = CORE_TEXT("core", "A topic deletion is waiting for one of the replicas"),
+     .meaning = CORE_TEXT("core", "In ZooKeeper mode, a topic deletion finishes only when every replica is deleted. An "
+                                  "offline broker or log directory, or a reassignment, blocks it."),
      .fix =
          CORE_TEXT("core", "Start every broker that kafka-topics --describe lists under Replicas. If all of them are "
                            "running, restart the controller."),
@@ -190,7 +189,7 @@ const LogMessage kRetentionMessages[] = {
      .patterns = {"invalid messages during compaction"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "Log compaction removed records without a key"),
-     .meaning = CORE_TEXT("core", "They were written before the topic's cleanup.policy became compact."),
+     .meaning = CORE_TEXT("core", "The records were written before the topic's cleanup.policy became compact."),
      .fix = CORE_TEXT("core", "If that was not intended, copy any replica that is not compacted yet. Then set "
                               "cleanup.policy=delete on the topic, with a retention.ms that keeps its records."),
      .impact = Impact::Loss},
@@ -220,11 +219,10 @@ const LogMessage kRetentionMessages[] = {
      .versions = "1.0+",
      .title = CORE_TEXT("core", "Retention deleted segments because of their age"),
      .meaning =
-         CORE_TEXT("core", "A segment is deleted when its newest timestamp is older than retention.ms. The producer's "
-                           "timestamps count, so old ones expire at once."),
-     .fix = CORE_TEXT("core",
-                      "If the records were recent, correct the producer's timestamps. Otherwise raise retention.ms. "
-                      "They do not come back."),
+         CORE_TEXT("core", "A segment is deleted when its newest timestamp is older than retention.ms. Retention uses "
+                           "the producer's timestamps, so records with old timestamps expire at once."),
+     .fix = CORE_TEXT("core", "If the records were recent, correct the producer's timestamps. Otherwise raise "
+                              "retention.ms. Deleted records do not come back."),
      .impact = Impact::Deletion,
      .detail = timeLimit},
 
@@ -246,9 +244,9 @@ const LogMessage kRetentionMessages[] = {
      .patterns = {"Incremented log start offset to {n:logStart} due to client delete records request"},
      .versions = "2.6+",
      .title = CORE_TEXT("core", "A client deleted records"),
-     .meaning = CORE_TEXT("core",
-                          "A DeleteRecords request raised the log start offset. It comes from kafka-delete-records, an "
-                          "admin client, or Kafka Streams for its repartition topics."),
+     .meaning =
+         CORE_TEXT("core", "A DeleteRecords request raised the log start offset. Such requests come from "
+                           "kafka-delete-records, an admin client, or Kafka Streams (for its repartition topics)."),
      .fix = CORE_TEXT("core",
                       "If this was not intended, copy the partition at once: the segments stay on disk only until the "
                       "next retention check."),
@@ -274,9 +272,8 @@ const LogMessage kRetentionMessages[] = {
                   "Auto creation of topic {name} with"},
      .versions = "0.10.2+",
      .title = CORE_TEXT("core", "A topic was created automatically"),
-     .meaning = CORE_TEXT(
-         "core",
-         "A client asked for a topic that did not exist. It got num.partitions and default.replication.factor."),
+     .meaning = CORE_TEXT("core", "A client asked for a topic that did not exist. The topic was created with "
+                                  "num.partitions and default.replication.factor."),
      .fix = CORE_TEXT("core",
                       "If that is not intended, create topics beforehand and set auto.create.topics.enable=false."),
      .impact = Impact::Note,
@@ -287,12 +284,10 @@ const LogMessage kRetentionMessages[] = {
     {.id = "topic-came-back",
      .versions = "0.10.2+",
      .title = CORE_TEXT("core", "A deleted topic was created again automatically"),
-     .meaning = CORE_TEXT(
-         "core", "A client still asks for it, and auto.create.topics.enable is true. The new topic is empty and "
-                 "has the default settings."),
-     .fix = CORE_TEXT(
-         "core",
-         "Stop the clients and monitors that use it, or set auto.create.topics.enable=false. Then delete it again."),
+     .meaning = CORE_TEXT("core", "A client still requests the topic, and auto.create.topics.enable is true. The new "
+                                  "topic is empty and has the default settings."),
+     .fix = CORE_TEXT("core", "Stop the clients and monitoring tools that use the topic, or set "
+                              "auto.create.topics.enable=false. Then delete the topic again."),
      .impact = Impact::Problem},
 
     {.id = "partition-deleted",
@@ -300,18 +295,16 @@ const LogMessage kRetentionMessages[] = {
      .versions = "0.10.2+",
      .title = CORE_TEXT("core", "A partition was deleted from this broker"),
      .meaning = CORE_TEXT("core", "Its topic was deleted, or the replica was reassigned to another broker."),
-     .fix = CORE_TEXT("core",
-                      "If this was not intended, copy the directory that ends in -delete at once. It is removed after "
-                      "file.delete.delay.ms, 60 seconds by default."),
+     .fix = CORE_TEXT("core", "If the deletion was not intended, copy the directory that ends in -delete at once. "
+                              "Kafka removes it after file.delete.delay.ms, 60 seconds by default."),
      .impact = Impact::Deletion},
 
     {.id = "offsets-expired",
      .patterns = {"Removed {count} expired offsets", "Expired offsets from group '"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "Committed offsets expired"),
-     .meaning = CORE_TEXT(
-         "core", "The offsets of a group are removed after offsets.retention.minutes without members or commits. "
-                 "Its consumers then start from auto.offset.reset."),
+     .meaning = CORE_TEXT("core", "A group's offsets are removed once it has had no members or commits for "
+                                  "offsets.retention.minutes. Its consumers then start from auto.offset.reset."),
      .fix =
          CORE_TEXT("core", "Raise offsets.retention.minutes for groups that pause that long. seglens groups shows what "
                            "__consumer_offsets still has."),
@@ -327,7 +320,7 @@ const LogMessage kRetentionMessages[] = {
      .title = CORE_TEXT("core", "The log cleaner thread died"),
      .meaning = CORE_TEXT(
          "core",
-         "It compacts no topic until the broker restarts, so compacted topics and __consumer_offsets keep growing."),
+         "No topic is compacted until the broker restarts, so compacted topics and __consumer_offsets keep growing."),
      .fix = CORE_TEXT("core",
                       "The lines before this error name the partition. Check it with seglens check PARTITION --depth "
                       "decode, fix it, and restart the broker."),
@@ -338,8 +331,8 @@ const LogMessage kRetentionMessages[] = {
      .versions = "0.8+",
      .findings = {.traits = Trait::CorruptLog | Trait::TimeIndex},
      .title = CORE_TEXT("core", "The retention check fails, so the disk fills"),
-     .meaning = CORE_TEXT(
-         "core", "An exception in one partition ends each check, and the partitions after it keep their old segments."),
+     .meaning = CORE_TEXT("core", "An exception in one partition aborts every retention check, and the partitions "
+                                  "after it keep their old segments."),
      .fix = CORE_TEXT("core", "Run seglens check on the log directory, fix what it finds, and restart the broker."),
      .impact = Impact::Wrapper},
 
@@ -349,8 +342,8 @@ const LogMessage kRetentionMessages[] = {
                   "Unable to fetch data from remote storage"},
      .versions = "3.6+",
      .title = CORE_TEXT("core", "A request to the remote storage fails"),
-     .meaning =
-         CORE_TEXT("core", "Local segments are deleted only after their upload, so failing uploads fill the disk."),
+     .meaning = CORE_TEXT(
+         "core", "Local segments are deleted only after they are uploaded, so the disk fills when uploads fail."),
      .fix = CORE_TEXT("core",
                       "Check the credentials, the bucket and the network of the remote storage plug-in. The broker "
                       "retries by itself."),

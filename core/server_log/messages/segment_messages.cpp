@@ -44,7 +44,7 @@ bool movedBack(const LogValues& values)
 
 Text discardedByFollower(const LogValues& values)
 {
-    return sentence(CORE_TEXT("core", "It went back from offset %1 to %2."),
+    return sentence(CORE_TEXT("core", "The follower reset its fetch offset from %1 back to %2."),
                     {arg::offset(values.numbers.at(Quantity::OffsetBeforeReset)),
                      arg::offset(values.numbers.at(Quantity::OffsetAfterReset))});
 }
@@ -72,15 +72,15 @@ const LogMessage kSegmentMessages[] = {
      .findings = {.ids = "idx-zero-tail-active idx-zero-tail-inactive idx-all-zero idx-size-not-multiple "
                          "idx-last-offset-below-base idx-last-offset-not-above-base"},
      .title = CORE_TEXT("core", "Offset index failed its sanity check"),
-     .meaning = CORE_TEXT(
-         "core", "Usually the broker was killed, so its preallocated index still ends in zeros. Kafka mistakes "
-                 "those for an entry at the base offset. The message says nothing about the records, and Kafka "
-                 "2.3 and later no longer make this check."),
-     .fix = CORE_TEXT("core",
-                      "Kafka 0.9 to 2.2 rebuild the index themselves: let startup finish. With Kafka 0.8, or if "
-                      "kafka-dump-log reports it for a closed segment, stop the broker and run seglens rebuild. "
-                      "Do not delete the index files, as many articles advise (find -name '*.index' | xargs rm). That "
-                      "forces log recovery, which discards the rest of each segment that has a corrupt batch."),
+     .meaning = CORE_TEXT("core", "Usually the broker was killed, so its preallocated index still ends in zeros. Kafka "
+                                  "mistakes these zeros for an entry at the base offset. The message says nothing "
+                                  "about the records, and Kafka 2.3 and later no longer make this check."),
+     .fix = CORE_TEXT(
+         "core",
+         "Kafka 0.9 to 2.2 rebuild the index automatically, so let startup finish. With Kafka 0.8, or if "
+         "kafka-dump-log reports this error for a closed segment, stop the broker and run seglens rebuild. Do not "
+         "delete the index files, although many articles advise it (find -name '*.index' | xargs rm). Deleting them "
+         "forces log recovery, which discards the rest of each segment that has a corrupt batch."),
      .impact = Impact::Note},
 
     {.id = "corrupt-time-index",
@@ -89,13 +89,12 @@ const LogMessage kSegmentMessages[] = {
      .file = ".timeindex",
      .findings = {.traits = Trait::TimeIndex},
      .title = CORE_TEXT("core", "Time index failed its sanity check"),
-     .meaning = CORE_TEXT(
-         "core", "The last entry or the size of the .timeindex file is invalid. A last timestamp of 0 means that "
-                 "the preallocated file was not trimmed. Kafka up to 2.2 rebuilds it. Later versions trust it, "
-                 "so retention can delete the segment early."),
+     .meaning = CORE_TEXT("core", "The last entry or the size of the .timeindex file is invalid. A last timestamp of 0 "
+                                  "means that the preallocated file was not trimmed. Kafka 2.2 and older rebuild the "
+                                  "file. Later versions trust it, so retention can delete the segment early."),
      .fix = CORE_TEXT("core",
-                      "Kafka up to 2.2 rebuilds the index itself: let startup finish. If kafka-dump-log reports it "
-                      "for a closed segment, stop the broker and run seglens rebuild."),
+                      "Kafka 2.2 and older rebuild the index automatically, so let startup finish. If kafka-dump-log "
+                      "reports this error for a closed segment, stop the broker and run seglens rebuild."),
      .impact = Impact::Note},
 
     {.id = "corrupt-transaction-index",
@@ -215,11 +214,20 @@ const LogMessage kSegmentMessages[] = {
      .title = CORE_TEXT("core", "Log recovery truncated the log"),
      .meaning = CORE_TEXT(
          "core",
-         "The broker truncated this segment and deletes all later ones. After a crash this usually affects only "
-         "an incomplete last batch. In an older segment it discards every record from the given offset on."),
+         "The broker truncates this segment and deletes all later ones. After a crash, this usually affects only an "
+         "incomplete last batch. In an older segment, truncation discards every record at or after the given offset."),
      .fix = kFixRescue,
      .impact = Impact::Problem,
      .runEffect = RunEffect::Lasting},
+
+    {.id = "recovery-deleted-segments",
+     .patterns = {"Deleting segments as part of log recovery"},
+     .versions = "2.7+",
+     .title = CORE_TEXT("core", "Log recovery deleted segments"),
+     .meaning = CORE_TEXT("core", "The broker deletes all segments after the one that log recovery has truncated. The "
+                                  "lines before this one say why."),
+     .fix = kFixRescue,
+     .impact = Impact::Note},
 
     {.id = "recovery-emptied-segment",
      .patterns = {"Found invalid offset during recovery*starting offset {segment}",
@@ -229,8 +237,9 @@ const LogMessage kSegmentMessages[] = {
      .findings = {.ids = "batch-offset-backwards batch-header-outside-crc-damaged fs-dir-not-writable fs-disk-full"},
      .title = CORE_TEXT("core", "Log recovery emptied a segment"),
      .meaning = CORE_TEXT(
-         "core", "Offsets went backwards, so the broker emptied the segment and deletes all later ones. Since "
-                 "Kafka 4.0 an I/O error during recovery, such as a read-only directory, has the same effect."),
+         "core",
+         "Offsets went backwards, so the broker empties the segment and deletes all later ones. Since Kafka 4.0, an "
+         "I/O error during recovery (caused by a read-only directory, for example) has the same effect."),
      .fix = kFixRescue,
      .impact = Impact::Loss},
 
@@ -246,8 +255,8 @@ const LogMessage kSegmentMessages[] = {
          "Kafka expected a batch and read an impossible length. A size of 0 means zeros in the .log file, typically "
          "after a power failure. An index entry that points into the middle of a batch has the same effect."),
      .fix = CORE_TEXT("core",
-                      "Run seglens check on the partition's files. It tells trailing zeros and a wrong index, which "
-                      "can be repaired, from corruption inside a segment, which needs another replica."),
+                      "Run seglens check on the partition's files to find the cause. Trailing zeros and an incorrect "
+                      "index can be repaired. Repairing corruption inside a segment requires another replica."),
      .impact = Impact::Reads},
 
     {.id = "codec-library",
@@ -256,8 +265,8 @@ const LogMessage kSegmentMessages[] = {
                   "Cannot unpack libzstd", "CompressionType$ZstdConstructors", "CompressionType$SnappyConstructors"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "The broker cannot load the native library for Snappy or zstd"),
-     .meaning = CORE_TEXT("core", "It rejects all batches with that compression. The library needs glibc, its own CPU "
-                                  "architecture, and a temporary directory that allows execution."),
+     .meaning = CORE_TEXT("core", "The broker rejects all batches with that compression type. The library needs glibc, "
+                                  "a matching CPU architecture, and a temporary directory that allows execution."),
      .fix = CORE_TEXT(
          "core",
          "If the error names ld-linux, as on Alpine, install gcompat or use an image with glibc. Otherwise point "
@@ -272,12 +281,10 @@ const LogMessage kSegmentMessages[] = {
                   "Error processing append operation*FAILED_TO_UNCOMPRESS"},
      .versions = "0.10+",
      .title = CORE_TEXT("core", "A producer's batch cannot be decoded"),
-     .meaning = CORE_TEXT(
-         "core", "The producer or the network corrupted it, or the broker's own compression library is faulty. "
-                 "Nothing was written."),
-     .fix = CORE_TEXT("core",
-                      "Try another compression.type. If one producer is affected, update its client library. If all "
-                      "are, update the broker's library for that codec."),
+     .meaning = CORE_TEXT("core", "The producer or the network corrupted the batch, or the broker's own compression "
+                                  "library is faulty. Nothing was written."),
+     .fix = CORE_TEXT("core", "If only one producer is affected, update its client library. If all are, update the "
+                              "broker's library for that codec. Until then, try another compression.type."),
      .impact = Impact::Writes},
 
     {.id = "crc-mismatch",
@@ -419,9 +426,9 @@ const LogMessage kSegmentMessages[] = {
      .versions = "0.11–2.4",
      .findings = {.ids = "psnap-content-mismatch"},
      .title = CORE_TEXT("core", "Startup rejects the epoch of a stored batch"),
-     .meaning = CORE_TEXT(
-         "core", "While it rebuilds the producer state, the broker finds an older producer or coordinator epoch "
-                 "after a newer one, and does not start. No running producer is involved."),
+     .meaning =
+         CORE_TEXT("core", "While rebuilding the producer state, the broker finds an older producer or coordinator "
+                           "epoch after a newer one, and fails to start. No running producer is involved."),
      .fix = CORE_TEXT("core", "Run seglens check. Rebuild the producer snapshots if they are stale; otherwise copy the "
                               "partition from a replica that has all its offsets intact."),
      .impact = Impact::Problem},
@@ -455,12 +462,12 @@ const LogMessage kSegmentMessages[] = {
           "its fetch offset *from {n:offsetBefore} to current leader *latest offset {n:offsetAfter}"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A follower discarded records that its leader does not have"),
-     .meaning = CORE_TEXT(
+     .meaning = CORE_TEXT("core", "The leader's log is shorter. The leader lost its files or was elected uncleanly, or "
+                                  "the topic was recreated."),
+     .fix = CORE_TEXT(
          "core",
-         "The leader's log is shorter. It lost its files or was elected uncleanly, or the topic was recreated."),
-     .fix =
-         CORE_TEXT("core", "Back up the partition on any replica that has not followed this leader yet. To prevent it, "
-                           "keep unclean.leader.election.enable off and log.dirs on a persistent volume."),
+         "Back up the partition from any replica that has not started following this leader yet. To prevent this kind "
+         "of loss, leave unclean.leader.election.enable off and keep log.dirs on a persistent volume."),
      .impact = Impact::Loss,
      .detail = discardedByFollower,
      .onlyIf = movedBack},
@@ -485,9 +492,8 @@ const LogMessage kSegmentMessages[] = {
      .patterns = {"Cannot increment the log start offset to"},
      .versions = "0.11–2.0",
      .title = CORE_TEXT("core", "A follower fails because the leader's log starts above its high watermark"),
-     .meaning =
-         CORE_TEXT("core", "The leader deleted records during a fetch. This is a race in old Kafka versions, and the "
-                           "follower stops replicating."),
+     .meaning = CORE_TEXT("core", "The leader deleted records during a fetch. In old Kafka versions, this race "
+                                  "condition stops the follower from replicating."),
      .fix = CORE_TEXT("core", "Restart this broker. Upgrade Kafka if it happens again."),
      .impact = Impact::Replication},
 
@@ -496,9 +502,8 @@ const LogMessage kSegmentMessages[] = {
                   "errors.OffsetOutOfRange: ", "code=_AUTO_OFFSET_RESET"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A consumer stops, because its offset is not in the log"),
-     .meaning = CORE_TEXT(
-         "core", "Retention deleted that offset before it was read, or the topic was recreated or truncated. The "
-                 "consumer is set to fail in this case."),
+     .meaning = CORE_TEXT("core", "Retention deleted that offset before it was read, or the topic was recreated or "
+                                  "truncated. The consumer is configured to fail in this case."),
      .fix = CORE_TEXT(
          "core", "Stop the group's consumers and run kafka-consumer-groups --reset-offsets. --to-earliest reads all "
                  "records that remain, and --to-latest skips them. Raise retention.ms if the group lags that far."),
@@ -512,12 +517,11 @@ const LogMessage kSegmentMessages[] = {
                   "requested offset is not within the range"},
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A consumer or follower asked for an offset that is not in the log"),
-     .meaning =
-         CORE_TEXT("core", "Retention deleted it, or the topic was truncated or recreated. A consumer then jumps to "
-                           "auto.offset.reset, so it skips records or reads them again."),
-     .fix = CORE_TEXT("core",
-                      "If the group lags beyond retention, raise retention.ms and retention.bytes, or add consumers. "
-                      "With auto.offset.reset=earliest it skips only the deleted records."),
+     .meaning = CORE_TEXT(
+         "core", "Retention deleted the requested offset, or the topic was truncated or recreated. A consumer then "
+                 "resets its position according to auto.offset.reset, so it skips records or reads them again."),
+     .fix = CORE_TEXT("core", "If the group lags beyond retention, raise retention.ms and retention.bytes, or add "
+                              "consumers. With auto.offset.reset=earliest, a consumer skips only the deleted records."),
      .impact = Impact::Note},
 
     {.id = "consumer-saw-truncation",
@@ -534,9 +538,8 @@ const LogMessage kSegmentMessages[] = {
                   "Truncating *below high watermark"},
      .versions = "0.11+",
      .title = CORE_TEXT("core", "A follower removed committed records"),
-     .meaning = CORE_TEXT(
-         "core", "Its leader did not have them, as after an unclean leader election or when the leader lost the "
-                 "end of its log."),
+     .meaning = CORE_TEXT("core", "The leader did not have these records. This can happen after an unclean leader "
+                                  "election, or when the leader lost the end of its log."),
      .fix = kFixCompare,
      .impact = Impact::Loss,
      .detail = removedBelowHighWatermark},
@@ -575,9 +578,9 @@ const LogMessage kSegmentMessages[] = {
      .findings = {.traits = Trait::OffsetIndex | Trait::TimeIndex},
      .title = CORE_TEXT("core", "kafka-dump-log reports index mismatches"),
      .meaning =
-         CORE_TEXT("core", "This is often a false alarm. The tool also reports valid entries that followers, the log "
-                           "cleaner and older Kafka versions write, and the zeros of a preallocated index."),
-     .fix = CORE_TEXT("core", "Run seglens check, and rebuild the index only if it reports a problem."),
+         CORE_TEXT("core", "This is often a false alarm. The tool also flags the zeros in a preallocated index, as "
+                           "well as valid entries written by followers, the log cleaner or older Kafka versions."),
+     .fix = CORE_TEXT("core", "Run seglens check, and rebuild the index only if the check reports a problem."),
      .impact = Impact::Note},
 
     {.id = "dump-first-batch",

@@ -36,6 +36,10 @@ constexpr auto kFrameRules = std::to_array<FrameRule>({
     // every such race, whether the file was closed or moved.
     {.general = "file-missing", .frame = "Utils.flushDir", .exact = "segment-closed"},
     {.general = "file-missing", .frame = "Utils.loadProps", .exact = "properties-unreadable"},
+    // Permissions are checked when a file is opened. These calls work on an open file, so the file system refuses them.
+    {.general = "permission-denied", .frame = "RandomAccessFile.setLength", .exact = "unsupported-file-system"},
+    {.general = "permission-denied", .frame = "FileChannelImpl.truncate", .exact = "unsupported-file-system"},
+    {.general = "permission-denied", .frame = "FileChannelImpl.map", .exact = "unsupported-file-system"},
 });
 
 /// A class or package, and the message for an unknown exception that comes from it.

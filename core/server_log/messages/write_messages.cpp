@@ -47,10 +47,9 @@ const LogMessage kWriteMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The leader rejects writes with acks=all. Followers are down or behind, or the topic has fewer "
                  "replicas than the setting requires."),
-     .fix = CORE_TEXT("core",
-                      "Compare Replicas and Isr in kafka-topics --describe, and start or check the brokers that Isr "
-                      "lacks. If the topic has too few replicas, add some, or lower min.insync.replicas for it, which "
-                      "makes acknowledged writes less durable."),
+     .fix = CORE_TEXT("core", "Compare Replicas and Isr in kafka-topics --describe, and start or check the brokers "
+                              "that are missing from Isr. If the topic has too few replicas, add some or lower its "
+                              "min.insync.replicas. A lower value makes acknowledged writes less durable."),
      .impact = Impact::Writes,
      .detail = requiredReplicas},
 
@@ -63,9 +62,8 @@ const LogMessage kWriteMessages[] = {
      .meaning = CORE_TEXT("core",
                           "All members and their partitions are stored in one record. When that write fails, the group "
                           "rebalances again."),
-     .fix = CORE_TEXT(
-         "core",
-         "Raise max.message.bytes of __consumer_offsets, or reduce the members and subscriptions of the group."),
+     .fix = CORE_TEXT("core", "Raise max.message.bytes for __consumer_offsets, or reduce the number of members and "
+                              "subscriptions in the group."),
      .impact = Impact::Problem},
 
     {.id = "group-not-stored",
@@ -73,12 +71,12 @@ const LogMessage kWriteMessages[] = {
                   "Failed to persist metadata for group"},
      .versions = "0.10+",
      .title = CORE_TEXT("core", "A group's assignment cannot be written to __consumer_offsets"),
-     .meaning = CORE_TEXT("core",
-                          "The group rebalances again each time. That partition has too few replicas in sync or a slow "
-                          "follower, or the assignment exceeds its max.message.bytes."),
+     .meaning = CORE_TEXT(
+         "core", "The group rebalances again after each failed write. Either its __consumer_offsets partition has too "
+                 "few in-sync replicas or a slow follower, or the assignment exceeds that topic's max.message.bytes."),
      .fix = CORE_TEXT("core",
-                      "Compare Replicas and Isr of __consumer_offsets in kafka-topics --describe, and read the logs "
-                      "of its followers. For a very large group, raise its max.message.bytes."),
+                      "Compare Replicas and Isr of __consumer_offsets in kafka-topics --describe, and read the server "
+                      "logs of the followers. For a very large group, raise that topic's max.message.bytes."),
      .impact = Impact::Problem,
      .runEffect = RunEffect::Transient},
 
@@ -87,13 +85,12 @@ const LogMessage kWriteMessages[] = {
      .patterns = {"Number of alive brokers '0'", "larger than available brokers: 0",
                   "All brokers are currently fenced"},
      .versions = "0.8+",
-     .title = CORE_TEXT("core", "The cluster knows no running broker"),
-     .meaning =
-         CORE_TEXT("core", "No broker has registered yet, or the controller cannot reach them at their advertised "
-                           "addresses. For a few seconds at startup this is normal."),
-     .fix = CORE_TEXT("core",
-                      "Make advertised.listeners reachable from the broker itself, also inside its container. A tool "
-                      "with --zookeeper needs the chroot of zookeeper.connect."),
+     .title = CORE_TEXT("core", "The cluster has no available brokers"),
+     .meaning = CORE_TEXT("core", "No broker has registered yet, or the controller cannot reach the brokers at their "
+                                  "advertised addresses. For a few seconds at startup this is normal."),
+     .fix = CORE_TEXT(
+         "core", "Make advertised.listeners reachable from the broker itself, including from inside its container. If "
+                 "a tool with --zookeeper prints this error, give it the same chroot path as zookeeper.connect."),
      .impact = Impact::Unavailable},
 
     {.id = "replication-factor-too-high",
@@ -103,13 +100,12 @@ const LogMessage kWriteMessages[] = {
      .versions = "0.8+",
      .findings = {.ids = "setting-offsets-replicas"},
      .title = CORE_TEXT("core", "A topic needs more replicas than there are brokers"),
-     .meaning = CORE_TEXT(
-         "core", "The topic cannot be created. If it is __consumer_offsets or __transaction_state, no group or "
-                 "transaction finds its coordinator."),
-     .fix = CORE_TEXT("core",
-                      "Start the missing brokers. In a cluster of one or two, lower offsets.topic.replication.factor, "
-                      "transaction.state.log.replication.factor and transaction.state.log.min.isr, or for a "
-                      "_confluent topic its confluent.*.replication.factor."),
+     .meaning = CORE_TEXT("core", "The topic cannot be created. If it is __consumer_offsets or __transaction_state, "
+                                  "groups or transactions cannot find their coordinator."),
+     .fix = CORE_TEXT(
+         "core", "Start the missing brokers. In a cluster of one or two brokers, lower "
+                 "offsets.topic.replication.factor, transaction.state.log.replication.factor and "
+                 "transaction.state.log.min.isr. For a _confluent topic, lower its confluent.*.replication.factor."),
      .impact = Impact::Unavailable},
 
     {.id = "fetch-size-too-small",
@@ -134,7 +130,7 @@ const LogMessage kWriteMessages[] = {
      .meaning =
          CORE_TEXT("core", "The topic's segment.bytes is below its max.message.bytes, and a batch must fit into one "
                            "segment. The broker logs nothing for this."),
-     .fix = CORE_TEXT("core", "Raise segment.bytes of the topic above max.message.bytes, or send smaller batches."),
+     .fix = CORE_TEXT("core", "Raise the topic's segment.bytes above max.message.bytes, or send smaller batches."),
      .impact = Impact::Writes},
 
     {.id = "record-too-large",
@@ -146,9 +142,8 @@ const LogMessage kWriteMessages[] = {
      .meaning = CORE_TEXT(
          "core", "The batch is larger than the topic's max.message.bytes, the broker's message.max.bytes or the "
                  "producer's own limit."),
-     .fix = CORE_TEXT("core",
-                      "Send smaller or compressed batches, or raise max.message.bytes of the topic together with the "
-                      "producer's max.request.size."),
+     .fix = CORE_TEXT("core", "Send smaller or compressed batches, or raise both the topic's max.message.bytes and the "
+                              "producer's max.request.size."),
      .impact = Impact::Writes},
 
     // This row must come before record-invalid, which is the general rejection.
@@ -157,9 +152,8 @@ const LogMessage kWriteMessages[] = {
      .versions = "0.9+",
      .title = CORE_TEXT("core", "A compacted topic rejects records without a key"),
      .meaning = CORE_TEXT("core", "Log compaction keeps the last record of each key, so every record needs one."),
-     .fix =
-         CORE_TEXT("core", "Give every record a key, or set cleanup.policy=delete on the topic, after which retention "
-                           "deletes its old records."),
+     .fix = CORE_TEXT("core", "Give every record a key, or set cleanup.policy=delete on the topic. With that policy, "
+                              "retention deletes old records."),
      .impact = Impact::Writes},
 
     // This row is only about timestamps, despite its id, which users see and which therefore stays.
@@ -168,11 +162,10 @@ const LogMessage kWriteMessages[] = {
                   "timestamp of the message is out of acceptable range", "Broker: Invalid timestamp"},
      .versions = "0.9+",
      .title = CORE_TEXT("core", "The timestamp of a record is too far from the broker's time"),
-     .meaning = CORE_TEXT(
-         "core", "It must lie within message.timestamp.before.max.ms and message.timestamp.after.max.ms, which "
-                 "is one hour since Kafka 4.0."),
-     .fix = CORE_TEXT("core", "Check the clocks, and that the producer's timestamps are in milliseconds. If they are "
-                              "intended, raise that limit on the topic."),
+     .meaning = CORE_TEXT("core", "The timestamp must be within message.timestamp.before.max.ms and "
+                                  "message.timestamp.after.max.ms. Since Kafka 4.0 the latter defaults to one hour."),
+     .fix = CORE_TEXT("core", "Check the clocks, and make sure that the producer's timestamps are in milliseconds. If "
+                              "the timestamps are intentional, raise that limit on the topic."),
      .impact = Impact::Writes},
 
     {.id = "record-invalid",
@@ -180,12 +173,10 @@ const LogMessage kWriteMessages[] = {
                   "records have been rejected"},
      .versions = "0.11+",
      .title = CORE_TEXT("core", "The broker rejects a record as invalid"),
-     .meaning =
-         CORE_TEXT("core", "Usually the topic is compacted and the record has no key. An invalid timestamp or sequence "
-                           "number and schema validation give the same error."),
-     .fix = CORE_TEXT("core",
-                      "Compare the producer's keys with the topic's cleanup.policy. A newer client or broker names "
-                      "the reason in its exception."),
+     .meaning = CORE_TEXT("core", "Usually the topic is compacted and the record has no key. An invalid timestamp, an "
+                                  "invalid sequence number or failed schema validation causes the same error."),
+     .fix = CORE_TEXT("core", "Check that the producer's keys suit the topic's cleanup.policy. Newer clients and "
+                              "brokers give the reason in the exception."),
      .impact = Impact::Writes},
 
     {.id = "invalid-topic-name",
@@ -194,8 +185,8 @@ const LogMessage kWriteMessages[] = {
      .versions = "0.8+",
      .title = CORE_TEXT("core", "A topic name is not allowed"),
      .meaning = CORE_TEXT(
-         "core", "A name has up to 249 ASCII letters, digits, dots, dashes and underscores, and must differ from "
-                 "others in more than dots and underscores. Clients may not write to Kafka's internal topics."),
+         "core", "A topic name can have up to 249 ASCII letters, digits, dots, dashes and underscores. Two names must "
+                 "not differ only in dots and underscores. Clients may not write to Kafka's internal topics."),
      .fix = CORE_TEXT("core", "Correct the name in the client. Look for spaces, quotes and commas around it."),
      .impact = Impact::Problem},
 
@@ -203,10 +194,9 @@ const LogMessage kWriteMessages[] = {
      .patterns = {"PolicyViolationException", "POLICY_VIOLATION", "Broker: Policy violation",
                   "do not satisfy the configured policy"},
      .versions = "0.10.2+",
-     .title = CORE_TEXT("core", "A policy of the cluster forbids the request"),
-     .meaning =
-         CORE_TEXT("core", "A plug-in or a managed service limits topics, settings or writes. Kafka itself gives this "
-                           "error for deleting records of a compacted topic."),
+     .title = CORE_TEXT("core", "A cluster policy forbids the request"),
+     .meaning = CORE_TEXT("core", "A plug-in or a managed service limits topics, settings or writes. Kafka itself "
+                                  "gives this error for a request to delete records from a compacted topic."),
      .fix = CORE_TEXT("core", "Read the rest of the message, and compare the request with the limits of the service."),
      .impact = Impact::Problem},
 

@@ -2,6 +2,7 @@
 
 #include <QApplication>
 #include <QElapsedTimer>
+#include <QLineEdit>
 #include <QScrollBar>
 #include <QSettings>
 #include <QTableView>
@@ -25,6 +26,8 @@
 #include "ui/bytes/hex_view.h"
 #include "ui/chart/density_plot.h"
 #include "ui/log/record_table.h"
+#include "ui/overview/topic_list.h"
+#include "ui/overview/treemap.h"
 #include "ui/partitions/partitions_view.h"
 #include "ui/timeline/timeline_canvas.h"
 #include "ui/window/main_window.h"
@@ -105,9 +108,16 @@ public:
             threeBrokers();
             manyPartitions(5000);
             manyPartitions(20'000);
+            manyTopics();
         }
         if (wants("records")) {
             bytesAndRecords();
+        }
+        if (wants("size")) {
+            sizePage();
+        }
+        if (wants("filter")) {
+            filteredRecords();
         }
         fmt::print("{:<44} {:7} MiB  goal  400 MiB  {} MiB with mapped files\n", "peak memory", peakKib_ / 1024,
                    processKib("VmHWM:") / 1024);
@@ -129,6 +139,29 @@ private:
             hex.showAtTop(hex.layout().bytes() / 100 * static_cast<std::uint64_t>(frame * 37 % 101));
         });
         recordList(sized(100'000'000));
+        hugeValues();
+    }
+
+    void hugeValues()
+    {
+        std::string large = "[0";
+        while (large.size() < sized(std::uint64_t{10} << 20)) {
+            large += R"(,{"sku":"SKU-979","qty":1,"price":12.41})";
+        }
+        test::PartitionBuilder partition("huge");
+        for (const std::string& value :
+             {std::string("{}"), large + ']', std::string(10'000, '[') + std::string(10'000, ']')}) {
+            partition.segment().batch({.records = {{"k", value, 1'741'000'000'000}}});
+        }
+        test::writeFiles(root_ + "/huge", partition.files());
+        open(root_ + "/huge/" + partition.dir());
+        window_->showPage(u"log"_s);
+        settle();
+        for (const auto& [offset, name] :
+             {std::pair(1, "longest pause, tree of a 10 MiB value"), std::pair(2, "  of a value nested 10,000 deep")}) {
+            window_->workspace()->selection().select({.offset = core::Offset{offset}});
+            timeEventLoop(name);
+        }
     }
 
     /// The goals apply to the default --size; a smaller one shrinks every workload.
@@ -196,7 +229,7 @@ private:
     }
 
     /// How long an input event would wait, until everything is loaded.
-    void timeEventLoop()
+    void timeEventLoop(const char* name = "  longest pause during their check")
     {
         QElapsedTimer gap;
         qint64 longestMs = 0;
@@ -205,8 +238,7 @@ private:
         tick.start(1);
         gap.start();
         settle();
-        fmt::print("{:<44} {:7} ms   goal   50 ms\n", "  longest pause during their check",
-                   std::max(longestMs, gap.elapsed()));
+        fmt::print("{:<44} {:7} ms   goal   50 ms\n", name, std::max(longestMs, gap.elapsed()));
     }
 
     void manySegments()
@@ -333,6 +365,42 @@ private:
         printTimes("  closing them", 50, {secondsOf([this] { window_->closePath(); })});
     }
 
+    void manyTopics()
+    {
+        constexpr std::uint64_t kPartitionsInTopic = 5;
+        const std::string logDir = root_ + "/topics";
+        const std::uint64_t topics = sized(4000);
+        writeTopics(logDir, topics, kPartitionsInTopic);
+        markCleanShutdown(logDir);
+        timeOpening(fmt::format("{} partitions in {} topics listed", topics * kPartitionsInTopic, topics), 300, logDir);
+        const ui::TopicList& list = window_->overview()->topics();
+        expect(list.model().matches().size() == topics, "the overview lacks topics");
+        timeEventLoop();
+        expect(list.model().topics().back().total.figures.codecs.size() == 1, "the overview lacks codecs");
+
+        window_->showPage(u"disk"_s); // the treemap, whatever the check has found
+        settle();
+        const QString typed = u"prod.team7.topic-"_s;
+        const int keystrokes = kFramesPerRepeat * options_.repeats;
+        std::vector<double> times;
+        times.reserve(static_cast<std::size_t>(keystrokes));
+        for (int key = 0; key < keystrokes; ++key) {
+            times.push_back(secondsOf([&] {
+                list.searchField().setText(typed.first((key + 1) % (typed.size() + 1)));
+                paint();
+            }));
+        }
+        printTimes("  keystroke in the search", 16, times);
+
+        list.searchField().clear();
+        timeFrames("  frame, selecting in the treemap", child<ui::Treemap>(), [&list](int frame) {
+            list.tree().setCurrentIndex(list.model().index(frame % list.model().rowCount(), 0));
+        });
+        window_->closePath();
+        settle();
+        std::filesystem::remove_all(logDir);
+    }
+
     void threeBrokers()
     {
         const std::uint64_t count = sized(5000);
@@ -395,6 +463,63 @@ private:
                    (std::max(processKib("RssAnon:"), beforeKib) - beforeKib) / 1024);
     }
 
+    void sizePage()
+    {
+        const Workload workload = writeOrders(root_ + "/size", sized(std::uint64_t{512} << 20));
+        markCleanShutdown(root_ + "/size");
+        open(workload.dir);
+        settle();
+
+        const double seconds = secondsOf([this] {
+            window_->showPage(u"size"_s);
+            timeEventLoop("longest pause while Size reads");
+        });
+        fmt::print("{:<44} {:7.1f} ms\n", fmt::format("  all of {} MiB of JSON", workload.bytes >> 20U),
+                   seconds * 1000);
+
+        auto& canvas = child<ui::TimelineCanvas>();
+        timeFrames("  frame, zooming the write rate", *window_->workspace(),
+                   [&](int frame) { frame % 10 == 9 ? canvas.fit() : canvas.zoomIn(); });
+        window_->closePath();
+        settle();
+    }
+
+    void filteredRecords()
+    {
+        const Workload workload = writeOrders(root_ + "/filter", sized(std::uint64_t{512} << 20));
+        markCleanShutdown(root_ + "/filter");
+        open(workload.dir);
+        window_->showPage(u"log"_s);
+        ui::Pages& pages = window_->workspace()->pages();
+        pages.showAsColumn({.path = {"customer", "city"}});
+        pages.showAsColumn({.path = {"items", "sku"}});
+        pages.showAsColumn({.part = core::RecordField::Part::Header, .path = {"trace-id"}});
+        settle();
+
+        auto& table = child<ui::RecordTable>();
+        std::vector<double> firstMatches;
+        std::vector<double> allMatches;
+        for (int i = 0; i < options_.repeats; ++i) {
+            firstMatches.push_back(secondsOf([&] {
+                pages.filterLog(i % 2 == 0 ? u"state: refunded"_s : u"value.state = refunded"_s);
+                waitUntil([&table] { return table.model()->rowCount() > 0; });
+                paint();
+            }));
+            allMatches.push_back(firstMatches.back() + secondsOf([this] { settle(); }));
+        }
+        printTimes(fmt::format("first matches in {} MiB of JSON", workload.bytes >> 20U), 100, firstMatches);
+        fmt::print("{:<44} {:7.1f} ms\n", "  all of them counted", std::ranges::min(allMatches) * 1000);
+
+        QScrollBar* const bar = table.listScrollBar();
+        timeFrames("  frame, 3 field columns and highlights", table,
+                   [bar](int) { bar->triggerAction(QAbstractSlider::SliderPageStepAdd); });
+        auto& canvas = child<ui::TimelineCanvas>();
+        timeFrames("  frame, zooming the lane of matches", *window_->workspace()->timeline(),
+                   [&](int frame) { frame % 10 == 9 ? canvas.fit() : canvas.zoomIn(); });
+        window_->closePath();
+        settle();
+    }
+
     /// Chooses Kafka versions that were not chosen before, so no prediction is cached.
     void timeVersions(const std::string& name)
     {
@@ -447,7 +572,7 @@ int runWindowBench(int argc, char** argv)
     arguments.add_option("--dir", parent, "Where to write the workloads");
     std::vector<std::string> only;
     arguments.add_option("--window", only, "Parts to run")
-        ->check(CLI::IsMember({"timeline", "absent", "indexes", "partitions", "records"}));
+        ->check(CLI::IsMember({"timeline", "absent", "indexes", "partitions", "records", "filter", "size"}));
     CLI11_PARSE(arguments, argc, argv);
     options.bytes = size << 20U;
 

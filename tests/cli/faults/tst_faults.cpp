@@ -232,7 +232,7 @@ private Q_SLOTS:
             QVERIFY2(outcome.exitCode > 1 && outcome.has("at most"), outcome.text.c_str());
         }
         QVERIFY(run(limits, "report --from huge").has("too large"));
-        QVERIFY(run(limits, "explain huge").has("not recognised"));
+        QVERIFY(run(limits, "explain huge").has("known message"));
         for (const char* const command : {"check d --config-file lines", "preview d --topic-ids lines"}) {
             const Outcome outcome = run("yes '' | head -1000001 >lines;" + limits, command);
             QVERIFY2(outcome.exitCode == 2 && outcome.has("at most"), outcome.text.c_str());
@@ -269,7 +269,7 @@ private Q_SLOTS:
         std::filesystem::remove(at("d/" + kFirstSegment + ".index"));
         std::filesystem::resize_file(at("d/replication-offset-checkpoint"), std::uint64_t{1} << 30);
         const Outcome checked = run("", "check d");
-        QVERIFY2(checked.exitCode == 3 && checked.has("idx-missing") && checked.has("without it"),
+        QVERIFY2(checked.exitCode == 3 && checked.has("idx-missing") && checked.has("without this file"),
                  checked.text.c_str());
         const Outcome planned = run("", "repair d --dry-run");
         QCOMPARE(planned.exitCode, 3);

@@ -265,7 +265,7 @@ private Q_SLOTS:
         const std::string forever =
             runCli({"advise", broker.a, "--config", "retention.ms=9223372036854775807", "--config", "segment.ms=1"})
                 .out;
-        QVERIFY2(!forever.empty() && forever.find("At full retention") == std::string::npos, forever.c_str());
+        QVERIFY2(!forever.empty() && forever.find("at full retention") == std::string::npos, forever.c_str());
         QCOMPARE(adviceOn(broker.a, "segment.bytes", "retention.bytes=100000000"), "10000000 1173741824 110000000");
         QCOMPARE(adviceOn(broker.a, "index.interval.bytes", "index.interval.bytes=1"), "4096 2040 400");
         QCOMPARE(adviceOn(broker.a, "partitioner.ignore.keys"), "true 101000 51000");

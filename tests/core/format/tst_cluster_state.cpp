@@ -242,7 +242,8 @@ void TestClusterState::damageIsPassedOver()
     const ClusterState sound = stateOf(whole);
     QVERIFY(sound.topicConfigs.at("test-topic").at("segment.bytes") == "1048576");
     QCOMPARE(sound.skippedCount, std::uint64_t{2});
-    QCOMPARE(english(sound.skipped[0].why), std::string("Metadata records of kind 127 are not known."));
+    QCOMPARE(english(sound.skipped[0].why),
+             std::string("This metadata record has type 127, which is unknown in Kafka 4.4."));
     QCOMPARE(english(sound.skipped[1].why), std::string("Field ResourceName of a ConfigRecord cannot be read."));
     QVERIFY(sound.asOf == Offset{4});
 

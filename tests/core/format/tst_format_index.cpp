@@ -273,7 +273,7 @@ void TestFormatIndex::snapshotFields()
     Blob file = exampleSnapshot();
     test::patch32(file, 6, 5);
     const Field lying = producerSnapshotFields(file);
-    COMPARE(noteAt(lying, "entryCount"), "The file size allows for 1.");
+    COMPARE(noteAt(lying, "entryCount"), "The number of entries that fit in the file is 1.");
     QVERIFY(fieldAt(lying, "crc")->damaged);
     COMPARE(valueAt(lying, "entry 0/producerId"), "4000");
 }

@@ -198,8 +198,8 @@ const Vector kVectors[] = {
     // What cannot be read.
     {"a type of the future", InternalTopic::Groups, "001f000163", "0000",
      R"({"type":31,"version":0,"key":null,"value":null,)"
-     R"("reason":"A group record of type 31, which Kafka 4.4 does not know."})",
-     "A group record of type 31, which Kafka 4.4 does not know."},
+     R"("reason":"This group record has type 31, which is unknown in Kafka 4.4."})",
+     "This group record has type 31, which is unknown in Kafka 4.4."},
     {"a version of the future", InternalTopic::Groups, kCommitKey, "000500",
      R"({"type":"OffsetCommit","version":5,"key":{"group":"c","topic":"t","partition":0},"value":null,)"
      R"("reason":"Version 5 of a OffsetCommitValue is not known; the newest known is 4."})",

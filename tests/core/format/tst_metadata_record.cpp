@@ -119,8 +119,8 @@ void TestMetadataRecord::whatIsNotKnown_data()
         QTest::newRow(name) << QString::fromLatin1(hex) << QString::fromLatin1(why);
     };
     row("the preview's frame", "00020000", "Frame version 0 of a metadata record is not known.");
-    row("a kind", "017f00", "Metadata records of kind 127 are not known.");
-    row("a kind that was given up", "010600", "Metadata records of kind 6 are not known.");
+    row("a kind", "017f00", "This metadata record has type 127, which is unknown in Kafka 4.4.");
+    row("a kind that was given up", "010600", "This metadata record has type 6, which is unknown in Kafka 4.4.");
     row("a version", "010303", "Version 3 of a PartitionRecord is not known; the newest known is 2.");
     row("nothing", "", "The value is not a metadata record: its frame cannot be read.");
     row("a frame that is cut", "0102", "The value is not a metadata record: its frame cannot be read.");

@@ -201,7 +201,7 @@ void TestHealthLeaderEpochs::fileContradictsTheBatches()
     const core::Finding& finding = result.only("lepoch-mismatch-batches");
     QCOMPARE(finding.count, std::uint64_t{3});
     QCOMPARE(text(english(finding.sentence)), text("leader-epoch-checkpoint does not match 3 batches, the first at "
-                                                   "offset 10: epoch 1 in the batch, 2 in the file."));
+                                                   "offset 10: the batch has epoch 1, but the file has epoch 2."));
     QCOMPARE(finding.places.at(0).filePos, std::uint64_t{8});
     QCOMPARE(text(Epochs({1, 1, 1}).file("0\n1\n1 5\n").run().serious()), text("lepoch-mismatch-batches:wrong"));
 }

@@ -302,7 +302,7 @@ void TestHealthLog::lengthAloneIsWrong()
         const PlacedBatch hit = logs.places[0][batch];
         patch32(logs.oldLog(), hit.pos + 8, length);
         const Checked result = run(logs);
-        QCOMPARE(text(result.serious()), id + QStringLiteral(":loss"));
+        QCOMPARE(text(result.serious()), id + QStringLiteral(":wrong"));
         const core::Finding& finding = result.findings[0];
         QCOMPARE(finding.places.at(0).filePos, static_cast<std::uint64_t>(hit.pos));
         QCOMPARE(finding.places.at(0).length, static_cast<std::uint64_t>(hit.size));

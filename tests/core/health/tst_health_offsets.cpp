@@ -276,7 +276,7 @@ void TestHealthOffsets::segmentIsMissing()
     QCOMPARE(finding.segment->value, std::int64_t{20});
     QCOMPARE(finding.effect, BrokerEffect::MakesWorse);
     QCOMPARE(text(english(finding.sentence)), text("Segment 20 is missing, which leaves an offset gap from 20 to 39. "
-                                                   "00000000000000000020.index has no .log file."));
+                                                   "00000000000000000020.index shows that the segment existed."));
 }
 
 void TestHealthOffsets::gapBetweenSegments()

@@ -126,9 +126,8 @@ void TestHealthProducers::sequenceGapOfCompactionIsNone()
 {
     for (const char* dir : {"txn-latest-0", "latest-0"}) {
         const std::string logDir = fixture("partitions/compacted") + "/data";
-        if (std::filesystem::exists(logDir + "/" + dir)) {
-            QVERIFY(!checked(glanced(logDir, dir)).has("pid-sequence-gap"));
-        }
+        QVERIFY(std::filesystem::exists(logDir + "/" + dir));
+        QVERIFY(!checked(glanced(logDir, dir)).has("pid-sequence-gap"));
     }
 }
 
@@ -373,7 +372,7 @@ void TestHealthProducers::markerWithoutTransaction()
     QVERIFY(finding.harmless);
     QCOMPARE(finding.places.at(0), (core::FindingPlace{at, 78, core::Offset{1394}}));
     QCOMPARE(text(english(finding.sentence)),
-             text("Normal: the transaction marker of producer 0 at offset 1394 ends no open transaction."));
+             text("Normal: the transaction marker of producer 0 at offset 1394 has no matching open transaction."));
 }
 
 void TestHealthProducers::undecodableMarker_data()

@@ -70,8 +70,8 @@ void TestHealthSnapshots::corrupt_data()
     QTest::addColumn<QString>("sentence");
     QTest::newRow("bit") << 0 << "fails its CRC check";
     QTest::newRow("version") << 1 << "has version 2 instead of 1";
-    QTest::newRow("short") << 2 << "has 9 bytes; the minimum is 10 bytes";
-    QTest::newRow("empty") << 3 << "has 0 bytes; the minimum is 10 bytes";
+    QTest::newRow("short") << 2 << "is 9 bytes; the minimum is 10 bytes";
+    QTest::newRow("empty") << 3 << "is 0 bytes; the minimum is 10 bytes";
     QTest::newRow("zeros") << 4 << "has version 0 instead of 1";
     QTest::newRow("count") << 5 << "has an entry count of 4, which does not match its size of 148 bytes";
     QTest::newRow("surplus") << 6 << "fails its CRC check";
@@ -275,7 +275,7 @@ void TestHealthSnapshots::unknownProducer()
     QCOMPARE(text(real.ids()), text("psnap-content-mismatch"));
     QCOMPARE(text(english(real.check().only("psnap-content-mismatch").sentence)),
              text("Producer snapshot 00000000000000000765.snapshot lists producer 99, which is not in the log up to "
-                  "that offset."));
+                  "the snapshot's offset."));
 }
 
 void TestHealthSnapshots::missingProducer()

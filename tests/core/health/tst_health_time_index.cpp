@@ -352,7 +352,8 @@ void TestHealthTimeIndex::lastTooLow()
     const Checked result = run(files);
     QCOMPARE(text(result.serious()), text("tidx-last-too-low:loss"));
     const core::Finding& finding = result.findings[0];
-    QCOMPARE(finding.places.at(0).filePos, std::uint64_t{24});
+    QCOMPARE(finding.places.at(0).filePos, std::uint64_t{36}); // the entries before it are right
+    QCOMPARE(finding.places.at(0).length, std::uint64_t{0});
     QCOMPARE(finding.effect, BrokerEffect::MakesWorse);
     QCOMPARE(text(evidence(finding, "maxTimestamp")), text(core::englishTime(kMiddleMax)));
     cutTo(files.at(kActiveIndex), 36); // the last entry of an active segment may lag

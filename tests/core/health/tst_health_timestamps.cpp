@@ -140,7 +140,7 @@ void TestHealthTimestamps::secondsAreDeletedAtOnce()
     QCOMPARE(finding.count, std::uint64_t{2});
     QCOMPARE(finding.effect, BrokerEffect::MakesWorse);
     QCOMPARE(text(english(finding.sentence)),
-             text("Timestamps from 1970 in 2 segments, starting with segment 0: 1700000000 at offset 4 looks "
+             text("2 segments have timestamps from 1970, starting with segment 0: 1700000000 at offset 4 looks "
                   "like seconds instead of milliseconds (2023-11-14 22:13:20.000 UTC)."));
     QCOMPARE(text(english(finding.broker)), text("With the default retention.ms (7 d), segment 0 expired at 1970-01-27 "
                                                  "16:13:20.000 UTC. The next retention check deletes it, unless the "

@@ -157,7 +157,8 @@ void TestHealthTxnIndex::endsBeforeItBegins()
     QCOMPARE(text(real.ids()), text("xidx-range-inverted"));
     const Checked result = real.check();
     QCOMPARE(text(english(result.only("xidx-range-inverted").sentence)),
-             text("Corrupt transaction index in segment 765: entry 1 starts at offset 872, after it ends at 871."));
+             text("Corrupt transaction index in segment 765: entry 1 starts at offset 872, but ends at the lower "
+                  "offset 871."));
 }
 
 void TestHealthTxnIndex::noMarker_data()

@@ -39,7 +39,11 @@ public:
     }
     core::Result<std::vector<core::DirEntry>> list(const std::string& dir) const override
     {
-        std::vector<core::DirEntry> entries = files_->list(dir).value();
+        const core::Result<std::vector<core::DirEntry>> listed = files_->list(dir);
+        if (!listed) {
+            return listed.error();
+        }
+        std::vector<core::DirEntry> entries = listed.value();
         for (core::DirEntry& entry : entries) {
             entry.readable = !isDenied(entry.name);
         }
@@ -149,7 +153,7 @@ void TestHealthVerdict::lossWithoutRootFilesIsARisk()
     test::flipBit(files.at(builder.path(10, ".log")), 100);
     const core::NextStartup startup = verdictOn(core::memoryDirectory(files)).startup;
     QCOMPARE(startup.outcome, core::NextStartup::Outcome::Unknown);
-    QCOMPARE(english(startup.headline), std::string("Can lose 20 records"));
+    QCOMPARE(english(startup.headline), std::string("Startup can discard 20 records"));
 }
 
 void TestHealthVerdict::checkAndReportShareOnePrediction()

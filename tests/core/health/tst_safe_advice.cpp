@@ -91,12 +91,12 @@ void TestSafeAdvice::coordinatorDecides_data()
     QTest::addColumn<FileMap>("coordinator");
     QTest::addColumn<bool>("abort");
     QTest::addColumn<QString>("words");
-    QTest::newRow("Ongoing") << coordinatorLog(7, 3, 60'000, 1, 0) << false << "aborts it by itself";
+    QTest::newRow("Ongoing") << coordinatorLog(7, 3, 60'000, 1, 0) << false << "aborts it automatically";
     QTest::newRow("two-phase") << coordinatorLog(7, 3, INT32_MAX, 1, 0) << false << "never times out";
     QTest::newRow("PrepareCommit") << coordinatorLog(7, 4, 60'000, 2, 0) << false << "COMMIT marker";
     QTest::newRow("PrepareAbort") << coordinatorLog(7, 4, 60'000, 3, 0) << false << "ABORT marker";
-    QTest::newRow("CompleteAbort") << coordinatorLog(7, 4, 60'000, 5, 0) << true << "will not end it";
-    QTest::newRow("other partition") << coordinatorLog(7, 3, 60'000, 1, 1) << true << "will not end it";
+    QTest::newRow("CompleteAbort") << coordinatorLog(7, 4, 60'000, 5, 0) << true << "will not end this transaction";
+    QTest::newRow("other partition") << coordinatorLog(7, 3, 60'000, 1, 1) << true << "will not end this transaction";
     QTest::newRow("stale replica") << coordinatorLog(7, 2, 60'000, 4, 0) << true << "may or may not";
     FileMap corrupt = coordinatorLog(7, 3, 60'000, 4, 0);
     test::flipBit(corrupt.at("__transaction_state-0/00000000000000000000.log"), 30);
@@ -127,7 +127,7 @@ void TestSafeAdvice::missingProducerCountsOnlyInACompleteTopic()
     const auto broker = [&] {
         return test::checked(files, "orders-0", {.cluster = cluster}).only(kOpenTransaction).broker;
     };
-    QVERIFY(mentions(broker(), QStringLiteral("will not end it")));
+    QVERIFY(mentions(broker(), QStringLiteral("will not end this transaction")));
     cluster->topics["id"].partitions[1] = {};
     QVERIFY(mentions(broker(), QStringLiteral("may or may not")));
 }

@@ -136,7 +136,7 @@ void TestCompare::oneIsBehind()
     QCOMPARE(rangesOf(result),
              stateOf(RangeState::Equal) + " 0-34 7/7, " + stateOf(RangeState::OnlyInB) + " 35-49 0/3");
     QCOMPARE(english(result.sentence),
-             std::string("A and B match where they overlap; B continues to offset 49, A ends before offset 35."));
+             std::string("A and B match where they overlap. B continues to offset 49, but A ends before offset 35."));
 }
 
 void TestCompare::oneBeginsLater()
@@ -156,7 +156,7 @@ void TestCompare::oneBeginsLater()
     firstLog(shorter).resize(batchAt(whole, 8));
     result = compared(later, shorter);
     QCOMPARE(*result.keep, CopySide::A);
-    QVERIFY(wordsOf(result).find("Only B has those before offset 20") != std::string::npos);
+    QVERIFY(wordsOf(result).find("Only B has the records before offset 20") != std::string::npos);
 }
 
 PartitionBuilder parted(std::int32_t epoch, std::size_t valueBytes, int batches)
@@ -181,10 +181,11 @@ void TestCompare::theNewerEpochWins()
     QCOMPARE(result.divergence->offset.value, 10);
     QCOMPARE(*result.divergence->byte, std::uint64_t{11}); // 5 records of 20 and of 30 bytes: another batchLength
     QCOMPARE(result.divergence->field, std::string("batchLength"));
-    QCOMPARE(wordsOf(result),
-             std::string("A and B diverge at offset 10: A continues in leader epoch 2, B in epoch 1.\nKeep A: its "
-                         "leader epoch is newer. As its follower, B would be truncated to offset 10.\nThe high "
-                         "watermark of B is 10, so none of the truncated records were committed on that replica."));
+    QCOMPARE(
+        wordsOf(result),
+        std::string("A and B diverge at offset 10: A continues in leader epoch 2, B in epoch 1.\nKeep A: its "
+                    "leader epoch is newer. If B became its follower, B would be truncated to offset 10.\nThe high "
+                    "watermark of B is 10, so none of the truncated records were committed on that replica."));
 }
 
 // A producer sent the same records again to the new leader: only the epoch of that batch differs.
@@ -213,8 +214,8 @@ void TestCompare::aNewerEpochWithoutBatchesWins()
     const Comparison result = compared(files, longer.files());
     QCOMPARE(result.outcome, Outcome::Diverged);
     QCOMPARE(*result.keep, CopySide::A);
-    QCOMPARE(english(result.sentence), std::string("A and B diverge at offset 35: B continues in leader epoch 0; A "
-                                                   "ends there, at the start of its leader epoch 1."));
+    QCOMPARE(english(result.sentence), std::string("A and B diverge at offset 35. B continues in leader epoch 0, but A "
+                                                   "ends at that offset, where its leader epoch 1 begins."));
 }
 
 void TestCompare::whatWasCommittedIsTold()
@@ -234,7 +235,7 @@ void TestCompare::theSameEpochDecidesNothing()
     const Comparison result = compared(parted(1, 20, 2), parted(1, 30, 2));
     QCOMPARE(result.outcome, Outcome::Diverged);
     QVERIFY(!result.keep);
-    QVERIFY(wordsOf(result).find("do not show which one to keep: an epoch has one leader") != std::string::npos);
+    QVERIFY(wordsOf(result).find("do not show which one to keep. An epoch has only one leader") != std::string::npos);
 }
 
 void TestCompare::theNewestEpochElsewhereDecidesNothing()
@@ -244,7 +245,8 @@ void TestCompare::theNewestEpochElsewhereDecidesNothing()
     files["orders-0/leader-epoch-checkpoint"] = test::ofText("0\n3\n0 0\n1 10\n5 20\n");
     const Comparison result = compared(parted(2, 20, 2).files(), files);
     QVERIFY(!result.keep);
-    QVERIFY2(wordsOf(result).find("A has the newer epoch where they diverge, but B has the latest epoch overall, 5") !=
+    QVERIFY2(wordsOf(result).find(
+                 "A has the newer epoch at the point of divergence, but B has the latest epoch overall (5)") !=
                  std::string::npos,
              wordsOf(result).c_str());
 }
@@ -332,7 +334,7 @@ void TestCompare::aLaggingCopyIsNeverPreferred()
     const Comparison lost = compared(lagging, logOf("abcdef", true));
     QCOMPARE(lost.outcome, Outcome::Lost);
     QVERIFY(!lost.keep && !lost.eitherWillDo);
-    QVERIFY(wordsOf(lost).ends_with("only A has these records, and only B has those from offset 4 on."));
+    QVERIFY(wordsOf(lost).ends_with("only A has these records, and only B has the records at or after offset 4."));
 }
 
 void TestCompare::unrelatedLogsGetNoAdvice()

@@ -291,8 +291,8 @@ void TestInsightRetention::rollsOfBuiltSegments()
     QCOMPARE(segmentRolls(partition, {}).size(), std::size_t{2});
     const Settings settings;
     QCOMPARE(english(rollText(segmentRolls(partition, settings).front(), settings)),
-             "These settings do not explain the roll; segment.bytes below " + std::to_string(2 * size) +
-                 " or segment.ms below 1 h would.");
+             "These settings do not explain why the segment rolled. A segment.bytes below " + std::to_string(2 * size) +
+                 " or a segment.ms below 1 h would explain it.");
     // A compacted topic rolls by max.compaction.lag.ms as well.
     const std::string lag = std::to_string(kHour - 1);
     QCOMPARE(segmentRolls(partition, settingsOf({{"max.compaction.lag.ms", lag}})).front().reason, RollReason::Unknown);

@@ -206,7 +206,7 @@ void TestReportPages::aDirectoryWithoutRootFilesIsToldSo()
     builder.rootFiles(false);
     test::writeFiles(root.path().toStdString(), builder.files());
     const core::Report report = reportOn(root.path().toStdString() + "/" + builder.dir());
-    QVERIFY(html(report).contains(QStringLiteral("The root files of the log dir are not here")));
+    QVERIFY(html(report).contains(QStringLiteral("top-level files are not included, so checkpoints")));
 }
 
 void TestReportPages::placesOfAReport()

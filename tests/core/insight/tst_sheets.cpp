@@ -45,7 +45,6 @@ void verifySheet(const core::SheetQuery& query, const core::Result<core::Sheet>&
 
 void verifySheets(core::SheetQuery query, const std::string& other)
 {
-    verifySheet(query, core::statisticsSheet(query, {}));
     verifySheet(query, core::compactionSheet(query, {}));
     const core::ComparedPair pair = core::comparePair(*query.partition, "", core::openPath(other).value(), {}).value();
     verifySheet(query, core::compareSheet(pair, {}, {}));
@@ -98,7 +97,6 @@ private Q_SLOTS:
         bytes.at(30) ^= std::byte{0xff};
         test::writeFile(log, bytes);
         verifySheets(queryOf(copy), original);
-        QVERIFY(core::statisticsSheet(queryOf(copy), {}).value().tone >= core::SheetTone::Degraded);
         QVERIFY(core::transactionsSheet(queryOf(copy), {}).value().tone >= core::SheetTone::Degraded);
         test::writeFile(log, {});
         verifySheets(queryOf(copy), original);

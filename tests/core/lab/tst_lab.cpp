@@ -131,6 +131,31 @@ std::string diagramMarks(int lesson, std::size_t step)
     return marks;
 }
 
+std::size_t removedBatchCount(const core::LabDiagram& diagram)
+{
+    std::size_t count = 0;
+    for (const core::DiagramReplica& replica : diagram.replicas) {
+        for (const core::DiagramSegment& segment : replica.segments) {
+            for (const core::DiagramCell& cell : segment.removed) {
+                count += cell.batch ? 1U : 0U;
+            }
+        }
+    }
+    return count;
+}
+
+/// The size of the .log files of all brokers, whatever their names begin with.
+std::uint64_t logBytesOf(const core::Lab& lab)
+{
+    std::uint64_t bytes = 0;
+    for (const core::LabBroker* const broker : lab.brokers()) {
+        for (const auto& [path, file] : broker->files.all()) {
+            bytes += path.ends_with(".log") ? file.size : 0;
+        }
+    }
+    return bytes;
+}
+
 /// The colour of each batch as a digit, and then what the colours stand for.
 std::string diagramGroups(int lesson, std::size_t step)
 {
@@ -219,6 +244,8 @@ private Q_SLOTS:
     void chineseUsesTheAgreedTerms();
     void handoutsHaveBytesAndMayLackAnswers();
     void exercisesHaveTheirFault();
+    void exercisesDrawOnlyLostBatchesAsRemoved();
+    void batchesThatMovedAreNotRemoved();
     void lessonParts();
     void aLessonSavedByTheFirstReleasePlays();
     void scripts_data();
@@ -343,7 +370,8 @@ void TestLab::aRewindChangesNothing()
 {
     const core::LabFrame rewound = playedStep(core::loadLesson("12").value(), 6).done;
     QVERIFY(rewound.changes.files.empty());
-    QVERIFY(transcriptOf(rewound).starts_with("Back to the state before 'flip log/10.log 380.0'.\nProblems found: 1."));
+    QVERIFY(
+        transcriptOf(rewound).starts_with("Restored the state before 'flip log/10.log 380.0'.\nProblems found: 1."));
     const core::LabFrame flipped = playedStep(core::loadLesson("11").value(), 4).asked.value();
     QCOMPARE(flipped.changes.files.size(), 1U);
 }
@@ -394,7 +422,7 @@ void TestLab::handoutsHaveBytesAndMayLackAnswers()
     QVERIFY(full.contains(u"Answer: 100 bytes") && full.contains(u"zigzag"));
     const QString blank = handoutOf("1", HandoutAnswers::Without);
     QVERIFY(blank.contains(u"<li>100 bytes</li>") && !blank.contains(u"Answer") && !blank.contains(u"zigzag"));
-    QVERIFY(handoutOf("2", HandoutAnswers::With).section(QStringLiteral("Decompressed: "), 1).contains(u"key00"));
+    QVERIFY(handoutOf("2", HandoutAnswers::With).section(QStringLiteral("Decompressed from "), 1).contains(u"key00"));
     QVERIFY(handoutOf("3", HandoutAnswers::With).contains(u"<svg"));
     const QString task = handoutOf("exercise:3", HandoutAnswers::Without);
     QVERIFY(task.contains(u"Where is it?") && task.contains(u"class=\"strip\"") && !task.contains(u"Solution"));
@@ -423,14 +451,10 @@ void TestLab::exercisesHaveTheirFault()
         QVERIFY2(!solved.isPuzzle && solved.lab.state().results.at("finding") != "none", exercise.file.c_str());
         const core::LabFrame repaired = core::playLessonStep(solved.lab, exercise, 4, {}).value().done;
         const bool isGone = exercise.steps[3].explanation.starts_with("All files");
-        const bool isGivenUp = exercise.steps[3].explanation.starts_with("Zeros");
-        QVERIFY(!isGivenUp || std::ranges::all_of(solved.diagram.replicas.front().segments,
-                                                  [](const auto& segment) { return segment.removed.empty(); }));
         const std::string left = repaired.lab.state().results.at("finding");
-        QVERIFY2(left == (isGone      ? "seg-gap"
-                          : isGivenUp ? "batch-offset-gap"
-                                      : "none"),
-                 (exercise.file + left).c_str());
+        QVERIFY2(left == (isGone ? "seg-gap" : "none"), (exercise.file + left).c_str());
+        QCOMPARE(solved.lab.state().results.at("problems"), "1");
+        QCOMPARE(repaired.lab.state().results.at("problems"), isGone ? "1" : "0");
         for (const core::LessonStep& question : std::span(exercise.steps).first(3)) {
             QCOMPARE(question.objections.size(), question.choices.size());
         }
@@ -440,6 +464,43 @@ void TestLab::exercisesHaveTheirFault()
         QCOMPARE(scriptOf(core::exerciseLesson(seed, "zh_CN").steps.front()), scriptOf(exercise.steps.front()));
     }
     QCOMPARE(faults.size(), 10U);
+}
+
+void TestLab::exercisesDrawOnlyLostBatchesAsRemoved()
+{
+    constexpr std::uint64_t kBatchBytes = 100;
+    for (std::uint64_t seed = 0; seed < 20; ++seed) {
+        const core::Lesson exercise = core::exerciseLesson(seed, "en");
+        const core::LabFrame solved = playedStep(exercise, 4).done;
+        core::Lab healthy = solved.lab;
+        runLab(healthy, "undo");
+
+        // The fault removes as many batches as it takes bytes from the logs. An incomplete batch counts too.
+        const std::uint64_t lostBytes = logBytesOf(healthy) - logBytesOf(solved.lab);
+        const std::uint64_t lostBatches = (lostBytes + kBatchBytes - 1) / kBatchBytes;
+        QVERIFY2(removedBatchCount(solved.diagram) <= lostBatches, exercise.file.c_str());
+        QVERIFY2(removedBatchCount(solved.diagram) >= lostBytes / kBatchBytes, exercise.file.c_str());
+
+        const core::LabFrame repaired = core::playLessonStep(solved.lab, exercise, 4, {}).value().done;
+        QVERIFY2(removedBatchCount(repaired.diagram) == 0, exercise.file.c_str());
+    }
+}
+
+void TestLab::batchesThatMovedAreNotRemoved()
+{
+    const auto removedBy = [](const std::string& script) {
+        core::Lab before;
+        runLab(before, kSmallTopic + "fill log 25\nstop");
+        core::Lab after = before;
+        runLab(after, script);
+        return removedBatchCount(core::labDiagram(before, after, core::DiagramMarks::Usual));
+    };
+    QCOMPARE(removedBy("rename log/10.log copy.log"), 0U);
+    QCOMPARE(removedBy("remove log/10.log"), 10U);
+
+    // The repair moves offsets 12 to 19 forward, and new zeros then hide the last of them from the broker.
+    QCOMPARE(removedBy("zero log/10.log 100 100\nrepair --accept-loss"), 1U);
+    QCOMPARE(removedBy("zero log/10.log 100 100\nrepair --accept-loss\nzero log/10.log 400 100"), 1U);
 }
 
 void TestLab::aLessonSavedByTheFirstReleasePlays()
@@ -497,6 +558,8 @@ void TestLab::scripts_data()
     row("stray", "stop; remove log/partition.metadata; start; expect log end=0; fill log 1");
     row("repair",
         "stop; cut log/0.index -3; check; expect finding=idx-size-not-multiple; repair; check; expect problems=0");
+    row("accepted loss", "stop; zero log/10.log 100 100; repair --accept-loss; check; expect problems=0;"
+                         "remove log/10.log; check; expect problems=1..9");
     row("preallocate",
         "set log preallocate=true; fill log 6; expect log/30.log size=1024; stop; expect log/30.log size=100");
     row("one new producer epoch", "fill log 2 --producer P; kill --torn 40; start; fill log 1 --producer P --size 2000;"

@@ -222,7 +222,8 @@ private Q_SLOTS:
         const core::LostMarker lost = onlyLost(files);
         QVERIFY(lost.proof == MarkerProof::TxnIndex && lost.marker->abort && lost.marker->offset == Offset{21});
         QCOMPARE(core::english(core::lostMarkerText(lost, kOrders)),
-                 "orders-0 lacks the ABORT marker of producer 7 at offset 21. Without it, read_committed consumers get "
+                 "orders-0 lacks the ABORT marker of producer 7 at offset 21. Without the marker, read_committed "
+                 "consumers get "
                  "an aborted transaction: 5 records at offsets 11 to 15.");
         const core::RepairOutcome outcome = salvaged(files);
         QCOMPARE(silentChange(alternating(), outcome, kOrders), -1);

@@ -125,7 +125,8 @@ private Q_SLOTS:
         const auto plan = core::planChanges(outcome, "clean", "", {});
         QVERIFY(!plan);
         QCOMPARE(plan.error().code, Errc::Refused);
-        QCOMPARE(plan.error().detail, bench_->dir + "/00000000000000000072.log was created during planning");
+        QCOMPARE(plan.error().detail,
+                 bench_->dir + "/00000000000000000072.log was created while the repair was being planned");
     }
 
     // A directory of which nothing changes may change as it likes.
@@ -227,7 +228,7 @@ private Q_SLOTS:
                  std::optional(Offset{24}));
         QCOMPARE(
             core::english(plan.steps[1].why),
-            std::string("Log recovery at the next startup begins at the recovery point and must include segment 24."));
+            std::string("The next startup must run log recovery on orders-0, beginning with segment 24."));
         QCOMPARE(plan.partitionPath, bench_->dir);
         thereAndBack(outcome);
         outcome.logChanged = false;

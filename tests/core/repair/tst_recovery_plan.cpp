@@ -144,9 +144,9 @@ private Q_SLOTS:
                                  << QStringLiteral("The existing file has different entries.");
         QTest::newRow("emptied") << QStringLiteral("empty")
                                  << QStringLiteral("The existing file has different entries.");
-        QTest::newRow("cut") << QStringLiteral("cut") << QStringLiteral("Its size is not a multiple of 8 bytes.");
-        QTest::newRow("one slot") << QStringLiteral("pad1") << QStringLiteral("It ends with 1 empty entry.");
-        QTest::newRow("slots") << QStringLiteral("pad5") << QStringLiteral("It ends with 5 empty entries.");
+        QTest::newRow("cut") << QStringLiteral("cut") << QStringLiteral("The file size is not a multiple of 8 bytes.");
+        QTest::newRow("one slot") << QStringLiteral("pad1") << QStringLiteral("The file ends with 1 empty entry.");
+        QTest::newRow("slots") << QStringLiteral("pad5") << QStringLiteral("The file ends with 5 empty entries.");
     }
     void whatIsWrongIsSaid()
     {
@@ -299,8 +299,9 @@ private Q_SLOTS:
         write();
         core::RebuildRequest tiny;
         tiny.settings.segmentIndexBytes = 8;
+        QVERIFY(omissions(plan(tiny)).find("The index fills up at position ") != std::string::npos);
         QVERIFY(
-            omissions(plan(tiny)).find("the index is full: segment.index.bytes is 8 bytes, too small for this log") !=
+            omissions(plan(tiny)).find(": segment.index.bytes is 8 bytes, which is too small for this log") !=
             std::string::npos);
     }
 

@@ -44,7 +44,7 @@ bool isOmitted(const Finding& finding, const RepairOutcome& outcome)
 {
     return std::ranges::any_of(outcome.omissions, [&](const core::PlanOmission& omission) {
         return (omission.segment && omission.segment == finding.segment) || omission.file == finding.file ||
-               core::english(omission.why).starts_with(finding.id + ":") ||
+               core::english(omission.why).find("(" + finding.id + ")") != std::string::npos ||
                (!omission.segment && omission.file.empty());
     });
 }

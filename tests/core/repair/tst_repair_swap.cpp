@@ -88,8 +88,8 @@ private Q_SLOTS:
         const auto outcome = core::repairFindings(before, one.dir, found, request, {});
         QVERIFY(outcome && outcome.value().notes.empty());
         QCOMPARE(outcome.value().omissions.size(), std::size_t{1});
-        QVERIFY(core::english(outcome.value().omissions[0].why).find("Run recover, which does this") !=
-                std::string::npos);
+        QVERIFY(core::english(outcome.value().omissions[0].why)
+                    .find("Use the recover command, which performs log recovery") != std::string::npos);
     }
 };
 

@@ -588,7 +588,7 @@ private Q_SLOTS:
         const RepairOutcome outcome = repaired(files, one, {});
         QCOMPARE(logsOf(test::filesOf(*outcome.after)), logsOf(files));
         QVERIFY(std::ranges::any_of(outcome.omissions, [](const core::PlanOmission& omission) {
-            return core::english(omission.why).starts_with("batch-crc-mismatch: ");
+            return core::english(omission.why).find("(batch-crc-mismatch)") != std::string::npos;
         }));
     }
 

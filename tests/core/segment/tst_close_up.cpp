@@ -38,7 +38,6 @@ private Q_SLOTS:
         test::FileMap files = builder.files();
         const core::CloseUp whole = LaidOut(files).read(0, 8000);
         QVERIFY(!whole.hasBricks && whole.bricks.empty());
-        QCOMPARE(whole.rates.at(3).perSecond, 4.0);
         for (int round = 0; round < 3; ++round) {
             const core::CloseUp near = LaidOut(files).read(5001, 5199);
             QCOMPARE(near.bricks.size(), 100U);

@@ -278,7 +278,7 @@ void TestFieldTree::zeroHole()
     const Field& zeros = tree.children[1];
     QCOMPARE(zeros.pos, std::uint64_t{8192});
     QCOMPARE(zeros.length, std::uint64_t{8192});
-    QCOMPARE(english(zeros.note), std::string("8192 bytes of zeros, whole pages of 4096 bytes"));
+    QCOMPARE(english(zeros.note), std::string("8192 bytes of zeros in whole pages of 4096 bytes"));
     QCOMPARE(tree.children[2].name(), std::string("skipped"));
     const auto batches = segment.batches();
     const auto next = std::ranges::find_if(batches, [](const test::PlacedBatch& batch) { return batch.pos >= 16384; });

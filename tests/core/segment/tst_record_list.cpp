@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "core/query/find_query.h"
+#include "core/query/match_count.h"
 #include "core/query/record_list.h"
 #include "tests/support/bytes.h"
 #include "tests/support/damage.h"
@@ -89,6 +91,69 @@ test::FileMap damagedLog()
 class TestRecordList : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void countsInPiecesWhatOneReadLists()
+    {
+        const core::RecordList list = listOf(damagedLog(), {"t-0"});
+        const core::ListQuery query = queryOf("key != b");
+        std::vector<core::MatchSpread::Cell> listed;
+        QVERIFY(list.read(query, {}, list.end(), {}, [&listed](const core::ListEntry& entry) {
+            if (entry.kind == Kind::Record) {
+                listed.push_back({.offset = entry.record->offset.value, .matches = 1});
+            }
+            return true;
+        }));
+
+        int pieces = 0;
+        const core::CountOptions options{
+            .withPlaces = true, .advanced = [&pieces](const core::MatchCount&) { ++pieces; }, .leastPieceBytes = 1};
+        const core::MatchCount count = core::countMatches(list, query, options, {.threads = 2}).value();
+        QCOMPARE(pieces, 16);
+        QVERIFY(count.hasGaps && count.rows == std::ssize(listed) && count.spread.cells() == listed);
+    }
+
+    void aLoneMatchStaysAmongVeryMany()
+    {
+        core::MatchSpread spread;
+        for (std::int64_t offset = 0; offset < 120'000; ++offset) {
+            spread.add({.offset = offset, .matches = 1});
+        }
+        spread.add({.offset = 5'000'001, .matches = 1});
+        std::int64_t matches = 0;
+        for (const core::MatchSpread::Cell& cell : spread.cells()) {
+            matches += cell.matches;
+        }
+        QVERIFY(spread.cells().size() <= core::MatchSpread::kMostCells);
+        QVERIFY(matches == 120'001 && spread.cells().back().offset == 5'000'001);
+    }
+
+    void anExtendedSearchKeepsItsMeaning()
+    {
+        const std::string value = R"({"a b": "x or y", "c.d": 1, "list": [{"n": "and"}], "url": "/p?q=1"})";
+        const std::vector<std::byte> keyBytes = test::ofText("k");
+        const std::vector<std::byte> valueBytes = test::ofText(value);
+        const core::Record record{.key = keyBytes, .value = valueBytes};
+        const auto matches = [&record](const std::string& search) {
+            const core::ParsedBatchFilter parsed = core::parseSearch(search);
+            return !parsed.filter.empty() && parsed.filter.matches({}, record);
+        };
+        const std::vector<std::pair<core::RecordField, std::string>> fields = {
+            {{.path = {"a b"}}, "x or y"},
+            {{.path = {"c.d"}}, "1"},
+            {{.path = {"list", "0", "n"}}, "and"},
+            {{.part = core::RecordField::Part::Key}, "k"}};
+
+        for (const auto& [field, content] : fields) {
+            const std::string condition = core::fieldEqualsFilter(field, content);
+            for (const char* const typed : {"", "key:k", "re:l.st", "x or y", "key = k or key = z", "url: /p?q=1"}) {
+                const std::string narrowed = core::extendedSearch(typed, condition, false);
+                const std::string excluded = core::extendedSearch(typed, condition, true);
+                QVERIFY2(matches(narrowed), narrowed.c_str());
+                QVERIFY2(!core::parseSearch(excluded).fault && !matches(excluded), excluded.c_str());
+            }
+            QVERIFY(!matches(core::extendedSearch("key:z", condition, false)));
+        }
+    }
+
     void listsWhatIsThere()
     {
         test::PartitionBuilder builder("t");

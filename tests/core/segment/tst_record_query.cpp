@@ -223,7 +223,8 @@ private Q_SLOTS:
         QCOMPARE(offsets(log, "re:order.*refund"), u"01");
         QCOMPARE(offsets(log, "re:order.{3}refund$"), u"0");
         QCOMPARE(offsets(log, R"(re:^\xff\p{Han}+..退款)"), u"3");
-        QVERIFY(core::Pattern(core::Pattern::Kind::Regex, "退.").find(test::ofText("\xff订\x80退款")) == 5U);
+        const auto found = core::Pattern(core::Pattern::Kind::Regex, "退.").find(test::ofText("\xff订\x80退款"));
+        QVERIFY((found == core::MatchedRange{.from = 5, .to = 11}));
     }
 
     void regexNeitherBacktracksNorRecurses()

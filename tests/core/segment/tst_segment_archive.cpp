@@ -249,9 +249,11 @@ void TestSegmentArchive::severalLogDirsAreToldOf()
 {
     const FileMap files = together({under("b1/", partition("orders", true)), under("b2/", partition("orders", true))});
     const Opened opened = core::openPath(write("two.tgz", files)).value();
-    QCOMPARE(core::english(opened.takenAs),
-             std::string("Reading 2 log dirs, including copies of the same one, separately. A broker fails to start if "
-                         "its log.dirs lists two copies."));
+    QCOMPARE(
+        core::english(opened.takenAs),
+        std::string(
+            "Reading 2 log directories separately. Some are copies of the same directory. A broker fails to start if "
+            "its log.dirs lists two copies."));
     // Each is known by its own name.
     const auto glance =
         core::glancePartition(opened.directory, "b2/orders-0", core::readRoot(*opened.directory).value());

@@ -56,7 +56,7 @@ void TestRecoveryStartBroker::identity_data()
     };
     row("whole", meta("1", kCluster, kDirectory), "");
     QTest::newRow("absent") << QByteArray()
-                            << QStringLiteral("No log dir of this broker has a readable meta.properties.");
+                            << QStringLiteral("No log directory of this broker has a readable meta.properties.");
     row("no node", meta("", kCluster, kDirectory), "meta.properties has no node.id.");
     row("no cluster", meta("1", "", kDirectory), "meta.properties has no cluster.id.");
     row("another node", meta("2", kCluster, kDirectory), "meta.properties has node.id 2, not 1.");
@@ -65,7 +65,7 @@ void TestRecoveryStartBroker::identity_data()
     row("reserved", meta("1", kCluster, "AAAAAAAAAAAAAAAAAAAAAQ"),
         "meta.properties has the reserved directory.id AAAAAAAAAAAAAAAAAAAAAQ.");
     row("a later version", test::ofText("version=2\nnode.id=1\n"),
-        "No log dir of this broker has a readable meta.properties.");
+        "No log directory of this broker has a readable meta.properties.");
 }
 
 void TestRecoveryStartBroker::identity()
@@ -111,7 +111,7 @@ void TestRecoveryStartBroker::identityOfSeveralLogDirs()
     asked.otherLogDirs = {other(meta("1", kCluster, kOther))};
     QVERIFY(predict(files, asked).outcome == Outcome::Started);
     asked.otherLogDirs = {other(meta("1", kCluster, kDirectory))};
-    QCOMPARE(reasonOf(predict(files, asked)), "Two log dirs have the directory.id " + kDirectory + ".");
+    QCOMPARE(reasonOf(predict(files, asked)), "Two log directories have the directory.id " + kDirectory + ".");
     asked.settings.release = *core::parseRelease("3.6"); // has no directory ids
     QVERIFY(predict(files, asked).outcome == Outcome::Started);
     asked.otherLogDirs = {other(meta("1", kCluster, kOther))};
@@ -122,12 +122,12 @@ void TestRecoveryStartBroker::identityOfSeveralLogDirs()
     asked.otherLogDirs = {other(meta("7", kCluster, kOther))};
     QCOMPARE(reasonOf(predict(files, asked)), std::string("meta.properties has node.id 7, not 1."));
     asked.otherLogDirs = {core::memoryDirectory({{"recovery-point-offset-checkpoint", {}}})};
-    QCOMPARE(reasonOf(predict(files, asked)), std::string("A log dir has no meta.properties."));
+    QCOMPARE(reasonOf(predict(files, asked)), std::string("A log directory has no meta.properties."));
     Files withMetadata = files;
     withMetadata["__cluster_metadata-0/00000000000000000000.log"] = {};
     asked.otherLogDirs = {core::memoryDirectory(
         {{"meta.properties", meta("1", kCluster, kOther)}, {"__cluster_metadata-0/00000000000000000000.log", {}}})};
-    QCOMPARE(reasonOf(predict(withMetadata, asked)), std::string("Two log dirs contain __cluster_metadata-0."));
+    QCOMPARE(reasonOf(predict(withMetadata, asked)), std::string("Two log directories contain __cluster_metadata-0."));
     // A dir whose file cannot be read fails alone, as long as another's can.
     Files unreadable = files;
     unreadable["meta.properties"] = test::ofText("version=9\n");
@@ -161,7 +161,8 @@ void TestRecoveryStartBroker::aDirThatCannotBeWritten()
     QVERIFY(newer.outcome == Outcome::DirOffline);
     QCOMPARE(sizeAfter(newer, kLog0), std::uint64_t{0});
     QCOMPARE(sizeAfter(newer, kLog24), std::uint64_t{files.at(kLog24).size()});
-    QCOMPARE(reasonOf(newer), std::string("The broker has no permission to create or delete files in orders-0."));
+    QCOMPARE(reasonOf(newer),
+             std::string("The broker does not have permission to create or delete files in orders-0."));
     QVERIFY(has(newer, StartOp::Truncate) && !has(newer, StartOp::RenameToDeleted));
     // Up to 3.9 the problem ends loading.
     asked.settings.release = *core::parseRelease("3.9");
@@ -206,12 +207,12 @@ void TestRecoveryStartBroker::otherFilesThatCannotBeUsed()
     StartOptions asked = startOptions();
     asked.brokerUid = kBroker;
     QCOMPARE(reasonOf(predict(files, asked, {{kLog24, 0444}})),
-             std::string("The broker has no permission to write 00000000000000000024.log."));
+             std::string("The broker does not have permission to write to 00000000000000000024.log."));
     QCOMPARE(reasonOf(predict(files, asked, {{kActiveIndex, 0000}})),
-             std::string("The broker has no permission to read 00000000000000000048.index."));
+             std::string("The broker does not have permission to read 00000000000000000048.index."));
     files["orders-0/00000000000000000024.txnindex"] = {};
     QCOMPARE(reasonOf(predict(files, asked, {{"orders-0/00000000000000000024.txnindex", 0444}})),
-             std::string("The broker has no permission to write 00000000000000000024.txnindex."));
+             std::string("The broker does not have permission to write to 00000000000000000024.txnindex."));
     QVERIFY(predict(files, asked, {{"recovery-point-offset-checkpoint", 0}}).outcome == Outcome::DirOffline);
     // Who runs the broker shows by who owns its root files.
     asked.brokerUid.reset();
@@ -228,15 +229,16 @@ void TestRecoveryStartBroker::theRootMustBeWritable()
     const StartPrediction marked = predict(files, asked);
     QVERIFY(marked.outcome == Outcome::DirOffline && isThere(marked, kMarker));
     QCOMPARE(reasonOf(marked),
-             std::string("The broker has no permission to delete .kafka_cleanshutdown from the log dir."));
+             std::string("The broker does not have permission to delete .kafka_cleanshutdown from the log directory."));
     files.erase(".lock");
     QCOMPARE(reasonOf(predict(files, asked)),
-             std::string("The broker has no permission to create .lock in the log dir."));
+             std::string("The broker does not have permission to create .lock in the log directory."));
     files[".lock"] = {};
     QCOMPARE(reasonOf(predict(files, asked, {{".lock", 0444}})),
-             std::string("The broker has no permission to write .lock."));
+             std::string("The broker does not have permission to write to .lock."));
     asked.place = core::DiskPlace{0, 0700};
-    QCOMPARE(reasonOf(predict(files, asked)), std::string("The broker has no permission to read the log dir."));
+    QCOMPARE(reasonOf(predict(files, asked)),
+             std::string("The broker does not have permission to read the log directory."));
     asked.place = core::DiskPlace{kBroker, 0700};
     QVERIFY(predict(files, asked).outcome == Outcome::Started);
     asked.place = core::DiskPlace{0, 0700};

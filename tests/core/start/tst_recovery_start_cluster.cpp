@@ -186,7 +186,7 @@ void TestRecoveryStartCluster::replicasElsewhereAreStrays()
     const StartPrediction elsewhere = predict(files, asked);
     QVERIFY(has(elsewhere, StartOp::MarkStray, "orders-0"));
     QCOMPARE(core::english(elsewhere.partitions[0].actions[0].reason),
-             std::string("The cluster has no replica of partition 0 of this topic on this broker."));
+             std::string("The cluster does not assign a replica of partition 0 to this broker."));
     // The name is not compared.
     Files copied;
     for (const auto& [path, bytes] : files) {
@@ -225,7 +225,7 @@ void TestRecoveryStartCluster::aPartitionInTwoLogDirs()
     const StartPrediction twice = predict(files, asked);
     QVERIFY(twice.outcome == Outcome::StartAborted);
     QCOMPARE(reasonOf(twice),
-             std::string("Duplicate partition: orders-0 also exists in another log dir, as orders-0."));
+             std::string("Duplicate partition: orders-0 also exists in another log directory, as orders-0."));
     // One of them may be a future one.
     const std::string future = "orders-0.0123456789abcdef0123456789abcdef-future/00000000000000000000.log";
     asked.otherLogDirs = {core::memoryDirectory({{future, {}}})};

@@ -6,13 +6,6 @@ import java.util.stream.Stream;
 /** Loses the metadata of a stopped cluster, and follows every step until a new cluster has the old partitions. */
 final class Adoption {
     private static final int MOST_CHECKS = 6;
-    private static final Map<String, String> TOOLS = Map.of(
-        "storage", "kafka.tools.StorageTool",
-        "topics", "org.apache.kafka.tools.TopicCommand",
-        "configs", "org.apache.kafka.tools.ConfigCommand",
-        "leader-election", "org.apache.kafka.tools.LeaderElectionCommand",
-        "reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
-        "consumer-groups", "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand");
 
     private final Cluster cluster;
     private final Operator operator;
@@ -31,9 +24,7 @@ final class Adoption {
                 }
             }
         }
-        for (var tool : TOOLS.entrySet()) {
-            operator.install("kafka-" + tool.getKey() + ".sh", cluster.toolCommand(tool.getValue()));
-        }
+        operator.installKafkaTools(cluster);
         for (int checks = 0; checks < MOST_CHECKS; checks++) {
             JsonNode incident = operator.json(check).get("incidents").path(0);
             if (incident.isMissingNode() || !Operator.isProblem(incident)) {

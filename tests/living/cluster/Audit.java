@@ -26,7 +26,7 @@ record Audit(Cluster cluster, TopicPartition partition) {
         for (int node : Cluster.NODES) {
             // After the loss of a transaction marker, nobody can say which records were aborted.
             Map<Long, String> read = read(node, end, whole);
-            read.remove(end);
+            read.values().removeIf(LAST_VALUE::equals); // also that of an earlier audit
             List<Long> missing = new ArrayList<>();
             for (Ledger.Entry entry : ledger.of(partition)) {
                 if (whole && entry.aborted()) {

@@ -44,6 +44,7 @@ final class Cluster implements AutoCloseable {
     private final Kafka kafka;
     private final List<Integer> ports = freePorts(2 * NODES.size());
     private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
+    private final Map<Integer, Path> movedLogDirs = new HashMap<>();
     private Admin admin;
 
     Cluster(Kafka kafka, Path home) throws IOException {
@@ -74,7 +75,14 @@ final class Cluster implements AutoCloseable {
     }
 
     Path logDir(int node) {
-        return logDir(files(), node);
+        return movedLogDirs.getOrDefault(node, logDir(files(), node));
+    }
+
+    /** Edits log.dirs in the node's settings, and moves no file. */
+    void setLogDir(int node, Path dir) throws IOException {
+        String edited = Files.readString(settings(node)).replace("log.dirs=" + logDir(node), "log.dirs=" + dir);
+        Files.writeString(settings(node), edited);
+        movedLogDirs.put(node, dir);
     }
 
     void format() {
@@ -138,6 +146,10 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    List<Integer> stoppedNodes() {
+        return NODES.stream().filter(node -> !processes.containsKey(node)).toList();
+    }
+
     boolean isRunning() {
         return !processes.isEmpty();
     }
@@ -177,9 +189,12 @@ final class Cluster implements AutoCloseable {
         Support.run("sh", "-c", "kill -CONT " + pids);
     }
 
+    String bootstrapServers() {
+        return NODES.stream().map(this::broker).collect(Collectors.joining(","));
+    }
+
     Map<String, Object> clientSettings() {
-        String servers = NODES.stream().map(this::broker).collect(Collectors.joining(","));
-        return new HashMap<>(Map.of("bootstrap.servers", servers, "reconnect.backoff.max.ms", 200,
+        return new HashMap<>(Map.of("bootstrap.servers", bootstrapServers(), "reconnect.backoff.max.ms", 200,
             "retry.backoff.max.ms", 200, "enable.metrics.push", false));
     }
 

@@ -6,7 +6,8 @@ import org.apache.kafka.common.TopicPartition;
  * A healthy cluster must raise no alarm. Then each round damages a copy of its files, follows the steps of `check`,
  * starts the nodes, and requires every replica to serve each acknowledged record that had survived anywhere. Even
  * seeds follow the steps of merged results, multiples of 3 damage all replicas, and multiples of 7 replace a disk. Each
- * start is compared with the one of `simulator`, unless that is null. At last, a new cluster adopts the partitions.
+ * start is compared with the one of `simulator`, unless that is null. Two fixed rounds need steps by hand: a new disk
+ * with lost+found, and a segment that is deleted under a running node. At last, a new cluster adopts the partitions.
  */
 record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home) {
     private static final List<TopicPartition> DAMAGED = List.of(History.ORDERS, History.PAYMENTS, History.PROFILES);
@@ -15,7 +16,7 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home)
 
     public static void main(String[] arguments) throws Exception {
         Map<String, String> options = new HashMap<>(Map.of("--release", "", "--seed", "1", "--rounds", "1", "--home", "",
-            "--adopt", "yes", "--simulator", "", "--steps", "yes"));
+            "--manual", "yes", "--adopt", "yes", "--simulator", "", "--steps", "yes"));
         for (int i = 3; i < arguments.length; i += 2) {
             Support.require(i + 1 < arguments.length && options.replace(arguments[i], arguments[i + 1]) != null,
                 "wrong option %s", arguments[i]);
@@ -48,6 +49,7 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home)
                 failed.isEmpty() ? "" : "; failed seeds: " + failed);
         }
         passed = passed && failed.isEmpty()
+            && (options.get("--manual").equals("no") || test.attempt("manual", test::followManualSteps))
             && (options.get("--adopt").equals("no") || test.attempt("adoption", test::loseMetadataAndAdopt));
         if (passed && temporary) {
             Support.remove(home);
@@ -131,11 +133,21 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home)
         }
         Support.copy(cluster.files(), cluster.home.resolve("damaged"));
         operator.followSteps(seed % 2 == 0);
-        List<Integer> toRestart = operator.nodesWith("kraft-log-dir-replaced");
         Prediction prediction = simulator == null ? null : Prediction.of(simulator, cluster);
 
         List<Integer> order = new ArrayList<>(Cluster.NODES);
         Collections.shuffle(order, random);
+        startAsAdvised(cluster, operator, order);
+        if (prediction != null) {
+            compare(prediction);
+        }
+        audit(cluster, lost);
+    }
+
+    /** Starts the nodes in the order `preferred`, unless the check asks for another one. */
+    private static void startAsAdvised(Cluster cluster, Operator operator, List<Integer> preferred) throws Exception {
+        List<Integer> toRestart = operator.nodesWith("kraft-log-dir-replaced");
+        List<Integer> order = new ArrayList<>(preferred);
         for (int node : operator.nodesWith("kraft-quorum-state-missing")) {
             Collections.swap(order, order.indexOf(node), 2);
         }
@@ -147,10 +159,6 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home)
             cluster.stop(List.of(node));
             cluster.start(List.of(node));
         }
-        if (prediction != null) {
-            compare(prediction);
-        }
-        audit(cluster, lost);
     }
 
     /** Returns the offsets that no replica has any more. */
@@ -176,9 +184,49 @@ record ClusterTest(Cluster.Kafka kafka, Path seglens, Path simulator, Path home)
     private Map<TopicPartition, Set<Long>> replaceDisk(Cluster cluster, Operator operator, Random random) throws Exception {
         int node = anyNode(random);
         cluster.replaceDisk(node, random.nextBoolean());
-        operator.install("kafka-storage.sh", cluster.toolCommand("kafka.tools.StorageTool"));
+        operator.installKafkaTools(cluster);
         Files.copy(cluster.settings(node), cluster.home.resolve("SERVER_PROPERTIES"));
         return Map.of();
+    }
+
+    /** The second round uses the cluster that the first leaves running, which saves a start of all nodes. */
+    private void followManualSteps(Cluster cluster) throws Exception {
+        Support.copy(home.resolve("stopped"), cluster.files());
+        Operator operator = new Operator(seglens, cluster.files());
+        mountNewDisk(cluster, operator);
+        deleteBeginningWhileRunning(cluster, operator);
+    }
+
+    /** The steps must format the disk, move the log dir away from lost+found, and only then restore the replicas. */
+    private void mountNewDisk(Cluster cluster, Operator operator) throws Exception {
+        int node = 1; // it stopped last, so no other replica is in sync
+        cluster.replaceDisk(node, false);
+        Files.createDirectory(cluster.logDir(node).resolve("lost+found"));
+
+        new Procedure(cluster, operator, node).follow();
+        // Whether an empty replica erases the others depends on the release and on who registers first.
+        for (TopicPartition partition : DAMAGED) {
+            Support.require(Files.exists(cluster.logDir(node).resolve(partition.toString())),
+                "the steps leave %s out of %s", partition, cluster.logDir(node));
+        }
+        startAsAdvised(cluster, operator, Cluster.NODES);
+        audit(cluster, Map.of());
+    }
+
+    /** The follower stays in sync without its first records. Once it leads, the others delete theirs. */
+    private void deleteBeginningWhileRunning(Cluster cluster, Operator operator) throws Exception {
+        int node = 2;
+        cluster.reassign(History.ORDERS, List.of(3, node, 1));
+        Damage.deleteOldestSegment(cluster.logDir(node).resolve(History.ORDERS.toString()));
+
+        new Procedure(cluster, operator, node).follow();
+        // A node that still has the deleted files open would serve them, and pass the audit.
+        Support.require(cluster.stoppedNodes().equals(List.of(node)), "the steps stopped nodes %s", cluster.stoppedNodes());
+        cluster.start(List.of(node));
+        cluster.waitInSync(DAMAGED);
+        cluster.reassign(History.ORDERS, List.of(node, 3, 1));
+        new Audit(cluster, History.ORDERS).verify(Ledger.load(home.resolve("ledger")), Set.of());
+        Support.say("node %d leads, and every replica has the first records", node);
     }
 
     private void loseMetadataAndAdopt(Cluster cluster) throws Exception {

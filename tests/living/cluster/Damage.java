@@ -38,6 +38,14 @@ record Damage(Random random, Path backup) {
         return touched;
     }
 
+    /** Deletes the first segment of a replica, as someone does who needs space. */
+    static void deleteOldestSegment(Path replica) throws IOException {
+        List<Path> segments = Batch.readAll(replica).stream().map(Batch::segment).distinct().toList();
+        Support.require(segments.size() > 1, "%s has no closed segment", replica);
+        Support.say("deleting %s", segments.get(0));
+        delete(segments.get(0), ".log", ".index", ".timeindex");
+    }
+
     private void strike(Path files, List<Batch> batches) throws Exception {
         if (batches.isEmpty()) {
             return;

@@ -7,6 +7,13 @@ import java.util.regex.*;
 /** Runs Seglens beside a folder of log dirs, and does what it says. */
 record Operator(Path seglens, Path files) {
     private static final int MOST_CHECKS = 20;
+    private static final Map<String, String> TOOLS = Map.of(
+        "storage", "kafka.tools.StorageTool",
+        "topics", "org.apache.kafka.tools.TopicCommand",
+        "configs", "org.apache.kafka.tools.ConfigCommand",
+        "leader-election", "org.apache.kafka.tools.LeaderElectionCommand",
+        "reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
+        "consumer-groups", "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand");
 
     /** Fails if the files and the logs of all runs so far give anything above the severity info. */
     void requireHealthy(String state) throws Exception {
@@ -45,8 +52,14 @@ record Operator(Path seglens, Path files) {
         return nodes;
     }
 
+    void installKafkaTools(Cluster cluster) throws IOException {
+        for (var tool : TOOLS.entrySet()) {
+            install("kafka-" + tool.getKey() + ".sh", cluster.toolCommand(tool.getValue()));
+        }
+    }
+
     /** Puts a program on the path of the commands. It runs `command` with its arguments. */
-    void install(String name, String command) throws IOException {
+    private void install(String name, String command) throws IOException {
         Path program = Files.createDirectories(files.resolveSibling("bin")).resolve(name);
         Files.writeString(program, "#!/bin/sh\nexec " + command + " \"$@\"\n");
         Support.require(program.toFile().setExecutable(true), "cannot install %s", name);
@@ -130,7 +143,7 @@ record Operator(Path seglens, Path files) {
             Files.readString(output));
     }
 
-    private JsonNode check() throws Exception {
+    JsonNode check() throws Exception {
         return json("seglens check " + files.getFileName());
     }
 

@@ -12,12 +12,13 @@
 #include "tests/ui/explore/explorer.h"
 #include "tests/ui/window/painted_text.h"
 #include "ui/bytes/bytes_panel.h"
+#include "ui/bytes/fields_panel.h"
 #include "ui/bytes/hex_minimap.h"
 #include "ui/bytes/hex_view.h"
-#include "ui/details/record_text.h"
 #include "ui/log/follow_bar.h"
 #include "ui/look/banner.h"
 #include "ui/report/report_work.h"
+#include "ui/timeline/match_lane.h"
 #include "ui/timeline/timeline_canvas.h"
 
 using namespace Qt::StringLiterals;
@@ -35,7 +36,7 @@ private Q_SLOTS:
         e.press(Qt::Key_1, Qt::ControlModifier);
         e.enter(Qt::Key_F, u"K1"_s);
         QCOMPARE(e.countText(), u"4 matches"_s);
-        QCOMPARE(e.child<ui::TimelineCanvas>()->hits(), (std::vector<std::int64_t>{1, 3, 8, 11}));
+        QCOMPARE(e.child<ui::MatchLane>()->offsets(), (std::vector<std::int64_t>{1, 3, 8, 11}));
         e.press(Qt::Key_F3, Qt::ShiftModifier);
         QCOMPARE(e.offset(), 11);
         e.press(Qt::Key_1, Qt::ControlModifier);
@@ -49,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(cells(e.records(), Records::LogOffset), u"4 9 5"_s);
         e.enter(Qt::Key_F, u"re:("_s);
         QVERIFY(e.countText().startsWith(u"Invalid regular expression"));
-        QVERIFY(e.child<ui::TimelineCanvas>()->hits().empty());
+        QVERIFY(!e.child<ui::MatchLane>()->isVisible());
         e.workspace().pages().find(u"data"_s); // as a filter, it would match every record
         e.idle();
         QCOMPARE(e.countText(), u"0 matches"_s);
@@ -71,7 +72,7 @@ private Q_SLOTS:
 
         e.enter(Qt::Key_F, u"k[23]"_s);
         QCOMPARE(e.countText(), u"0 matches"_s);
-        QVERIFY(view->readingText().endsWith(u"if it is read as a regular expression."));
+        QVERIFY(view->readingText().endsWith(u"if the query is read as a regular expression."));
         QVERIFY(useOther->isVisible());
         e.click(useOther);
         QCOMPARE(view->filterField()->text(), u"re:k[23]"_s);
@@ -138,8 +139,7 @@ private Q_SLOTS:
         e.rightClick(hex->viewport(), hex->cellRect(16).value().center(), u"Copy as Hex"_s);
         QTRY_COMPARE(QApplication::clipboard()->text().trimmed(), u"02"_s);
         auto* const fields = e.child<QTreeView>(u"fieldTree"_s);
-        e.rightClick(fields->viewport(), fields->visualRect(fields->currentIndex()).center(),
-                     u"Filter by This Value"_s);
+        e.rightClick(fields->viewport(), fields->visualRect(fields->currentIndex()).center(), u"Use as Filter"_s);
         QCOMPARE(e.child<ui::LogView>()->countText(), u"12 matches"_s);
     }
 
@@ -162,12 +162,17 @@ private Q_SLOTS:
     void showsTheWholeRecordAndInspectsBytes()
     {
         Explorer e;
-        auto* const text = e.child<ui::RecordText>();
-        QVERIFY(!text->isVisible());
+        auto* const fields = e.child<ui::FieldsPanel>();
         e.enter(Qt::Key_G, u"10"_s);
         e.click(e.records()->viewport(), Explorer::cell(e.records(), 11, Records::Key));
         e.press(Qt::Key_Return);
-        QVERIFY(text->toPlainText().contains(u"{\n  \"n\": 1,\n") && text->toPlainText().contains(u"xend\"\n}"));
+        e.press(Qt::Key_End);
+        QCOMPARE(fields->tree()->currentIndex().data().toString(), u"pad"_s);
+        QVERIFY(fields->docText().contains(u"&lt;b&gt;"_s + QString(500, u'x') + u"end"_s));
+        e.press(Qt::Key_Up);
+        e.press(Qt::Key_Up);
+        e.press(Qt::Key_C, Qt::ControlModifier);
+        QTRY_COMPARE(QApplication::clipboard()->text().toStdString(), Explorer::value(1));
         e.enter(Qt::Key_G, u"@27"_s); // baseTimestamp
         e.press(Qt::Key_4, Qt::ControlModifier | Qt::ShiftModifier);
         const QString values = cells(e.child<ui::RowTable>(u"inspectorTable"_s), 1);
@@ -258,7 +263,7 @@ private Q_SLOTS:
         e.write(test::SegmentBuilder(12).records(4));
         QTRY_COMPARE(cells(e.records(), Records::LogOffset), u"1 3 8 11 13"_s);
         QCOMPARE(e.workspace().tabs()->count(), tabs);
-        QTRY_COMPARE(e.offset(), 15);
+        QTRY_COMPARE(e.offset(), 13); // the newest match
     }
 
     void followingChecksAgainWhenMissingRecordsReturn()

@@ -1,6 +1,5 @@
 // Health, Fields, Bytes and the timeline show the same bytes and the same severity for a finding.
 
-#include <QDockWidget>
 #include <QLabel>
 #include <QTest>
 #include <QWheelEvent>
@@ -85,9 +84,9 @@ public:
         QStringList names;
         for (int row = 0; row < fields().rowCount(parent); ++row) {
             const QModelIndex index = fields().index(row, 0, parent);
-            const core::Field& field = *fields().field(index);
-            names += field.children.empty() && (field.damaged || fields().lookOfField(field))
-                         ? QStringList{QString::fromLatin1(field.spec->name)}
+            const core::Field* const field = fields().field(index);
+            names += field != nullptr && field->children.empty() && (field->damaged || fields().lookOfField(*field))
+                         ? QStringList{QString::fromLatin1(field->spec->name)}
                          : blamedFields(index);
         }
         return names;
@@ -138,6 +137,7 @@ private Q_SLOTS:
         test::patch64(aborted, 18, 5366);
         test::writeFile(copy + "/orders-0/" + kSegment.toStdString() + ".txnindex", aborted);
         w.open(QString::fromStdString(copy + "/orders-0"));
+        w.workspace().showPage(u"health"_s);
         w.showDocks();
         std::size_t number = 0;
         std::size_t withField = 0;
@@ -240,9 +240,9 @@ private Q_SLOTS:
         QCOMPARE(rows, (QStringList{u"Flipped bit in a batch length|5,366 – 5,382|Consumers stop here.|17 records can "
                                     "be recovered without a replica."_s,
                                     u"Segment 7,812 is missing|7,812 – 9,377|Consumers skip these offsets without an "
-                                    "error.|1,566 records need another replica."_s,
+                                    "error.|1,566 records must be recovered from another replica."_s,
                                     u"4.0 KiB of zeros in segment 10,942|11,710 – 11,810|Consumers stop here.|"
-                                    "101 records need another replica."_s}));
+                                    "101 records must be recovered from another replica."_s}));
         QCOMPARE(model.index(3, 0).data().toString(), u"2 notes, nothing to do"_s);
         QCOMPARE(w.workspace().tabs()->tabText(0), u"Health 3"_s);
 
@@ -265,7 +265,7 @@ private Q_SLOTS:
         const auto* const where = w.child<QWidget>(u"where"_s);
         w.enter(Qt::Key_G, u"8500"_s);
         const QRect list = w.records()->geometry();
-        QVERIFY(where->geometry().contains(w.window().layoutOfDocks().dock(u"bytes"_s)->geometry()));
+        QVERIFY(where->isVisible() && where->geometry() == w.child<QWidget>(u"pane"_s)->rect());
         QVERIFY(MarkedWindow::labels(*where).contains(u"Where is offset 8,500?"));
         w.press(Qt::Key_Down);
         QVERIFY(!where->isVisible() && w.child<ui::HexView>()->isEnabled());
@@ -367,7 +367,8 @@ private Q_SLOTS:
         w.idle();
         QCOMPARE(ui::localized(w.document().assessment()->incidents.at(0).title),
                  u"26 acknowledged records at the end of orders-0 are corrupt."_s);
-        QCOMPARE(w.health().model().cells(w.health().model().index(0, 0)).fix, u"26 records need another replica."_s);
+        QCOMPARE(w.health().model().cells(w.health().model().index(0, 0)).fix,
+                 u"26 records must be recovered from another replica."_s);
         w.click(w.child<QWidget>(u"verdict.primary"_s));
         QVERIFY(w.workspace().page() == u"plan" && w.child<QWidget>(u"plan.addReplica"_s)->isVisible());
     }
@@ -434,8 +435,9 @@ private Q_SLOTS:
         const QString logDir = MarkedWindow::pictured("replica");
         w.open(logDir);
         w.document().openPartition(u"orders-0"_s);
+        w.idle();
+        w.enter(Qt::Key_F, u"offset >= 4000"_s); // selects the first match
         w.enter(Qt::Key_G, u"5000"_s);
-        w.enter(Qt::Key_F, u"offset >= 4000"_s);
         w.canvas().showOffsets({4900, 5100});
         w.window().open(w.orders());
         w.idle();

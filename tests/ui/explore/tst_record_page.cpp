@@ -10,8 +10,10 @@
 #include "tests/support/damage.h"
 #include "tests/ui/explore/explorer.h"
 #include "ui/bytes/bytes_panel.h"
-#include "ui/details/record_text.h"
+#include "ui/bytes/fields_panel.h"
+#include "ui/look/elided_label.h"
 #include "ui/timeline/timeline_canvas.h"
+#include "ui/window/status_line.h"
 
 using namespace Qt::StringLiterals;
 using Records = ui::RecordListModel;
@@ -37,6 +39,7 @@ public:
     ui::LogView& view() { return *child<ui::LogView>(); }
     ui::HexView& hex() { return *child<ui::HexView>(); }
     QTreeView& fields() { return *child<QTreeView>(u"fieldTree"_s); }
+    QString fieldsTitle() { return child<ui::ElidedLabel>(u"fields.subtitle"_s)->text(); }
     QString offsets() { return cells(records(), Records::LogOffset); }
     QString current(int column) { return records()->currentIndex().siblingAtColumn(column).data().toString(); }
     QString topOffset() { return view().model().index(records()->firstInView(), Records::LogOffset).data().toString(); }
@@ -72,7 +75,8 @@ private Q_SLOTS:
         p.enter(Qt::Key_G, u"4"_s);
         p.click(p.records()->viewport(), Page::cell(p.records(), 3, Records::Key));
         p.press(Qt::Key_Return);
-        QVERIFY(p.child<ui::RecordText>()->toPlainText().contains(u"was aborted"));
+        QVERIFY(p.fields().hasFocus() && p.child<ui::FieldsPanel>()->docText().contains(u"was aborted"));
+        p.records()->setFocus();
         p.press(Qt::Key_C, Qt::ControlModifier);
         QTRY_COMPARE(QJsonDocument::fromJson(QApplication::clipboard()->text().toUtf8())[u"transaction"].toString(),
                      u"aborted"_s);
@@ -170,7 +174,7 @@ private Q_SLOTS:
         Page p(builder.files());
         p.click(p.records()->viewport(), Page::cell(p.records(), 4, Records::Key));
         QVERIFY(p.child<ui::BytesPanel>()->showsDecompressed());
-        QCOMPARE(p.fields().currentIndex().data().toString(), u"Record 4"_s);
+        QVERIFY(p.fieldsTitle().startsWith(u"record 4 "));
         p.click(p.hex().viewport(), p.hex().cellRect(p.hex().marks().selected.end() + 1).value().center());
         QCOMPARE(p.offset(), 5);
         QCOMPARE(p.row(), 5);
@@ -206,7 +210,7 @@ private Q_SLOTS:
         const QByteArray csv = p.exported(u"Export All Listed"_s, p.demo() + u".csv"_s);
         QVERIFY2(csv.count(",aborted") == 2 && csv.contains("t-0") && csv.contains("t-1"), csv.constData());
         p.click(p.records()->viewport(), Page::cell(p.records(), 1, Records::Key));
-        QCOMPARE(p.fields().currentIndex().data().toString(), u"Record 4"_s);
+        QVERIFY(p.fieldsTitle().startsWith(u"record 4 "));
         p.rightClick(p.records(), 1, Records::Key, u"Follow This Transaction"_s);
         QCOMPARE(p.document().title(), u"t-1"_s);
         QCOMPARE(p.offsets(), u"3 4 6"_s);
@@ -232,8 +236,9 @@ private Q_SLOTS:
         QCOMPARE(span.length, 1U);
         p.click(p.hex().viewport(), p.hex().cellRect(span.from - 1).value().center());
         QCOMPARE(p.fields().currentIndex().data().toString(), u"id"_s);
-        p.press(Qt::Key_R, Qt::ControlModifier);
-        QVERIFY(p.child<ui::RecordText>()->toPlainText().contains(u"Avro shop.Order, schema ID 2"));
+        const QModelIndex value = p.fields().currentIndex().parent();
+        QVERIFY(value.siblingAtColumn(1).data().toString().contains(u"Avro shop.Order, schema ID 2"));
+        QVERIFY(p.window().statusLine()->selectionText().contains(u"value.id"));
     }
 
     void loadsASchemaFile()
@@ -263,17 +268,47 @@ private Q_SLOTS:
         Page p;
         p.window().resize(1366, 768);
         p.idle();
-        QTRY_VERIFY(p.records()->rowsInView() >= 9);
+        QTRY_VERIFY(p.records()->rowsInView() >= 14);
         QTRY_VERIFY(p.hex().viewport()->height() >= 10 * p.hex().rowHeight());
         QTRY_VERIFY(p.fields().viewport()->height() >= 8 * p.fields().visualRect(p.fields().currentIndex()).height());
         p.press(Qt::Key_M, Qt::ControlModifier);
-        QTRY_VERIFY(p.records()->rowsInView() >= 20);
+        QTRY_VERIFY(p.records()->rowsInView() >= 14 && p.view().width() == 1366);
         p.press(Qt::Key_M, Qt::ControlModifier);
         p.hex().setFocus();
         p.press(Qt::Key_M, Qt::ControlModifier);
         QTRY_VERIFY(p.hex().height() > 500 && p.hex().width() > 1300 && p.hex().hasFocus());
         p.press(Qt::Key_M, Qt::ControlModifier);
-        QTRY_VERIFY(p.records()->isVisible() && p.records()->rowsInView() >= 9);
+        QTRY_VERIFY(p.records()->isVisible() && p.records()->rowsInView() >= 14);
+    }
+
+    void theStatusBarNamesTheRecord()
+    {
+        test::PartitionBuilder builder("t");
+        builder.segment().records(3);
+        Page p(builder.files());
+        p.click(p.records()->viewport(), Page::cell(p.records(), 1, Records::Key));
+        p.click(p.hex().viewport(), p.hex().cellRect(p.hex().marks().selected.end() + 1).value().center());
+        QVERIFY(p.window().statusLine()->selectionText().startsWith(u"offset 2 "));
+    }
+
+    void thePaneBecomesADrawer()
+    {
+        Page p;
+        auto* const handle = p.child<QAbstractButton>(u"pane.handle"_s);
+        QVERIFY(p.fields().isVisible() && !handle->isVisible());
+        p.window().resize(960, 540); // a usual screen at 200 %
+        QTRY_VERIFY(handle->isVisible() && !p.fields().isVisible());
+        p.idle();
+        const QRect list = p.view().geometry();
+        p.click(handle);
+        QVERIFY(p.fields().isVisible() && p.hex().isVisible());
+        QCOMPARE(p.view().geometry(), list);
+        p.click(handle);
+        QVERIFY(!p.fields().isVisible());
+        p.press(Qt::Key_R, Qt::ControlModifier);
+        QVERIFY(p.fields().isVisible() && p.fields().hasFocus());
+        p.window().resize(1440, 900);
+        QTRY_VERIFY(!handle->isVisible() && p.fields().isVisible() && p.view().width() < 1000);
     }
 
     void countsLikeKafkasDump()

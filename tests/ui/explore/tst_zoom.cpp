@@ -250,6 +250,8 @@ private Q_SLOTS:
     {
         Zoomer z;
         z.enter(Qt::Key_G, u"3041"_s);
+        z.hex().setFocus();
+        z.press(Qt::Key_M, Qt::ControlModifier); // the narrow pane has no room for the margin
         QVERIFY(z.hex().width() > z.window().width() / 2 && z.hex().geometry().margin > 0);
         const std::vector<ui::MarginNote> notes = z.hex().notes();
         const auto note =
@@ -257,12 +259,14 @@ private Q_SLOTS:
         QVERIFY(note != notes.end() && note->part.key == "k2" && !note->part.crcValid);
         z.click(z.hex().viewport(),
                 QPointF(z.hex().geometry().marginX() + 20, (note->top + note->bottom) / 2).toPoint());
-        QCOMPARE(z.row(Columns::LogOffset), u"3,042"_s);
         QCOMPARE(z.selection().pos, note->part.pos);
         z.window().resize(2600, 1000);
         z.idle();
         QVERIFY(z.hex().geometry().text && z.hex().geometry().margin > 0 && z.hex().layout().perRow() == 32);
-        QVERIFY(z.child<QWidget>(u"bytes.form"_s)->isHidden() && z.child<ui::FieldsPanel>()->width() < 600);
+        QVERIFY(z.child<QWidget>(u"bytes.form"_s)->isHidden());
+        z.press(Qt::Key_M, Qt::ControlModifier);
+        QCOMPARE(z.row(Columns::LogOffset), u"3,042"_s);
+        QVERIFY(z.hex().geometry().text && z.child<ui::FieldsPanel>()->width() < 700);
     }
 
     void aFlippedByteIsMarkedThreeTimes()
@@ -274,7 +278,7 @@ private Q_SLOTS:
         QCOMPARE(z.row(Columns::Batch), u"flipped bit here"_s);
         QVERIFY((z.hex().marks().wrong == std::vector{ui::ByteSpan{z.flipped, 1}}) && z.hex().cellRect(z.flipped));
         const ui::FieldTreeModel& fields = z.child<ui::FieldsPanel>()->model();
-        QVERIFY(fields.index(0, ui::FieldTreeModel::Value).data().toString().contains(u"unverified"));
+        QVERIFY(z.child<ui::ElidedLabel>(u"fields.subtitle"_s)->text().contains(u"unverified"));
         const QModelIndex value = fields.indexOf(z.flipped, 1);
         const auto character = static_cast<qsizetype>(z.flipped - fields.field(value)->pos);
         const ui::MarkedText::Stretch expected(character, character + 1);

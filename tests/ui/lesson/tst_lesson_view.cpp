@@ -8,6 +8,7 @@
 #include <QSaveFile>
 #include <QScrollBar>
 #include <QTabBar>
+#include <QTextBrowser>
 
 #include "tests/support/paths.h"
 #include "tests/support/sample.h"
@@ -354,6 +355,28 @@ private Q_SLOTS:
         QVERIFY(!room.stepText().contains(objection));
         room.press(Qt::Key_PageDown);
         QVERIFY(room.stepText().contains(objection));
+    }
+
+    void aProjectorShowsTheWholeWarningOfTheBroker()
+    {
+        Classroom room({.name = u"12"_s, .step = 2, .presenting = true});
+        room.window.setWindowState(Qt::WindowNoState);
+        room.window.resize(1440, 900);
+        room.settle();
+        QTRY_VERIFY(ui::scaled(100) > 125);
+
+        const auto browsers = room.window.lesson()->findChildren<QTextBrowser*>();
+        const auto found = std::ranges::find_if(
+            browsers, [](const QTextBrowser* each) { return each->toPlainText().contains(u"WARN "); });
+        QVERIFY(found != browsers.end());
+        const QTextBrowser* const transcript = *found;
+        const auto isInView = [transcript](QTextCursor::MoveOperation edge) {
+            QTextCursor cursor = transcript->document()->find(u"WARN "_s);
+            cursor.movePosition(edge);
+            const QRect line = transcript->cursorRect(cursor);
+            return line.top() >= 0 && line.bottom() <= transcript->viewport()->height();
+        };
+        QTRY_VERIFY(isInView(QTextCursor::StartOfBlock) && isInView(QTextCursor::EndOfBlock));
     }
 
     void aProjectorGetsLargerViewsAndASteadyDiagram()

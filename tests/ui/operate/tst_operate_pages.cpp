@@ -23,27 +23,6 @@ class TestOperatePages : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void diskUseAndAdviceOpenFromRetention()
-    {
-        const test::PartitionCopy copy;
-        const test::ShownWindow shown(copy.dir);
-        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), 60'000);
-        for (const QString& id : {u"advice"_s, u"disk"_s}) {
-            shown.workspace().showPage(u"retention"_s);
-            shown.view<ui::View>("retention")->findChild<QPushButton*>(id)->click();
-            QCOMPARE(shown.workspace().page(), id);
-            QTRY_VERIFY_WITH_TIMEOUT(shown.isReady(), 60'000);
-        }
-        QCOMPARE(std::get<core::TextArg>(shown.view<ui::AdviceView>("advice")->sheet().tables.at(0).rows.at(0).cells[1])
-                     .text,
-                 "segment.ms=86400000");
-        auto* const disk = shown.view<ui::DiskUseView>("disk");
-        const std::size_t columns = disk->sheet().tables.at(0).columns.size();
-        disk->findChild<QCheckBox*>()->click();
-        disk->findChild<QTimer*>(u"sampler"_s)->start(20);
-        QTRY_COMPARE(disk->sheet().tables.at(0).columns.size(), columns + 2);
-    }
-
     void aSavedPlanShowsItsCommand()
     {
         const test::ShownWindow shown(test::fixture("partitions/odd-dirs"));

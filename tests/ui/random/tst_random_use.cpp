@@ -238,7 +238,11 @@ private:
         } else {
             workspace->showPage(QLatin1String(page));
             qCDebug(stepLog) << "tour" << place << page;
-            toured_.insert(QLatin1String(place) + workspace->page());
+            // Two stops can share a page: "disk" is the Overview with its treemap.
+            const ui::ViewSpec* const wanted = ui::findPage(QLatin1String(page), workspace->document());
+            if (wanted != nullptr && workspace->page() == QLatin1String(wanted->id)) {
+                toured_.insert(QString::fromLatin1(place) + QLatin1String(page));
+            }
             stopReached_ = stepsLeft_;
             waits_ = true;
             patience_.setRemainingTime(1000);

@@ -20,9 +20,9 @@
 #include "tests/ui/open_menu.h"
 #include "ui/chart/history_chart.h"
 #include "ui/look/answer_line.h"
-#include "ui/sheets/content_view.h"
 #include "ui/sheets/settings_panel.h"
 #include "ui/sheets/sheet_table.h"
+#include "ui/sheets/state_view.h"
 #include "ui/timeline/timeline_canvas.h"
 
 using namespace Qt::StringLiterals;
@@ -234,7 +234,7 @@ private Q_SLOTS:
                    "Open transaction of producer 2");
         QContextMenuEvent event(QContextMenuEvent::Mouse, open, canvas->mapToGlobal(open));
         QApplication::sendEvent(canvas, &event);
-        test::chooseInOpenMenu(u"Explain Its Lookup"_s);
+        test::chooseInOpenMenu(u"Explain the Offset Lookup"_s);
         shown.settle();
         VERIFY_HAS(shown.workspace().view(u"indexes"_s)->findChild<ui::AnswerLine*>()->sentence(),
                    "transaction is still open");
@@ -288,6 +288,21 @@ private Q_SLOTS:
         VERIFY_HAS(shown.answer(), "As of offset 230 ");
     }
 
+    void aTableComesBackWithItsRowAndWithoutASingleTab()
+    {
+        using Tables = std::vector<core::SheetTable>;
+        core::SheetTable groups{"groups", "Groups", {"Group"}};
+        groups.add({.cells = {core::arg::name("audit")}});
+        groups.add({.cells = {core::arg::name("billing")}});
+        ui::SheetPane pane(nullptr);
+        pane.setTables(std::make_shared<Tables>(Tables{groups}));
+        QVERIFY(pane.findChild<QTabBar*>()->isHidden());
+        pane.table()->showRow(1);
+        pane.setTables(std::make_shared<Tables>()); // while a partition is open
+        pane.setTables(std::make_shared<Tables>(Tables{groups}));
+        QCOMPARE(pane.table()->currentIndex().row(), 1);
+    }
+
     void aHistoryIsReadByKeysOrAsATable()
     {
         ui::HistoryChart chart(nullptr);
@@ -313,15 +328,6 @@ private Q_SLOTS:
         QCOMPARE(shown.column("partitions", 0), QStringList(2, u"orders"_s));
         shown.clickRow("partitions", 0);
         QCOMPARE(shown.selected().offset, core::Offset{15});
-    }
-
-    void contentFindsAForeignRecord()
-    {
-        const OpenPage shown(test::fixture("situations/18-json-record-in-an-avro-topic") + "/kafka-logs/payments-0",
-                             "content", Qt::Key_7);
-        VERIFY_HAS(shown.current("outliers"), "JSON|schema id");
-        shown.type(Qt::Key_Return);
-        QCOMPARE(shown.workspace().page(), u"log"_s);
     }
 
     void compareAlignsAtTheDivergence()

@@ -30,6 +30,7 @@
 #include "ui/log/record_table.h"
 #include "ui/look/row_table.h"
 #include "ui/look/words.h"
+#include "ui/overview/topic_picker.h"
 #include "ui/partitions/incident_card.h"
 #include "ui/partitions/incident_list.h"
 #include "ui/partitions/partition_map.h"
@@ -100,7 +101,22 @@ class TestCaseWindow : public QObject {
     void choose(const QString& crumb, const QString& text)
     {
         click(u"crumb."_s + crumb);
-        chooseInMenu(text);
+        auto* const picker = window().findChild<ui::TopicPicker*>();
+        if (picker == nullptr) {
+            chooseInMenu(text);
+            return;
+        }
+        const ui::TopicTree& tree = picker->list().tree();
+        const QModelIndexList rows = tree.model()->match(tree.model()->index(0, 0), Qt::DisplayRole, text, 1,
+                                                         Qt::MatchExactly | Qt::MatchRecursive);
+        if (auto* const all = picker->findChild<QPushButton*>(u"picker.all"_s); all->text() == text) {
+            all->click();
+        } else {
+            QVERIFY2(!rows.isEmpty(), qPrintable(text));
+            QTest::mouseClick(tree.viewport(), Qt::LeftButton, {}, tree.visualRect(rows.front()).center());
+        }
+        QApplication::setActiveWindow(&window());
+        settle();
     }
 
     void clickTab(const QString& id)
@@ -223,7 +239,7 @@ private Q_SLOTS:
     {
         open(cluster());
         const QAbstractItemModelTester tester(map().model());
-        QVERIFY(shows(u"3 stopped brokers"_s) && shows(u"can discard 200 acknowledged records of orders-0"_s));
+        QVERIFY(shows(u"3 brokers (crashed or"_s) && shows(u"can discard 200 acknowledged records of orders-0"_s));
         QCOMPARE(row(*map().model(), 0), u"orders-0|680|800|880"_s);
         QVERIFY(map().model()->index(0, 1).data(ui::PartitionsModel::kLeaderRole).toBool());
         QVERIFY(map().model()->index(0, 1).data(Qt::AccessibleTextRole).toString().contains(u"last leader"));
@@ -276,7 +292,7 @@ private Q_SLOTS:
         QTRY_COMPARE(row(*map().model(),
                          map().model()->match(map().model()->index(0, 0), Qt::DisplayRole, u"orders-0"_s)[0].row()),
                      u"orders-0|880|880|880"_s);
-        QVERIFY(shows(u"3 stopped brokers"_s) && !shows(u"DATA LOSS"_s));
+        QVERIFY(shows(u"24 replicas"_s) && !shows(u"DATA LOSS"_s));
         open(cluster()); // a window that knows nothing of the repair
         key(Qt::Key_Z, Qt::ControlModifier);
         confirm(u"interrupted.question"_s);
@@ -359,6 +375,7 @@ private Q_SLOTS:
             }
         }
         open(cluster());
+        click(u"verdict.crashed"_s);
         click(u"verdict.primary"_s);
         QTRY_VERIFY_WITH_TIMEOUT(readyPlan() != nullptr, 20'000);
         ui::PlanView& plan = *readyPlan();
@@ -829,10 +846,10 @@ private Q_SLOTS:
         click(u"step.check"_s);
         QTRY_VERIFY(shows(u"old_copy"_s) && shows(u"FATAL"_s));
         const QList<ui::IncidentCard*> cards = window().overview()->incidents().cards();
-        QVERIFY(cards.size() >= 2 && !shows(u"Records are corrupt or missing"_s));
+        QVERIFY(cards.size() >= 2 && !shows(u"Records are corrupt"_s));
         cards[1]->header()->setFocus();
         key(Qt::Key_Space);
-        QVERIFY(shows(u"Records are corrupt or missing"_s) && !cards[0]->header()->isChecked());
+        QVERIFY(shows(u"Records are corrupt"_s) && !cards[0]->header()->isChecked());
     }
 
     void theBreadcrumbNarrowsAndBackRetraces()
@@ -913,7 +930,7 @@ private Q_SLOTS:
         QCOMPARE(map().model()->rowCount(), 11);
     }
 
-    void groupsAndDiskUseFollowTheScope()
+    void groupsAndTopicsFollowTheScope()
     {
         open(cluster());
         clickTab(u"groups"_s);
@@ -928,11 +945,11 @@ private Q_SLOTS:
         key(Qt::Key_Return);
         QVERIFY(bench_->document().title() == u"payments-0" && bench_->workspace().page() == u"log");
         key(Qt::Key_Left, Qt::AltModifier);
-        clickTab(u"disk"_s);
-        QVERIFY2(sheetRows(u"partition-use"_s).section(u'|', 1, 1).endsWith(u"kafka-1"),
-                 qPrintable(sheetRows(u"partition-use"_s)));
-        QCOMPARE(sheetRows(u"partition-use"_s).count(u"payments-"), 6);
-        QVERIFY(!sheetRows(u"partition-use"_s).contains(u"orders"));
+        clickTab(u"overview"_s);
+        const core::TopicTotal& topic = window().overview()->topics().currentTopic()->total;
+        QVERIFY(topic.name == "payments");
+        QCOMPARE(topic.partitions.size(), 2U);
+        QCOMPARE(topic.partitions.front().replicas, 3U);
     }
 
     void aLogDirListsItsOpenTransactions()
@@ -1034,7 +1051,7 @@ private Q_SLOTS:
         window().closePath();
         QTRY_VERIFY(window().actions().action(u"file.demoCluster"_s)->isEnabled());
         click(u"start.cluster"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(shows(u"3 stopped brokers"_s), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(shows(u"3 brokers (crashed or"_s), 20'000);
     }
 
     void theViewMenuFitsASmallScreen()

@@ -48,14 +48,14 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("phrases");
         for (const auto& [number, phrases] : std::initializer_list<std::pair<const char*, const char*>>{
-                 {"01", "Not fully checked|7 partitions of broker 1 are not here|Next startup: Unknown"},
-                 {"03", "different clusters|Fails to start"},
-                 {"04", "Fails to start|metadata log"},
+                 {"01", "Not fully checked|7 partitions of broker 1 were not found|The next startup is unknown"},
+                 {"03", "different clusters|will not start"},
+                 {"04", "will not start|metadata log"},
                  {"05", "sequence|17"},
                  {"06", "ends at 42|reset it"},
                  {"08", "local.retention"},
                  {"09", "180 records for 8 keys|segment.ms"},
-                 {"13", "NFS|deleted while still open"},
+                 {"13", "NFS|deleted while it was still open"},
                  {"17", "__consumer_offsets-5|orders-0 at 90"},
                  {"18", "payments-sink|2,886"},
                  {"19", "0 to 36|retention.ms=-1"},
@@ -65,7 +65,7 @@ private Q_SLOTS:
                  {"25", "Kafka Connect|cleanup.policy=compact"},
                  {"26", "metadata log|__cluster_metadata"},
                  {"27", "No problems found|metadata log was not read"},
-                 {"29/data-0", "Reading the log dir|kafka-log0|No problems found"},
+                 {"29/data-0", "Reading the log directory|kafka-log0|No problems found"},
                  {"30", "3 brokers of one cluster|lags behind|broker-2/orders-0"},
                  {"31", "CRC|orders-0"}}) {
             QTest::newRow(number) << QString::fromLatin1(phrases);
@@ -181,6 +181,16 @@ private Q_SLOTS:
             detail += label->text() + u'\n';
         }
         QVERIFY2(detail.contains(bar.details.front()), qPrintable(detail));
+
+        // A repair that only a crash needs is offered once the user has said that the broker crashed.
+        if (std::ranges::any_of(bench.document().assessment()->incidents, &core::CaseIncident::asksForSource)) {
+            auto* const crashed = bench.window().findChild<QPushButton*>(u"verdict.crashed"_s);
+            QVERIFY(crashed->isVisible() && !bench.window().verdictBar()->primaryButton()->isVisible());
+            QTest::mouseClick(crashed, Qt::LeftButton);
+            QCoreApplication::processEvents();
+            bench.settle();
+            QCOMPARE(bench.window().verdictBar()->words().look, worst);
+        }
         const core::Assessment& checked = *bench.document().assessment();
         if (!ui::repairSteps(checked, core::isProblem).empty() && !ui::onlyRebuilds(checked)) {
             QCOMPARE(bench.window().verdictBar()->primaryButton()->text(), u"Plan repair…"_s);

@@ -99,14 +99,18 @@ private Q_SLOTS:
     {
         test::WindowBench bench;
         bench.open(bench.orders());
-        bench.workspace().showPage(u"advice"_s);
+        bench.workspace().showPage(u"retention"_s);
         bench.settle();
-        auto* const table = bench.workspace().view(u"advice"_s)->findChild<ui::SheetTableView*>(u"advice"_s);
+        auto* const table = bench.workspace().view(u"retention"_s)->findChild<ui::SheetTableView*>(u"segments"_s);
         QVERIFY(table != nullptr && table->model()->rowCount() > 0);
-        const int text = table->fontMetrics().horizontalAdvance(table->model()->index(0, 1).data().toString());
+        QTRY_VERIFY(table->width() > 0); // until it is laid out, nothing is painted
+        constexpr int kReasonColumn = 3;
+        QCOMPARE(table->model()->headerData(kReasonColumn, Qt::Horizontal).toString(), u"Reason"_s);
+        const QString reason = table->model()->index(0, kReasonColumn).data().toString();
+        const int text = table->fontMetrics().horizontalAdvance(reason);
         for (int width = text - 2; width <= text + 24; ++width) {
-            table->setColumnWidth(1, width);
-            QCOMPARE(test::clippedTexts(*table), QStringList());
+            table->setColumnWidth(kReasonColumn, width);
+            QCOMPARE(test::clippedTexts(*table).join(u'|'), QString());
         }
     }
 
@@ -117,7 +121,7 @@ private Q_SLOTS:
         ui::MainWindow& window = bench.window();
         window.layoutOfDocks().setShown(u"files"_s, true);
         window.layoutOfDocks().setShown(u"bytes"_s, true);
-        const QDockWidget* bytes = window.layoutOfDocks().dock(u"bytes"_s);
+        const QWidget* bytes = window.layoutOfDocks().panel(u"bytes"_s);
         const QDockWidget* files = window.layoutOfDocks().dock(u"files"_s);
         QTRY_COMPARE(bytes->height(), 224);
         QTRY_COMPARE(files->width(), 236);

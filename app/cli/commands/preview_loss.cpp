@@ -1,0 +1,119 @@
+// `preview` predicts a startup replica by replica. add() collects what each prediction discards, and how large the logs
+// are. count() then runs the checks of `seglens check` if that is affordable, and combines both into the figures.
+//
+// The case (`subject`) is everything that the user gave, and a broker is in view if the user asked about it. An
+// assessment is the result of the checks. Its incidents, worst first, group the findings that have one cause, and
+// `first.cause` is the index of that finding. Depth::Walk reads every batch header and checks the CRCs.
+
+#include "app/cli/commands/preview_loss.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/case/case_evidence.h"
+#include "core/health/case_loss.h"
+#include "core/io/path.h"
+
+namespace app {
+
+namespace {
+
+/// After a clean shutdown a prediction reads hardly anything, and `preview` must stay quick on large log dirs. So the
+/// logs are only checked up to a size.
+struct CheckedSize {
+    std::uint64_t bytes = 0;
+    std::size_t replicas = 0;
+};
+
+constexpr CheckedSize kMostOfBroker{.bytes = std::uint64_t{256} << 20, .replicas = 1000};
+// A cluster is worth a longer wait, because only its logs show what an election discards.
+constexpr CheckedSize kMostOfCluster{.bytes = std::uint64_t{2} << 30, .replicas = 10'000};
+
+core::Text worstProblemIn(const core::Assessment& assessment)
+{
+    const auto worst = std::ranges::find_if(assessment.incidents, [](const core::CaseIncident& each) {
+        return each.first.kind == core::Incident::Kind::Problem;
+    });
+    return worst != assessment.incidents.end() ? worst->title : core::Text{};
+}
+
+core::Text loggedFailureIn(const core::Assessment& assessment)
+{
+    for (const core::CaseIncident& incident : assessment.incidents) {
+        const core::Finding& cause = assessment.findings[incident.first.cause];
+        if (cause.has(core::Trait::Logged) && cause.severity == core::Severity::Fatal) {
+            return incident.title;
+        }
+    }
+    return {};
+}
+
+/// Whether copying a running broker would explain all problems of the partitions that lack or lose records.
+bool copyExplainsLoss(const core::Assessment& assessment, const core::Loss& loss)
+{
+    std::set<std::string> explained;
+    for (const core::Finding& finding : assessment.findings) {
+        if (const core::PartitionLoss* const lost = loss.find(core::lastName(finding.partition()));
+            lost != nullptr && core::isProblem(finding)) {
+            if (!finding.copyExplains) {
+                return false;
+            }
+            explained.insert(lost->partition);
+        }
+    }
+    // A partition can lose records without a finding of its own, for example if an empty broker is elected.
+    return !explained.empty() && explained.size() == loss.partitions.size();
+}
+
+} // namespace
+
+void PreviewLoss::add(const core::Directory& logDir, const core::PartitionStart& partition,
+                      const core::RunContext& context)
+{
+    // Beyond the larger of the two limits, the exact size makes no difference to count().
+    if (++replicas_ <= kMostOfCluster.replicas && logBytes_ <= kMostOfCluster.bytes) {
+        logBytes_ += core::logBytesFrom(logDir, partition.dir, core::Offset{0});
+    }
+    if (partition.lost.empty()) {
+        return;
+    }
+    // The only error is a cancellation, which count() reports.
+    if (const core::Result<core::StartLoss> loss = core::startLoss(logDir, partition, context)) {
+        const std::vector<core::StartupDiscard> own = core::discardsOf(partition, loss.value());
+        discards_.insert(discards_.end(), own.begin(), own.end());
+    }
+}
+
+core::Status PreviewLoss::count(const core::Case& subject, bool isAsOnDisk, const core::RunContext& context)
+{
+    isCluster_ = std::ranges::count_if(subject.brokers(), &core::Broker::inView) > 1;
+    const CheckedSize most = isCluster_ ? kMostOfCluster : kMostOfBroker;
+    const bool isSmall = logBytes_ <= most.bytes && replicas_ <= most.replicas;
+    // What one broker of a cluster truncates is only a loss if the other replicas do not keep it.
+    const bool needsComparison = isCluster_ && !discards_.empty();
+    hasReadLogs_ = isSmall || needsComparison;
+
+    core::Assessment assessment;
+    if (hasReadLogs_) {
+        assessment = core::assess(subject, core::AssessOptions::atDepth(core::Depth::Walk), context);
+        loggedFailure_ = loggedFailureIn(assessment);
+        worstProblem_ = worstProblemIn(assessment);
+    } else if (!subject.evidence().logs.empty()) {
+        // A glance reads no segment, so it is quick at any size.
+        loggedFailure_ =
+            loggedFailureIn(core::assess(subject, core::AssessOptions::atDepth(core::Depth::Glance), context));
+    }
+    if (context.stopRequested()) {
+        return core::Error{core::Errc::Cancelled, "preview stopped"};
+    }
+
+    // In a cluster, the check knows which followers only fetch again what they truncate.
+    if (!isCluster_ || !isAsOnDisk) {
+        assessment.outlook.discards = std::move(discards_);
+    }
+    figures_ = core::lossOf(assessment, subject);
+    assumesCrash_ = copyExplainsLoss(assessment, figures_);
+    return core::Done{};
+}
+
+} // namespace app

@@ -1,0 +1,43 @@
+#pragma once
+// The figures of a loss (core/health/loss.h) for `preview`. A predicted startup shows only what one broker truncates.
+// What is missing already, and what an election discards, take a check of the logs. That check also
+// finds the problems that a prediction does not show, which `preview` must not seem to deny.
+
+#include "core/health/assessment.h"
+
+namespace app {
+
+class PreviewLoss {
+public:
+    /// Takes the prediction for one replica. `logDir` has the files on which it was made.
+    void add(const core::Directory& logDir, const core::PartitionStart& partition, const core::RunContext& context);
+
+    /// Call it once, after all replicas are added. `isAsOnDisk` is false if the prediction assumed other files than
+    /// those of the case. Error: Cancelled.
+    core::Status count(const core::Case& subject, bool isAsOnDisk, const core::RunContext& context);
+
+    const core::Loss& figures() const { return figures_; }
+    /// Otherwise the figures have only what the predictions discard.
+    bool hasReadLogs() const { return hasReadLogs_; }
+    bool isCluster() const { return isCluster_; }
+    /// Whether the figures only hold after a crash, because copying a running broker can leave the same files.
+    bool assumesCrash() const { return assumesCrash_; }
+
+    /// The title of the worst problem that the check has found. Empty if there is none.
+    const core::Text& worstProblem() const { return worstProblem_; }
+    /// The title of a failure in a server log that has stopped a broker. Empty if there is none.
+    const core::Text& loggedFailure() const { return loggedFailure_; }
+
+private:
+    std::vector<core::StartupDiscard> discards_;
+    std::uint64_t logBytes_ = 0;
+    std::size_t replicas_ = 0;
+    core::Loss figures_;
+    bool hasReadLogs_ = false;
+    bool isCluster_ = false;
+    bool assumesCrash_ = false;
+    core::Text worstProblem_;
+    core::Text loggedFailure_;
+};
+
+} // namespace app

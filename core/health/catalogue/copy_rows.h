@@ -1,0 +1,45 @@
+#pragma once
+// Which findings a copy of a running broker can cause, and where. core/health/copy_judge.h applies this table.
+
+#include <span>
+
+#include "core/health/catalogue/traits.h"
+
+namespace core {
+
+/// What must hold for a finding if the copy is to explain it.
+enum class CopyPlace : std::uint8_t {
+    Anywhere,
+    LogEnd,         // another file is ahead of the last segment
+    WrittenSegment, // its segment was active during the copy
+    ZeroedEntry,    // the same, and the index entry has only zeros
+    ZeroedLog,      // the same, and the segment is preallocated or the copy is certain
+    CleanedSegment, // the log cleaner may have replaced its segment
+    CleanedStart,   // the same, and it is about the first batch
+    DueSegment,     // retention may have deleted its segment
+    NoSegmentLeft,  // or all of them
+    Gap,            // the broker wrote or removed its missing offsets during the copy
+    DeletedGap,     // another file shows that retention has deleted them
+    NewestEpoch,    // its leader epoch is newer than leader-epoch-checkpoint
+    AfterCutLog, // the copy explains a gap or an overlap in its partition, and nothing else is wrong with the batches
+    AfterAny,    // the same for any finding that the copy explains
+    ReplicaGaps, // the copy explains all that its replica lacks
+    ReplicaKeys  // the log cleaner may have removed the keys that another replica lacks
+};
+
+struct CopyRow {
+    CopyPlace place;
+    FindingSet findings;
+};
+
+/// A finding can be in several rows, and one that holds is enough.
+std::span<const CopyRow> copyRows();
+
+/// Damage that a power failure leaves at the end of a log, and that no copy causes.
+inline constexpr FindingSet kSignsOfCrash{.ids = "log-zero-tail log-zero-hole log-garbage-after-good"};
+/// Findings after which the batches of a log do not follow each other.
+inline constexpr FindingSet kCutsOfLog{Trait::CorruptLog | Trait::CorruptHeader | Trait::OffsetGap,
+                                       "seg-active-missing seg-first-missing seg-empty-middle "
+                                       "batch-overlaps-next-segment batch-offset-backwards"};
+
+} // namespace core

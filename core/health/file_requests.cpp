@@ -1,0 +1,270 @@
+// A request is for records that a customer may not want to send, so it asks for as little as settles the answer:
+//   - the segments that a `segments-needed` finding names, or its whole partition if it names none,
+//   - the whole partition if it has a problem, because a repair needs all of it,
+//   - the other replicas too if records are at stake, because only they can show whether those are lost,
+//   - the metadata log if a logged error is about it, or if the answer depends on a partition's replicas or settings.
+//     It can hold credentials, so in the second case only one node of a cluster is asked.
+// An archive without a file list gets a call without arguments, because a list tells what the broker has.
+
+#include "core/health/file_requests.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/base/escape.h"
+#include "core/base/kafka_names.h"
+#include "core/base/shell_word.h"
+#include "core/case/case_evidence.h"
+#include "core/case/unsent_files.h"
+#include "core/offsets/partial_copy.h"
+
+namespace core {
+
+namespace {
+
+/// More would not fit on a screen. The check of the next archive asks for the others.
+constexpr std::size_t kMostRequestedPartitions = 20;
+
+constexpr FindingSet kAsksForSegments{.ids = "segments-needed"};
+
+/// What is wanted of one broker.
+struct WantedFiles {
+    std::set<std::string> partitions = {};
+    std::map<std::string, std::set<Offset>> segments = {}; // by partition dir
+    bool metadataLog = false;
+
+    /// The arguments of the collector that name them, not quoted.
+    std::vector<std::string> names() const
+    {
+        std::vector<std::string> all(partitions.begin(), partitions.end());
+        all.resize(std::min(all.size(), kMostRequestedPartitions));
+
+        std::size_t named = all.size();
+        for (const auto& [dir, bases] : segments) {
+            if (partitions.contains(dir) || ++named > kMostRequestedPartitions) {
+                continue;
+            }
+            for (const Offset base : bases) {
+                all.push_back(joinPath(dir, segmentFileName(base, ".log")));
+            }
+        }
+        return all;
+    }
+};
+
+bool isAboutMetadataLog(const LogMatch& match)
+{
+    const auto isOfKraft = [&match](const CheckInfo& check) {
+        return std::string_view(check.id).starts_with("kraft-") && match.message->findings.contains(check.id);
+    };
+    return std::ranges::count(match.places, kClusterMetadataDir, &LogPlace::dir) > 0 ||
+           std::ranges::any_of(allChecks(), isOfKraft);
+}
+
+/// "broker 2 (kafka-2.example.com)", as far as that is known.
+Text hostPhrase(const Broker& broker)
+{
+    if (!broker.nodeId) {
+        return sentence(CORE_TEXT("core", "the broker"));
+    }
+    if (broker.manifest == nullptr || broker.manifest->host.empty()) {
+        return sentence(CORE_TEXT("core", "broker %1"), {arg::number(*broker.nodeId)});
+    }
+    return sentence(CORE_TEXT("core", "broker %1 (%2)"),
+                    {arg::number(*broker.nodeId), arg::path(broker.manifest->host)});
+}
+
+Text requestSentence(const Broker& broker, const WantedFiles& wanted)
+{
+    const std::vector<std::string> names = wanted.names();
+    const TextArg host = arg::text(hostPhrase(broker));
+    if (names.empty()) {
+        return sentence(wanted.metadataLog
+                            ? CORE_TEXT("core", "Ask for the metadata log of %1. It can contain credentials.")
+                            : CORE_TEXT("core", "Ask for a file listing from %1 to see which files it has."),
+                        {host});
+    }
+
+    const Text files = names.size() == 1 ? sentence("%1", {arg::path(names.front())})
+                                         : sentence(CORE_TEXT("core", "%1 and others"), {arg::path(names.front())});
+    return sentence(
+        wanted.metadataLog
+            ? CORE_TEXT("core", "Ask for %2 and the metadata log from %1. The metadata log can contain credentials.")
+            : CORE_TEXT("core", "Ask for %2 from %1."),
+        {host, arg::text(files)});
+}
+
+/// The archive does not say where the settings were, so those arguments keep the names of the collector's usage.
+std::string collectorCall(const WantedFiles& wanted)
+{
+    std::string call = wanted.metadataLog ? "sh seglens-collect -m SETTINGS LOGS" : "sh seglens-collect SETTINGS LOGS";
+    for (const std::string& name : wanted.names()) {
+        call += ' ' + shellWord(name);
+    }
+    return call;
+}
+
+class FileRequests {
+public:
+    explicit FileRequests(const Case& subject)
+        : case_(subject)
+    {
+    }
+
+    void add(const UnsentPlace& place)
+    {
+        // The same call would only make the same archive again.
+        if (case_.logDirs()[place.logDir].isCutOff) {
+            return;
+        }
+        WantedFiles& wanted = wantedOf(place.logDir);
+        if (place.dir == kClusterMetadataDir) {
+            wanted.metadataLog = true;
+        } else if (place.segment) {
+            wanted.segments[place.dir].insert(*place.segment);
+        } else {
+            wanted.partitions.insert(place.dir);
+        }
+    }
+
+    void add(const Finding& finding)
+    {
+        const std::string dir = lastName(finding.partition());
+        if (saysNotSent(finding)) {
+            addFileList(finding.logDir);
+        } else if (kAsksForSegments.contains(finding.id)) {
+            addSegments(finding, dir);
+        } else if (finding.has(Trait::Logged)) {
+            addForLoggedError(finding);
+        } else if (!dir.empty() && isProblem(finding) && !finding.copyExplains) {
+            addForProblem(finding, dir);
+        } else if (finding.has(Trait::Unsettled) && finding.has(Trait::OffsetGap)) {
+            addMetadataOfCluster(finding.logDir, dir); // it says whether the topic is compacted
+        }
+    }
+
+    std::vector<Step> steps() const
+    {
+        std::vector<Step> all;
+        for (const auto& [broker, wanted] : byBroker_) {
+            all.push_back({.text = requestSentence(case_.brokers()[broker], wanted),
+                           .command = collectorCall(wanted),
+                           .kind = StepSpec::Fetch});
+        }
+        if (!all.empty()) {
+            all.front().text =
+                sentence(CORE_TEXT("core", "%1 In the command, SETTINGS is the broker's server.properties and LOGS is "
+                                           "the folder with its server.log."),
+                         {arg::text(all.front().text)});
+        }
+        return all;
+    }
+
+private:
+    WantedFiles& wantedOf(std::size_t logDir) { return byBroker_[case_.logDirs()[logDir].broker]; }
+
+    /// A folder may be the broker's own, and then nobody needs to be asked.
+    void addFileList(std::size_t logDir)
+    {
+        if (!case_.logDirs()[logDir].kindsNotInArchive.empty() && !hasFileList(case_, logDir)) {
+            wantedOf(logDir);
+        }
+    }
+
+    void addSegments(const Finding& finding, const std::string& dir)
+    {
+        for (const FindingPlace& place : finding.places) {
+            add(UnsentPlace{.logDir = finding.logDir, .dir = dir, .segment = place.offset});
+        }
+        if (finding.places.empty()) {
+            add(UnsentPlace{.logDir = finding.logDir, .dir = dir});
+        }
+        // Which of the replicas that differ can be elected, and so what a start discards, is in the metadata.
+        if (finding.evidence.find("smaller")) {
+            addMetadataOfCluster(finding.logDir, dir);
+        }
+    }
+
+    void addForLoggedError(const Finding& finding)
+    {
+        const Broker& broker = case_.brokerOf(finding.logDir);
+        const LogStory* const story = case_.evidence().storyOf(broker.nodeId, case_.brokers().size() == 1);
+        const std::optional<TextArg> message = finding.evidence.find("message");
+        if (story == nullptr || !message || !isProblem(finding)) {
+            return;
+        }
+        const bool needsMetadataLog = std::ranges::any_of(story->matches, [&message](const LogMatch& match) {
+            return match.message->id == message->text && isAboutMetadataLog(match);
+        });
+        if (needsMetadataLog && isMetadataLogNotSent(case_, broker)) {
+            add(UnsentPlace{.logDir = finding.logDir, .dir = kClusterMetadataDir});
+        }
+    }
+
+    void addForProblem(const Finding& finding, const std::string& dir)
+    {
+        addIfNotSent(finding.logDir, dir);
+
+        const bool areRecordsAtStake = finding.severity <= Severity::Loss;
+        if (areRecordsAtStake) {
+            for (const std::size_t peer : case_.brokerOf(finding.logDir).peerLogDirs) {
+                addIfNotSent(peer, dir);
+            }
+            addMetadataOfCluster(finding.logDir, dir); // it says which brokers have a replica
+        }
+    }
+
+    void addIfNotSent(std::size_t logDir, const std::string& dir)
+    {
+        // A partition can have many findings, and the test lists its directory.
+        if (tested_.emplace(logDir, dir).second && lacksSegments(case_, logDir, dir)) {
+            add(UnsentPlace{.logDir = logDir, .dir = dir});
+        }
+    }
+
+    /// The partition `dir` is asked for too, so that the next archive has both from the same moment.
+    void addMetadataOfCluster(std::size_t logDir, const std::string& dir)
+    {
+        const Broker& broker = case_.brokerOf(logDir);
+        if (broker.cluster != nullptr || !isMetadataLogNotSent(case_, broker)) {
+            return;
+        }
+        const std::size_t asked = askedForMetadata_.try_emplace(broker.clusterId, logDir).first->second;
+        if (&case_.brokerOf(asked) == &broker) {
+            add(UnsentPlace{.logDir = logDir, .dir = kClusterMetadataDir});
+            add(UnsentPlace{.logDir = logDir, .dir = dir});
+        }
+    }
+
+    const Case& case_;
+    std::map<std::size_t, WantedFiles> byBroker_;
+    std::map<std::string, std::size_t> askedForMetadata_; // a log dir of the node that is asked, by cluster ID
+    std::set<std::pair<std::size_t, std::string>> tested_;
+};
+
+} // namespace
+
+std::vector<Step> requestsFor(const Case& subject, std::span<const Finding> findings)
+{
+    FileRequests requests(subject);
+    for (const Finding& finding : findings) {
+        if (finding.logDir < subject.logDirs().size()) {
+            requests.add(finding);
+        }
+    }
+    return requests.steps();
+}
+
+std::vector<Step> requestsFor(const Case& subject, std::span<const UnsentPlace> places)
+{
+    FileRequests requests(subject);
+    for (const UnsentPlace& place : places) {
+        // Placeholders and altered files are on the broker as they should be, and their own error says what to do.
+        if (lacksSegments(subject, place.logDir, place.dir)) {
+            requests.add(place);
+        }
+    }
+    return requests.steps();
+}
+
+} // namespace core

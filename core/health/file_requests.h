@@ -1,0 +1,13 @@
+#pragma once
+// The calls of packaging/seglens-collect that bring the files which an answer needs and which were not sent.
+
+#include "core/health/files_read.h"
+
+namespace core {
+
+/// Returns at most one step for each broker. `findings` are all of the case.
+std::vector<Step> requestsFor(const Case& subject, std::span<const Finding> findings);
+/// The same for given places.
+std::vector<Step> requestsFor(const Case& subject, std::span<const UnsentPlace> places);
+
+} // namespace core

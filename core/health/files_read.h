@@ -1,0 +1,32 @@
+#pragma once
+// What an answer may claim, given the files that were read. "No damage" and "no such problem" need the files that they
+// are about. "Lost for good" and "only a backup" need every replica. All who say such a thing ask here first. The
+// offsets that "cannot be restored" come from the accounts, which have a state for what was not sent.
+
+#include "core/health/assessment.h"
+#include "core/server_log/messages/log_values.h"
+
+namespace core {
+
+/// Whether the finding says that files of its broker were not sent.
+bool saysNotSent(const Finding& finding);
+
+/// Whether the findings show that all files of the broker were sent and have no problem. The caller must know that
+/// the check has read all files at hand.
+bool showBrokerIntact(std::span<const Finding> findings, const Case& subject, const Broker& broker);
+
+/// Whether every replica of the finding's partition is known and was read, so that no other can have what it lacks.
+bool wereAllReplicasRead(const Case& subject, const Coverage& coverage, const Finding& finding);
+
+/// A partition of a log dir in the case, or one of its segments, that was not sent.
+struct UnsentPlace {
+    std::size_t logDir = 0;
+    std::string dir = {};
+    std::optional<Offset> segment = {}; // nothing: the partition as a whole
+};
+
+/// Returns what was not sent of the place that a log line names. If that is not empty, the files cannot refute the
+/// line. For a line that names no partition, the first one that was not sent stands for all.
+std::vector<UnsentPlace> unsentAt(const Case& subject, const LogPlace& place);
+
+} // namespace core

@@ -1,0 +1,121 @@
+// A Loss has four counts of records for each partition, and a LossKind is a pointer to one of these members. `missing`
+// is gone already, `suspected` probably is, and `givenUp` was accepted as lost in an earlier repair. `discarded` is
+// still in the logs, but log recovery or a leader election removes it at the next start.
+//
+// A Text is a translatable sentence. One with %n is built from its plural and singular, its arguments, and the count.
+
+#include "core/health/loss_words.h"
+
+#include <algorithm>
+
+namespace core {
+
+namespace {
+
+std::vector<const PartitionLoss*> partitionsWithFigure(const Loss& loss, LossKind kind)
+{
+    std::vector<const PartitionLoss*> chosen;
+    for (const PartitionLoss& each : loss.partitions) {
+        if ((each.*kind).count > 0) {
+            chosen.push_back(&each);
+        }
+    }
+    return chosen;
+}
+
+/// `pattern` takes the records and their place.
+Text sentenceAboutFigure(const char* pattern, const Loss& loss, LossKind kind)
+{
+    if (loss.total(kind) == 0) {
+        return {};
+    }
+    return sentence(pattern, {arg::text(lostRecordsPhrase(loss, kind)), arg::text(lossPlacePhrase(loss, kind))});
+}
+
+/// The sentence claims only what holds for all of the partitions.
+Sentence discardPatternFor(const std::vector<const PartitionLoss*>& partitions)
+{
+    using Cause = PartitionLoss::Cause;
+    const auto countWith = [&](Cause cause) { return std::ranges::count(partitions, cause, &PartitionLoss::cause); };
+
+    if (std::ranges::all_of(partitions, &PartitionLoss::isAcknowledged)) {
+        return {CORE_TEXT_N("core", "Starting the cluster now can discard %n acknowledged records of %1."),
+                "Starting the cluster now can discard %n acknowledged record of %1."};
+    }
+    if (countWith(Cause::Election) > 0) {
+        return {CORE_TEXT_N("core", "Starting the cluster now can discard %n records of %1."),
+                "Starting the cluster now can discard %n record of %1."};
+    }
+    // It is not known whether the last shutdown was clean, so the sentence names that condition.
+    if (countWith(Cause::UncleanRecovery) > 0) {
+        return {CORE_TEXT_N("core", "After an unclean shutdown, log recovery can discard %n records of %1."),
+                "After an unclean shutdown, log recovery can discard %n record of %1."};
+    }
+    return {CORE_TEXT_N("core", "The next startup discards %n records of %1."),
+            "The next startup discards %n record of %1."};
+}
+
+/// Only log recovery discards corrupt batches, which then count as missing too.
+Text intactShareSentence(const Loss& loss)
+{
+    std::int64_t intact = 0;
+    for (const PartitionLoss& each : loss.partitions) {
+        intact += std::min(each.intactDiscarded, INT64_MAX - intact);
+    }
+    if (intact == 0 || intact >= loss.total(&PartitionLoss::discarded)) {
+        return {};
+    }
+    return {{CORE_TEXT_N("core", "%n of them are still intact on disk."), "%n of them is still intact on disk."},
+            {},
+            intact};
+}
+
+} // namespace
+
+Text lostRecordsPhrase(const Loss& loss, LossKind kind)
+{
+    const bool isExact = std::ranges::all_of(partitionsWithFigure(loss, kind), &PartitionLoss::onlyRecords);
+    return isExact ? Text{{CORE_TEXT_N("core", "%n records"), "%n record"}, {}, loss.total(kind)}
+                   : Text{{CORE_TEXT_N("core", "up to %n records"), "up to %n record"}, {}, loss.total(kind)};
+}
+
+Text lossPlacePhrase(const Loss& loss, LossKind kind)
+{
+    const std::vector<const PartitionLoss*> partitions = partitionsWithFigure(loss, kind);
+    if (partitions.size() == 1) {
+        return sentence("%1", {arg::path(partitions.front()->partition)});
+    }
+    return {{CORE_TEXT_N("core", "%n partitions"), "%n partition"}, {}, std::ssize(partitions)};
+}
+
+Text discardSentence(const Loss& loss)
+{
+    constexpr LossKind kKind = &PartitionLoss::discarded;
+    if (loss.total(kKind) == 0) {
+        return {};
+    }
+    return {discardPatternFor(partitionsWithFigure(loss, kKind)),
+            {arg::text(lossPlacePhrase(loss, kKind))},
+            loss.total(kKind)};
+}
+
+Text givenUpSentence(const Loss& loss)
+{
+    return sentenceAboutFigure(CORE_TEXT("core", "An earlier repair recorded the loss of %1 of %2."), loss,
+                               &PartitionLoss::givenUp);
+}
+
+std::vector<Text> lossSentences(const Loss& loss)
+{
+    std::vector<Text> sentences{
+        discardSentence(loss), intactShareSentence(loss),
+        sentenceAboutFigure(CORE_TEXT("core", "These files have already lost %1 of %2."), loss,
+                            &PartitionLoss::missing),
+        sentenceAboutFigure(CORE_TEXT("core", "The files suggest the loss of %1 of %2, but do not prove it."), loss,
+                            &PartitionLoss::suspected),
+        givenUpSentence(loss)};
+    std::erase_if(sentences, [](const Text& each) { return each.empty(); });
+    return sentences;
+}
+
+} // namespace core

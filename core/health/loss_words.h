@@ -1,0 +1,21 @@
+#pragma once
+// The sentences for the figures of loss.h. Each is empty if its figure is 0.
+
+#include "core/base/text.h"
+#include "core/health/loss.h"
+
+namespace core {
+
+/// "17 records", or "up to 17 records" if some of the offsets may have been no records. Not for `discarded`.
+Text lostRecordsPhrase(const Loss& loss, LossKind kind);
+/// "orders-0", or "3 partitions": those that have this figure.
+Text lossPlacePhrase(const Loss& loss, LossKind kind);
+
+/// "The next startup discards 780 records of orders-1."
+Text discardSentence(const Loss& loss);
+/// "An earlier repair recorded the loss of 1,667 records of orders-0."
+Text givenUpSentence(const Loss& loss);
+/// One sentence for each figure: what a start discards, and then what is missing, suspected and given up.
+std::vector<Text> lossSentences(const Loss& loss);
+
+} // namespace core

@@ -1,0 +1,44 @@
+#pragma once
+// What one replica's files and settings say about the deletion of its oldest records. Alone, these facts prove nothing.
+// core/replicas/early_deletion.h holds those of all replicas against each other.
+
+#include "core/base/run_context.h"
+#include "core/segment/partition.h"
+#include "core/segment/settings.h"
+
+namespace core {
+
+struct RetentionFacts {
+    /// The broker serves nothing below this offset. The leader epochs follow it sooner than the checkpoint does.
+    Offset logStart = {};
+
+    // The topic's settings on this broker:
+    std::int64_t retentionMs = -1; // -1 if records never expire
+    bool onlyCompacts = false;     // Kafka then also refuses DeleteRecords
+    bool mayDeleteBySize = false;  // the log is as large as retention.bytes, or may have been before it was compacted
+    bool knowsTimeLimit = false;   // otherwise Kafka's default is assumed, and the real limit may be lower
+    bool knowsSizeLimit = false;
+
+    /// The first record in the files that will not expire soon, even if it lies below `logStart`.
+    std::optional<Offset> firstKept = {};
+    TimestampMs firstKeptTime = {};
+
+    // By the broker's own clock:
+    std::optional<TimestampMs> lastRun = {};
+    std::optional<TimestampMs> startUnchangedSince = {}; // `logStart` has not moved after this time
+    /// By the controller's clock: the last record in the broker's copy of the cluster metadata.
+    std::optional<TimestampMs> metadataTime = {};
+};
+
+/// Returns all facts but `firstKept`, and reads no segment. Nothing for a log whose first offsets can rightly be gone
+/// at any time: a tiered one, or the metadata log. Nothing either for a replica without segments.
+///
+/// `topicKnown` says that `settings` has all the topic's own settings.
+std::optional<RetentionFacts> retentionFactsOf(const PartitionDir& partition, const Settings& settings, bool topicKnown,
+                                               std::optional<TimestampMs> metadataTime);
+
+/// Sets `firstKept` and its time, as of `now`.
+void findFirstKeptRecord(RetentionFacts& facts, const PartitionDir& partition, TimestampMs now,
+                         const RunContext& context);
+
+} // namespace core

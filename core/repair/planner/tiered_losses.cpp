@@ -1,0 +1,82 @@
+#include "core/repair/planner/tiered_losses.h"
+
+#include <algorithm>
+
+#include "core/case/case.h"
+#include "core/insight/remote_uploads.h"
+#include "core/offsets/gap_causes.h"
+#include "core/repair/tiered_epochs.h"
+
+namespace core {
+
+namespace {
+
+/// By partition dir. A loss with `records` is of batches that repeat an offset or have diverged, and leaves no gap.
+std::map<std::string, OffsetSet> gapsLeftBy(const LogDirWork& work)
+{
+    std::map<std::string, std::vector<OffsetSpan>> spans;
+    for (const LostRange& range : work.made().lost) {
+        if (range.records == 0 && range.from < range.to) {
+            spans[range.dir].push_back({range.from, range.to});
+        }
+    }
+
+    std::map<std::string, OffsetSet> gaps;
+    for (auto& [dir, ofDir] : spans) {
+        gaps[dir] = OffsetSet(std::move(ofDir));
+    }
+    return gaps;
+}
+
+/// Looks up how far tiered storage has the partitions of one log dir. Its root files name every partition, so they are
+/// read only once.
+class TieredEnds {
+public:
+    TieredEnds(const Case& files, std::size_t logDir)
+        : directory_(files.logDirs()[logDir].directory)
+        , root_(readRoot(*directory_))
+    {
+    }
+
+    Offset of(const std::string& dir, RemoteUploads& uploads, const RunContext& context) const
+    {
+        if (!root_) {
+            return {};
+        }
+        const Result<PartitionDir> partition = glancePartition(directory_, dir, root_.value());
+        return partition ? tieredEndOf(partition.value(), uploads, context) : Offset{};
+    }
+
+private:
+    std::shared_ptr<const Directory> directory_;
+    Result<std::shared_ptr<const RootState>> root_;
+};
+
+} // namespace
+
+Status refuseLossOfTieredOffsets(const Case& before, const Case& after, const std::map<std::size_t, LogDirWork>& work,
+                                 const RunContext& context)
+{
+    for (const auto& [logDir, ofLogDir] : work) {
+        const std::map<std::string, OffsetSet> gapsByDir = gapsLeftBy(ofLogDir);
+        if (gapsByDir.empty()) {
+            continue;
+        }
+
+        const std::shared_ptr<RemoteUploads> uploads = uploadsIn(before, before.brokerOf(logDir));
+        const TieredEnds endsBefore(before, logDir);
+        const TieredEnds endsAfter(after, logDir);
+        for (const auto& [dir, gaps] : gapsByDir) {
+            // A wrong leader-epoch-checkpoint hides the uploads before the plan, and a shortened one after it.
+            const Offset tieredEnd =
+                std::max(endsBefore.of(dir, *uploads, context), endsAfter.of(dir, *uploads, context));
+            if (const OffsetSet tiered = gaps.below(tieredEnd); !tiered.empty()) {
+                return makeError(Errc::Refused, CORE_TEXT("core", "%1 Nothing was changed"),
+                                 {arg::text(whyTieredOffsetsStay(dir, tiered))});
+            }
+        }
+    }
+    return Done{};
+}
+
+} // namespace core

@@ -1,0 +1,22 @@
+#pragma once
+// The inventory as a sheet for the terminal, as a table to export, and as JSON.
+
+#include "core/inventory/disk_use.h"
+#include "core/inventory/topic_totals.h"
+#include "core/report/sheets/sheet.h"
+#include "core/report/text/json_writer.h"
+
+namespace core {
+
+/// What fills the disk, and a row for each topic.
+Sheet inventorySheet(const DiskUse& disk, std::span<const TopicTotal> topics);
+/// The same in two sentences, with only the largest topics.
+std::vector<Text> inventoryInBrief(const DiskUse& disk, std::span<const TopicTotal> topics);
+
+/// Has every figure in a column of its own, unrounded.
+SheetTable topicTableForExport(std::span<const TopicTotal* const> topics);
+
+/// Writes the members `disk` and `topics`.
+void writeInventory(JsonWriter& json, const DiskUse& disk, std::span<const TopicTotal> topics);
+
+} // namespace core

@@ -1,0 +1,168 @@
+// The constructor sorts the ranges that stay damaged after a repair plan by their prospect, which is what could still
+// bring the records back. The other functions select from those lists, or word them.
+//
+// `replica.after` is an account: what will have become of each offset of a replica after the plan. An offset is
+// suspected if the files suggest its loss but do not prove it. The case is all the files that the user gave, and
+// `unseenBrokers` are the brokers outside it that have the partition, or nothing if that is unknown.
+
+#include "core/report/plan/plan_remainder.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/base/shell_word.h"
+#include "core/health/replicas/replica_findings.h"
+#include "core/report/plan/damage_phrases.h"
+
+namespace core {
+
+namespace {
+
+/// Returns what only seems to be missing after the plan, once for each partition. PlanSummary::remaining has only what
+/// is proven.
+std::vector<DamagedRecords> suspectedRanges(const PlanSummary& summary)
+{
+    std::vector<DamagedRecords> ranges;
+    std::map<std::string, OffsetSet> listedByPartition;
+    for (const PlanSummary::Replica& replica : summary.replicas) {
+        OffsetSet& listed = listedByPartition[replica.partition()];
+        const OffsetSet unlisted = suspectedOffsets(replica.after) - listed;
+        for (const OffsetSpan& span : unlisted.spans()) {
+            ranges.push_back(rangeIn(replica.after, replica.partition(), span));
+        }
+        listed = listed | unlisted;
+    }
+    return ranges;
+}
+
+bool coversSeveralPartitions(const PlanSummary& summary)
+{
+    const bool amongReplicas = std::ranges::any_of(summary.replicas, [&summary](const PlanSummary::Replica& replica) {
+        return replica.partition() != summary.replicas.front().partition();
+    });
+    // A summary that was made without a check has losses, but no replicas.
+    const bool amongLosses = std::ranges::any_of(summary.lost, [&summary](const DamagedRecords& range) {
+        return range.partition != summary.lost.front().partition;
+    });
+    return amongReplicas || amongLosses;
+}
+
+} // namespace
+
+PlanRemainder::PlanRemainder(const PlanSummary& summary)
+    : correctable(withProspect(summary.remaining, DamagedRecords::Prospect::Correctable))
+    , elsewhere(withProspect(summary.remaining, DamagedRecords::Prospect::Elsewhere))
+    , suspected(suspectedRanges(summary))
+    , withoutCopy(withProspect(summary.remaining, DamagedRecords::Prospect::NoCopy))
+    , summary_(summary)
+    , namesPartitions_(coversSeveralPartitions(summary))
+{
+    withoutCopy.insert(withoutCopy.end(), suspected.begin(), suspected.end());
+}
+
+std::vector<DamagedRecords> PlanRemainder::needingAnotherReplica() const
+{
+    std::vector<DamagedRecords> ranges = withoutCopy;
+    std::ranges::copy_if(summary_.lost, std::back_inserter(ranges),
+                         [](const DamagedRecords& range) { return isDamage(range.state); });
+    return ranges;
+}
+
+std::vector<DamagedRecords> PlanRemainder::acceptableAmong(std::vector<DamagedRecords> ranges) const
+{
+    std::set<std::string> vanished;
+    for (const PlanSummary::Replica& replica : summary_.replicas) {
+        if (hasVanished(replica.after)) {
+            vanished.insert(replica.partition());
+        }
+    }
+    std::erase_if(ranges, [&vanished](const DamagedRecords& range) { return vanished.contains(range.partition); });
+    return ranges;
+}
+
+const DamagedRecords* PlanRemainder::firstCorruption() const
+{
+    const auto range = std::ranges::find(summary_.remaining, OffsetState::Corrupt, &DamagedRecords::state);
+    return range != summary_.remaining.end() ? &*range : nullptr;
+}
+
+bool PlanRemainder::caseHasAllReplicas() const
+{
+    return summary_.unseenBrokers && summary_.unseenBrokers->empty();
+}
+
+Text PlanRemainder::otherBrokersPhrase() const
+{
+    const bool knowsBrokers = summary_.unseenBrokers && !summary_.unseenBrokers->empty();
+    return knowsBrokers ? nodesPhrase(*summary_.unseenBrokers) : sentence(CORE_TEXT("core", "another broker"));
+}
+
+std::string PlanRemainder::fetchCommand(const std::string& partition) const
+{
+    const auto replica = std::ranges::find(summary_.replicas, partition, &PlanSummary::Replica::partition);
+    if (replica == summary_.replicas.end()) {
+        return {};
+    }
+    // The command assumes that the other broker keeps the partition under the same path.
+    return "scp -rp OTHER-BROKER:" + shellWord(replica->path) + " /var/tmp/";
+}
+
+Text PlanRemainder::offsetsOf(const DamagedRecords& range) const
+{
+    Text offsets = offsetsPhrase(OffsetSet({range.offsets}));
+    // Only `scattered` of the range's offsets are damaged, in too many places to list.
+    if (range.scattered > 0) {
+        offsets = sentence(CORE_TEXT("core", "scattered over %1"), {arg::text(offsets)});
+    }
+    if (!namesPartitions_) {
+        return offsets;
+    }
+    return sentence(CORE_TEXT("core", "%1 of %2"), {arg::text(offsets), arg::path(range.partition)});
+}
+
+RangeTable PlanRemainder::tableOf(std::span<const DamagedRecords> ranges, std::size_t mostRows) const
+{
+    const std::size_t listed = std::min(ranges.size(), mostRows);
+
+    RangeTable table;
+    for (const DamagedRecords& range : ranges.first(listed)) {
+        RangeWords row{.state = range.state, .count = statePhrase(range), .offsets = offsetsOf(range)};
+        if (const Text times = timeSpanPhrase(range); !times.empty()) {
+            row.written = sentence(CORE_TEXT("core", "written %1"), {arg::text(times)});
+        }
+        table.rows.push_back(std::move(row));
+    }
+
+    // The rest is counted in offsets and not in rows, so that the table adds up to the total above it.
+    if (listed < ranges.size()) {
+        table.unlisted = {{CORE_TEXT_N("core", "and %n more offsets"), "and %n more offset"},
+                          {},
+                          countOf(ranges.subspan(listed)).offsets};
+    }
+    return table;
+}
+
+Text PlanRemainder::consumersStopSentence() const
+{
+    // Consumers skip a gap, but fail at a corrupt batch. If an intact copy exists, only this replica is affected.
+    const DamagedRecords* const corrupt = firstCorruption();
+    if (corrupt == nullptr || corrupt->prospect == DamagedRecords::Prospect::Elsewhere) {
+        return {};
+    }
+    const char* const format = namesPartitions_
+                                   ? CORE_TEXT("core", "After this plan, consumers of %2 still stop at offset %1.")
+                                   : CORE_TEXT("core", "After this plan, consumers still stop at offset %1.");
+    return sentence(format, {arg::offset(corrupt->offsets.from.value), arg::path(corrupt->partition)});
+}
+
+Text PlanRemainder::unprovenSentence() const
+{
+    const std::vector<DamagedRecords> unproven = acceptableAmong(suspected);
+    if (unproven.empty()) {
+        return {};
+    }
+    return sentence(CORE_TEXT("core", "The files suggest the loss of %1, but do not prove it."),
+                    {arg::text(recordsPhrase(countOf(unproven)))});
+}
+
+} // namespace core

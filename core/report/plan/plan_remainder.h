@@ -1,0 +1,74 @@
+#pragma once
+// What a plan leaves unreadable, sorted by what can still be done about it. The window words this as stages that the
+// user can add (plan_stages.h), and the terminal as advice with options (plan_advice.h).
+
+#include "core/report/plan/plan_summary.h"
+
+namespace core {
+
+/// One row in a table of damaged ranges.
+struct RangeWords {
+    OffsetState state = OffsetState::Missing;
+    Text count = {};   // "1,566 missing"
+    Text offsets = {}; // "offsets 7812 to 9377"
+    Text written = {}; // "written 2026-12-28 between 12:13 and 13:35 UTC"; empty if the times are unknown
+};
+
+/// What the wording depends on besides the summary.
+struct StageOptions {
+    bool hasCopies = false;     // the request names other replicas, as with --replica
+    Text otherLoss = {};        // what accepting the loss would discard although no record is corrupt or missing
+    std::size_t mostRows = 20;  // in each list
+    bool hasUnusedCopy = false; // the opened paths include a replica that the request does not name
+    bool acceptsLoss = false;   // the request has --accept-loss
+};
+
+/// The first rows of a list of ranges.
+struct RangeTable {
+    std::vector<RangeWords> rows = {};
+    Text unlisted = {}; // "and 280 more offsets"; empty if all ranges have a row
+};
+
+class PlanRemainder {
+public:
+    /// `summary` must outlive this object.
+    explicit PlanRemainder(const PlanSummary& summary);
+
+    std::vector<DamagedRecords> correctable; // a correction would make them readable
+    std::vector<DamagedRecords> elsewhere;   // a known replica or tiered storage has them
+    std::vector<DamagedRecords> suspected;   // they only seem to be missing
+    std::vector<DamagedRecords> withoutCopy; // no given file has them; includes `suspected`
+
+    /// Whether the summary is about several partitions, so that each row must name its own.
+    bool namesPartitions() const { return namesPartitions_; }
+
+    /// Returns the damage that has no copy at hand, whether it remains or the plan accepts its loss. Intact records
+    /// that the plan discards need no copy.
+    std::vector<DamagedRecords> needingAnotherReplica() const;
+    /// Returns those of `ranges` whose loss a repair can accept. A partition that has vanished from all brokers has no
+    /// files to repair.
+    std::vector<DamagedRecords> acceptableAmong(std::vector<DamagedRecords> ranges) const;
+    /// Returns the first corrupt range that remains, or null.
+    const DamagedRecords* firstCorruption() const;
+
+    /// Whether it is known that no broker outside the case has the first damaged partition.
+    bool caseHasAllReplicas() const;
+    /// Returns "broker 2", or "another broker" if the assignment is unknown.
+    Text otherBrokersPhrase() const;
+    /// Returns a shell command that copies the partition from another broker. It is empty if no path is known.
+    std::string fetchCommand(const std::string& partition) const;
+
+    /// Returns "offsets 5 to 9", or "offsets 5 to 9 of orders-0".
+    Text offsetsOf(const DamagedRecords& range) const;
+    RangeTable tableOf(std::span<const DamagedRecords> ranges, std::size_t mostRows) const;
+    /// Says where consumers stop after the plan. Empty if they do not.
+    Text consumersStopSentence() const;
+    /// Says that some of the loss is not proven. Empty if all of it is.
+    Text unprovenSentence() const;
+
+private:
+    const PlanSummary& summary_;
+    bool namesPartitions_;
+};
+
+} // namespace core

@@ -1,0 +1,98 @@
+#include "core/segment/entry_confirmation.h"
+
+#include <optional>
+
+#include "core/segment/lookup.h"
+
+namespace core {
+
+namespace {
+
+class LazyFile {
+public:
+    LazyFile(const PartitionDir& partition, std::string name)
+        : partition_(&partition)
+        , name_(std::move(name))
+    {
+    }
+
+    /// Empty if the file cannot be read.
+    const FileContent& content()
+    {
+        if (!content_) {
+            const Result<FileContent> opened = openFile(*partition_, name_);
+            content_ = opened ? opened.value() : FileContent();
+        }
+        return *content_;
+    }
+
+private:
+    const PartitionDir* partition_;
+    std::string name_;
+    std::optional<FileContent> content_;
+};
+
+std::optional<BatchHeader> batchStartingAt(const FileContent& log, std::int64_t position)
+{
+    const bool isInside = position >= 0 && static_cast<std::uint64_t>(position) < log.size();
+    return isInside ? batchAt(log.bytes(), static_cast<std::uint64_t>(position)) : std::nullopt;
+}
+
+/// The header of a compressed legacy batch has only its last offset.
+bool mayHoldOffset(const BatchHeader& batch, Offset offset)
+{
+    return offset <= batch.lastOffset && (batch.isLegacy() || batch.baseOffset <= offset);
+}
+
+/// Scans from the offset index entry before it, as a fetch does.
+std::optional<BatchHeader> scanToOffset(const FileContent& log, const OffsetIndexView& index, std::size_t entries,
+                                        Offset offset)
+{
+    constexpr int kMostScannedBatches = 1000;
+    const std::optional<std::size_t> slot = brokerLowerBound(
+        entries, kOffsetEntryBytes, offset.value, [&index](std::size_t each) { return index.at(each).offset.value; });
+
+    std::optional<BatchHeader> batch = batchStartingAt(log, slot ? index.at(*slot).position : 0);
+    for (int scanned = 0; batch && batch->lastOffset < offset && scanned < kMostScannedBatches; ++scanned) {
+        batch = batchStartingAt(log, static_cast<std::int64_t>(batch->end()));
+    }
+    return batch && mayHoldOffset(*batch, offset) ? batch : std::nullopt;
+}
+
+} // namespace
+
+std::function<bool(const OffsetEntry&)> offsetEntryConfirmation(const PartitionDir& partition, const Segment& segment)
+{
+    return [log = LazyFile(partition, segment.log.name)](const OffsetEntry& entry) mutable {
+        const std::optional<BatchHeader> batch = batchStartingAt(log.content(), entry.position);
+        return batch && (batch->lastOffset == entry.offset || batch->baseOffset == entry.offset);
+    };
+}
+
+std::optional<std::int64_t> rightPositionOf(const PartitionDir& partition, const Segment& segment,
+                                            const OffsetIndexView& index, std::size_t slot)
+{
+    const Offset offset = index.at(slot).offset;
+    LazyFile log(partition, segment.log.name);
+    const std::optional<BatchHeader> batch = scanToOffset(log.content(), index, /*entries=*/slot, offset);
+    if (!batch || (batch->lastOffset != offset && batch->baseOffset != offset)) {
+        return std::nullopt;
+    }
+    return batch->pos.value;
+}
+
+std::function<bool(const TimeEntry&)> timeEntryConfirmation(const PartitionDir& partition, const Segment& segment)
+{
+    return [log = LazyFile(partition, segment.log.name), base = segment.base,
+            indexFile = LazyFile(partition, segmentFileName(segment.base, ".index")),
+            entries = std::optional<std::size_t>()](const TimeEntry& entry) mutable {
+        const OffsetIndexView index(indexFile.content(), base);
+        if (!entries) { // counting them reads the zeros of a preallocated file
+            entries = index.entries();
+        }
+        const std::optional<BatchHeader> batch = scanToOffset(log.content(), index, *entries, entry.offset);
+        return batch && batch->maxTimestamp == entry.timestamp;
+    };
+}
+
+} // namespace core

@@ -1,0 +1,199 @@
+// The small files, the logs and the file list all come from the later archive, so that they show one moment. Of the
+// earlier archive, only these are added:
+//   - A .log file that the later one lacks, if its indexes have not changed between the two. If the broker has appended
+//     to it since, the file list shows a larger size, and it counts as sent in part.
+//   - The metadata log, if the later one has none. The file list shows whether that has grown, too.
+
+#include "core/segment/repeated_archives.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "core/base/kafka_names.h"
+#include "core/format/file_name.h"
+#include "core/input/log_dir_set.h"
+#include "core/segment/open_input.h"
+
+namespace core {
+
+namespace {
+
+constexpr const char* kListOfArchive = "files.txt";
+
+std::vector<DirEntry> entriesOrNone(const Directory& logDir, const std::string& dir)
+{
+    Result<std::vector<DirEntry>> entries = logDir.list(dir);
+    return entries ? std::move(entries).value() : std::vector<DirEntry>();
+}
+
+bool isSameInBoth(const Directory& a, const Directory& b, const std::string& path)
+{
+    const Result<FileContent> ofA = a.open(path);
+    const Result<FileContent> ofB = b.open(path);
+    return ofA && ofB && haveSameBytes(ofA.value(), ofB.value());
+}
+
+/// A log dir of the later archive, with what the earlier one adds.
+class LogDirOfTwoArchives : public Directory {
+public:
+    LogDirOfTwoArchives(std::shared_ptr<const Directory> later, std::shared_ptr<const Directory> earlier)
+        : later_(std::move(later))
+        , earlier_(std::move(earlier))
+    {
+        for (const DirEntry& entry : entriesOrNone(*earlier_, "")) {
+            if (entry.name == kClusterMetadataDir && !later_->names(entry.name)) {
+                addMetadataLog(entry);
+            } else if (entry.kind == EntryKind::Directory) {
+                addSegmentsOf(entry.name);
+            }
+        }
+    }
+
+    Result<std::vector<DirEntry>> list(const std::string& dir) const override
+    {
+        if (!added_.contains(dir)) {
+            return later_->list(dir);
+        }
+        std::vector<DirEntry> entries = entriesOrNone(*later_, dir);
+        entries.insert(entries.end(), added_.at(dir).begin(), added_.at(dir).end());
+        std::ranges::sort(entries, {}, &DirEntry::name);
+        return entries;
+    }
+
+    Result<std::optional<DirEntry>> find(const std::string& path) const override { return holderOf(path).find(path); }
+    Result<FileContent> open(const std::string& path) const override { return holderOf(path).open(path); }
+    std::string displayPath(const std::string& path) const override { return later_->displayPath(path); }
+    std::optional<std::string> diskPath() const override { return std::nullopt; }
+    bool hasRootFiles() const override { return later_->hasRootFiles(); }
+
+    bool addsNothing() const { return added_.empty(); }
+
+private:
+    const Directory& holderOf(const std::string& path) const
+    {
+        return addedPaths_.contains(path) ? *earlier_ : *later_;
+    }
+
+    void add(const std::string& dir, const DirEntry& entry)
+    {
+        added_[dir].push_back(entry);
+        addedPaths_.insert(joinPath(dir, entry.name));
+    }
+
+    void addMetadataLog(const DirEntry& dir)
+    {
+        add("", dir);
+        for (const DirEntry& file : entriesOrNone(*earlier_, dir.name)) {
+            add(dir.name, file);
+        }
+    }
+
+    void addSegmentsOf(const std::string& dir)
+    {
+        const std::vector<DirEntry> ofLater = entriesOrNone(*later_, dir);
+        for (const DirEntry& file : entriesOrNone(*earlier_, dir)) {
+            const FileName name = parseFileName(file.name);
+            const bool isSegment = name.kind == FileKind::Log && name.state == FileState::Live && name.base;
+            if (!isSegment || entryNamed(ofLater, file.name) != nullptr) {
+                continue;
+            }
+            const auto isUnchanged = [&](std::string_view suffix) {
+                return isSameInBoth(*earlier_, *later_, joinPath(dir, segmentFileName(*name.base, suffix)));
+            };
+            if (isUnchanged(".index") && isUnchanged(".timeindex")) {
+                add(dir, file);
+            }
+        }
+    }
+
+    std::shared_ptr<const Directory> later_;
+    std::shared_ptr<const Directory> earlier_;
+    std::map<std::string, std::vector<DirEntry>> added_; // by directory; "" is the root
+    std::set<std::string> addedPaths_;
+};
+
+/// When the archive's file list was made. Nothing if the input is no intact archive of whole log dirs with such a list.
+std::optional<std::int64_t> timeOfFileList(const Opened& input)
+{
+    if (input.archive == nullptr || input.archive->damage || input.surroundings == nullptr ||
+        input.what != Opened::What::LogDir || input.match == Opened::Match::Nothing) {
+        return std::nullopt;
+    }
+    const Result<std::optional<DirEntry>> list = input.surroundings->find(kListOfArchive);
+    return list && list.value() ? std::optional(list.value()->mtimeMs) : std::nullopt;
+}
+
+/// meta.properties names the cluster and the node, and since Kafka 3.7 the disk.
+bool haveSameLogDirs(const Opened& a, const Opened& b)
+{
+    return std::ranges::equal(
+        logDirsIn(a.directory), logDirsIn(b.directory), [](const LogDirSet::Member& ofA, const LogDirSet::Member& ofB) {
+            return ofA.path == ofB.path && isSameInBoth(*ofA.directory, *ofB.directory, kMetaPropertiesFile);
+        });
+}
+
+void addEarlierArchive(Opened& later, const Opened& earlier)
+{
+    std::vector<LogDirSet::Member> members = logDirsIn(later.directory);
+    const std::vector<LogDirSet::Member> ofEarlier = logDirsIn(earlier.directory);
+    bool addsFiles = false;
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        const auto both = std::make_shared<const LogDirOfTwoArchives>(members[i].directory, ofEarlier[i].directory);
+        if (!both->addsNothing()) {
+            members[i].directory = both;
+            addsFiles = true;
+        }
+    }
+
+    // An archive with one log dir has no LogDirSet, and is that log dir itself.
+    if (later.logDirs == nullptr) {
+        later.directory = members.front().directory;
+    } else if (addsFiles) {
+        later.logDirs = openLogDirs(later.logDirs, members, later.logDirs->unsearched()).logDirs;
+        later.directory = later.logDirs;
+    }
+
+    const Text note =
+        sentence(addsFiles ? CORE_TEXT("core", "%1 and %2 are archives of the same broker. Reading %1, which is newer, "
+                                               "together with the segments that are only in %2.")
+                           : CORE_TEXT("core", "%2 is left out, because %1 is a later archive of the same broker."),
+                 {arg::path(later.archive->name), arg::path(earlier.archive->name)});
+    later.takenAs = followedBy(later.takenAs, note);
+
+    // Of an archive that was found in a folder, only the notes are shown.
+    OpenedArchive facts = *later.archive;
+    facts.notes.push_back(note);
+    later.archive = std::make_shared<const OpenedArchive>(std::move(facts));
+}
+
+} // namespace
+
+std::vector<std::size_t> joinRepeatedArchives(const std::vector<Opened*>& inputs)
+{
+    // The time of the list and the index of the input. Of two archives of the same second, the one given last is later.
+    std::set<std::pair<std::int64_t, std::size_t>, std::greater<>> newestFirst;
+    for (std::size_t i = 0; i < inputs.size() && inputs.size() > 1; ++i) {
+        if (const std::optional<std::int64_t> time = timeOfFileList(*inputs[i])) {
+            newestFirst.emplace(*time, i);
+        }
+    }
+
+    std::vector<Opened*> latest; // one for each broker
+    std::vector<std::size_t> earlier;
+    for (const auto& [time, index] : newestFirst) {
+        Opened* const input = inputs[index];
+        const auto later =
+            std::ranges::find_if(latest, [input](const Opened* each) { return haveSameLogDirs(*each, *input); });
+        if (later == latest.end()) {
+            latest.push_back(input);
+        } else {
+            addEarlierArchive(**later, *input);
+            earlier.push_back(index);
+        }
+    }
+    std::ranges::sort(earlier);
+    return earlier;
+}
+
+} // namespace core

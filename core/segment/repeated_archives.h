@@ -1,0 +1,14 @@
+#pragma once
+// When the first archive of a broker was not enough, the collector runs again, and the user has two archives with the
+// same log dirs. Side by side they would look like a broker with cloned disks, so they are read as one.
+
+#include "core/segment/open.h"
+
+namespace core {
+
+/// Finds the archives that have a file list and the same log dirs as a later one. That one is changed: it gets the
+/// segments that only the earlier one has, and a note. Returns the indexes of the earlier ones in ascending order,
+/// which the caller leaves out. `inputs` may have other inputs too.
+std::vector<std::size_t> joinRepeatedArchives(const std::vector<Opened*>& inputs);
+
+} // namespace core

@@ -1,0 +1,31 @@
+#pragma once
+// What would make a partition smaller, and by how much.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/operate/advice.h"
+#include "core/segment/cleanup_policy.h"
+#include "core/size/size_profile.h"
+
+namespace core {
+
+struct SizeMeasure {
+    enum class Kind : std::uint8_t { Compression, Batching, Compaction, Field };
+
+    Kind kind = Kind::Compression;
+    Text title = {};
+    std::uint64_t bytesBefore = 0;
+    std::uint64_t bytesAfter = 0;
+    std::vector<Text> explanation = {};
+    std::string setting = {}; // "compression.type=zstd"; empty if no setting does it
+
+    std::uint64_t savedBytes() const { return bytesBefore - bytesAfter; }
+};
+
+/// At most three, the largest saving first. Each saves at least 5 %.
+std::vector<SizeMeasure> sizeMeasures(const SizeProfile& profile, const TopicAdvice& advice,
+                                      const CleanupPolicy& policy);
+
+} // namespace core

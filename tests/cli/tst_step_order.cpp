@@ -1,0 +1,188 @@
+// The steps come in an order that can be followed, give the values that they need, and leave out what needs no action.
+//
+// In last-quorum-leader, node 2 of three real 3.9.2 nodes has a new first disk. It had been elected during the
+// shutdown, which only the quorum-state file of node 1 shows. Started with the others, it ended with an
+// IllegalStateException.
+
+#include <QTest>
+
+#include <fmt/format.h>
+
+#include "core/steps/step_limit.h"
+#include "tests/cli/recorded_case.h"
+#include "tests/support/log_dirs.h"
+#include "tests/support/paths.h"
+
+using namespace test;
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* kThreeHosts = "case/kafka-1 case/kafka-2 case/kafka-3";
+constexpr const char* kStartNode2Last = "Start the other voters first. Once they have elected a leader, start node 2.";
+
+/// Returns the position of the first step whose text has these words, or the number of steps.
+std::size_t positionOfStep(const Json& steps, const std::string& words)
+{
+    std::size_t position = 0;
+    while (position < steps.size() && !mentions(steps[position].at("text").get<std::string>(), words)) {
+        ++position;
+    }
+    return position;
+}
+
+bool endsWithStep(const Json& steps, const std::string& words)
+{
+    return positionOfStep(steps, words) + 1 == steps.size();
+}
+
+Json mergedStepsOfThreeHosts()
+{
+    for (int node = 1; node <= 3; ++node) {
+        const std::string result = StepBench::run(fmt::format("check --jsonl case/kafka-{}", node)).out;
+        writeFile(fmt::format("kafka-{}.jsonl", node), ofText(result));
+    }
+    return StepBench::run("report --json --from kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl").json().at("steps");
+}
+
+/// A log dir in which orders-1 needs a lossless repair.
+FileMap logDirWithMissingIndex()
+{
+    FileMap files = threeSegments().files();
+    addPartition(files, threeSegments(1));
+    files.erase("orders-1/" + segmentName(0, ".index"));
+    return files;
+}
+
+} // namespace
+
+class TestStepOrder : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theLastQuorumLeaderStartsLast()
+    {
+        const RecordedCase recorded("last-quorum-leader");
+        const Json first = RecordedCase::steps(kThreeHosts);
+        QVERIFY2(endsWithStep(first, kStartNode2Last), first.dump(1).c_str());
+
+        QCOMPARE(StepBench::followRepairs(first), std::string());
+        QCOMPARE(StepBench::problems(kThreeHosts).size(), 1U);
+        QVERIFY(endsWithStep(RecordedCase::steps(kThreeHosts), kStartNode2Last));
+        QVERIFY(endsWithStep(mergedStepsOfThreeHosts(), kStartNode2Last));
+
+        // The file of node 3 is from the epoch before, as that of an old backup would be.
+        const std::string quorumState = "/data/__cluster_metadata-0/quorum-state";
+        fs::copy("case/kafka-3" + quorumState, "case/kafka-2" + quorumState);
+        QVERIFY(endsWithStep(RecordedCase::steps(kThreeHosts), kStartNode2Last));
+
+        // A node that remembers its election can start at any time.
+        fs::copy("case/kafka-1" + quorumState, "case/kafka-2" + quorumState, fs::copy_options::overwrite_existing);
+        QVERIFY(StepBench::problems(kThreeHosts).empty());
+    }
+
+    void noRepairFollowsAChangeByHand()
+    {
+        const StepBench bench;
+        FileMap files = logDirWithMissingIndex();
+        const std::string compressed = "orders-0/" + segmentName(20, ".log");
+        files[compressed + ".gz"] = files.at(compressed);
+        files.erase(compressed);
+        writeFiles("case", files);
+
+        const Json steps = RecordedCase::steps();
+        QVERIFY2(!RecordedCase::has(steps, "repair") && RecordedCase::has(steps, "hold"), steps.dump(1).c_str());
+        QCOMPARE(steps.back().at("kind"), "check");
+
+        fs::rename("case/" + compressed + ".gz", "case/" + compressed);
+        QVERIFY(RecordedCase::has(RecordedCase::steps(), "repair"));
+    }
+
+    void aRestoredBackupLeadsToANewCheck()
+    {
+        const StepBench bench;
+        FileMap files = logDirWithMissingIndex();
+        files.erase("orders-0/" + segmentName(20, ".log"));
+        writeFiles("case", files);
+
+        const Json steps = RecordedCase::steps();
+        const std::size_t check = positionOfStep(steps, "repeat this check");
+        QVERIFY2(positionOfStep(steps, "backup") < check && check + 1 < steps.size(), steps.dump(1).c_str());
+        QCOMPARE(steps[check + 1].at("kind"), "repair");
+    }
+
+    void adviceIsJoinedUntilFiveStepsAreLeft()
+    {
+        using core::sentence;
+        using core::StepSpec;
+        std::vector<core::Step> steps{{.text = sentence("Confirm.")},
+                                      {.text = sentence("Stop."), .kind = StepSpec::Stop},
+                                      {.text = sentence("Export."), .command = "export", .kind = StepSpec::Export},
+                                      {.text = sentence("Repair."), .command = "repair", .kind = StepSpec::Repair},
+                                      {.text = sentence("Check."), .command = "check", .kind = StepSpec::Check},
+                                      {.text = sentence("Reset."), .command = "reset", .needsCluster = true},
+                                      {.text = sentence("Verify."), .needsCluster = true}};
+        core::joinAdviceToFit(steps);
+
+        std::string listed;
+        for (const core::Step& step : steps) {
+            listed += core::english(step.text) + '[' + step.command + ']';
+        }
+        QCOMPARE(listed, "Confirm. Stop.[]Export.[export]Repair.[repair]Check.[check]Reset. Verify.[reset]");
+        QCOMPARE(steps.front().kind, StepSpec::Stop);
+    }
+
+    /// Of the recorded results, only x1-0 on kafka-1 and p8-0 on kafka-2 can be restored. p5-0 is gone on all hosts.
+    void aMergeFetchesOnlyWhatNeedsARepair()
+    {
+        const RecordedCase recorded("merged");
+        const Json report =
+            StepBench::run("report --json --from case/kafka-1.jsonl case/kafka-2.jsonl case/kafka-3.jsonl").json();
+
+        std::set<std::string> fetched;
+        const QRegularExpression partition(QStringLiteral("/data/([a-z]\\d-0)"));
+        for (const Json& step : report.at("steps")) {
+            const QString command = QString::fromStdString(step.at("kind") == "fetch" ? step.at("command") : "");
+            for (const QRegularExpressionMatch& match : partition.globalMatch(command)) {
+                fetched.insert(match.captured(1).toStdString());
+            }
+        }
+        QVERIFY2(fetched == std::set<std::string>({"p8-0", "x1-0"}), report.at("steps").dump(1).c_str());
+
+        bool hasSeenCauseWithoutSteps = false;
+        for (const Json& cause : report.at("causes")) {
+            if (cause.at("severity") != "info") {
+                QCOMPARE(cause.at("steps").empty(), cause.at("severity") == "degraded");
+                QVERIFY(!hasSeenCauseWithoutSteps || cause.at("steps").empty());
+                hasSeenCauseWithoutSteps = cause.at("steps").empty();
+            }
+        }
+        // The inferred loss follows the proven one, and comes before the milder problem of p8-0.
+        QVERIFY(mentions(report.at("causes").at(1).dump(), "All records of p5-0 are missing."));
+        QVERIFY(mentions(report.at("causes").at(1).dump(), "offset 1000")); // the high watermark on each host
+    }
+
+    /// The real broker refused the ID 1001 without the second setting.
+    void aGeneratedIdTakesTwoSettings()
+    {
+        const RecordedCase recorded("messages-gone-after-restart");
+        QVERIFY(
+            mentions(RecordedCase::steps("case/kafka").dump(), "broker.id=1001 and broker.id.generation.enable=false"));
+
+        writeFile("server.log", ofText("kafka.common.InconsistentBrokerIdException: Configured broker.id 1 doesn't "
+                                       "match stored broker.id Some(1003) in meta.properties.\n"));
+        QVERIFY(
+            mentions(RecordedCase::steps("server.log").dump(), "broker.id=1003 and broker.id.generation.enable=false"));
+    }
+
+    void theStoredClusterIdIsNamed()
+    {
+        const RecordedCase recorded("old-volumes-new-cluster-id");
+        for (const char* const paths : {"case", "case/pod.log"}) {
+            const std::string step = RecordedCase::steps(paths).at(0).at("text");
+            QVERIFY2(mentions(step, "MkU3OEVBNTcwNTJENDM2Qg") && mentions(step, "status.clusterId"), step.c_str());
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestStepOrder)
+#include "tst_step_order.moc"

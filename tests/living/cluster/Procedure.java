@@ -1,0 +1,96 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.*;
+import java.util.*;
+import java.util.regex.*;
+import java.util.stream.Stream;
+
+/**
+ * Follows the numbered list that `check` prints for trouble on one node, from the top and with its manual steps.
+ * Operator.followSteps() checks again after each incident, so it would not notice a step that spoils an earlier one.
+ */
+final class Procedure {
+    private static final int MOST_CHECKS = 6;
+    private static final Pattern NODE_ID = Pattern.compile("\\b\\d\\b");
+
+    private final Cluster cluster;
+    private final Operator operator;
+    private final int node;
+
+    Procedure(Cluster cluster, Operator operator, int node) {
+        this.cluster = cluster;
+        this.operator = operator;
+        this.node = node;
+    }
+
+    /** Returns when a check asks for nothing but the start, which is left to the caller. */
+    void follow() throws Exception {
+        operator.installKafkaTools(cluster);
+        for (int checks = 0; checks < MOST_CHECKS; checks++) {
+            JsonNode answer = operator.check();
+            if (!followUpToNextCheck(answer)) {
+                Support.require(checks > 0, "the check gives no step to follow: %s", answer.get("verdict"));
+                Support.require(!answer.get("steps").findValuesAsText("kind").contains("hold"),
+                    "the last check still forbids the start: %s", answer.get("steps"));
+                return;
+            }
+        }
+        Support.require(false, "the steps never end");
+    }
+
+    /** Returns whether there was anything to do. */
+    private boolean followUpToNextCheck(JsonNode answer) throws Exception {
+        boolean acted = false;
+        for (JsonNode step : answer.get("steps")) {
+            if (!concernsProblem(step, answer.get("incidents"))) {
+                continue;
+            }
+            Support.say("%s", step.get("text").asText());
+            if (List.of("check", "start").contains(step.get("kind").asText())) {
+                break;
+            }
+            acted |= carryOut(step);
+        }
+        return acted;
+    }
+
+    private static boolean concernsProblem(JsonNode step, JsonNode incidents) {
+        for (JsonNode index : step.get("incidents")) {
+            if (Operator.isProblem(incidents.get(index.asInt()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns false for a step that only informs or forbids. */
+    private boolean carryOut(JsonNode step) throws Exception {
+        String text = step.get("text").asText();
+        String command = step.get("command").asText("");
+        if (text.startsWith("Stop broker")) {
+            cluster.stop(runningNodesNamedIn(text));
+        } else if (command.contains("HOST:PORT") && !cluster.isRunning()) {
+            return false; // it belongs to the start
+        } else if (!command.isEmpty()) {
+            operator.type(command.replace("SERVER_PROPERTIES", cluster.settings(node).toString())
+                .replace("HOST:PORT", cluster.bootstrapServers()));
+        } else if (text.contains("log.dirs")) {
+            cluster.setLogDir(node, movedLogDir());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** In the order of the first sentence, such as "Stop broker 2 now, and brokers 1 and 3 right afterwards." */
+    private List<Integer> runningNodesNamedIn(String text) {
+        String firstSentence = text.split("\\. ")[0];
+        return NODE_ID.matcher(firstSentence).results().map(id -> Integer.valueOf(id.group()))
+            .filter(id -> !cluster.stoppedNodes().contains(id)).toList();
+    }
+
+    private Path movedLogDir() throws Exception {
+        try (Stream<Path> files = Files.walk(Cluster.logDir(cluster.files(), node), 2)) {
+            return files.filter(file -> file.endsWith("meta.properties")).findAny().orElseThrow().getParent();
+        }
+    }
+}

@@ -1,0 +1,299 @@
+// A loss is one figure. For every recorded case, `check`, `preview`, the plan, the report and the window's banner must
+// give the same offsets as missing already, and the same as discarded by a start. Single cases then tie those figures
+// to what real brokers did, or to arithmetic.
+
+#include <QTest>
+
+#include <filesystem>
+#include <map>
+#include <set>
+
+#include "core/io/path.h"
+#include "core/segment/open_input.h"
+#include "tests/cli/scratch_copy.h"
+#include "tests/support/paths.h"
+#include "tests/support/sample.h"
+#include "tests/support/shown_window.h"
+#include "ui/look/elided_label.h"
+#include "ui/window/verdict_bar.h"
+
+using test::Json;
+using test::mentions;
+using test::runCli;
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// The members of a `loss` object that all commands share.
+std::string figuresIn(const Json& loss)
+{
+    Json figures;
+    for (const char* const key : {"missing", "suspected", "givenUp", "discarded", "partitions"}) {
+        figures[key] = loss.at(key);
+    }
+    return figures.dump();
+}
+
+core::OffsetSet offsetsOfRanges(const Json& ranges)
+{
+    std::vector<core::OffsetSpan> spans;
+    spans.reserve(ranges.size());
+    for (const Json& range : ranges) {
+        spans.push_back({{range.at("from").get<std::int64_t>()}, {range.at("to").get<std::int64_t>()}});
+    }
+    return core::OffsetSet(std::move(spans));
+}
+
+/// Whether the text counts so many records. Digits are grouped differently in the terminal and in the window.
+bool namesCount(std::string text, std::int64_t count)
+{
+    std::erase(text, ',');
+    const std::string number = ' ' + std::to_string(count);
+    return mentions(text, number + " record") || mentions(text, number + " acknowledged record");
+}
+
+/// The offsets that the plans of `repair --accept-loss` give up, by partition.
+std::map<std::string, core::OffsetSet> lostByPlans(const Json& plans)
+{
+    std::map<std::string, core::OffsetSet> lost;
+    for (const Json& plan : plans) {
+        for (const char* const key : {"lost", "givenUp"}) {
+            for (const Json& range : plan.value(key, Json::array())) {
+                core::OffsetSet& own = lost[core::lastName(range.value("dir", ""))];
+                own = own | offsetsOfRanges(Json::array({range}));
+            }
+        }
+    }
+    return lost;
+}
+
+std::string bannerOf(const test::ShownWindow& shown)
+{
+    return shown.window->verdictBar()->findChild<ui::ElidedLabel*>()->text().toStdString();
+}
+
+Json lossOfCheck(const std::string& path, const std::string& backups)
+{
+    return runCli({"check", path, "--json", "--backup", backups}).json().at("verdict").at("loss");
+}
+
+std::string backupsOf(const test::ScratchCopy& copy)
+{
+    return copy.temporary.path().toStdString() + "/backup";
+}
+
+} // namespace
+
+class TestOneLoss : public QObject {
+    Q_OBJECT
+
+    static void addCase(const std::string& name, const std::string& folder)
+    {
+        const core::Result<core::Opened> opened = core::openInput(folder);
+        if (opened && opened.value().match != core::Opened::Match::Nothing) {
+            QTest::newRow(name.c_str()) << QString::fromStdString(folder);
+        }
+    }
+
+    /// `preview` predicts a crashed broker, so the others are given the same source.
+    static std::vector<std::string> command(std::vector<std::string> args, const std::string& backups)
+    {
+        args.insert(args.end(), {"--source", "crashed", "--backup", backups});
+        return args;
+    }
+
+    static void comparePreview(const std::string& path, const Json& verdict)
+    {
+        const Json preview = runCli({"preview", path, "--json", "--source", "crashed"}).json();
+        if (!preview.contains("loss") || preview.at("loss").at("logsRead") == false) {
+            return;
+        }
+        QCOMPARE(figuresIn(preview.at("loss")), figuresIn(verdict.at("loss")));
+
+        const std::string text = runCli({"preview", path, "--source", "crashed"}).out;
+        for (const char* const figure : {"missing", "suspected", "discarded"}) {
+            const std::int64_t count = verdict.at("loss").at(figure);
+            QVERIFY2(count == 0 || namesCount(text, count), text.c_str());
+        }
+    }
+
+    static void compareReport(const std::string& path, const Json& loss, const std::string& backups)
+    {
+        const std::string file = backups + ".json";
+        runCli(command({"report", path, "--length", "short", "--output", file}, backups));
+        const Json report = Json::parse(test::asText(test::readFile(file)));
+        QCOMPARE(figuresIn(report.at("report").at("verdict").at("loss")), figuresIn(loss));
+
+        const std::string page = runCli(command({"report", path, "--length", "short", "--output", "-"}, backups)).out;
+        for (const char* const figure : {"missing", "discarded"}) {
+            const std::int64_t count = loss.at(figure);
+            QVERIFY2(count == 0 || namesCount(QString::fromStdString(page).replace(u'*', u' ').toStdString(), count),
+                     page.c_str());
+        }
+    }
+
+    /// Where a plan gives up records of a partition, they are those that the check has called missing.
+    static void comparePlan(const std::string& path, const Json& loss, const std::string& backups)
+    {
+        const Json result =
+            runCli(command({"repair", path, "--dry-run", "--accept-loss", "--restore-bits", "--json"}, backups)).json();
+        const std::map<std::string, core::OffsetSet> planned = lostByPlans(result.value("plans", Json::array()));
+        for (const Json& partition : loss.at("partitions")) {
+            const auto lost = planned.find(partition.at("partition").get<std::string>());
+            if (lost == planned.end() || lost->second.empty() || partition.at("missing").at("count") == 0) {
+                continue;
+            }
+            const core::OffsetSet missing = offsetsOfRanges(partition.at("missing").at("ranges")) |
+                                            offsetsOfRanges(partition.at("suspected").at("ranges"));
+            QVERIFY2((lost->second - missing).empty(), (partition.dump() + result.dump()).c_str());
+            QCOMPARE(lost->second.size(), partition.at("missing").at("count").get<std::int64_t>() +
+                                              partition.at("suspected").at("count").get<std::int64_t>());
+        }
+    }
+
+    static void compareBanner(const std::string& path, const std::string& backups)
+    {
+        const test::ShownWindow shown(path, backups);
+        QTRY_VERIFY_WITH_TIMEOUT(shown.isReady() && shown.document().isAssessed(), 120'000);
+        const Json loss = lossOfCheck(path, backups);
+        const std::string said = shown.window->verdictBar()->words().loss.join(u' ').toStdString();
+        for (const char* const figure : {"missing", "suspected", "discarded"}) {
+            const std::int64_t count = loss.at(figure);
+            QVERIFY2(count == 0 || namesCount(said, count), said.c_str());
+        }
+        QCOMPARE(said.empty(), loss.at("partitions").empty());
+    }
+
+private Q_SLOTS:
+    void allAnswersAgree_data()
+    {
+        QTest::addColumn<QString>("folder");
+        for (const auto& [group, stride] :
+             {std::pair("account", 16), std::pair("clusters", 10), std::pair("drills", 18), std::pair("incidents", 16),
+              std::pair("situations", 20), std::pair("reports", 43)}) {
+            test::Sample sample(stride);
+            for (const std::string& name : test::fixtureNames(group)) {
+                if (!sample.skips()) {
+                    addCase(name, test::fixture(name));
+                }
+            }
+        }
+
+        test::Sample sample(60);
+        for (const std::string& name : test::fixtureNames("recovery")) {
+            std::set<std::string> folders;
+            for (const auto& entry : fs::recursive_directory_iterator(test::fixture(name))) {
+                if (entry.path().filename() == "before") {
+                    folders.insert(entry.path().string());
+                }
+            }
+            for (const std::string& folder : folders) {
+                if (!sample.skips()) {
+                    addCase(name + folder.substr(test::fixture(name).size()), folder);
+                }
+            }
+        }
+    }
+
+    void allAnswersAgree()
+    {
+        QFETCH(QString, folder);
+        const std::string path = folder.toStdString();
+        const QTemporaryDir temporary;
+        const std::string backups = temporary.path().toStdString() + "/backup";
+        const Json check = runCli(command({"check", path, "--json"}, backups)).json();
+        const Json verdict = check.value("verdict", Json());
+        if (verdict.is_null()) {
+            return;
+        }
+        const Json& loss = verdict.at("loss");
+        if (const std::int64_t discarded = loss.at("discarded"); discarded > 0) {
+            const std::string text = runCli(command({"check", path}, backups)).out;
+            QVERIFY2(namesCount(text, discarded), text.c_str());
+        }
+
+        comparePreview(path, verdict);
+        compareReport(path, loss, backups);
+        if (loss.at("missing") > 0) {
+            comparePlan(path, loss, backups);
+        }
+        compareBanner(path, backups);
+    }
+
+    /// Brokers 1 and 2 lack the offsets from 680 and 800 on, and broker 3 has them up to 879.
+    void previewNamesWhatAnElectionDiscards()
+    {
+        const std::string cluster = test::sourceDir() + "/resources/demo-cluster";
+        const test::CliRun run = runCli({"preview", cluster});
+        QCOMPARE(run.exitCode, 0);
+        QVERIFY2(namesCount(run.out.substr(0, run.out.find('\n')), 200), run.out.c_str());
+
+        const Json loss = runCli({"preview", cluster, "--json"}).json().at("loss");
+        QVERIFY(loss.at("missing") == 0);
+        const Json discarded = loss.at("partitions").at(0).at("discarded");
+        const std::vector<core::OffsetSpan> expected{core::OffsetSpan{core::Offset{680}, core::Offset{880}}};
+        QVERIFY(offsetsOfRanges(discarded.at("ranges")) == core::OffsetSet(expected));
+    }
+
+    /// A real 3.9.2 broker emptied the segment, which held 780 records.
+    void whatAStartDiscardsLeadsTheHeadline()
+    {
+        const std::string data = test::fixture("account/offsets-go-back") + "/offsets-go-back/data";
+        const Json check = runCli({"check", data, "--json"}).json();
+        QVERIFY(check.at("verdict").at("loss").at("discarded") == 780);
+        QVERIFY(check.at("verdict").at("loss").at("missing") == 0); // every batch is valid
+        const std::string title = check.at("incidents").at(0).at("title");
+        QVERIFY2(namesCount(title.substr(0, title.find(". ")), 780), title.c_str());
+        QVERIFY(namesCount(runCli({"preview", data}).out, 780));
+    }
+
+    /// 300 of the 1,500 batches have a wrong CRC, and each has one record.
+    void noTotalComesFromACappedList()
+    {
+        const test::ScratchCopy copy(test::fixture("account/many-corrupt-batches") + "/many-corrupt-batches");
+        const std::vector<std::string> report{"report",   copy.path, "--length", "short",
+                                              "--output", "-",       "--backup", backupsOf(copy)};
+        QVERIFY(lossOfCheck(copy.path, backupsOf(copy)).at("missing") == 300);
+        QVERIFY(mentions(runCli(report).out, " 300 records cannot be restored"));
+
+        QCOMPARE(copy.change("repair", {"--accept-loss"}).exitCode, 0);
+        const Json after = lossOfCheck(copy.path, backupsOf(copy));
+        QVERIFY(after.at("missing") == 0 && after.at("givenUp") == 300);
+        QVERIFY(mentions(runCli(report).out, " 300 records are permanently lost"));
+        QVERIFY(!mentions(runCli({"check", copy.path + "/t-0", "--backup", backupsOf(copy)}).out, "compaction"));
+    }
+
+    /// A segment of 1,566 records is missing, and a zeroed page has destroyed 101 more.
+    void theAllClearNamesAnAcceptedLoss()
+    {
+        const test::ScratchCopy copy(test::fixture("account/pictured") + "/pictured/data");
+        const Json before = runCli({"check", copy.path, "--json"}).json();
+        QVERIFY(before.at("incidents").at(0).at("severity") == "wrong"); // a length field, with intact records
+        QCOMPARE(copy.change("repair", {"--accept-loss"}).exitCode, 0);
+
+        const test::CliRun check = runCli({"check", copy.path, "--backup", backupsOf(copy)});
+        QVERIFY2(check.exitCode == 0 && namesCount(check.out, 1667), check.out.c_str());
+        const test::ShownWindow shown(copy.path, backupsOf(copy));
+        QTRY_VERIFY(shown.isReady() && shown.document().isAssessed());
+        QVERIFY2(namesCount(bannerOf(shown), 1667), bannerOf(shown).c_str());
+    }
+
+    void anAddedReplicaTakesOffOnlyWhatItHas()
+    {
+        core::Loss loss{{{.partition = "orders-0", .missing = {core::OffsetSet({{{10}, {20}}, {{50}, {55}}}), 15}}}};
+        loss.restore("orders-0", {{0}, {20}});
+        loss.restore("orders-1", {{50}, {55}});
+        QCOMPARE(loss.total(&core::PartitionLoss::missing), std::int64_t{5});
+    }
+
+    void theBannerSaysThatTieredStorageWasNotRead()
+    {
+        const core::Coverage coverage{.uncompared = core::Tri::Yes, .remoteSegments = true};
+        const ui::VerdictWords words = ui::wordVerdict(core::verdictOf({}, {.known = true}, coverage), coverage);
+        QVERIFY(words.keepsAdvice && words.adviceText.contains(u"tiered storage"));
+    }
+};
+
+QTEST_MAIN(TestOneLoss)
+#include "tst_one_loss.moc"

@@ -1,0 +1,54 @@
+// The two buttons that say whether a broker crashed or was copied while running.
+
+#include <QPushButton>
+#include <QTest>
+
+#include "tests/ui/window_bench.h"
+#include "ui/window/verdict_bar.h"
+
+using namespace Qt::StringLiterals;
+
+class TestSourceQuestion : public QObject {
+    Q_OBJECT
+
+    test::WindowBench bench_;
+
+    QAbstractButton& button(const QString& name) { return *bench_.window().findChild<QAbstractButton*>(name); }
+
+    void click(const QString& name)
+    {
+        QVERIFY2(button(name).isVisible(), qPrintable(name));
+        QTest::mouseClick(&button(name), Qt::LeftButton);
+        QCoreApplication::processEvents();
+        bench_.settle();
+    }
+
+    bool hasProblem() { return bench_.document().verdict().problem.severity.has_value(); }
+
+private Q_SLOTS:
+    void eitherAnswerSettlesTheQuestion()
+    {
+        const QString logDir =
+            QString::fromStdString(test::fixture("copies/running-3.9.2") + "/rsync-of-running-broker");
+        for (const QString& path : {logDir, logDir + u"/keys-0"_s}) {
+            bench_.open(path);
+            QVERIFY(hasProblem());
+
+            click(u"verdict.copied"_s);
+            QVERIFY(!hasProblem() && !button(u"verdict.crashed"_s).isVisible());
+
+            click(u"verdict.askAgain"_s);
+            click(u"verdict.crashed"_s);
+            QVERIFY(hasProblem() && !bench_.document().assessment()->incidents.front().asksForSource());
+        }
+    }
+
+    void aProblemThatNoCopyCausesRaisesNoQuestion()
+    {
+        bench_.open(bench_.demo());
+        QVERIFY(hasProblem() && !button(u"verdict.copied"_s).isVisible());
+    }
+};
+
+QTEST_MAIN(TestSourceQuestion)
+#include "tst_source_question.moc"

@@ -1,0 +1,67 @@
+#include "ui/bytes/field_delegate.h"
+
+#include <QStyle>
+#include <QWidget>
+
+#include <algorithm>
+
+#include "core/schema/value_tree.h"
+#include "ui/bytes/field_tree_model.h"
+#include "ui/look/fonts.h"
+#include "ui/look/style_paint.h"
+
+namespace ui {
+
+void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
+{
+    const auto* const model = qobject_cast<const FieldTreeModel*>(index.model());
+    QStyleOptionViewItem cell = option;
+    initStyleOption(&cell, index);
+    QStyle* const style = cell.widget->style();
+    cell.palette.setColor(QPalette::HighlightedText, cell.palette.color(QPalette::Text));
+
+    // The preview of an object would repeat the rows below it.
+    const core::ValueField* const content = model->rowAt(index)->content;
+    const bool isOpenObject = content != nullptr && content->kind == core::ValueField::Kind::Object &&
+                              cell.state.testFlag(QStyle::State_Open);
+    if (isOpenObject && index.column() == FieldTreeModel::Value) {
+        cell.text.clear();
+    }
+
+    const std::optional<MarkedText> flipped = model->flippedValue(index);
+    const bool isMatch = model->isMatched(index) && !cell.text.isEmpty();
+    const QString position = index.column() == FieldTreeModel::Value
+                                 ? index.siblingAtColumn(FieldTreeModel::Bytes).data().toString()
+                                 : QString();
+    if (!flipped && !isMatch && position.isEmpty()) {
+        style->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
+        return;
+    }
+
+    // The style draws the cell without its text, which is then drawn here.
+    const int margin = style->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, cell.widget) + 1;
+    QRect area = style->subElementRect(QStyle::SE_ItemViewItemText, &cell, cell.widget).adjusted(margin, 0, -margin, 0);
+    const QString text = std::exchange(cell.text, QString());
+    style->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
+
+    const QColor ink = cell.palette.color(QPalette::Text);
+    painter->save();
+    if (!position.isEmpty()) {
+        drawElided(painter, area, position, smallFont(), Tints::current().color(Tint::Text2), Qt::AlignRight);
+        area.setRight(area.right() - QFontMetrics(smallFont()).horizontalAdvance(position) - margin);
+    }
+    if (isMatch) {
+        const int width = std::min(area.width(), QFontMetrics(cell.font).horizontalAdvance(text));
+        const QRectF box(area.left() - 2, area.top() + 2, width + 4, area.height() - 4);
+        drawRounded(painter, box, Qt::NoPen, Tints::current().color(Tint::Match), 2);
+    }
+    if (flipped) {
+        painter->setFont(cell.font);
+        flipped->paint(*painter, area, ink);
+    } else {
+        drawElided(painter, area, text, cell.font, ink);
+    }
+    painter->restore();
+}
+
+} // namespace ui

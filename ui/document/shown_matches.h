@@ -1,0 +1,56 @@
+#pragma once
+// Counts the rows of the Records page in a job. The page, the timeline and the bytes show the count while it grows.
+
+#include <QObject>
+#include <QTimer>
+
+#include <memory>
+
+#include "core/query/match_count.h"
+
+namespace ui {
+
+class Document;
+
+class ShownMatches : public QObject {
+    Q_OBJECT
+public:
+    enum class State {
+        NotCounted, // a large log is counted only for a filter, and not while it is followed
+        Counting,
+        Counted,
+        Stopped
+    };
+
+    static ShownMatches& of(Document& document);
+
+    /// Starts from zero.
+    void countRows(const core::ListQuery& query);
+    /// For a log that has grown. The last count stays until the new one is complete.
+    void countAgain();
+
+    State state() const { return state_; }
+    bool isFiltered() const { return !query_.filter.empty(); }
+    bool countsBatches() const { return query_.rows == core::ListQuery::Rows::Batches; }
+    /// So far. It has the places of matches only for a filter on a single partition.
+    const core::MatchCount& count() const { return count_; }
+
+signals:
+    void changed();
+
+private:
+    struct Inbox;
+
+    explicit ShownMatches(Document& document);
+    void start(bool showsProgress);
+    void takeProgress();
+
+    Document& document_;
+    core::ListQuery query_;
+    State state_ = State::NotCounted;
+    core::MatchCount count_;
+    std::shared_ptr<Inbox> inbox_; // of the job that runs
+    QTimer progress_;
+};
+
+} // namespace ui

@@ -1,0 +1,75 @@
+#include "ui/health/format_line.h"
+
+#include "ui/document/document.h"
+#include "ui/document/start_words.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/fonts.h"
+#include "ui/look/link_button.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+FormatLine::FormatLine(const ViewContext& context, QWidget* page)
+    : QWidget(page)
+    , context_(context)
+    , text_(new ElidedLabel(this))
+    , outlier_(new LinkButton(this))
+{
+    setObjectName(QStringLiteral("health.formats"));
+    layRow(this, {{text_, 1}, outlier_}, {12, 5, 12, 5}, 8);
+    setGround(this, Tint::Base, Qt::TopEdge);
+
+    connect(outlier_, &LinkButton::clicked, this, [this] {
+        if (note_.firstOutlier) {
+            context_.pages.filterLog(QStringLiteral("offset >= %1").arg(note_.firstOutlier->value));
+        }
+    });
+    connect(&context.document, &Document::glanceReady, this, [this] {
+        note_ = {};
+        stale_ = true;
+        reading_ = false;
+        refresh();
+    });
+    connect(&context.document, &Document::stageChanged, this, &FormatLine::load);
+    onEvent(page, {QEvent::Show}, [this] { load(); });
+    onRestyle(this, [this] { refresh(); });
+    refresh();
+}
+
+void FormatLine::load()
+{
+    Document& document = context_.document;
+    if (!stale_ || !parentWidget()->isVisible() || document.stage() != Document::Stage::Ready ||
+        document.partition() == nullptr) {
+        return;
+    }
+    stale_ = false;
+    reading_ = true;
+    document.run<core::FormatNote>(
+        this, QStringLiteral("formats"), {},
+        [partition = document.sharedPartition()](const core::RunContext& run) -> core::Result<core::FormatNote> {
+            const core::FormatNote note = core::readFormatNote(*partition, run);
+            return run.stopRequested() ? core::FormatNote() : note;
+        },
+        [this](const core::Result<core::FormatNote>& note) {
+            reading_ = false;
+            if (note && !stale_) {
+                note_ = note.value();
+                refresh();
+            }
+            emit loadedChanged();
+        });
+}
+
+void FormatLine::refresh()
+{
+    // The picture of a problem needs the room, but a foreign record may be its cause.
+    const bool hasProblem = context_.document.verdict().problem.severity.has_value();
+    setVisible(!note_.sentences.empty() && (!hasProblem || note_.firstOutlier));
+    text_->setText(paragraphOf(localizedAll(note_.sentences)));
+    setQuiet(text_, bodyFont());
+    offerButton(outlier_, note_.firstOutlier ? tr("Show the first of them") : QString());
+}
+
+} // namespace ui

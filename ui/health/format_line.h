@@ -1,0 +1,36 @@
+#pragma once
+// A note at the foot of the Health page: the formats of keys and values, and the records that differ from the rest.
+
+#include <QWidget>
+
+#include "core/insight/format_note.h"
+#include "ui/document/view.h"
+
+namespace ui {
+
+class ElidedLabel;
+class LinkButton;
+
+class FormatLine : public QWidget {
+    Q_OBJECT
+public:
+    FormatLine(const ViewContext& context, QWidget* page);
+
+    bool isLoaded() const { return !reading_; }
+
+signals:
+    void loadedChanged();
+
+private:
+    void load();
+    void refresh();
+
+    ViewContext context_;
+    ElidedLabel* text_;
+    LinkButton* outlier_;
+    core::FormatNote note_;
+    bool stale_ = true;
+    bool reading_ = false;
+};
+
+} // namespace ui

@@ -1,0 +1,20 @@
+#pragma once
+// The fields that the user chose as columns of the record list, remembered for each topic.
+
+#include <vector>
+
+#include "core/query/record_field.h"
+
+namespace ui {
+
+class Document;
+
+inline constexpr std::size_t kMostFieldColumns = 12;
+
+/// The topic of the records in view; empty if they are of several topics.
+std::string topicInView(const Document& document);
+
+std::vector<core::RecordField> storedFieldColumns(const std::string& topic);
+void storeFieldColumns(const std::string& topic, const std::vector<core::RecordField>& fields);
+
+} // namespace ui

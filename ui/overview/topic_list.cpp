@@ -1,0 +1,113 @@
+#include "ui/overview/topic_list.h"
+
+#include <QAction>
+#include <QCoreApplication>
+#include <QLineEdit>
+
+#include "core/inventory/inventory_text.h"
+#include "ui/look/elided_label.h"
+#include "ui/look/fonts.h"
+#include "ui/look/icons.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+
+namespace ui {
+
+namespace {
+
+constexpr int kSearchRowHeight = 38;
+
+} // namespace
+
+TopicList::TopicList(QWidget* parent)
+    : QWidget(parent)
+    , model_(new TopicModel(this))
+    , tree_(new TopicTree(*model_, this))
+    , controls_(new QWidget(this))
+    , search_(new QLineEdit(controls_))
+    , searchIcon_(search_->addAction(QIcon(), QLineEdit::LeadingPosition))
+    , count_(new ElidedLabel(controls_))
+    , controlRow_(layRow(controls_, {{search_, 1}, {count_, 1}}, {scaled(12), 0, scaled(12), 1}, scaled(10)))
+{
+    tree_->setObjectName(QStringLiteral("topics"));
+    search_->setObjectName(QStringLiteral("topics.search"));
+    search_->setClearButtonEnabled(true);
+    setGround(controls_, Tint::Window, Qt::BottomEdge);
+    layColumn(this, {controls_, {tree_, 1}});
+    setFocusProxy(tree_);
+
+    connect(search_, &QLineEdit::textChanged, this, [this](const QString& text) { model_->setSearch(text.trimmed()); });
+    connect(tree_, &TopicTree::typed, this, &TopicList::type);
+    connect(model_, &QAbstractItemModel::modelReset, this, &TopicList::showCount);
+    onKey(search_, [this](const QKeyEvent& key) { return passKeyToTree(key); });
+    afterRestyle(this, [this] { restyle(); });
+    restyle();
+}
+
+void TopicList::addControl(QWidget* control)
+{
+    controlRow_->addWidget(control);
+}
+
+void TopicList::type(const QString& text)
+{
+    search_->setFocus(Qt::OtherFocusReason);
+    search_->setText(search_->text() + text.trimmed());
+}
+
+void TopicList::showTopic(const std::string& topic)
+{
+    if (!model_->indexOf(topic).isValid()) {
+        search_->clear();
+    }
+    tree_->choose(topic);
+}
+
+int TopicList::heightOfRows(int rows) const
+{
+    return scaled(kSearchRowHeight) + tree_->heightOfRows(rows);
+}
+
+/// The user can pick a match without leaving the search field.
+bool TopicList::passKeyToTree(const QKeyEvent& key)
+{
+    const bool isAtEnd = search_->cursorPosition() == search_->text().size() && !search_->hasSelectedText();
+    const bool expands = key.key() == Qt::Key_Right && isAtEnd;
+    const bool moves = QList<int>{Qt::Key_Up, Qt::Key_Down, Qt::Key_PageUp, Qt::Key_PageDown}.contains(key.key());
+    const bool enters = key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter;
+    const bool isPlain = (key.modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier;
+    if (!isPlain || !(expands || moves || enters)) {
+        return false;
+    }
+    QKeyEvent copy(QEvent::KeyPress, key.key(), Qt::NoModifier);
+    QCoreApplication::sendEvent(tree_, &copy);
+    return true;
+}
+
+void TopicList::restyle()
+{
+    controls_->setFixedHeight(scaled(kSearchRowHeight));
+    search_->setMaximumWidth(scaled(350));
+    search_->setPlaceholderText(tr("Search topics"));
+    search_->setAccessibleName(tr("Search topics"));
+    searchIcon_->setIcon(icon(QStringLiteral("find"), Tint::Text2));
+    tree_->setAccessibleName(tr("Topics"));
+    setQuiet(count_, bodyFont());
+    showCount();
+}
+
+void TopicList::showCount()
+{
+    std::uint64_t bytes = 0;
+    for (const ListedTopic* const topic : model_->matches()) {
+        bytes += topic->total.figures.bytes;
+    }
+    const std::size_t all = model_->topics().size();
+    const QString topics =
+        model_->search().isEmpty()
+            ? localized(core::topicCountText(all))
+            : tr("%1 of %Ln topic(s)", nullptr, pluralCount(all)).arg(formatCount(model_->matches().size()));
+    count_->setText(model_->hasSizes() ? topics + QStringLiteral(" · ") + formatBytes(bytes) : topics);
+}
+
+} // namespace ui

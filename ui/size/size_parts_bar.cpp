@@ -1,0 +1,157 @@
+#include "ui/size/size_parts_bar.h"
+
+#include <QPainter>
+
+#include <algorithm>
+
+#include "ui/look/fonts.h"
+#include "ui/look/style_paint.h"
+#include "ui/look/widgets.h"
+#include "ui/look/words.h"
+#include "ui/size/size_words.h"
+
+namespace ui {
+
+namespace {
+
+constexpr int kPartsTitleHeight = 26;
+constexpr int kPartsBarHeight = 30;
+constexpr int kPartsLegendGap = 9;
+constexpr int kPartsLineHeight = 19;
+
+void paintPartBox(QPainter& painter, const QRectF& box, core::FieldKind kind)
+{
+    const Tints tints = Tints::current();
+    const QColor fill = tints.field(kind);
+    drawRounded(&painter, box.adjusted(0.5, 0.5, -0.5, -0.5), tints.isDark() ? fill.lighter(170) : fill.darker(125),
+                fill, 3);
+}
+
+} // namespace
+
+SizePartsBar::SizePartsBar(QWidget* parent)
+    : QWidget(parent)
+{
+    const auto describe = [this] {
+        QStringList figures = {totals_};
+        for (const Part& part : parts_) {
+            figures << part.name + u' ' + formatBytes(part.bytes);
+        }
+        return figures.join(QStringLiteral("; "));
+    };
+    setSpokenValue(this, QAccessible::Chart, describe);
+    onToolTip(this, [describe](const QPoint&) { return describe(); });
+    setObjectName(QStringLiteral("size.parts"));
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
+}
+
+void SizePartsBar::setProfile(const core::SizeProfile& profile)
+{
+    using core::FieldKind;
+    const core::SizeParts& parts = profile.parts;
+    parts_ = {{tr("Values"), parts.values, FieldKind::Value},
+              {localizedSource(CORE_TEXT("core", "Keys")), parts.keys, FieldKind::Key},
+              {tr("Headers"), parts.headers, FieldKind::Headers},
+              {tr("Batch overhead"), parts.overhead, FieldKind::Count},
+              {tr("Indexes"), parts.indexes, FieldKind::Epoch}};
+    if (parts.unreadable > 0) {
+        parts_.push_back({tr("Unreadable"), parts.unreadable, FieldKind::Crc});
+    }
+
+    total_ = parts.total();
+    const QString onDisk = formatBytes(profile.diskBytes());
+    totals_ = profile.isCompressed() ? tr("%1 uncompressed, %2 on disk").arg(formatBytes(total_), onDisk)
+                                     : tr("%1 on disk").arg(onDisk);
+    setAccessibleName(tr("Bytes by part"));
+    updateGeometry();
+    update();
+}
+
+QSize SizePartsBar::minimumSizeHint() const
+{
+    return {scaled(300), scaled(kPartsTitleHeight + kPartsBarHeight + kPartsLegendGap + 2 * kPartsLineHeight)};
+}
+
+void SizePartsBar::paintBar(QPainter& painter, const QRectF& bar) const
+{
+    constexpr double kGap = 2;
+    constexpr double kLeastWidth = 3;
+    const auto shown = std::ranges::count_if(parts_, [](const Part& part) { return part.bytes > 0; });
+    const double room = bar.width() + kGap - static_cast<double>(shown) * (kGap + kLeastWidth);
+
+    double left = bar.left();
+    for (const Part& part : parts_) {
+        if (part.bytes > 0) {
+            const double right = left + kLeastWidth + room * shareOf(part.bytes, total_);
+            paintPartBox(painter, QRectF(QPointF(qRound(left), bar.top()), QPointF(qRound(right), bar.bottom())),
+                         part.colour);
+            left = right + kGap;
+        }
+    }
+}
+
+void SizePartsBar::paintLegend(QPainter& painter, const QRectF& legend) const
+{
+    const int indent = scaled(27);
+    const int gap = scaled(8);
+    const QFontMetricsF bytesMetrics(bold(secondaryFont()));
+    const auto percentOf = [this](const Part& part) { return percentText(shareOf(part.bytes, total_), 1); };
+    const auto entryWidth = [&](const Part& part, bool withPercent) {
+        double figures = bytesMetrics.horizontalAdvance(formatBytes(part.bytes));
+        if (withPercent) {
+            figures += gap + QFontMetricsF(secondaryFont()).horizontalAdvance(percentOf(part));
+        }
+        return indent + std::max(figures, QFontMetricsF(bodyFont()).horizontalAdvance(part.name)) + gap;
+    };
+    const auto spareWidth = [&](bool withPercent) {
+        double spare = legend.width();
+        for (const Part& part : parts_) {
+            spare -= entryWidth(part, withPercent);
+        }
+        return spare;
+    };
+
+    // Each entry gets the width of its text and an equal share of the rest. The percentages give way first.
+    const bool showsPercents = spareWidth(true) >= 0;
+    const double padding =
+        std::min<double>(spareWidth(showsPercents) / static_cast<double>(parts_.size()), scaled(100));
+
+    const Tints tints = Tints::current();
+    double left = legend.left();
+    for (const Part& part : parts_) {
+        const double pitch = entryWidth(part, showsPercents) + padding;
+        const QRectF line(left + indent, legend.top(), pitch - indent - 2, scaled(kPartsLineHeight));
+        const QRectF swatch(qRound(left), qRound(line.center().y()) - scaled(6), scaled(20), scaled(13));
+        paintPartBox(painter, swatch, part.colour);
+        drawElided(&painter, line, part.name, bodyFont(), tints.color(Tint::Text));
+
+        const QString bytes = formatBytes(part.bytes);
+        QRectF figures = line.translated(0, line.height());
+        drawElided(&painter, figures, bytes, bold(secondaryFont()), tints.color(Tint::Text));
+        if (showsPercents) {
+            figures.setLeft(figures.left() + bytesMetrics.horizontalAdvance(bytes) + gap);
+            drawElided(&painter, figures, percentOf(part), secondaryFont(), tints.color(Tint::Text2));
+        }
+        left += pitch;
+    }
+}
+
+void SizePartsBar::paintEvent(QPaintEvent*)
+{
+    if (parts_.empty()) {
+        return;
+    }
+    const Tints tints = Tints::current();
+    QPainter painter(this);
+
+    QRectF title(0, 0, width(), scaled(kPartsTitleHeight - 4));
+    drawElided(&painter, title, accessibleName(), bold(bodyFont()), tints.color(Tint::Text));
+    title.setLeft(QFontMetricsF(bold(bodyFont())).horizontalAdvance(accessibleName()) + scaled(10));
+    drawElided(&painter, title, totals_, secondaryFont(), tints.color(Tint::Text2));
+
+    const QRectF bar(0, scaled(kPartsTitleHeight), width(), scaled(kPartsBarHeight));
+    paintBar(painter, bar);
+    paintLegend(painter, QRectF(0, bar.bottom() + scaled(kPartsLegendGap), width(), 2 * scaled(kPartsLineHeight)));
+}
+
+} // namespace ui

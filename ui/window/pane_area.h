@@ -1,0 +1,78 @@
+#pragma once
+// The room below the timeline: the page, and the pane with Fields and Bytes. The pane stands to the right of the record
+// list, and below any other page. Where the list and the pane do not fit side by side, the pane becomes a drawer that
+// opens over the list, and a labelled handle at the edge shows that it is there.
+
+#include <QWidget>
+
+#include "ui/document/view.h"
+
+class QAbstractButton;
+class QSplitter;
+
+namespace ui {
+
+class AbsenceCover;
+
+class PaneArea : public QWidget {
+    Q_OBJECT
+public:
+    struct Arrangement {
+        bool showsFields = false;
+        bool showsBytes = false;
+        bool isBesidePage = false;
+        bool showsPage = true; // false while a panel is enlarged
+        friend bool operator==(const Arrangement&, const Arrangement&) = default;
+    };
+    /// What the user has dragged the separators to, in pixels. 0: it follows from the window's size.
+    struct Sizes {
+        int paneWidth = 0;    // beside the page
+        int paneHeight = 0;   // below the page
+        int fieldsWidth = 0;  // beside Bytes
+        int fieldsHeight = 0; // above Bytes
+    };
+
+    PaneArea(const ViewContext& context, QWidget* page, QWidget* parent);
+
+    /// Whether this is the id of one of its panels.
+    static bool holds(const QString& id);
+    View* panel(const QString& id) const;
+    QAbstractButton* drawerHandle() const { return handle_; }
+
+    void setArrangement(const Arrangement& arrangement);
+    const Sizes& sizes() const { return sizes_; }
+    void setSizes(const Sizes& sizes);
+
+    bool isDrawerClosed() const { return isDrawer_ && !isDrawerOpen_; }
+    /// It has no effect while the pane is no drawer.
+    void setDrawerOpen(bool open);
+
+signals:
+    void sizesDragged();
+    void drawerChanged();
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    bool needsDrawer() const;
+    void arrange();
+    void placeDrawer();
+    void placePane();
+    void dividePane(QSize pane);
+
+    QWidget* page_;
+    QSplitter* split_; // between the page and the pane
+    QWidget* pane_;
+    QSplitter* panels_;
+    View* fields_;
+    View* bytes_;
+    AbsenceCover* cover_;
+    QAbstractButton* handle_;
+    Arrangement arrangement_;
+    Sizes sizes_;
+    bool isDrawer_ = false;
+    bool isDrawerOpen_ = false;
+};
+
+} // namespace ui
