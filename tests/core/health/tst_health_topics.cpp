@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "core/health/catalogue/check_row.h"
 #include "core/insight/group_table.h"
 #include "core/insight/partitioner.h"
 #include "core/segment/cleanup_policy.h"
@@ -52,6 +53,19 @@ FileMap withCommits(const PartitionBuilder& orders, const std::vector<BuiltRecor
 bool says(const Checked& result, const std::string& id, const char* phrase)
 {
     return result.has(id) && core::english(result.only(id).sentence).find(phrase) != std::string::npos;
+}
+
+/// The value that `text` gives for one of its named placeholders. Without it this throws, which fails the test.
+std::string valueIn(const core::Text& text, const char* placeholder)
+{
+    return core::english(text.args.find(placeholder).value());
+}
+
+/// The name of the catalogue's variant that gave the finding its message, or "" for the message of the row itself.
+std::string variantOf(const core::Finding& finding)
+{
+    const int number = finding.sentenceVariant;
+    return number == 0 ? "" : core::checkRow(finding.id).variants.begin()[number - 1].variant;
 }
 
 /// Four segments two days apart, each with 20 records of one key.
@@ -113,10 +127,13 @@ private Q_SLOTS:
         QCOMPARE(at(commit(61)).only(beyond).severity, Severity::Info); // this may be a lagging follower
         QCOMPARE(at(commit(61, kStart - kDay)).only(beyond).severity, Severity::Degraded);
         QVERIFY(!at(commit(20)).has("group-offset-below-start"));
-        QVERIFY(says(at(commit(5)), "group-offset-below-start", "Offsets 5 to 19"));
+
         const auto behind = at(commit(5));
+        const core::Finding& missed = behind.only("group-offset-below-start");
+        QCOMPARE(valueIn(missed.sentence, "committedOffset"), "5");
+        QCOMPARE(valueIn(missed.sentence, "lastMissed"), "19");
         QCOMPARE(behind.verdict().action.advice, core::Advice::Review);
-        QVERIFY(behind.verdict().action.explanation == behind.only("group-offset-below-start").repair.how);
+        QVERIFY(behind.verdict().action.explanation == missed.repair.how);
     }
 
     void aCorruptLaterCommitProvesNothing()
@@ -144,7 +161,9 @@ private Q_SLOTS:
         QCOMPARE(checkedBroker(withCommits(threeSegments(), records)).only(id).severity, Severity::Info);
         records.push_back(commit(60, kStart + 8 * kDay));
         const auto returned = checkedBroker(withCommits(threeSegments(), records));
-        QVERIFY(says(returned, id, "offset 5 of orders-0") && returned.only(id).severity == Severity::Degraded);
+        QCOMPARE(returned.only(id).severity, Severity::Degraded);
+        QCOMPARE(valueIn(returned.only(id).sentence, "partition"), "orders-0");
+        QCOMPARE(valueIn(returned.only(id).sentence, "committedOffset"), "5");
     }
 
     void aGroupStartsOverAfterItsOffsetsExpired()
@@ -156,7 +175,8 @@ private Q_SLOTS:
         QVERIFY(!checkedBroker(files).has(id));
         const core::Assessment result =
             assessed({core::memoryDirectory(files)}, optionsWith({{"offsets.retention.minutes", "1"}}));
-        QVERIFY(english(result.incidents.at(0).title).ends_with("from offset 50 to 10 or below."));
+        QCOMPARE(valueIn(result.incidents.at(0).title, "committedOffset"), "50");
+        QCOMPARE(valueIn(result.incidents.at(0).title, "resumed"), "10");
         QVERIFY(result.incidents.at(0).steps.at(1).command.ends_with("--to-offset 50 --execute"));
     }
 
@@ -167,7 +187,7 @@ private Q_SLOTS:
             files.at("orders-0/" + segmentName(20, ".log")).at(100) ^= std::byte{1};
             return checkedBroker(files);
         };
-        QVERIFY(says(at(20), "group-blocked", "after the corrupt data is 30"));
+        QCOMPARE(evidence(at(20).only("group-blocked"), "nextGoodOffset"), "30");
         QVERIFY(evidence(at(25).only("group-blocked"), "command").ends_with("--to-offset 30 --execute"));
         QVERIFY(!at(19).has("group-blocked") && !at(30).has("group-blocked"));
         QCOMPARE(at(20).verdict().incidents.size(), at(19).verdict().incidents.size());
@@ -176,11 +196,13 @@ private Q_SLOTS:
     void filesWithoutRecordsToConsume()
     {
         const std::string id = "topic-seems-empty";
-        QVERIFY(says(checkedBroker(threeSegments().logStart(60).files()), id, "below the log start offset, 60"));
+        const core::Finding deleted = checkedBroker(threeSegments().logStart(60).files()).only(id);
+        QCOMPARE(variantOf(deleted), "");
+        QCOMPARE(evidence(deleted, "logStart"), "60");
         QVERIFY(!checkedBroker(threeSegments().logStart(59).files()).has(id));
         PartitionBuilder markers;
         markers.segment(40).marker(1, 7, 0);
-        QVERIFY(says(checkedBroker(markers.files()), id, "only transaction markers"));
+        QCOMPARE(variantOf(checkedBroker(markers.files()).only(id)), "markers");
     }
 
     void allPartitionsOfATopicHaveOnePolicy()
@@ -211,7 +233,7 @@ private Q_SLOTS:
         QVERIFY(says(with(logOf("x", {schema}), "compact,delete"), id, "Schema Registry"));
         QVERIFY(!with(logOf("x", {schema}), "compact").has(id));
         QVERIFY(!checkedBroker(logOf("x", {schema}).files()).has(id)); // the policy is unknown
-        QVERIFY(says(with(logOf("x", {schema}, 2), "compact"), id, "single partition"));
+        QCOMPARE(variantOf(with(logOf("x", {schema}, 2), "compact").only(id)), "partitions");
         QVERIFY(says(with(logOf("x", {{R"(["c",{"t":1}])", "{}", kStart}}), "delete"), id, "offset.storage.topic"));
         QVERIFY(says(with(threeSegments(0, "a.checkpoints.internal"), "delete"), id, "MirrorMaker"));
         QVERIFY(says(with(threeSegments(0, "app-store-changelog"), "delete"), id, "Streams"));
@@ -229,7 +251,7 @@ private Q_SLOTS:
             return checkedBroker(withCommits(logOf("orders", records), {commit(offset)}));
         };
         QVERIFY(evidence(at(20).only("record-poison"), "command").ends_with("--to-offset 22 --execute"));
-        QVERIFY(says(at(10), "record-poison", "Record 20"));
+        QCOMPARE(evidence(at(10).only("record-poison"), "offset"), "20");
         QVERIFY_THROWS_EXCEPTION(std::exception, evidence(at(10).only("record-poison"), "command"));
         QVERIFY(!at(22).has("record-poison"));
     }
@@ -243,31 +265,45 @@ private Q_SLOTS:
 
         const BuiltRecord schema{"{\"keytype\":\"SCHEMA\"}", "{\"id\":1,\"schema\":\"\\\"string\\\"\"}", kStart};
         addPartition(files, logOf("_schemas", {schema}).topicId("c2NoZW1hcy10b3BpYy1pZA"));
-        const auto result = checkedBroker(files);
-        QVERIFY(says(result, "record-poison", "does not match its schema 1 at position 5"));
-        QVERIFY(!result.only("record-poison").inferred);
-        QCOMPARE(result.only("record-poison").severity, Severity::Degraded);
-        QVERIFY(evidence(result.only("record-poison"), "command").ends_with("--to-offset 21 --execute"));
+        const core::Finding poison = checkedBroker(files).only("record-poison");
+        QCOMPARE(variantOf(poison), "mismatch-stuck");
+        QCOMPARE(evidence(poison, "schemaId"), "1");
+        QCOMPARE(evidence(poison, "valuePosition"), "5");
+        QVERIFY(!poison.inferred);
+        QCOMPARE(poison.severity, Severity::Degraded);
+        QVERIFY(evidence(poison, "command").ends_with("--to-offset 21 --execute"));
     }
 
     void reasonsAgainstCompaction()
     {
-        const auto explains = [](const FileMap& files, const char* phrase, const char* name = "cleanup.policy",
-                                 const char* value = "compact") {
-            return says(checkedBroker(files, optionsWith({{"cleanup.policy", "compact"}, {name, value}})),
-                        "compaction-pending", phrase);
+        const auto pending = [](const FileMap& files, const char* name = "cleanup.policy",
+                                const char* value = "compact") -> core::Finding {
+            return checkedBroker(files, optionsWith({{"cleanup.policy", "compact"}, {name, value}}))
+                .only("compaction-pending");
         };
         FileMap files = duplicates();
         QVERIFY(!checkedBroker(files).has("compaction-pending"));
-        QVERIFY(explains(files, "cleaner has probably stopped"));
-        QVERIFY(explains(files, "disabled", "log.cleaner.enable", "false"));
-        QVERIFY(explains(files, "until 2023-11-24", "min.compaction.lag.ms", "864000000"));
-        QVERIFY(explains(duplicates(true), "producer 7 has an open transaction"));
+        QCOMPARE(variantOf(pending(files)), "stalled");
+        QCOMPARE(variantOf(pending(files, "log.cleaner.enable", "false")), "disabled");
+
+        const core::Finding tooYoung = pending(files, "min.compaction.lag.ms", "864000000");
+        QCOMPARE(variantOf(tooYoung), "lag");
+        QVERIFY(evidence(tooYoung, "cleanableAt").starts_with("2023-11-24"));
+
+        const core::Finding blocked = pending(duplicates(true));
+        QCOMPARE(variantOf(blocked), "transaction");
+        QCOMPARE(valueIn(blocked.sentence, "producerId"), "7");
+
         files.at("orders-0/" + segmentName(20, ".log")).back() ^= std::byte{1};
-        QVERIFY(explains(files, "fails on segment 20"));
+        const core::Finding corrupt = pending(files);
+        QCOMPARE(variantOf(corrupt), "corrupt");
+        QCOMPARE(valueIn(corrupt.sentence, "segment"), "20");
+
         files = duplicates();
         files["cleaner-offset-checkpoint"] = checkpointOf("orders", 0, 40);
-        QVERIFY(explains(files, "ratio is 33%"));
+        const core::Finding mostlyClean = pending(files);
+        QCOMPARE(variantOf(mostlyClean), "ratio");
+        QCOMPARE(valueIn(mostlyClean.sentence, "dirtyPercent"), "33");
     }
 
     void keysMoveWhenPartitionsAreAdded()
@@ -285,8 +321,11 @@ private Q_SLOTS:
             addPartition(files, threeSegments(4));
             return checkedBroker(files);
         };
-        QVERIFY(says(writtenWith({3, 5}), "keys-moved", "from 3 to 5"));
-        QVERIFY(says(writtenWith({1, 5}), "keys-moved", "from 1 to 5"));
+        for (const std::uint32_t earlier : {3U, 1U}) {
+            const core::Finding moved = writtenWith({earlier, 5}).only("keys-moved");
+            QCOMPARE(evidence(moved, "earlierPartitions"), std::to_string(earlier));
+            QCOMPARE(valueIn(moved.sentence, "partitions"), "5");
+        }
         QVERIFY(!writtenWith({5, 5}).has("keys-moved"));
         QVERIFY(!writtenWith({1}).has("keys-moved")); // the producer chose the partition
     }
@@ -306,10 +345,13 @@ private Q_SLOTS:
             return checkedBroker(log.highWatermark(highWatermark).files(), options);
         };
         const std::string id = "retention-size-exceeded";
-        QVERIFY(says(with("compact", "3000", 20), id, "does not apply with cleanup.policy=compact"));
+        QCOMPARE(variantOf(with("compact", "3000", 20).only(id)), "compacted");
         QVERIFY(!with("compact", "9000", 20).has(id));
         QVERIFY(!with("delete", "3000", 20).has(id)); // the next retention check sees to it
-        QVERIFY(says(with("delete", "3000", 1), id, "still at offset 1"));
+
+        const core::Finding uncommitted = with("delete", "3000", 1).only(id);
+        QCOMPARE(variantOf(uncommitted), "uncommitted");
+        QCOMPARE(valueIn(uncommitted.sentence, "offset"), "1");
     }
 
     void realBrokersAreHealthy()

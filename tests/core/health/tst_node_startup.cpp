@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "core/base/release_rules.h"
+#include "core/health/catalogue/check_row.h"
 #include "core/payload/cluster_state.h"
 #include "core/start/start_log.h"
 #include "tests/support/checked.h"
@@ -42,6 +43,19 @@ FileMap situation(const std::string& name)
 bool says(const core::Text& text, std::string_view words)
 {
     return english(text).find(words) != std::string::npos;
+}
+
+/// The value that `text` gives for one of its named placeholders. Without it this throws, which fails the test.
+std::string valueIn(const core::Text& text, const char* placeholder)
+{
+    return english(text.args.find(placeholder).value());
+}
+
+/// The name of the catalogue's variant that gave the finding its fix, or "" for the fix of the row itself.
+std::string fixVariantOf(const core::Finding& finding)
+{
+    const int number = finding.fixVariant;
+    return number == 0 ? "" : core::checkRow(finding.id).variants.begin()[number - 1].variant;
 }
 
 /// Check and preview of one log dir. starts() and fails() hold only if both agree.
@@ -104,11 +118,19 @@ private Q_SLOTS:
         const FileMap files = situation("01-downgrade-metadata-version");
         const Node old(files, "3.8");
         QVERIFY(old.failsOn("kraft-metadata-version"));
-        QVERIFY(says(old.verdict.startup.reason, "metadata.version 21, but Kafka 3.8 supports at most 20"));
-        QVERIFY(says(old.check.only("kraft-metadata-version").repair.how, "Go back to Kafka 3.9"));
+        const core::Finding& tooNew = old.check.only("kraft-metadata-version");
+        QCOMPARE(english(old.verdict.startup.reason), english(tooNew.sentence));
+        QCOMPARE(tooNew.sentenceVariant, 0);
+        QCOMPARE(valueIn(tooNew.sentence, "level"), "21");
+        QCOMPARE(valueIn(tooNew.sentence, "release"), "3.8");
+        QCOMPARE(valueIn(tooNew.sentence, "limit"), "20");
+        QCOMPARE(valueIn(tooNew.repair.how, "neededRelease"), "3.9");
+
         QVERIFY(Node(files, "3.9.0").starts());
         const Node newest(files);
-        QVERIFY(newest.starts() && says(newest.check.outlook.downgrade, "21 requires Kafka 3.9"));
+        QVERIFY(newest.starts());
+        QVERIFY(says(newest.check.outlook.downgrade, "21") && says(newest.check.outlook.downgrade, "Kafka 3.9"));
+
         for (const int level : {6, 34}) {
             QVERIFY(Node(files, "4.4", [&](auto& state) {
                         state.features[core::kMetadataVersion] = static_cast<std::int16_t>(level);
@@ -124,8 +146,11 @@ private Q_SLOTS:
         const Node node(files);
         QVERIFY(node.failsOn("kraft-duplicate-topic"));
         const core::Finding& finding = node.check.only("kraft-duplicate-topic");
-        QVERIFY(says(finding.sentence, "offset 8 (leader 2) contradicts the one at offset 3 (leader 1)"));
-        QVERIFY(says(finding.repair.how, "wipe the metadata log of controller 2"));
+        QCOMPARE(valueIn(finding.sentence, "firstOffset"), "3");
+        QCOMPARE(valueIn(finding.sentence, "firstLeader"), "1");
+        QCOMPARE(valueIn(finding.sentence, "offset"), "8");
+        QCOMPARE(valueIn(finding.sentence, "leader"), "2");
+        QCOMPARE(valueIn(finding.repair.how, "wipe"), "2");
         QVERIFY(Node(files, "3.5").starts());
     }
 
@@ -135,15 +160,16 @@ private Q_SLOTS:
         FileMap files = situation("26-storage-formatted-anew");
         const Node node(files);
         QCOMPARE(node.verdict.problem.id, id);
-        QVERIFY(says(node.check.only(id).sentence, "(25 min") && says(node.check.only(id).sentence, "4 older"));
-        QVERIFY(says(node.check.only(id).repair.how, "Do not start"));
+        QVERIFY(valueIn(node.check.only(id).sentence, "age").starts_with("25 min"));
+        QCOMPARE(node.check.only(id).sentence.count.value(), 4);       // the older partitions
+        QVERIFY(says(node.check.only(id).repair.how, "Do not start")); // the warning must be this plain
         FileMap empty = files;
         empty.at(kMetadata + "00000000000000000000.log").clear();
-        QVERIFY(says(Node(empty).check.only(id).sentence, "is empty"));
+        QCOMPARE(fixVariantOf(Node(empty).check.only(id)), "empty");
         for (const std::string dir : {"orders-0", "orders-1", "payments-0", "__consumer_offsets-9"}) {
             test::renameDir(files, dir, dir + ".0123456789abcdef0123456789abcdef-stray");
         }
-        QVERIFY(says(Node(files).check.only(id).repair.how, "Keep the -stray"));
+        QCOMPARE(fixVariantOf(Node(files).check.only(id)), "set-aside");
     }
 
     void corruptKraftFiles()
@@ -174,7 +200,7 @@ private Q_SLOTS:
         QVERIFY(healthy.starts() && !healthy.check.has("kraft-voter-replaced") &&
                 !healthy.check.has("kraft-old-registration"));
         const Node stale(files, "4.4", [](core::ClusterState& state) { state.quorum.brokers[7] = {21, true}; });
-        QVERIFY(says(stale.check.only("kraft-old-registration").repair.how, "Upgrade broker 7"));
+        QVERIFY(says(stale.check.only("kraft-old-registration").repair.how, "broker 7"));
         files["meta.properties"] = test::meta("1", test::kCluster, test::kOther);
         QVERIFY(Node(files).check.has("kraft-voter-replaced"));
     }
@@ -208,7 +234,7 @@ private Q_SLOTS:
         FileMap files = test::orders(true);
         files["meta.properties"] = test::ofText("version=1\nnode.id=1\ncluster.id=\n");
         const Node node(files);
-        QVERIFY(node.starts() && says(node.verdict.startup.sentence, "will start if"));
+        QVERIFY(node.starts() && says(node.verdict.startup.sentence, "KRaft metadata"));
         QVERIFY(says(node.verdict.notChecked.at(0), "metadata log"));
         files["meta.properties"] = test::meta("1", "", "");
         QVERIFY(Node(files).failsOn("meta-invalid"));
@@ -269,8 +295,12 @@ private Q_SLOTS:
 
     void firstMinutes()
     {
-        QVERIFY(Node(test::orders(false)).notes("retention deletes at least 3 segments"));
-        QVERIFY(Node(loadTree(test::sourceDir() + "/resources/demo")).notes("coordinator aborts"));
+        const Node expired(test::orders(false));
+        QCOMPARE(expired.check.outlook.expiredSegments, 3U);
+        QVERIFY(expired.notes("3 segments"));
+
+        const Node timedOut(loadTree(test::sourceDir() + "/resources/demo"));
+        QVERIFY(timedOut.check.outlook.timedOutTransactions > 0 && timedOut.notes("coordinator"));
     }
 
     void brokerLogLines()
@@ -293,10 +323,11 @@ private Q_SLOTS:
         const auto enable = [](core::ClusterState& state) { state.features["share.version"] = 1; };
         const Node old(files, "4.0", enable);
         QVERIFY(old.failsOn("kraft-metadata-version") && says(old.verdict.startup.reason, "share.version 1"));
-        QVERIFY(says(old.verdict.action.explanation, "Go back to Kafka 4.1"));
+        QVERIFY(says(old.verdict.action.explanation, "Kafka 4.1"));
         QVERIFY(!old.verdict.action.repairable && says(old.verdict.action.headline, "manually"));
         const Node fitting(files, "4.1.0", enable);
-        QVERIFY(fitting.starts() && says(fitting.check.outlook.downgrade, "share.version 1 requires Kafka 4.1"));
+        const core::Text& downgrade = fitting.check.outlook.downgrade;
+        QVERIFY(fitting.starts() && says(downgrade, "share.version 1") && says(downgrade, "Kafka 4.1"));
     }
 
     void boundariesFollowKafkasSources()

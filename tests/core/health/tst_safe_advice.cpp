@@ -3,6 +3,7 @@
 
 #include <QtTest/QtTest>
 
+#include "core/health/catalogue/check_row.h"
 #include "core/health/verdict.h"
 #include "core/payload/cluster_state.h"
 #include "core/report/tables/finding_rows.h"
@@ -68,6 +69,17 @@ bool mentions(const core::Text& text, const QString& words)
     return QString::fromStdString(core::english(text)).contains(words);
 }
 
+/// The name of the catalogue's variant by which the finding says what the coordinator will do, or "" if there is none.
+std::string coordinatorVariantOf(const core::Finding& finding)
+{
+    for (const core::FindingText& text : core::checkRow(finding.id).variants) {
+        if (text.inService != nullptr && mentions(finding.broker, QString::fromUtf8(text.inService))) {
+            return text.variant;
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 class TestSafeAdvice : public QObject {
@@ -90,31 +102,32 @@ void TestSafeAdvice::coordinatorDecides_data()
 {
     QTest::addColumn<FileMap>("coordinator");
     QTest::addColumn<bool>("abort");
-    QTest::addColumn<QString>("words");
-    QTest::newRow("Ongoing") << coordinatorLog(7, 3, 60'000, 1, 0) << false << "aborts it automatically";
-    QTest::newRow("two-phase") << coordinatorLog(7, 3, INT32_MAX, 1, 0) << false << "never times out";
-    QTest::newRow("PrepareCommit") << coordinatorLog(7, 4, 60'000, 2, 0) << false << "COMMIT marker";
-    QTest::newRow("PrepareAbort") << coordinatorLog(7, 4, 60'000, 3, 0) << false << "ABORT marker";
-    QTest::newRow("CompleteAbort") << coordinatorLog(7, 4, 60'000, 5, 0) << true << "will not end this transaction";
-    QTest::newRow("other partition") << coordinatorLog(7, 3, 60'000, 1, 1) << true << "will not end this transaction";
-    QTest::newRow("stale replica") << coordinatorLog(7, 2, 60'000, 4, 0) << true << "may or may not";
+    QTest::addColumn<QString>("variant");
+    QTest::newRow("Ongoing") << coordinatorLog(7, 3, 60'000, 1, 0) << false << "times-out";
+    QTest::newRow("two-phase") << coordinatorLog(7, 3, INT32_MAX, 1, 0) << false << "two-phase";
+    QTest::newRow("PrepareCommit") << coordinatorLog(7, 4, 60'000, 2, 0) << false << "commits";
+    QTest::newRow("PrepareAbort") << coordinatorLog(7, 4, 60'000, 3, 0) << false << "aborts";
+    QTest::newRow("CompleteAbort") << coordinatorLog(7, 4, 60'000, 5, 0) << true << "untracked";
+    QTest::newRow("other partition") << coordinatorLog(7, 3, 60'000, 1, 1) << true << "untracked";
+    QTest::newRow("stale replica") << coordinatorLog(7, 2, 60'000, 4, 0) << true << "unknown";
     FileMap corrupt = coordinatorLog(7, 3, 60'000, 4, 0);
     test::flipBit(corrupt.at("__transaction_state-0/00000000000000000000.log"), 30);
-    QTest::newRow("corrupt") << corrupt << true << "may or may not";
+    QTest::newRow("corrupt") << corrupt << true << "unknown";
 }
 
 void TestSafeAdvice::coordinatorDecides()
 {
     QFETCH(FileMap, coordinator);
     QFETCH(bool, abort);
-    QFETCH(QString, words);
+    QFETCH(QString, variant);
     const auto result =
         test::checkedLogDirs({core::memoryDirectory(openTransaction()), core::memoryDirectory(coordinator)});
     const core::Finding& finding = result.only(kOpenTransaction);
     QCOMPARE(finding.severity, abort ? Severity::Degraded : Severity::Info);
     QCOMPARE(offersAbort(finding), abort);
+    QCOMPARE(coordinatorVariantOf(finding), variant.toStdString());
+    // The wording matters here: the advice to abort must never be unconditional.
     QCOMPARE(mentions(finding.repair.how, QStringLiteral("only if")), abort);
-    QVERIFY(mentions(finding.broker, words));
 }
 
 void TestSafeAdvice::missingProducerCountsOnlyInACompleteTopic()
@@ -124,12 +137,12 @@ void TestSafeAdvice::missingProducerCountsOnlyInACompleteTopic()
     const auto cluster = std::make_shared<core::ClusterState>();
     cluster->topicIdByName["__transaction_state"] = "id";
     cluster->topics["id"].partitions[0] = {};
-    const auto broker = [&] {
-        return test::checked(files, "orders-0", {.cluster = cluster}).only(kOpenTransaction).broker;
+    const auto variant = [&] {
+        return coordinatorVariantOf(test::checked(files, "orders-0", {.cluster = cluster}).only(kOpenTransaction));
     };
-    QVERIFY(mentions(broker(), QStringLiteral("will not end this transaction")));
+    QCOMPARE(variant(), "untracked");
     cluster->topics["id"].partitions[1] = {};
-    QVERIFY(mentions(broker(), QStringLiteral("may or may not")));
+    QCOMPARE(variant(), "unknown");
 }
 
 // Kafka 4.4.0 rolled this transaction back ten seconds after it started on these files.
@@ -228,8 +241,9 @@ void TestSafeAdvice::acknowledgedRecordsAreFetchedFirst()
                 test::flipBit(log, log.size() - 3);
             }
             const auto result = test::checkedBroker(files);
-            const auto lines = core::verdictSentences(core::verdictOf(result.findings, result.outlook));
-            QCOMPARE(english(lines.back()).starts_with("Copy from another replica first"), highWatermark == 6);
+            const core::Verdict verdict = core::verdictOf(result.findings, result.outlook);
+            QCOMPARE(verdict.action.advice == core::Advice::FetchFirst, highWatermark == 6);
+            QVERIFY(english(core::verdictSentences(verdict).back()).starts_with(english(verdict.action.headline)));
         }
     }
 }

@@ -370,8 +370,9 @@ void TestLab::aRewindChangesNothing()
 {
     const core::LabFrame rewound = playedStep(core::loadLesson("12").value(), 6).done;
     QVERIFY(rewound.changes.files.empty());
-    QVERIFY(
-        transcriptOf(rewound).starts_with("Restored the state before 'flip log/10.log 380.0'.\nProblems found: 1."));
+    const QStringList replies = QString::fromStdString(transcriptOf(rewound)).split(u'\n');
+    QVERIFY(replies.at(0).contains(u"flip log/10.log 380.0")); // the command that was taken back
+    QVERIFY(replies.value(1).startsWith(u"Problems found: 1."));
     const core::LabFrame flipped = playedStep(core::loadLesson("11").value(), 4).asked.value();
     QCOMPARE(flipped.changes.files.size(), 1U);
 }
@@ -425,7 +426,9 @@ void TestLab::handoutsHaveBytesAndMayLackAnswers()
     QVERIFY(handoutOf("2", HandoutAnswers::With).section(QStringLiteral("Decompressed from "), 1).contains(u"key00"));
     QVERIFY(handoutOf("3", HandoutAnswers::With).contains(u"<svg"));
     const QString task = handoutOf("exercise:3", HandoutAnswers::Without);
-    QVERIFY(task.contains(u"Where is it?") && task.contains(u"class=\"strip\"") && !task.contains(u"Solution"));
+    const std::string question = core::loadLesson("exercise:3").value().steps.at(1).question;
+    QVERIFY(!question.empty() && task.contains(QString::fromStdString(question)));
+    QVERIFY(task.contains(u"class=\"strip\"") && !task.contains(u"Solution"));
 }
 
 void TestLab::exercisesHaveTheirFault()
@@ -615,7 +618,9 @@ void TestLab::mistakes()
         QVERIFY2(!reply && reply.error().code == core::Errc::Malformed, line);
     }
     QCOMPARE(lab.run("topic x preallocate=true").error().code, core::Errc::Refused);
-    QCOMPARE(english(lab.run("expect log end=2").value().lines.at(0)), "expected log end=2, but it is 1");
+    const QString unmet = QString::fromStdString(english(lab.run("expect log end=2").value().lines.at(0)));
+    QVERIFY2(unmet.contains(u"log end=2") && unmet.contains(QRegularExpression(QStringLiteral("\\b1\\b"))),
+             qPrintable(unmet));
 }
 
 void TestLab::recordSyntax()
@@ -648,12 +653,14 @@ void TestLab::continuesARealPartition()
 
 void TestLab::lessonMistakesNameTheLine()
 {
-    const auto mistake = [](const std::string& text) { return core::parseLesson("my.md", text).error().detail; };
-    QCOMPARE(mistake("# T\n```lab\nstop\n"), "my.md:2: expected ``` to close this block");
-    QCOMPARE(mistake("## S\nWhy?\n- [ ] a\n- [ ] b\n```\nstop\n```"),
-             "my.md:3: expected exactly one answer marked with [x]");
-    QCOMPARE(mistake(QByteArray("## S\n").repeated(501).toStdString()),
-             "my.md:501: a lesson can have at most 500 steps");
+    const auto isRefused = [](const std::string& text, const char* place, const char* cause) {
+        const std::string mistake = core::parseLesson("my.md", text).error().detail;
+        return mistake.starts_with(place) && mistake.find(cause) != std::string::npos;
+    };
+    QVERIFY(isRefused("# T\n```lab\nstop\n", "my.md:2: ", "```"));
+    QVERIFY(isRefused("## S\nWhy?\n- [ ] a\n- [ ] b\n```\nstop\n```", "my.md:3: ", "[x]"));
+    QVERIFY(isRefused(QByteArray("## S\n").repeated(501).toStdString(), "my.md:501: ", "500 steps"));
+
     const auto lesson =
         core::parseLesson("x", "\xEF\xBB\xBF# T\r\n```sh\r\nls\r\n```\r\n```\r\nstop\r\n```\r\n").value();
     QCOMPARE(lesson.title, "T");
@@ -701,8 +708,9 @@ void TestLab::explainsAnIdleCleaner()
     runLab(lab, "fill log 10\nbegin A\nfill log 20 --txn A");
     const core::CompactionForecast idle = forecastOf(lab, {});
     QVERIFY(idle.state == State::BelowRatio && idle.range.cleanBytes == 2000 && idle.range.dirtyBytes == 1000);
-    QCOMPARE(english(uncleanableText(idle)),
-             "Cleaning stops at offset 30: producer 0 has an open transaction from offset 31.");
+    QVERIFY(idle.range.reason == core::UncleanableReason::OpenTransaction);
+    const std::vector named{core::arg::offset(30), core::arg::number(0), core::arg::offset(31)};
+    QVERIFY(uncleanableText(idle).args.list() == named); // where cleaning stops, the producer, and its first offset
     QVERIFY(forecastOf(lab, {.given = {{"max.compaction.lag.ms", "60000"}}}).state == State::DueByLag);
     QVERIFY(forecastOf(lab, {.given = {{"min.compaction.lag.ms", "3600000"}}}).range.firstUncleanable == Offset{20});
     runLab(lab, "flip log/10.log 80.0");

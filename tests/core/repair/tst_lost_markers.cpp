@@ -157,6 +157,12 @@ bool hasWords(const core::Text& text, const char* words)
     return core::english(text).find(words) != std::string::npos;
 }
 
+/// Whether the text names this marker of producer 7, as in ("ABORT marker", "offset 21").
+bool namesMarker(const core::Text& text, const char* marker, const char* offset)
+{
+    return hasWords(text, marker) && hasWords(text, "producer 7") && hasWords(text, offset);
+}
+
 FileMap randomTransactions(std::mt19937& random)
 {
     PartitionBuilder builder;
@@ -221,10 +227,12 @@ private Q_SLOTS:
         const FileMap files = without(alternating(), 16, 22);
         const core::LostMarker lost = onlyLost(files);
         QVERIFY(lost.proof == MarkerProof::TxnIndex && lost.marker->abort && lost.marker->offset == Offset{21});
-        QCOMPARE(core::english(core::lostMarkerText(lost, kOrders)),
-                 "orders-0 lacks the ABORT marker of producer 7 at offset 21. Without the marker, read_committed "
-                 "consumers get "
-                 "an aborted transaction: 5 records at offsets 11 to 15.");
+        QVERIFY(lost.outcome == TxnEnd::Abort && lost.otherwise == TxnEnd::Commit);
+
+        const core::Text told = core::lostMarkerText(lost, kOrders);
+        QVERIFY(hasWords(told, "orders-0") && namesMarker(told, "ABORT marker", "offset 21"));
+        QVERIFY(hasWords(told, "aborted transaction") && hasWords(told, "5 records") && hasWords(told, "11 to 15"));
+
         const core::RepairOutcome outcome = salvaged(files);
         QCOMPARE(silentChange(alternating(), outcome, kOrders), -1);
         QVERIFY(outcome.transactions.empty() && outcome.lost.size() == 2);
@@ -248,8 +256,10 @@ private Q_SLOTS:
         const core::RepairOutcome outcome = salvaged(files);
         QCOMPARE(outcome.transactions.size(), 1U);
         QCOMPARE(outcome.transactions[0].records, 10U);
-        QVERIFY(hasWords(outcome.transactions[0].consequence, "skip a transaction that may have been committed"));
-        QVERIFY(hasWords(checked(files, kOrders).only("txn-marker-lost").sentence, "10 records at offsets 0 to 9"));
+        // The wording matters here: without proof, the sentence must not claim that the transaction was committed.
+        QVERIFY(hasWords(outcome.transactions[0].consequence, "may have been committed"));
+        const core::Finding finding = checked(files, kOrders).only("txn-marker-lost");
+        QVERIFY(hasWords(finding.sentence, "10 records") && hasWords(finding.sentence, "0 to 9"));
 
         // Another replica knows, unless it is of another topic.
         FileMap other = without(alternating(), 10, 10);
@@ -301,7 +311,7 @@ private Q_SLOTS:
         const core::RepairOutcome outcome =
             core::rebuildFiles(core::memoryDirectory(files), kOrders, request, {}).value();
         QVERIFY(outcome.notes.empty());
-        QVERIFY(hasWords(outcome.omissions.at(0).why, "ABORT marker of producer 7 at offset 21"));
+        QVERIFY(namesMarker(outcome.omissions.at(0).why, "ABORT marker", "offset 21"));
         QCOMPARE(evidence(checked(files, kOrders).only("txn-marker-lost"), "markerOffset"), "21");
         QCOMPARE(consumed(filesOf(*salvaged(files).after), kOrders), consumed(alternating(), kOrders));
     }
@@ -313,15 +323,18 @@ private Q_SLOTS:
         };
         QVERIFY(truncated(22).empty());
         QCOMPARE(truncated(16).size(), 1U);
-        QVERIFY(hasWords(truncated(16)[0].consequence, "ABORT marker of producer 7 at offset 21"));
-        QVERIFY(hasWords(truncated(27)[0].consequence, "COMMIT marker of producer 7 at offset 32"));
+        QVERIFY(namesMarker(truncated(16)[0].consequence, "ABORT marker", "offset 21"));
+        QVERIFY(namesMarker(truncated(27)[0].consequence, "COMMIT marker", "offset 32"));
 
         FileMap files = alternating();
         const Located marker = batchesIn(files, kOrders).back();
         flipBit(files.at(marker.file), static_cast<std::size_t>(marker.header.pos.value) + kTypeAt);
         const core::RecoverRequest request{{.kind = core::StartOptions::Kind::Unclean, .brokerUid = 0}};
         const auto changed = core::recoverLogDir(core::memoryDirectory(files), request, {}).value().transactions;
-        QVERIFY(changed.size() == 1 && hasWords(changed[0].consequence, "10 records at offsets 33 to 42 stays open"));
+        QCOMPARE(changed.size(), 1U);
+        QVERIFY(changed[0].firstOffset == Offset{33} && changed[0].lastOffset == Offset{42});
+        QCOMPARE(changed[0].records, 10U);
+        QVERIFY(hasWords(changed[0].consequence, "stays open"));
     }
 
     void randomHolesChangeNothingSilently()

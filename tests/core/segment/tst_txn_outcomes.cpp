@@ -92,24 +92,43 @@ std::string outcomesOf(const core::PartitionDir& partition)
     return letters;
 }
 
-/// The offsets of the hits, then the notes.
-std::string found(const core::PartitionDir& partition, const char* filter, const core::SearchScope& scope)
+struct Searched {
+    std::string offsets; // of the hits: "0 2"
+    std::vector<core::Text> notes;
+
+    /// Whether there is exactly one note, and it contains each of these facts.
+    bool hasNoteWith(std::initializer_list<const char*> facts) const
+    {
+        const std::string note = notes.size() == 1 ? core::english(notes.front()) : std::string();
+        return std::ranges::all_of(facts, [&](const char* fact) { return note.find(fact) != std::string::npos; });
+    }
+};
+
+Searched searched(const core::PartitionDir& partition, const char* filter, const core::SearchScope& scope)
 {
-    std::string words;
+    std::string offsets;
     const auto add = [&](const core::SearchHit& hit) {
-        words += ' ' + std::to_string(hit.place.offset.value);
+        offsets += ' ' + std::to_string(hit.place.offset.value);
         return true;
     };
     const auto gaps = core::searchRecords(partition, core::parseBatchFilter(filter).filter, {}, add, scope);
-    for (const core::Text& note : gaps.value().notes) {
-        words += ' ' + core::english(note);
-    }
-    return words.erase(0, 1);
+    return {.offsets = offsets.erase(0, 1), .notes = gaps.value().notes};
 }
 
-std::string consumed(const core::PartitionDir& partition)
+/// The offsets of the hits, then the notes.
+std::string found(const core::PartitionDir& partition, const char* filter, const core::SearchScope& scope)
 {
-    return found(partition, "", {.readCommitted = true});
+    const Searched result = searched(partition, filter, scope);
+    std::string words = result.offsets;
+    for (const core::Text& note : result.notes) {
+        words.append(" ").append(core::english(note));
+    }
+    return words;
+}
+
+Searched consumed(const core::PartitionDir& partition)
+{
+    return searched(partition, "", {.readCommitted = true});
 }
 
 } // namespace
@@ -241,11 +260,12 @@ private Q_SLOTS:
     void aConsumerStopsAtTheLastStableOffset()
     {
         const core::PartitionDir partition = Script("a b . b- c | . a+").partition();
-        const std::string note =
-            "read_committed consumers stop at offset 4, the last stable offset: producer 99 has an "
-            "open transaction.";
-        QCOMPARE(consumed(partition), "0 2 " + note);
-        QCOMPARE(found(partition, "", {.segment = core::Offset{5}, .readCommitted = true}), note);
+        const Searched whole = consumed(partition);
+        QCOMPARE(whole.offsets, "0 2");
+        QVERIFY(whole.hasNoteWith({"last stable offset", "offset 4", "producer 99"}));
+
+        const Searched lastSegment = searched(partition, "", {.segment = core::Offset{5}, .readCommitted = true});
+        QVERIFY(lastSegment.offsets.empty() && lastSegment.notes == whole.notes);
     }
 
     void aTransactionOutlivesItsRecords()
@@ -254,8 +274,9 @@ private Q_SLOTS:
         for (const bool ends : {false, true}) {
             Script script(ends ? ". a-" : ".", 10);
             script.files["t-0/00000000000000000010.snapshot"] = snapshot;
-            QVERIFY(
-                consumed(script.partition()).starts_with(ends ? "10" : "read_committed consumers stop at offset 10,"));
+            const Searched result = consumed(script.partition());
+            QCOMPARE(result.offsets, ends ? "10" : "");
+            QCOMPARE(result.hasNoteWith({"last stable offset", "offset 10"}), !ends);
         }
     }
 
@@ -263,14 +284,22 @@ private Q_SLOTS:
     {
         Script marker(". a . a+ .");
         marker.firstLog()[marker.posOf(4) - 2] ^= std::byte{1};
-        QVERIFY(consumed(marker.partition()).starts_with("0 Stopped at offset 1: the marker"));
+        const Searched undecided = consumed(marker.partition());
+        QCOMPARE(undecided.offsets, "0");
+        QVERIFY(undecided.hasNoteWith({"offset 1", "marker"}));
+
         Script data(". . .");
         data.firstLog()[data.posOf(2) - 2] ^= std::byte{1};
-        QVERIFY(consumed(data.partition()).starts_with("0 Stopped at offset 1: the log is corrupt"));
+        const Searched corrupt = consumed(data.partition());
+        QCOMPARE(corrupt.offsets, "0");
+        QVERIFY(corrupt.hasNoteWith({"offset 1", "corrupt"}));
+
         core::PartitionDir lagging = Script(". . .").partition();
         lagging.logStartCheckpoint = core::Offset{1};
         lagging.highWatermark = core::Offset{2};
-        QVERIFY(consumed(lagging).starts_with("1 2 The checkpointed high watermark is 2."));
+        const Searched unreplicated = consumed(lagging);
+        QCOMPARE(unreplicated.offsets, "1 2");
+        QVERIFY(unreplicated.hasNoteWith({"high watermark", " 2"}));
     }
 };
 

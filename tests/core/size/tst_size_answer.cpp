@@ -59,11 +59,13 @@ private Q_SLOTS:
     void aFewLargeRecordsAreNamedWithTheirField()
     {
         const core::SizeAnswer answer = sizeOf(test::glanced(test::partitionWithLargeRecords()));
+        // The wording of the headline is part of this test, because it rounds the share into words.
         QCOMPARE(core::english(answer.headline), "Nothing is compressed, and 10 records hold a third of the bytes.");
         QCOMPARE(answer.sizeRanges.size(), 3U); // the small records, the empty classes between, the large records
         QCOMPARE(answer.measures.size(), 2U);
         QCOMPARE(answer.measures[0].kind, MeasureKind::Compression);
-        QCOMPARE(core::english(answer.measures[1].title), "Leave out the field dump");
+        QCOMPARE(answer.measures[1].kind, MeasureKind::Field);
+        QCOMPARE(answer.measures[1].title.args.list().at(0).text, "dump");
         QCOMPARE(answer.measures[1].savedBytes(), 10U * 5010);
     }
 
