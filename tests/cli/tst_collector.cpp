@@ -14,6 +14,7 @@
 #include "core/io/syscalls.h"
 #include "core/segment/settings.h"
 #include "core/settings/broker_settings.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
 #include "tests/support/source_rules.h"
@@ -89,7 +90,8 @@ class TestCollector : public QObject {
         return all;
     }
 
-    std::string answer() const { return test::runCli({"check", at("sent.tgz")}).out; }
+    std::string screen() const { return test::runCli({"check", at("sent.tgz")}).out; }
+    test::CheckAnswer answer() const { return test::CheckAnswer(test::runCli({"check", at("sent.tgz"), "--json"})); }
 
     /// Tells whether Seglens does anything with this name in a broker's server.properties.
     static bool isReadFromBrokerSettings(const std::string& name)
@@ -195,7 +197,7 @@ private Q_SLOTS:
             QVERIFY2(fs::exists(received("logs/") + name), name);
         }
         QVERIFY(!fs::exists(received("logs/controller.log")));
-        QVERIFY(test::mentions(run.output, "Left out for its size: " + at("logs/controller.log")));
+        QVERIFY(test::mentions(run.output, "size: " + at("logs/controller.log")));
         QVERIFY(test::mentions(run.output, shell("tar -tzf sent.tgz").output));
     }
 
@@ -204,19 +206,22 @@ private Q_SLOTS:
         QCOMPARE(test::runCli({"repair", at("data"), "--lossless", "--yes", "--backup", at("backup")}).exitCode, 0);
         QCOMPARE(collect().exitCode, 0);
         QCOMPARE(problems(), "0");
-        QVERIFY(test::mentions(answer(), "files that were not sent"));
-        QVERIFY(test::mentions(answer(), "The metadata log was not read"));
-        QVERIFY(!test::mentions(answer(), "manifest"));
+        QVERIFY(answer().has("segments-not-sent"));
+        QVERIFY(test::mentions(screen(), answer().finding("segments-not-sent").at("sentence").get<std::string>()));
+        QVERIFY(test::mentions(screen(), "metadata log")); // among what was not checked
+        QVERIFY(!test::mentions(screen(), "manifest"));
 
         QCOMPARE(collect("-m").exitCode, 0);
         QCOMPARE(problems(), "0");
-        QVERIFY(!test::mentions(answer(), "The metadata log was not read"));
+        QVERIFY(!test::mentions(screen(), "metadata log"));
     }
 
     void givenSegmentsAndPartitionsAreAdded()
     {
         QCOMPARE(collect().exitCode, 0);
-        QVERIFY(test::mentions(answer(), "Ask for 00000000000000001700.log next")); // the demo's corrupt index
+        // The demo has a corrupt index in this segment.
+        QCOMPARE(answer().evidence("segments-needed").at("files"), "00000000000000001700.log");
+        QVERIFY(test::mentions(screen(), "00000000000000001700.log"));
         for (const char* const added : {"orders-0/00000000000000001700.log", "orders-0"}) {
             QCOMPARE(collect("", added).exitCode, 0);
             QCOMPARE(problems(), "1 idx-positions-not-increasing");
@@ -246,7 +251,7 @@ private Q_SLOTS:
                                        "meta/__cluster_metadata-0/00000000000000000000.log"}) {
             QVERIFY2(fs::is_regular_file(fs::symlink_status(received(name))), name);
         }
-        QVERIFY(test::mentions(textOf(at("got/manifest.txt")), "Cannot open the log directory " + at("gone")));
+        QVERIFY(test::mentions(textOf(at("got/manifest.txt")), "log directory " + at("gone")));
     }
 
     void nothingIsWrittenIntoALogDir()
@@ -255,7 +260,8 @@ private Q_SLOTS:
         const char* const listing = "ls -lRA --full-time data moved";
         const std::string before = shell(listing).output;
         for (const char* const option : {"-o data/a.tgz", "-o link/prices-0/a.tgz", "-o moved/a.tgz"}) {
-            QVERIFY2(test::mentions(collect(option).output, "is in a log directory"), option);
+            const ShellRun refused = collect(option);
+            QVERIFY2(refused.exitCode == 1 && test::mentions(refused.output, "log directory"), option);
         }
         QCOMPARE(collect("-m", "orders-0").exitCode, 0);
         QCOMPARE(shell(listing).output, before);

@@ -1,10 +1,12 @@
 // Logs and settings beside the files: check, report and explain read them as one story.
 
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <filesystem>
 #include <fmt/format.h>
+#include <stdexcept>
 
 #include "core/base/pieces.h"
 #include "tests/cli/scratch_copy.h"
@@ -68,6 +70,51 @@ struct Told {
         }
     }
 
+    /// The findings with this id, or about the log message with this id.
+    std::vector<Json> findings(const std::string& id) const
+    {
+        std::vector<Json> found = json.at("findings");
+        std::erase_if(found, [&](const Json& each) {
+            return each.at("id") != id && each.at("evidence").value("message", "") != id;
+        });
+        return found;
+    }
+
+    bool has(const std::string& id) const { return !findings(id).empty(); }
+
+    /// Without such a finding it throws, which fails the test.
+    Json finding(const std::string& id) const { return findings(id).at(0); }
+    std::string sentenceOf(const std::string& id) const { return finding(id).at("sentence"); }
+
+    /// "FILE:LINE" of the log line that a finding quotes.
+    std::string lineOf(const std::string& id) const
+    {
+        const Json evidence = finding(id).at("evidence");
+        return evidence.at("source").get<std::string>() + ':' + evidence.at("line").dump();
+    }
+
+    /// The title of the incident that this finding causes. Only the title names the author of the log.
+    std::string titleOf(const std::string& id) const
+    {
+        for (const Json& incident : json.at("incidents")) {
+            if (json.at("findings").at(incident.at("findings").at(0).get<std::size_t>()) == finding(id)) {
+                return incident.at("title");
+            }
+        }
+        throw std::out_of_range(id);
+    }
+
+    bool preventsStart(const std::string& id) const { return finding(id).at("effect") == "will-not-start"; }
+
+    /// Whether the finding is on the screen. JSON also has those that only --verbose shows.
+    bool shows(const std::string& id) const { return has(id) && mentions(screen, sentenceOf(id)); }
+
+    bool showsAll(const QByteArrayList& facts) const
+    {
+        return std::ranges::all_of(facts,
+                                   [this](const QByteArray& fact) { return mentions(screen, fact.toStdString()); });
+    }
+
     Json json;
     int exitCode = 0;
     std::string screen;
@@ -107,26 +154,26 @@ private Q_SLOTS:
     void publicReports_data()
     {
         QTest::addColumn<QByteArray>("problems");
-        QTest::addColumn<QByteArray>("words");
-        const auto row = [](const char* name, const char* problems, const char* words) {
-            QTest::newRow(name) << QByteArray(problems) << QByteArray(words);
+        QTest::addColumn<QByteArrayList>("facts"); // what the user must find on the first screen
+        const auto row = [](const char* name, const char* problems, const QByteArrayList& facts) {
+            QTest::newRow(name) << QByteArray(problems) << facts;
         };
-        row("probe-kills-the-recovery", "fatal killed-in-recovery", "stopped externally during 2 consecutive startups");
-        row("tmp-cleaner-took-a-segment", "fatal removed-below-tmp", "move the log directory out of /tmp");
-        row("static-quorum-without-voters", "fatal quorum-voters-missing", "controller.quorum.voters=1@HOST:PORT");
-        row("follower-ahead-of-its-leader", "fatal truncation-refused", "2051 to 2390 (up to 340 records)");
-        row("cleaner-died-offsets-topic-huge", "degraded cleaner-buffer-too-small", "18,012 records for 120 keys");
-        row("min-isr-above-replicas", "degraded topic-min-isr-unreachable", "No group can join or commit");
-        row("corrupt-index-found", "", "segment 254473 still ends in preallocated zeros");
+        row("probe-kills-the-recovery", "fatal killed-in-recovery", {"2 consecutive", "SIGTERM"});
+        row("tmp-cleaner-took-a-segment", "fatal removed-below-tmp", {"out of /tmp"});
+        row("static-quorum-without-voters", "fatal quorum-voters-missing", {"controller.quorum.voters=1@HOST:PORT"});
+        row("follower-ahead-of-its-leader", "fatal truncation-refused", {"2051 to 2390", "340 records"});
+        row("cleaner-died-offsets-topic-huge", "degraded cleaner-buffer-too-small", {"18,012 records", "120 keys"});
+        row("min-isr-above-replicas", "degraded topic-min-isr-unreachable", {"No group can join or commit"});
+        row("corrupt-index-found", "", {"segment 254473", "preallocated zeros"});
     }
 
     void publicReports()
     {
         QFETCH(QByteArray, problems);
-        QFETCH(QByteArray, words);
+        QFETCH(QByteArrayList, facts);
         const Told told({reported(QTest::currentDataTag())});
         QCOMPARE(told.problems.c_str(), problems.constData());
-        QVERIFY2(mentions(told.screen, words.toStdString()), told.screen.c_str());
+        QVERIFY2(told.showsAll(facts), told.screen.c_str());
         QVERIFY2(std::ranges::count(told.screen, '\n') <= 20, told.screen.c_str());
         QCOMPARE(told.exitCode, problems.isEmpty() ? 0 : 1);
     }
@@ -139,11 +186,11 @@ private Q_SLOTS:
              {std::vector{top + "/dir", top + "/server.log"}, {top + "/server.log", top + "/dir"}, {top}, {archive}}) {
             const Told told(paths);
             QCOMPARE(told.problems.c_str(), "fatal removed-below-tmp");
-            QVERIFY2(mentions(told.screen, "Kafka 3.9.2") && mentions(told.screen, "The files confirm this"),
-                     told.screen.c_str());
+            // The proof names the finding about the files that confirms the log line.
+            QVERIFY2(told.showsAll({"Kafka 3.9.2", "(idx-orphan)"}), told.screen.c_str());
             std::vector<std::string> report = {"report", "-o", "-"};
             report.insert(report.end(), paths.begin(), paths.end());
-            QVERIFY(mentions(runCli(report).out, "Another program removed files"));
+            QVERIFY(mentions(runCli(report).out, told.titleOf("removed-below-tmp")));
         }
         QCOMPARE(Told({top + "/dir"}).problems.c_str(), "");
     }
@@ -472,8 +519,9 @@ private Q_SLOTS:
         write("b/server.log", logLine(0, "INFO [KafkaServer id=2] starting") + failedStart(1, full));
         const Told told({folder()});
         QCOMPARE(told.problems.c_str(), "fatal disk-full");
-        QVERIFY2(mentions(told.screen, "Broker 2 does not start") && mentions(told.screen, "b/server.log, line 4"),
+        QVERIFY2(told.preventsStart("disk-full") && mentions(told.titleOf("disk-full"), "Broker 2"),
                  told.screen.c_str());
+        QVERIFY(told.lineOf("disk-full").ends_with("b/server.log:4") && told.shows("disk-full"));
         const CliRun both = runCli({"explain", folder() + "/a/server.log", folder() + "/b/server.log"});
         QVERIFY2(both.exitCode == 0 && mentions(both.out, "No space left"), both.err.c_str());
     }
@@ -486,7 +534,8 @@ private Q_SLOTS:
         const std::array files{healthy + second + failed, second + failed + logLine(9, "INFO Closed") + healthy};
         for (const std::string& joined : files) {
             const Told told({write("all.log", joined)});
-            QVERIFY2(told.problems == "fatal disk-full" && mentions(told.screen, "Broker 2 does not start"),
+            QCOMPARE(told.problems.c_str(), "fatal disk-full");
+            QVERIFY2(told.preventsStart("disk-full") && mentions(told.titleOf("disk-full"), "Broker 2"),
                      told.screen.c_str());
         }
         // The rotated file was appended to the newer one.
@@ -497,51 +546,66 @@ private Q_SLOTS:
             mixed += logLine(4, fmt::format("INFO [ReplicaManager broker={}] Started", id));
         }
         QCOMPARE(Told({write("all.log", mixed)}).problems.c_str(), "");
-        QVERIFY(mentions(Told({write("all.log", mixed + failedStart(5, "java.net.BindException: x"))}).screen,
-                         "The broker does not start"));
+        const Told anonymous({write("all.log", mixed + failedStart(5, "java.net.BindException: x"))});
+        QVERIFY(anonymous.preventsStart("port-in-use"));
+        const QRegularExpression namedBroker(QStringLiteral("[Bb]roker \\d"));
+        QVERIFY2(!QString::fromStdString(anonymous.titleOf("port-in-use")).contains(namedBroker),
+                 anonymous.screen.c_str());
     }
 
     void settingsExplainWhatLeavesNoError_data()
     {
-        QTest::addColumn<QByteArray>("words"); // empty: there is nothing to say
-        const auto row = [](const char* settings, const char* words) { QTest::newRow(settings) << QByteArray(words); };
-        row("log.retention.hours=168 log.retention.ms=86400000 log.segment.bytes=1024 num.io.threads=8", "");
-        row("log.retention.hours=24 log.retention.minutes=1440", "");
-        row("log.retention.hours=720 log.retention.ms=86400000", "log.retention.hours=720 has no effect");
-        row("log.retention.hour=1", "is called log.retention.hours");
-        row("delete.topics.enabled=true", "is called delete.topic.enable");
-        row("max.message.bytes=9000000", "is called message.max.bytes");
-        row("log.retention.hours=2 log.retention.hours=168", "more than once");
-        row("log.retention.minutes=10", "deletes records after 10 min");
-        row("log.retention.ms=3000", "only every 5 min");
-        row("log.retention.hours=-1", "retention deletes nothing");
-        row("log.retention.bytes=1048576", "1.0 MiB per partition, plus one segment of 1.0 GiB");
-        row("log.cleaner.enable=false", "Log compaction is switched off");
-        row("log.cleanup.policy=compact", "only the last record of each key");
-        row("offsets.retention.minutes=1440", "pauses for 1 d");
-        row("delete.topic.enable=false", "topics cannot be deleted");
-        row("min.insync.replicas=2 default.replication.factor=3", "");
-        row("min.insync.replicas=2", "");
-        row("min.insync.replicas=2 offsets.topic.replication.factor=1", "exceeds offsets.topic.replication.factor=1");
-        row("transaction.state.log.replication.factor=1", "transaction.state.log.min.isr=2 exceeds");
-        row("message.max.bytes=9000000 log.segment.bytes=2097152", "Batches above 2.0 MiB");
-        row("listeners=A://:9092 advertised.listeners=A://localhost:9092", "only localhost");
-        row("listeners=A://localhost:9092 advertised.listeners=A://localhost:9092", "");
-        row("advertised.listeners=A://localhost:9092,B://kafka:29092", "");
-        row("controller.quorum.voters=1@a:9093,2@a:9094", "");
-        row("controller.quorum.voters=1@a:9093,2@b:9093,3@a:9093", "the same address for nodes 1 and 3");
-        row("log.dirs=/kafka/kafka-logs-0123456789ab", "named after the container");
+        QTest::addColumn<QByteArray>("id");        // empty: there is nothing to say
+        QTest::addColumn<QByteArrayList>("facts"); // only the text has the names and values
+        QTest::addColumn<QByteArray>("unsaid");
+        const auto row = [](const char* settings, const char* id = "", const QByteArrayList& facts = {},
+                            const char* unsaid = "") {
+            QTest::newRow(settings) << QByteArray(id) << facts << QByteArray(unsaid);
+        };
+        row("log.retention.hours=168 log.retention.ms=86400000 log.segment.bytes=1024 num.io.threads=8");
+        row("log.retention.hours=24 log.retention.minutes=1440");
+        row("log.retention.hours=720 log.retention.ms=86400000", "setting-ignored",
+            {"log.retention.hours=720", "log.retention.ms=86400000"});
+        row("log.retention.hour=1", "setting-ignored", {"log.retention.hours"});
+        row("delete.topics.enabled=true", "setting-ignored", {"delete.topic.enable"});
+        row("max.message.bytes=9000000", "setting-ignored", {"message.max.bytes"});
+        row("log.retention.hours=2 log.retention.hours=168", "setting-ignored", {"more than once"});
+        row("log.retention.minutes=10", "setting-deletes-early", {"10 min"}, "5 min");
+        row("log.retention.ms=3000", "setting-deletes-early", {"5 min"});
+        row("log.retention.hours=-1", "setting-keeps-data", {"log.retention.hours=-1"});
+        row("log.retention.bytes=1048576", "setting-keeps-data", {"1.0 MiB per partition", "1.0 GiB"});
+        row("log.cleaner.enable=false", "setting-cleaner-off", {"log.cleaner.enable=false"});
+        row("log.cleanup.policy=compact", "setting-deletes-early", {"log.cleanup.policy=compact", "each key"});
+        row("offsets.retention.minutes=1440", "setting-deletes-early", {"1 d", "committed offsets"});
+        row("delete.topic.enable=false", "setting-keeps-data", {"delete.topic.enable=false"});
+        row("min.insync.replicas=2 default.replication.factor=3");
+        row("min.insync.replicas=2");
+        row("min.insync.replicas=2 offsets.topic.replication.factor=1", "setting-min-isr",
+            {"offsets.topic.replication.factor=1"});
+        row("transaction.state.log.replication.factor=1", "setting-min-isr", {"transaction.state.log.min.isr=2"});
+        row("message.max.bytes=9000000 log.segment.bytes=2097152", "setting-segment-too-small", {"2.0 MiB"});
+        row("listeners=A://:9092 advertised.listeners=A://localhost:9092", "setting-unreachable", {"localhost"});
+        row("listeners=A://localhost:9092 advertised.listeners=A://localhost:9092");
+        row("advertised.listeners=A://localhost:9092,B://kafka:29092");
+        row("controller.quorum.voters=1@a:9093,2@a:9094");
+        row("controller.quorum.voters=1@a:9093,2@b:9093,3@a:9093", "setting-voters-share-address", {"1 and 3"});
+        row("log.dirs=/kafka/kafka-logs-0123456789ab", "setting-log-dir", {"named after the container"});
     }
 
     void settingsExplainWhatLeavesNoError()
     {
-        QFETCH(QByteArray, words);
+        QFETCH(QByteArray, id);
+        QFETCH(QByteArrayList, facts);
+        QFETCH(QByteArray, unsaid);
         const std::string lines = QByteArray(QTest::currentDataTag()).replace(' ', '\n').toStdString();
-        const std::string out = runCli({"check", write("server.properties", "process.roles=broker\n" + lines)}).out;
-        QVERIFY2(words.isEmpty()
-                     ? mentions(out, "no current problem") && !mentions(out, "note") && !mentions(out, "NOTE")
-                     : mentions(out, words.toStdString()),
-                 out.c_str());
+        const Told told({write("server.properties", "process.roles=broker\n" + lines)});
+        if (id.isEmpty()) {
+            QVERIFY2(told.exitCode == 0 && told.json.at("findings").empty(), told.screen.c_str());
+            return;
+        }
+
+        QVERIFY2(told.has(id.toStdString()) && told.showsAll(facts), told.screen.c_str());
+        QVERIFY2(unsaid.isEmpty() || !told.showsAll({unsaid}), told.screen.c_str());
     }
 
     void settingsOfADeploymentAreRead()
@@ -552,9 +616,9 @@ private Q_SLOTS:
                "KAFKA_LOG_RETENTION_BYTES: ${B}\n"),
               "env:\n- name: KAFKA_LOG_RETENTION_MINUTES\n  value: \"10\"\n",
               "config:\n  log.retention.minutes: 10\n---\nconfig:\n  retention.ms: 5\n"}) {
-            const std::string out = runCli({"check", write("deployment", text)}).out;
-            QVERIFY2(mentions(out, "deletes records after 10 min") && out.find("NOTE") == out.rfind("NOTE"),
-                     out.c_str());
+            const Told told({write("deployment", text)});
+            QVERIFY2(told.json.at("findings").size() == 1 && told.shows("setting-deletes-early"), told.screen.c_str());
+            QVERIFY2(told.showsAll({"10 min"}), told.screen.c_str());
         }
     }
 
@@ -576,8 +640,7 @@ private Q_SLOTS:
         for (const std::string dir : {"orders-0", "__cluster_metadata-0"}) {
             const std::string line = "[2025-03-04 00:00:00,000] INFO [UnifiedLog partition=" + dir +
                                      ", dir=/d] Truncating to offset 7 (kafka.log.UnifiedLog)\n";
-            const std::string out = runCli({"check", write("server.log", line), "--verbose"}).out;
-            QCOMPARE(mentions(out, "follower truncated"), dir == "orders-0");
+            QCOMPARE(Told({write("server.log", line)}).has("follower-truncated"), dir == "orders-0");
         }
     }
 
@@ -587,13 +650,15 @@ private Q_SLOTS:
         const std::string full =
             write("server.log", printed + failedStart(0, "java.io.IOException: No space left on device"));
         const Told told({full, write("server.properties", "log.retention.hours=2\n")});
-        QVERIFY2(mentions(told.screen, "keeps records for 1 d, with no limit on their size") &&
-                     mentions(told.screen, "sets log.retention.hours=2, but the broker last ran with 24"),
+        QVERIFY2(told.shows("setting-keeps-data") && mentions(told.sentenceOf("setting-keeps-data"), " 1 d"),
+                 told.screen.c_str());
+        const std::string ignored = told.sentenceOf("setting-ignored");
+        QVERIFY2(told.shows("setting-ignored") && mentions(ignored, "log.retention.hours=2") && mentions(ignored, "24"),
                  told.screen.c_str());
         // The broker ignores the name of a topic's setting, so the files are not judged by it.
         const Told misnamed(
             {reported("kraft-healthy") + "/dir", write("server.properties", "log.dirs=/data\nretention.ms=1234567\n")});
-        QVERIFY2(mentions(misnamed.screen, "which a broker ignores") &&
+        QVERIFY2(misnamed.shows("setting-ignored") && misnamed.showsAll({"log.retention.ms"}) &&
                      !mentions(misnamed.json["settings"].dump(), "1234567"),
                  misnamed.screen.c_str());
     }
@@ -608,54 +673,67 @@ private Q_SLOTS:
               "Creating topic t with configuration {delete.retention.ms=1, retention.ms=5000} and initial assignment",
               "Processing override for entityPath: topics/t with config: HashMap(retention.ms -> 5000, a.b -> 1)"}) {
             const std::string log = zooKeeper + logLine(9, std::string("INFO ") + line);
-            QVERIFY2(mentions(runCli({"check", write("server.log", log)}).out, "the records of t after 5 s"), line);
+            const Told shortRetention({write("server.log", log)});
+            QVERIFY2(shortRetention.shows("setting-deletes-early") && shortRetention.showsAll({" of t ", " 5 s"}),
+                     line);
             const std::string reset =
                 logLine(10, "INFO Processing override for entityPath: topics/t with config: Map()");
-            QVERIFY2(!mentions(runCli({"check", write("server.log", log + reset)}).out, "note"), line);
+            QVERIFY2(Told({write("server.log", log + reset)}).json.at("findings").empty(), line);
         }
         const std::string rarely =
             zooKeeper +
             "[2025-03-04 00:00:05,000] INFO KafkaConfig values: \n\tlog.retention.check.interval.ms = 300000\n" +
             logLine(9, "INFO Updating topic t with new configuration : retention.ms -> 1000");
-        QVERIFY(mentions(runCli({"check", write("server.log", rarely)}).out, "only every 5 min"));
+        const Told rarelyChecked({write("server.log", rarely)});
+        QVERIFY(rarelyChecked.shows("setting-deletes-early") && rarelyChecked.showsAll({"5 min"}));
         const std::string changed = logLine(9, "INFO Processing override for entityPath: topics/uws_topic with config: "
                                                "Map(retention.ms -> 123456789012, segment.ms -> 1000)");
         const Told told(
             {reported("corrupt-index-found") + "/dir",
              write("server.log", zooKeeper + changed + failedStart(20, "java.io.IOException: Map failed"))});
-        QVERIFY2(mentions(told.json["settings"].dump(), "123456789012") &&
-                     mentions(told.screen, "segment.ms=1000 creates a very large number"),
+        QVERIFY2(mentions(told.json["settings"].dump(), "123456789012") && told.shows("setting-many-segments") &&
+                     told.showsAll({"segment.ms=1000"}),
                  told.screen.c_str());
     }
 
-    void theAnswerHasTheDecisiveWords_data()
+    void theAnswerShowsWhatTheLogMeans_data()
     {
         QTest::addColumn<QByteArray>("log");
-        QTest::addColumn<QByteArray>("words");
-        const auto row = [](const char* words, const std::string& log) {
-            QTest::newRow(words) << QByteArray::fromStdString(log) << QByteArray(words);
+        const auto row = [](const char* message, const std::string& log) {
+            QTest::newRow(message) << QByteArray::fromStdString(log);
         };
         const auto deletedAt = [](int second) {
             return logLine(5, "INFO Created log for partition t-0 in /data/t-0") +
                    logLine(second, "INFO [Log partition=t-0, dir=/data] Found deletable segments with base offsets [0] "
                                    "due to retention time 7200000ms breach");
         };
-        row("had just been created", deletedAt(30));
-        row("because of their age", deletedAt(8000));
-        row("was stopped from outside", readyLines(0) + logLine(9, "INFO Terminating process due to signal SIGTERM"));
-        row("Writes to t-0",
-            logLine(9, "ERROR Error processing append operation on partition AAAAAAAAAAAAAAAAAAAAAQ:t-0") +
-                "a.RecordTooLargeException: x\n");
-        const std::string filler(200, 'x');
-        row("Too many open files", failedStart(0, "a.IOException: " + filler + " Too many open files " + filler));
+        row("deleted-when-new", deletedAt(30));
+        row("deleted-by-time", deletedAt(8000));
+        row("stopped-by-signal", readyLines(0) + logLine(9, "INFO Terminating process due to signal SIGTERM"));
     }
 
-    void theAnswerHasTheDecisiveWords()
+    void theAnswerShowsWhatTheLogMeans()
     {
         QFETCH(QByteArray, log);
-        QFETCH(QByteArray, words);
         const Told told({write("server.log", log.toStdString())});
-        QVERIFY2(mentions(told.screen, words.toStdString()), told.screen.c_str());
+        QVERIFY2(told.shows(QTest::currentDataTag()), told.screen.c_str());
+    }
+
+    void aPartitionIsNamedWithoutItsTopicId()
+    {
+        const std::string log =
+            logLine(9, "ERROR Error processing append operation on partition AAAAAAAAAAAAAAAAAAAAAQ:t-0") +
+            "a.RecordTooLargeException: x\n";
+        const std::string title = Told({write("server.log", log)}).titleOf("record-too-large");
+        QVERIFY2(mentions(title, "Writes") && mentions(title, " t-0"), title.c_str());
+    }
+
+    void aLongQuoteKeepsTheDecisiveWords()
+    {
+        const std::string filler(200, 'x');
+        const Told told(
+            {write("server.log", failedStart(0, "a.IOException: " + filler + " Too many open files " + filler))});
+        QVERIFY2(mentions(told.screen, "Too many open files"), told.screen.c_str());
     }
 
     void aMissingCoordinatorJoinsTheMissingBroker()
@@ -663,30 +741,40 @@ private Q_SLOTS:
         const Told told({write("client.log", logLine(9, "INFO Group coordinator not available")),
                          write("topics.txt", "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1\n")});
         QCOMPARE(told.json["incidents"].size(), 1U);
-        QVERIFY2(mentions(told.screen, "probably because broker 2 is down"), told.screen.c_str());
+        QCOMPARE(told.json["incidents"][0]["certainty"], "inferred");
+        QCOMPARE(told.finding("no-coordinator")["evidence"]["confirmedBy"], "described-unavailable");
+        const std::string title = told.titleOf("described-unavailable");
+        QVERIFY2(mentions(title, "coordinator") && mentions(title, "broker 2"), title.c_str());
     }
 
     void aLongRecoveryIsANote()
     {
         const std::string recovering = bootLines(0) + logLine(600, "INFO Recovering unflushed segment 0");
-        QVERIFY(mentions(Told({write("server.log", recovering)}).screen,
-                         "still loading its logs. The server log ends 10 min"));
+        const Told unfinished({write("server.log", recovering)});
+        QVERIFY(unfinished.shows("still-recovering") && unfinished.showsAll({"10 min"}));
         const std::string done =
             logLine(601, "INFO Loaded 3 logs in 600000ms.") + logLine(602, "INFO Kafka Server started");
-        QVERIFY(mentions(Told({write("server.log", recovering + done)}).screen, "took minutes to load its logs"));
+        QVERIFY(Told({write("server.log", recovering + done)}).shows("slow-recovery"));
     }
 
     void describedTopicsHaveNotes()
     {
-        const std::string out =
-            runCli({"check", write("topics.txt",
-                                   "Topic: a\tPartitionCount: 1\tConfigs: cleanup.policy=compact,retention.ms=5000\n"
-                                   "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1\n"
-                                   "\tTopic: __consumer_offsets\tPartition: 0\tLeader: 2\tReplicas: 2\tIsr: 2\n")})
-                .out;
-        QVERIFY2(mentions(out, "retention.ms=5000 deletes nothing from a") &&
-                     mentions(out, "broker 2 is not in the ISR") && mentions(out, "whenever broker 2 is down"),
-                 out.c_str());
+        const Told told(
+            {write("topics.txt", "Topic: a\tPartitionCount: 1\tConfigs: cleanup.policy=compact,retention.ms=5000\n"
+                                 "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1\n"
+                                 "\tTopic: __consumer_offsets\tPartition: 0\tLeader: 2\tReplicas: 2\tIsr: 2\n")});
+        QVERIFY2(told.shows("setting-ignored") && told.showsAll({"retention.ms=5000", "cleanup.policy"}),
+                 told.screen.c_str());
+
+        // Broker 2 is missing from the ISR of the one, and has the only replica of the other.
+        std::vector<std::string> partitions;
+        for (const Json& note : told.findings("described-unavailable")) {
+            const std::string sentence = note.at("sentence");
+            partitions.push_back(note.at("evidence").at("partition"));
+            QVERIFY2(mentions(told.screen, sentence) && mentions(sentence, "broker 2"), sentence.c_str());
+            QCOMPARE(mentions(sentence, "ISR"), partitions.back() == "a-0");
+        }
+        QCOMPARE(partitions, (std::vector<std::string>{"a-0", "__consumer_offsets-0"}));
     }
 
     void containersInOneFileAreKeptApart_data()
@@ -716,23 +804,25 @@ private Q_SLOTS:
         QVERIFY2(told.problems == "fatal killed-in-recovery, fatal disk-full" ||
                      told.problems == "fatal disk-full, fatal killed-in-recovery",
                  told.screen.c_str());
-        QVERIFY2(mentions(told.screen, "Broker 2 does not start. The broker is killed") &&
-                     mentions(told.screen, "Container kafka-3") && mentions(told.screen, "all.log, line 10"),
+        QVERIFY(told.preventsStart("killed-in-recovery"));
+        QVERIFY2(mentions(told.titleOf("killed-in-recovery"), "Broker 2") &&
+                     mentions(told.titleOf("disk-full"), "kafka-3"),
                  told.screen.c_str());
+        QCOMPARE(told.lineOf("disk-full"), "all.log:10");
     }
 
     void aGarbageCollectionLogShowsLongPauses()
     {
-        const auto screen = [this](const std::string& line) {
+        const auto answerTo = [this](const std::string& line) {
             return Told({write("kafkaServer-gc.log", "[0.003s][info][gc] Using G1\n" + line + '\n'),
-                         write("kafka-request.log", "")})
-                .screen;
+                         write("kafka-request.log", "")});
         };
         const std::string pause = "[9.1s][info][gc] GC(7) Pause Full (G1 Compaction Pause) 1020M->1001M(1024M) ";
-        QVERIFY(mentions(screen(pause + "7412.301ms"), "Garbage collection stopped the JVM"));
-        QVERIFY(mentions(screen("[Full GC (Allocation Failure) 7.4 secs] [Times: user=9.10 sys=0.02, real=7.41 secs]"),
-                         "Garbage collection stopped the JVM"));
-        QVERIFY(mentions(screen(pause + "12.301ms"), "no current problem in the server logs and settings.\n"));
+        QVERIFY(answerTo(pause + "7412.301ms").shows("gc-pause"));
+        QVERIFY(answerTo("[Full GC (Allocation Failure) 7.4 secs] [Times: user=9.10 sys=0.02, real=7.41 secs]")
+                    .shows("gc-pause"));
+        const Told brief = answerTo(pause + "12.301ms");
+        QVERIFY2(brief.exitCode == 0 && brief.json.at("findings").empty(), brief.screen.c_str());
     }
 
     void oneBrokerIsTooFewForTheOffsetsTopic()
@@ -742,8 +832,7 @@ private Q_SLOTS:
             readyLines(0) +
             "[2025-03-04 00:00:04,000] INFO KafkaConfig values: \n\toffsets.topic.replication.factor = 3\n";
         const Told idle({dir, write("server.log", start)});
-        QVERIFY2(idle.problems.empty() && mentions(idle.screen, "__consumer_offsets cannot be created"),
-                 idle.screen.c_str());
+        QVERIFY2(idle.problems.empty() && idle.shows("setting-offsets-replicas"), idle.screen.c_str());
         const std::string tried =
             logLine(9, "INFO Sent auto-creation request for Set(__consumer_offsets) to the active controller.");
         QCOMPARE(Told({dir, write("server.log", start + tried)}).problems.c_str(), "degraded setting-offsets-replicas");
@@ -752,8 +841,8 @@ private Q_SLOTS:
     void aPassingMessageIsANoteOnlyInAnExcerpt()
     {
         const std::string line = logLine(9, "INFO Member m in group g has failed, removing it from the group");
-        QVERIFY(mentions(Told({write("server.log", line)}).screen, "stopped sending heartbeats"));
-        QVERIFY(!mentions(Told({write("server.log", readyLines(0) + line)}).screen, "note"));
+        QVERIFY(Told({write("server.log", line)}).shows("member-timed-out"));
+        QVERIFY(Told({write("server.log", readyLines(0) + line)}).json.at("findings").empty());
     }
 
     void anEmptyLogDirBesideALogIsNoFailure()
@@ -770,9 +859,9 @@ private Q_SLOTS:
         for (const bool full : {true, false}) {
             const std::string cause =
                 full ? "java.io.IOException: No space left on device" : "java.net.BindException: in use";
-            QCOMPARE(
-                mentions(Told({dir, write("server.log", failedStart(0, cause))}).screen, "The largest topic is orders"),
-                full);
+            const Told told({dir, write("server.log", failedStart(0, cause))});
+            QCOMPARE(told.has("disk-largest-topic"), full);
+            QCOMPARE(mentions(told.sentenceOf(full ? "disk-full" : "port-in-use"), "orders"), full);
         }
     }
 
@@ -841,7 +930,7 @@ private Q_SLOTS:
             "server.log", failedStart(0, "java.io.IOException: Malformed line in checkpoint file (" + file + "): x"));
         const Told broken({copy.path, log});
         QVERIFY2(broken.problems.ends_with(" lepoch-malformed") && !mentions(broken.problems, ",") &&
-                     mentions(broken.screen, "server.log, line 3"),
+                     broken.lineOf("logged-error") == "server.log:3" && broken.shows("logged-error"),
                  broken.screen.c_str());
         QCOMPARE(copy.change("repair").exitCode, 0);
         QCOMPARE(Told({copy.path, log}).problems.c_str(), "");
@@ -857,11 +946,16 @@ private Q_SLOTS:
         const std::string log =
             write("server.log", readyLines(0) + deleted("a-0", "log retention time 3600000ms breach based on") +
                                     deleted("b-0", "log retention size 2048 breach. Log size after deletion"));
-        const std::string out = runCli({"check", log, "--verbose"}).out;
-        QVERIFY2(mentions(out, "It affected a-0. retention.ms was 1 h") &&
-                     mentions(out, "It affected b-0. retention.bytes was 2,048"),
-                 out.c_str());
-        QVERIFY(mentions(runCli({"explain", log}).out, "b-0: retention.bytes was 2048"));
+        const Told told({log});
+        const std::string byTime = told.sentenceOf("deleted-by-time");
+        QVERIFY2(mentions(byTime, "a-0") && mentions(byTime, "retention.ms") && mentions(byTime, "1 h"),
+                 byTime.c_str());
+        const std::string bySize = told.sentenceOf("deleted-by-size");
+        QVERIFY2(mentions(bySize, "b-0") && mentions(bySize, "retention.bytes") && mentions(bySize, "2048"),
+                 bySize.c_str());
+
+        const QRegularExpression inOneLine(QStringLiteral("b-0.*retention\\.bytes.*2048"));
+        QVERIFY(QString::fromStdString(runCli({"explain", log}).out).contains(inOneLine));
     }
 
     void describedPartitions()
@@ -971,6 +1065,7 @@ private Q_SLOTS:
         QVERIFY2(unknown.exitCode == 1 && mentions(unknown.out, "Something new"), unknown.out.c_str());
     }
 
+    /// The wording is the point: users take this message for corruption, and delete their index files.
     void corruptIndexFoundIsExplainedByTheZeros()
     {
         const std::string out =

@@ -170,9 +170,8 @@ private Q_SLOTS:
     {
         for (const char* text : {"Scheduler thread woke up early", "the index is corrupt",
                                  "INFO Deleted offset index /data/t-0/00000000000000000000.index", " "}) {
-            const test::CliRun run = test::runCli({"explain", text});
-            QCOMPARE(run.exitCode, 1);
-            QVERIFY2(run.out.find("not recognised") != std::string::npos, text);
+            QCOMPARE(test::runCli({"explain", text}).exitCode, 1);
+            QVERIFY2(test::runCli({"explain", text, "--json"}).json().at("recognised") == false, text);
         }
     }
 

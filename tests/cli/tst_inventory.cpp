@@ -12,6 +12,7 @@
 #include "core/case/open_case.h"
 #include "core/io/syscalls.h"
 #include "core/segment/setting_value.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/archives.h"
 #include "tests/support/paths.h"
@@ -72,6 +73,7 @@ Json findingIn(const Json& answer, const std::string& id)
     return {};
 }
 
+/// The headline is the point: it must not read as an all-clear.
 bool isNotFullyChecked(const CliRun& run, const std::string& what)
 {
     return run.exitCode == 3 && mentions(run.out, "Not fully checked") && !mentions(run.out, "No problems found") &&
@@ -199,12 +201,12 @@ private Q_SLOTS:
         for (int i = 0; i < 70; ++i) {
             deep += "d/";
         }
-        row("too deep", deep + "server.log", kFailedRun, "too many files or nested folders");
+        row("too deep", deep + "server.log", kFailedRun, "nested folders");
         row("only zeros", "server.log", std::string(5'000, '\0'), "server.log is not a text file");
         row("binary", "server.log.1", std::string(500, '\x02'), "server.log.1 is not a text file");
         row("cut archive", "server.log.2.gz", "\x1f\x8b\x08", "server.log.2.gz");
         row("bad tool output", "topics.txt", "Topic: t\tPartitionCount: 1\tConfigs: retention.ms=6x\n", "line 1");
-        row("long and newest first", "server.log", {}, "newest lines first");
+        row("long and newest first", "server.log", {}, "newest lines");
     }
 
     void whatIsLeftOutIsListed()
@@ -290,9 +292,13 @@ private Q_SLOTS:
     void toolOutputAsPeopleSaveIt()
     {
         QFETCH(QByteArray, text);
-        const CliRun run = runCli({"check", "--verbose", write("topics.txt", text.toStdString())});
-        QVERIFY2(run.exitCode == 1 && mentions(run.out, "no leader for pay-0") && mentions(run.out, "of pay after"),
-                 run.out.c_str());
+        const CliRun run = runCli({"check", "--json", write("topics.txt", text.toStdString())});
+        QCOMPARE(run.exitCode, 1);
+        const CheckAnswer answer(run);
+        QCOMPARE(answer.finding("described-unavailable").at("severity"), "offline"); // it has no leader
+        QCOMPARE(answer.evidence("described-unavailable").at("partition"), "pay-0");
+        const std::string retention = answer.finding("setting-deletes-early").at("sentence");
+        QVERIFY2(mentions(retention, " pay ") && mentions(retention, "retention.ms=60000"), retention.c_str());
     }
 
     void moreDescribedPartitionsThanTheLimit()
@@ -303,7 +309,7 @@ private Q_SLOTS:
         }
         const core::SortedPaths sorted = core::sortPaths({write("topics.txt", text)}, {}, {});
         QCOMPARE(sorted.evidence.unread.size(), 1U);
-        QVERIFY(mentions(sorted.evidence.unread[0].detail, "only the first 500"));
+        QVERIFY(mentions(sorted.evidence.unread[0].detail, "first 500"));
     }
 
     /// The expected values are those of ConfigDef.parseType() in Kafka 4.4.0.
@@ -342,8 +348,9 @@ private Q_SLOTS:
             QVERIFY(!findingIn(answer, "setting-cleaner-off").is_null());
             QCOMPARE(runCli({"check", path}).exitCode, 1);
         }
-        const CliRun two = runCli({"check", write("two.properties", "log.dir=/d\nnum.partitions=x\nnum.io.threads=y")});
-        QVERIFY(mentions(two.out, "Correct num.partitions") && mentions(two.out, "Correct num.io.threads"));
+        const Json two = checked({write("two.properties", "log.dir=/d\nnum.partitions=x\nnum.io.threads=y")});
+        const std::string steps = two.at("steps").dump();
+        QVERIFY2(mentions(steps, "num.partitions") && mentions(steps, "num.io.threads"), steps.c_str());
         for (const char* const valid : {"log.retention.hours=x\nlog.retention.hours= +24 ", "log.retention.ms=-2",
                                         "config.providers=env\nnum.partitions=${env:PARTITIONS}"}) {
             QCOMPARE(runCli({"check", write("server.properties", std::string("log.dirs=/data\n") + valid)}).exitCode,
@@ -402,13 +409,15 @@ private Q_SLOTS:
             "further information (org.apache.zookeeper.ClientCnxn)\n";
         const std::string nextDay = QByteArray::fromStdString(kStartOfRun).replace("01-05", "01-06").toStdString();
         for (const std::string& text : {hung + nextDay, hung}) {
-            const std::string out = runCli({"check", write("server.log", text)}).out;
-            QVERIFY2(mentions(out, "Stop the brokers before ZooKeeper") && !mentions(out, "kubectl") &&
-                         !mentions(out, "dmesg"),
+            const std::string log = write("server.log", text);
+            QVERIFY(!findingIn(checked({log}), "shutdown-without-zookeeper").is_null());
+            const std::string out = runCli({"check", log}).out;
+            QVERIFY2(mentions(out, "before ZooKeeper") && !mentions(out, "kubectl") && !mentions(out, "dmesg"),
                      out.c_str());
         }
     }
 
+    /// The wording is the point: the finding is the same, and only its cause and advice tell who emptied the file.
     void whatTheBrokerEmptiedIsNotBlamedOnPeople()
     {
         const std::string data = at("data");
@@ -424,10 +433,10 @@ private Q_SLOTS:
             return runCli({"check", "--verbose", data, write("server.log", line)}).out;
         };
         const std::string told = answerWith("orders-0");
-        QVERIFY2(mentions(told, "The broker emptied the segment during log recovery") && !mentions(told, "manually") &&
+        QVERIFY2(mentions(told, "broker emptied") && !mentions(told, "manually") &&
                      !mentions(told, "copy the .deleted files"),
                  told.c_str());
-        QVERIFY(!mentions(answerWith("other-0"), "The broker emptied the segment during log recovery"));
+        QVERIFY(!mentions(answerWith("other-0"), "broker emptied"));
     }
 };
 

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/base/pieces.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
 #include "tests/support/tools.h"
@@ -61,6 +62,7 @@ struct LogAnswer {
         std::set<std::string> found;
         for (const Json& finding : json["findings"]) {
             const std::string message = finding["evidence"].value("message", "");
+            messages.insert(message);
             if (!message.empty() && finding["severity"] != "info") {
                 found.insert(finding["severity"].get<std::string>() + ' ' + message);
             }
@@ -71,7 +73,8 @@ struct LogAnswer {
     }
 
     int exitCode = 0;
-    std::string problems; // those from the logs
+    std::string problems;           // those from the logs
+    std::set<std::string> messages; // also those that are only notes
 };
 
 } // namespace
@@ -304,6 +307,7 @@ private Q_SLOTS:
         QCOMPARE(runCli({"repair", data, log, "--finding", "ck-malformed", "--yes", "--backup", top + "/b"}).exitCode,
                  0);
         const CliRun run = runCli({"check", data, log, "--backup", top + "/b"});
+        // Only the text has the advice of a note, which must take back that of the log message.
         QVERIFY2(run.exitCode == 0 && mentions(run.out, "No repair is needed") && !mentions(run.out, "seglens repair"),
                  run.out.c_str());
     }
@@ -312,15 +316,18 @@ private Q_SLOTS:
     {
         const std::string top = recordedCase("dir-not-on-the-volume-all-runs");
         QCOMPARE(LogAnswer({top}).problems.c_str(), "loss restarted-empty");
+        const std::string proof = CheckAnswer(runCli({"check", top, "--json"})).finding("logged-error").at("sentence");
+        QVERIFY2(mentions(proof, "orders-0") && mentions(proof, "offset 298"), proof.c_str());
         const std::string out = runCli({"check", top}).out;
-        QVERIFY2(mentions(out, "orders-0 had reached offset 298") && mentions(out, "on a persistent volume"),
-                 out.c_str());
+        QVERIFY2(mentions(out, proof) && mentions(out, "persistent volume"), out.c_str());
 
         const std::string log = asText(readFile(top + "/server.log"));
         const std::size_t lastRun = log.find('\n', log.rfind("shut down completed")) + 1;
         const ScratchCopy copy(top + "/data");
-        const CliRun hint = runCli({"check", copy.path, write("server.log", log.substr(lastRun))});
-        QVERIFY2(hint.exitCode == 0 && mentions(hint.out, "on the persistent volume"), hint.out.c_str());
+        const std::string onlyLastRun = write("server.log", log.substr(lastRun));
+        QVERIFY(LogAnswer({copy.path, onlyLastRun}).messages.contains("created-at-start"));
+        const CliRun hint = runCli({"check", copy.path, onlyLastRun});
+        QVERIFY2(hint.exitCode == 0 && mentions(hint.out, "persistent volume"), hint.out.c_str());
         const std::string firstRun = write("server.log", log.substr(0, log.find("Terminating process")));
         QVERIFY(!mentions(runCli({"check", copy.path, firstRun}).out, "persistent volume"));
     }
@@ -347,7 +354,7 @@ private Q_SLOTS:
         const std::string top = recordedCase("crc-error-but-disk-is-fine");
         QCOMPARE(LogAnswer({top}).problems.c_str(), "wrong changed-on-the-way");
         const std::string out = runCli({"check", top}).out;
-        QVERIFY2(mentions(out, "These files need no repair") && !mentions(out, "salvage"), out.c_str());
+        QVERIFY2(mentions(out, "no repair") && !mentions(out, "salvage"), out.c_str());
 
         const ScratchCopy copy(top + "/data");
         std::string other = asText(readFile(top + "/consumer.log"));
@@ -368,7 +375,7 @@ private Q_SLOTS:
         const std::string top = recordedCase("deleted-at-every-restart-3seg");
         QCOMPARE(LogAnswer({top}).problems.c_str(), "loss deleted-for-zero-time");
         const std::string out = runCli({"check", top}).out;
-        QVERIFY2(mentions(out, "before each startup") && !mentions(out, "producer"), out.c_str());
+        QVERIFY2(mentions(out, "each startup") && !mentions(out, "producer"), out.c_str());
     }
 
     void segmentsAreHeldAgainstTheLimitOfMappings()
@@ -387,14 +394,16 @@ private Q_SLOTS:
                                   "---------------  P R O C E S S  ---------------\n"
                                   "OutOfMemoryError java_heap_errors=1\n";
         const std::string out = runCli({"check", partition, log, write("hs_err_pid1.log", crash)}).out;
-        QVERIFY2(mentions(out, "The default value of vm.max_map_count is 65,530") && !mentions(out, "-Xmx"),
-                 out.c_str());
+        QVERIFY2(mentions(out, "vm.max_map_count") && mentions(out, "65,530") && !mentions(out, "-Xmx"), out.c_str());
     }
 
     void oldSpellingsNameTheSamePartition()
     {
-        const std::string out = runCli({"check", recordedCase("retention-bytes-ignored")}).out;
-        QVERIFY2(mentions(out, "frames-0 holds") && !mentions(out, "compact,delete"), out.c_str());
+        const std::string top = recordedCase("retention-bytes-ignored");
+        QCOMPARE(CheckAnswer(runCli({"check", top, "--json"})).finding("retention-size-exceeded").at("dir"),
+                 "frames-0");
+        const std::string out = runCli({"check", top}).out;
+        QVERIFY2(mentions(out, "frames-0") && !mentions(out, "compact,delete"), out.c_str());
     }
 };
 
