@@ -93,12 +93,30 @@ std::string hexValue(std::string_view hex)
     return asText(fromHex(hex));
 }
 
-/// "STATE VALUE REASON"
+/// "STATE VALUE at POSITION: REASON", as far as the row has these.
 std::string outcomeOfRow(const Json& row)
 {
     const Json& about = row.at("valueSchema");
-    return about.at("state").get<std::string>() + ' ' + row.at("value").dump() +
-           (about.contains("reason") ? ' ' + about.at("reason").get<std::string>() : "");
+    std::string outcome = about.at("state").get<std::string>() + ' ' + row.at("value").dump();
+    if (about.contains("position")) {
+        outcome += " at " + about.at("position").dump();
+    }
+    if (about.contains("reason")) {
+        outcome += ": " + about.at("reason").get<std::string>();
+    }
+    return outcome;
+}
+
+/// Whether an outcome begins with `result`, and its reason names all `facts`. No id tells one reason from another.
+bool isOutcome(const std::string& outcome, const std::string& result, std::initializer_list<std::string_view> facts)
+{
+    const bool matches = outcome.starts_with(result) && std::ranges::all_of(facts, [&](std::string_view fact) {
+                             return mentions(outcome.substr(result.size()), fact);
+                         });
+    if (!matches) {
+        qWarning("The outcome is: %s", outcome.c_str());
+    }
+    return matches;
 }
 
 std::string outcomeBySchema(const std::string& schema, const std::string& value,
@@ -231,16 +249,15 @@ void TestSchemas::takesEveryKindOfSchemaFile()
     QCOMPARE(differenceFromOfficial(with("events", {"event.desc"}), "events", 6), "");
     QCOMPARE(differenceFromOfficial(with("users", {"user.json"}), "users", 2), "");
     QCOMPARE(with("events", {"event.desc#Box.Inner"}).at(0).at("valueSchema").at("name"), "shop.Box.Inner");
-    QVERIFY(
-        mentions(with("orders", {"order.avsc"}).at(0).dump(), "the type shop.Address, whose definition is missing"));
-    QVERIFY(mentions(with("orders", {}).at(0).dump(), "is missing. Add the _schemas partition"));
+    QVERIFY(isOutcome(outcomeOfRow(with("orders", {"order.avsc"}).at(0)), "unknown null", {"shop.Address", "missing"}));
+    QVERIFY(isOutcome(outcomeOfRow(with("orders", {}).at(0)), "unknown null", {"_schemas"}));
 
     const std::string orders = copy.path + "/orders-0";
     QCOMPARE(decodedRows(orders, {"--schema", "key=" + copy.write("key.avsc", "\"string\"")}).at(1).at("key"),
              "order-1");
     const CliRun refused = runCli({"records", orders, "--payload", "decoded", "--schema", dump});
     QCOMPARE(refused.exitCode, 2);
-    QVERIFY(mentions(refused.err, "dump is not a usable schema: it holds no schema"));
+    QVERIFY(mentions(refused.err, "dump") && mentions(refused.err, "no schema"));
 }
 
 void TestSchemas::findsTheRegistryInAnotherPath()
@@ -273,26 +290,28 @@ void TestSchemas::saysWhereAValueFails()
 {
     const std::string avro = R"({"type":"record","name":"R","fields":[{"name":"n","type":"int"},)"
                              R"({"name":"tags","type":{"type":"array","items":["null","string"]}}]})";
-    const std::string at = "mismatch null Schema mismatch at position ";
-    QCOMPARE(outcomeBySchema(avro, hexValue("02 04 00 02 0a61")),
-             at + "4 (field tags[1]). The length is 5, but the remaining data is only 1 byte.");
-    QCOMPARE(outcomeBySchema(avro, hexValue("02 02 04")),
-             at + "2 (field tags[0]). The union has no branch with index 2.");
-    QCOMPARE(outcomeBySchema(avro, hexValue("ffffffffff01")), at + "0 (field n). The varint is too long.");
-    QCOMPARE(outcomeBySchema(avro, hexValue("02")), at + "1 (field tags). The data ends too early.");
-    QVERIFY(outcomeBySchema(avro, hexValue("02 00 0000")).starts_with(R"(tolerated {"n":1,"tags":[]})"));
+    const auto byAvro = [&](std::string_view hex) { return outcomeBySchema(avro, hexValue(hex)); };
+    QVERIFY(isOutcome(byAvro("02 04 00 02 0a61"),
+                      "mismatch null at 4:", {"position 4", "(field tags[1])", " 5", "1 byte"}));
+    QVERIFY(isOutcome(byAvro("02 02 04"), "mismatch null at 2:", {"(field tags[0])", "union", "index 2"}));
+    QVERIFY(isOutcome(byAvro("ffffffffff01"), "mismatch null at 0:", {"(field n)", "varint"}));
+    QVERIFY(isOutcome(byAvro("02"), "mismatch null at 1:", {"(field tags)", "too early"}));
+    QVERIFY(byAvro("02 00 0000").starts_with(R"(tolerated {"n":1,"tags":[]})"));
 
     const std::string proto = "syntax = 'proto3'; message M { string s = 1; M m = 2; }";
-    QCOMPARE(outcomeBySchema(proto, hexValue("1203 0a01ff")), at + "4 (field m.s). The string is not valid UTF-8.");
-    QCOMPARE(outcomeBySchema(proto, hexValue("0a00 0f")), at + "2. This is not a valid field tag.");
+    QVERIFY(
+        isOutcome(outcomeBySchema(proto, hexValue("1203 0a01ff")), "mismatch null at 4:", {"(field m.s)", "UTF-8"}));
+    const std::string badTag = outcomeBySchema(proto, hexValue("0a00 0f"));
+    QVERIFY(isOutcome(badTag, "mismatch null at 2:", {"field tag"}) && !mentions(badTag, "(field"));
     QCOMPARE(outcomeBySchema(proto, hexValue("3805")), R"(decoded {"#7":["5"],"s":""})");
-    QCOMPARE(outcomeBySchema("message M { required int32 id = 1; }", ""), at + "0. The required field id is missing.");
+    QVERIFY(isOutcome(outcomeBySchema("message M { required int32 id = 1; }", ""),
+                      "mismatch null at 0:", {"required", "field id"}));
 
     const std::string user = asText(readFile(registryPath("files/user.json")));
-    QCOMPARE(outcomeBySchema(user, R"({"name":tru})"), at + "8 (field name). This is not valid JSON.");
-    QVERIFY(outcomeBySchema(user, R"({"name":"a","age":-1})")
-                .ends_with("12 (field age). The value violates the keyword “minimum”."));
-    QVERIFY(outcomeBySchema(user, R"({"age":1})").ends_with("The required field name is missing."));
+    QVERIFY(isOutcome(outcomeBySchema(user, R"({"name":tru})"), "mismatch null at 8:", {"(field name)", "JSON"}));
+    QVERIFY(isOutcome(outcomeBySchema(user, R"({"name":"a","age":-1})"), R"(tolerated {"age":-1,"name":"a"} at 12:)",
+                      {"(field age)", "minimum"}));
+    QVERIFY(isOutcome(outcomeBySchema(user, R"({"age":1})"), R"(tolerated {"age":1})", {"required", "field name"}));
 
     const Json broken = decodedRows(registryPath("logs/broken-0"));
     QCOMPARE(broken.at(20).at("valueSchema").at("position"), 6);
@@ -301,9 +320,7 @@ void TestSchemas::saysWhereAValueFails()
 
 void TestSchemas::stopsAtItsLimits()
 {
-    const auto stops = [](const std::string& outcome) {
-        return outcome.starts_with("unknown null") && outcome.ends_with("too large or nested too deeply.");
-    };
+    const auto stops = [](const std::string& outcome) { return isOutcome(outcome, "unknown null", {"nested"}); };
     QVERIFY(stops(outcomeBySchema(R"({"type":"array","items":"null"})", hexValue("feffffffffffffff7f"))));
     QVERIFY(stops(outcomeBySchema(R"({"type":"record","name":"R","fields":[{"name":"r","type":"R"}]})", "")));
     QVERIFY(stops(outcomeBySchema("message M {}", std::string(100'000, '\x0b'))));
@@ -311,7 +328,7 @@ void TestSchemas::stopsAtItsLimits()
     QCOMPARE(outcomeBySchema(R"({"allOf":[{"$ref":"#"},{"$ref":"#"}]})", "1"), "decoded 1");
     // More items than there may be nodes, and a byte too many.
     const std::string items = hexValue("c893f401") + std::string(2'000'100, '\x02') + hexValue("0000");
-    QVERIFY(outcomeBySchema(R"({"type":"array","items":"int"})", items).ends_with("of extra data."));
+    QVERIFY(mentions(outcomeBySchema(R"({"type":"array","items":"int"})", items), "extra data"));
 
     const ValuesDir dir({"v"});
     std::string nested;
@@ -320,7 +337,7 @@ void TestSchemas::stopsAtItsLimits()
     }
     for (const std::string& schema : {nested, std::string(100'000, '[')}) {
         const CliRun run = runCli({"records", dir.path, "--payload", "decoded", "--schema", dir.file(schema)});
-        QVERIFY(mentions(run.err, "too large or nested too deeply"));
+        QVERIFY(mentions(run.err, "nested"));
     }
 }
 
@@ -334,11 +351,10 @@ void TestSchemas::choosesAmongTheRegistrysEntries()
                      {{"id", 2}, {"schema", "{"}},
                      {{"id", 3}, {"schema", "\"long\""}, {"ruleSet", {{"encodingRules", {{{"type", "ENCRYPT"}}}}}}}});
     const Json rows = decodedRows(dir.path + "/t-0");
-    const auto reason = [&](std::size_t i) { return rows.at(i).at("valueSchema").at("reason").get<std::string>(); };
     QCOMPARE(rows.at(0).at("value"), 1);
-    QCOMPARE(reason(1), "Schema 2 is not usable: invalid JSON in line 1.");
-    QVERIFY(mentions(reason(2), "encrypt"));
-    QCOMPARE(reason(3), "Schema 9 is not among the known schemas.");
+    QVERIFY(isOutcome(outcomeOfRow(rows.at(1)), "unknown null", {"Schema 2", "JSON", "line 1"}));
+    QVERIFY(mentions(outcomeOfRow(rows.at(2)), "encrypt"));
+    QVERIFY(isOutcome(outcomeOfRow(rows.at(3)), "unknown null", {"Schema 9", "known schemas"}));
     QCOMPARE(rows.at(4).at("value").dump(), "{}");
     QVERIFY(rows.at(5).is_null());       // a Long
     QCOMPARE(rows.at(6).at("value"), 1); // the GUID is the MD5 of the schema
@@ -361,7 +377,7 @@ void TestSchemas::referencesMeanTheVersionOfTheirTime()
     QCOMPARE(outcome({first, second, user}), R"(decoded [{"second":7},{"second":7}])");
     // After compaction.
     QCOMPARE(outcome({user, first}), R"(decoded [{"first":7},{"first":7}])");
-    QVERIFY(outcome({deleted, second}).ends_with("the type A, whose definition is missing."));
+    QVERIFY(isOutcome(outcome({deleted, second}), "unknown null", {"type A", "missing"}));
     // The same ID, text and reference in two contexts.
     QCOMPARE(
         outcome({first, registryEntry("u-value", 2, list, refers), registryEntry(":.eu:a", 1, recordOfInt("A", "eu")),
@@ -388,7 +404,7 @@ void TestSchemas::findsEveryKindOfGuid()
                      R"("mode":"WRITE","type":"CEL","disabled":true},{"name":"m","disabled":false}]})",
                      md5("\"int\"\001nCONDITIONWRITECELe\001m")),
              "decoded 1");
-    QVERIFY(outcome(R"("metadata":{})", md5("\"int\"")).ends_with("is not among the known schemas."));
+    QVERIFY(isOutcome(outcome(R"("metadata":{})", md5("\"int\"")), "unknown null", {"known schemas"}));
 }
 
 void TestSchemas::doubtsASchemaThatMayBeAnother()
@@ -403,16 +419,16 @@ void TestSchemas::doubtsASchemaThatMayBeAnother()
         return outcomeByRegistry(entries, "0000000001 0e");
     };
     const std::string sure = R"(decoded {"knots":7})";
-    const std::string foreign =
-        R"(tolerated {"knots":7} Schema 1 belongs to another topic, t-2, and may be the wrong one.)";
-    QCOMPARE(under({"t-2-value"}), foreign);
-    QCOMPARE(under({"t-2-w.Wind"}), foreign);
+    const std::string doubted = R"(tolerated {"knots":7})";
+    for (const char* const foreign : {"t-2-value", "t-2-w.Wind"}) {
+        const std::string outcome = under({foreign});
+        QVERIFY(isOutcome(outcome, doubted, {"Schema 1", "t-2"}) && !mentions(outcome, foreign)); // only the topic
+    }
     QCOMPARE(under({"t-2-value", "t-value"}), sure);
     QCOMPARE(under({"t-w.Wind"}), sure);
     QCOMPARE(under({"t-2-value", "w.Wind"}), sure); // by the name of the record, for any topic
-    QVERIFY(outcomeByRegistry({registryEntry("t-value", 1, "\"long\""), registryEntry("t-value", 1, schema)},
-                              "0000000001 0e")
-                .starts_with(R"(tolerated {"knots":7} Several schemas have the ID 1.)"));
+    const std::vector<Json> sameId = {registryEntry("t-value", 1, "\"long\""), registryEntry("t-value", 1, schema)};
+    QVERIFY(isOutcome(outcomeByRegistry(sameId, "0000000001 0e"), doubted, {"ID 1"}));
 
     const ValuesDir dir({hexValue("0000000001 0e")});
     dir.addRegistry({registryEntry("t-2-value", 1, schema)});
@@ -449,13 +465,11 @@ void TestSchemas::messageIndexesCanCountMapEntries()
     const auto byFile = [](const std::string& hex) {
         return outcomeBySchema(kShopProto, hexValue("0000000001" + hex));
     };
-    QVERIFY(
-        byFile("040002 0805")
-            .starts_with(R"(tolerated {"cents":5} The message type is shop.Order.Paid, or shop.Order.Refunded if)"));
+    QVERIFY(isOutcome(byFile("040002 0805"), R"(tolerated {"cents":5})", {"shop.Order.Paid", "shop.Order.Refunded"}));
     QCOMPARE(byFile("040002 0805 120178"), R"(decoded {"back":5,"why":"x"})"); // Paid has no such field
     QCOMPARE(byFile("040000 0805"), R"(decoded {"cents":5})");                 // no value is a map's entry
     QCOMPARE(byFile("040004 0805"), R"(decoded {"back":5,"why":""})");
-    QVERIFY(byFile("040006 0805").ends_with("does not refer to any message type in the schema."));
+    QVERIFY(mentions(byFile("040006 0805"), "message index"));
 
     const auto byRegistry = [](const std::string& text) {
         return outcomeByRegistry({registryEntry("t-value", 1, text, kProtobufType)}, "0000000001 040002 0805");
@@ -494,9 +508,9 @@ void TestSchemas::knowsTheTypesThatNeedNoReference()
                              "optional google.protobuf.FileDescriptorProto f = 2; }",
                              hexValue("0a030a0161")),
              R"(decoded {"m":{"name":"a","root":""}})");
-    QVERIFY(outcomeBySchema("syntax = 'proto3'; message M { Gone a = 1; Gone b = 2; int32 c = 3; }",
-                            hexValue("0a020801 1005 1807"))
-                .starts_with(R"(tolerated {"a":"CAE=","b":5,"c":7} The definition of the type Gone is missing)"));
+    const std::string lacksAType = "syntax = 'proto3'; message M { Gone a = 1; Gone b = 2; int32 c = 3; }";
+    QVERIFY(isOutcome(outcomeBySchema(lacksAType, hexValue("0a020801 1005 1807")),
+                      R"(tolerated {"a":"CAE=","b":5,"c":7})", {"Gone", "missing"}));
 }
 
 void TestSchemas::followsPublicImports()
@@ -507,7 +521,8 @@ void TestSchemas::followsPublicImports()
     const Json user = registryEntry("t-value", 2, facade, refers);
     QCOMPARE(outcomeByRegistry({registryEntry("s", 1, kShopProto, kProtobufType), user}, "0000000002 0202 0803"),
              R"(decoded {"items":3})");
-    QVERIFY(mentions(outcomeByRegistry({user}, "0000000002 0202 0803"), "it only imports lib/shop.proto"));
+    QVERIFY(
+        isOutcome(outcomeByRegistry({user}, "0000000002 0202 0803"), "unknown null", {"imports", "lib/shop.proto"}));
 
     const ValuesDir dir({hexValue("0000000002 0202 0803")});
     std::filesystem::create_directory(dir.path + "/lib");
@@ -551,15 +566,14 @@ void TestSchemas::readsOtherFramings()
                              R"("items":"E"}},{"type":"int","logicalType":"date"}]}]})",
                              hexValue("c301b38b6650d5ecf9ad0200")),
              R"(decoded {"e":"b","u":null})");
-    QVERIFY(outcomeBySchema(recordOfInt("Pay", "n"), hexValue("c30153f3bc9bfa0ed5f1 02"))
-                .starts_with(R"(tolerated {"n":1} The fingerprint shows)"));
+    QVERIFY(isOutcome(outcomeBySchema(recordOfInt("Pay", "n"), hexValue("c30153f3bc9bfa0ed5f1 02")),
+                      R"(tolerated {"n":1})", {"fingerprint"}));
     QVERIFY(
-        outcomeBySchema(kPaySchema, hexValue(zlib.substr(0, zlib.size() - 2))).starts_with("mismatch null The zlib"));
+        isOutcome(outcomeBySchema(kPaySchema, hexValue(zlib.substr(0, zlib.size() - 2))), "mismatch null", {"zlib"}));
     // Bare payloads that start like a framing, and a framing of some other maker.
     const std::string fixed = R"({"type":"fixed","name":"F","size":18})";
     QCOMPARE(outcomeBySchema(fixed, hexValue("0305" + glue)), R"(decoded "AwUfLj1MW2pJeIeWpbTD0uHw")");
-    QVERIFY(outcomeBySchema(kPaySchema, hexValue("7f7f7f 044131e807"))
-                .starts_with("unknown null The data matches the schema only if it is read starting at position 3."));
+    QVERIFY(isOutcome(outcomeBySchema(kPaySchema, hexValue("7f7f7f 044131e807")), "unknown null", {"position 3"}));
 }
 
 // As fastavro 1.14 writes them.
@@ -579,9 +593,9 @@ void TestSchemas::readsContainerFiles()
     QCOMPARE(outcomeOfRow(rows.at(0)), kPaid);
     QCOMPARE(rows.at(0).at("valueSchema").at("framing").dump(), R"("container")");
     QCOMPARE(outcomeOfRow(rows.at(1)), R"(decoded [{"cents":500,"order":"A1"},{"cents":501,"order":"A1"}])");
-    QCOMPARE(outcomeOfRow(rows.at(2)), "mismatch null This Avro container file is corrupt or incomplete.");
-    QVERIFY(outcomeOfRow(rows.at(3)).starts_with("unknown null This is an Avro container file with the codec xz"));
-    QVERIFY(outcomeOfRow(rows.at(4)).ends_with("The data ends too early."));
+    QVERIFY(isOutcome(outcomeOfRow(rows.at(2)), "mismatch null", {"container file", "corrupt"}));
+    QVERIFY(isOutcome(outcomeOfRow(rows.at(3)), "unknown null", {"container file", "xz"}));
+    QVERIFY(mentions(outcomeOfRow(rows.at(4)), "too early"));
 }
 
 void TestSchemas::takesSchemaFilesAsPeopleSaveThem()
@@ -605,7 +619,7 @@ void TestSchemas::takesSchemaFilesAsPeopleSaveThem()
     const auto complaint = [&](const std::string& file) {
         return runCli({"records", dir.path + "/t-0", "--payload", "decoded", "--schema", file}).err;
     };
-    QVERIFY(mentions(complaint(dir.file("<html>401</html>")), "it is neither JSON nor Protobuf"));
+    QVERIFY(mentions(complaint(dir.file("<html>401</html>")), "JSON nor Protobuf"));
     const std::string user = dir.file("syntax = 'proto3'; import 'e.proto'; message M { E e = 1; }");
     const std::string enums = dir.file("\xef\xbb\xbfsyntax = 'proto3'; enum E { A = 0; B = 1; }", "e.proto");
     QCOMPARE(outcomeOfRow(decodedRows(dir.path + "/t-0", {"--schema", user}).at(0)), R"(decoded {"e":"B"})");
@@ -661,10 +675,10 @@ void TestSchemas::filtersReachDecodedFields()
     QCOMPARE(offsetsMatching(orders, "value.note = null"), "04");
     QCOMPARE(offsetsMatching(registryPath("logs/events-0"), "value.by_name.x.name = b and value.zag < -2"), "035");
     const ValuesDir unknown({hexValue("0000000007 02")});
-    QVERIFY(mentions(runCli({"find", unknown.path, "--filter", "value.a = 1"}).out, "could not be searched. Schema 7"));
+    QVERIFY(mentions(runCli({"find", unknown.path, "--filter", "value.a = 1"}).out, "Schema 7"));
     QCOMPARE(offsetsMatching(orders, "value.id = 9223372036854775807.."), "2");
     const ValuesDir bare({hexValue("02")});
-    QVERIFY(mentions(runCli({"find", bare.path, "--filter", "value.a = 1"}).out, "have no fields"));
+    QVERIFY(mentions(runCli({"find", bare.path, "--filter", "value.a = 1"}).out, "no fields"));
     const ValuesDir plain({R"({"a":{"b":[1,2]}})", "text", R"({"a":{"b":3}})"});
     QCOMPARE(offsetsMatching(plain.path, "value.a.b = 2"), "0");
 }
@@ -726,8 +740,12 @@ void TestSchemas::exportsHaveDecodedValues()
     const core::InternalDecoder decoder("orders", {}, fixtureDecoder("orders-0"));
     const Json line = Json::parse(core::exportRecord(core::ExportFormat::JsonLines, {.record = &record}, decoder));
     QCOMPARE(line.at("decoded").at("key"), "a");
-    QVERIFY(mentions(core::exportRecord(core::ExportFormat::Csv, {.record = &record}, decoder),
-                     ",\"\"\"a\"\"\",,\"Schema mismatch at position 5."));
+    QCOMPARE(line.at("decoded").at("valueSchema").at("position"), 5);
+
+    // The cells are the key, no value, and the reason.
+    const std::string reason = line.at("decoded").at("valueSchema").at("reason");
+    QVERIFY(
+        mentions(core::exportRecord(core::ExportFormat::Csv, {.record = &record}, decoder), R"(,"""a""",,")" + reason));
 }
 
 void TestSchemas::decodedContentStaysPrivate()
@@ -757,19 +775,26 @@ void TestSchemas::decodedContentStaysPrivate()
 void TestSchemas::aPoisonRecordIsProven()
 {
     const Json proven = poisonFinding(registryPath("logs/broken-0"));
-    QVERIFY2(mentions(proven.dump(), "Record 20 does not match its schema 2 at position 6"), proven.dump().c_str());
+    QCOMPARE(proven.at("offset"), 20);
+    QCOMPARE(proven.at("evidence").at("schemaId"), 2);
+    QCOMPARE(proven.at("evidence").at("valuePosition"), 6);
 
     std::vector<std::string> values(30, hexValue("0000000001 0261"));
     values[9] = "{}";
     values[15] += "left over"; // which deserializers ignore
     const ValuesDir dir(values);
-    QVERIFY(mentions(poisonFinding(dir.path).dump(), "Record 9 is plain JSON"));
+    // Only the sentence tells a guess from the format ("plain JSON") from a proof by the registry's schema.
+    const auto blamesRecord9 = [&](std::string_view fact) {
+        const Json finding = poisonFinding(dir.path);
+        return finding.at("offset") == 9 && mentions(finding.at("sentence").get<std::string>(), fact);
+    };
+    QVERIFY(blamesRecord9("plain JSON"));
     dir.addRegistry({{{"id", 1}, {"schema", "\"string\""}}});
-    QVERIFY(mentions(poisonFinding(dir.path).dump(), "Record 9 has no schema ID, while"));
+    QVERIFY(blamesRecord9("registered schema"));
     QCOMPARE(poisonFinding(dir.path).at("count"), 1);
     // No record fits, so this is the wrong registry and proves nothing.
     dir.addRegistry({{{"id", 1}, {"schema", R"({"type":"fixed","name":"f","size":99})"}}});
-    QVERIFY(mentions(poisonFinding(dir.path).dump(), "Record 9 is plain JSON"));
+    QVERIFY(blamesRecord9("plain JSON"));
 }
 
 QTEST_GUILESS_MAIN(TestSchemas)
