@@ -121,6 +121,7 @@ private Q_SLOTS:
         QCOMPARE(lines.size(), 4U);
         QVERIFY(lines[1] == expected[1] && lines[2]["event"] == "roll" && lines[3] == expected[2]);
         QCOMPARE(run("follow", "--json").json()["rows"].size(), 3U);
+        // These are the words of the broker's own log line.
         QVERIFY(run("follow", "--color=never").out.find("\nRolled new log segment at offset 554.\n") !=
                 std::string::npos);
         QCOMPARE(test::runCli({"follow", demo}).exitCode, 2);

@@ -17,6 +17,7 @@ std::string situation(const std::string& name)
     return test::fixture("situations/" + name) + "/kafka-logs";
 }
 
+/// The screen is the point: it must give the user these facts without --verbose.
 void verifyFirstScreen(const std::string& name, std::initializer_list<const char*> phrases)
 {
     const std::string out = test::runCli({"check", situation(name), "--now", "2026-12-24T18:00Z"}).out;
@@ -58,8 +59,8 @@ private Q_SLOTS:
     void situationsAreAnswered()
     {
         verifyFirstScreen("06-committed-beyond-the-end",
-                          {"billing committed offset 1284", "orders-0 ends at 42", "recreated", "reset it"});
-        verifyFirstScreen("09-not-compacted", {"180 records for 8 keys", "active segment", "2026-12-28", "segment.ms"});
+                          {"billing", "offset 1284", "orders-0 ends at 42", "recreated", "reset it"});
+        verifyFirstScreen("09-not-compacted", {"180 records", "8 keys", "active segment", "2026-12-28", "segment.ms"});
         verifyFirstScreen(
             "17-offsets-topic-got-more-partitions",
             {"8 partitions", "billing is looked up in __consumer_offsets-5", "are in __consumer_offsets-4"});

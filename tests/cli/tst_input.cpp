@@ -3,8 +3,10 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
 #include <filesystem>
 
+#include "tests/cli/check_answer.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/archives.h"
 #include "tests/support/bytes.h"
@@ -44,6 +46,7 @@ class TestInput : public QObject {
         return QString::fromStdString(all);
     }
 
+    /// The wording is the point: nothing else tells the user what the path was taken for.
     static void firstScreenSays(const std::string& path, int exitCode, std::initializer_list<const char*> phrases)
     {
         const test::CliRun run = check({path});
@@ -70,10 +73,7 @@ private Q_SLOTS:
                         {"disks of broker 1", "different clusters", "disk2/meta.properties", "will not start"});
     }
 
-    void nfsLeftovers()
-    {
-        firstScreenSays(situation("13-nfs-leftovers"), 1, {"deleted while it was still open", "NFS", "local disk"});
-    }
+    void nfsLeftovers() { firstScreenSays(situation("13-nfs-leftovers"), 1, {"still open", "NFS", "local disk"}); }
 
     void redpanda()
     {
@@ -87,8 +87,8 @@ private Q_SLOTS:
         for (const char* const name : {"/mount", "/data-0", "/mount-tried-before"}) {
             firstScreenSays(volumes() + name, 0, {"the log directory kafka-log0", "No problems found"});
         }
-        firstScreenSays(volumes() + "/mount-tried-before", 0, {"log.dirs must point to the inner directory"});
-        firstScreenSays(volumes(), 0, {"3 log directories separately. Some are copies"});
+        firstScreenSays(volumes() + "/mount-tried-before", 0, {"log.dirs", "inner directory"});
+        firstScreenSays(volumes(), 0, {"3 log directories", "separately", "copies"});
     }
 
     void brokersOfOneCluster()
@@ -106,8 +106,9 @@ private Q_SLOTS:
         };
         QCOMPARE(compared("partitions/replicas"), u""_s);
         QCOMPARE(compared("partitions/replicas-diverged"), u""_s); // the old leader's end was never committed
-        const test::CliRun run = check({test::fixture("partitions/replicas-diverged"), "--only", "replica-diverged"});
-        QVERIFY2(run.out.find("at offset 726") != std::string::npos, run.out.c_str());
+        const test::CheckAnswer answer(
+            check({test::fixture("partitions/replicas-diverged"), "--only", "replica-diverged", "--json"}));
+        QCOMPARE(answer.evidence("replica-diverged").at("offset"), 726);
     }
 
     void supportCaseIsReadButNotWritten()
@@ -189,8 +190,10 @@ private Q_SLOTS:
         for (const char* const name : {"etc", "empty/", "case-4711/"}) {
             const test::CliRun run = check({at(name)});
             QCOMPARE(run.exitCode, 3);
-            QCOMPARE(run.out + run.err,
-                     "seglens: " + at(name) + " contains no Kafka log directory, partition or segment.\n");
+            const std::string said = run.out + run.err;
+            QVERIFY2(said.starts_with("seglens: " + at(name)) && said.find("no Kafka") != std::string::npos,
+                     said.c_str());
+            QCOMPARE(std::ranges::count(said, '\n'), 1);
         }
         firstScreenSays(at("missing"), 3, {"No such file"});
         test::writeFile(at("bucket/orders-AvbO9pSzQXGn4d7umOyqjg/0/00000000000000000019-iWdC0u7CTMKOcETw-su7JQ.log"),

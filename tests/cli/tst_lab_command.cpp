@@ -65,7 +65,7 @@ private Q_SLOTS:
 
     void reportsFileAndLine()
     {
-        QVERIFY(test::runCli({"lab", script("\xFF\xFEt")}).err.find("save it as UTF-8") != std::string::npos);
+        QVERIFY(test::runCli({"lab", script("\xFF\xFEt")}).err.find("UTF-16") != std::string::npos);
         const test::CliRun wrong = test::runCli({"lab", script("topic t\n\nexpect t end=4")});
         QVERIFY(wrong.exitCode == 1 && wrong.err.find("my.lab:3: expected t end=4, but it is 0") != std::string::npos);
         const test::CliRun typo = test::runCli({"lab", script("topic t\nwait long"), "--output", path("none")});

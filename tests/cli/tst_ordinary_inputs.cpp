@@ -6,6 +6,7 @@
 #include <regex>
 
 #include "core/input/pasted_bytes.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/recorded_case.h"
 #include "tests/support/archives.h"
 
@@ -112,7 +113,8 @@ private Q_SLOTS:
     {
         const RecordedCase copy("beside-the-data");
         QCOMPARE(problems({"case/no-topics"}), "0");
-        QVERIFY(mentions(runCli({"check", "case/no-topics"}).out, "No problems found"));
+        const test::CheckAnswer answer(runCli({"check", "case/no-topics", "--json"}));
+        QVERIFY(answer.isAllClear());
 
         // These checkpoints show that there should be a partition.
         fs::remove_all("case/two-clusters/a/orders-0");

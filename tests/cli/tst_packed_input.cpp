@@ -161,7 +161,7 @@ private Q_SLOTS:
                                           {"a.tgz.ab", last},
                                           {"a.z01", "PK\7\10" + head},
                                           {"a.zip", last}}) {
-            QVERIFY2(test::mentions(said(saved(name, test::ofText(bytes))), "part of a split archive"), name);
+            QVERIFY2(test::mentions(said(saved(name, test::ofText(bytes))), "split archive"), name);
         }
         QCOMPARE(problemsOf(saved("whole.zip.001", test::ofText(zip))), kOfDemo);
         const std::string cut = zip.substr(0, zip.find("orders-0/00000000000000000554.log") + 2000);

@@ -109,6 +109,7 @@ private Q_SLOTS:
         QVERIFY2(!size.isEmpty() && text.contains(u"orders, with "_s + size), qPrintable(text));
     }
 
+    /// The wording is the point: both outcomes are a step of the kind "batches".
     void theMiddleOfABatchIsNotTheEnd()
     {
         const std::string text = test::runCli({"find", demoPath("/orders-0"), "--offset", "1990", "--explain"}).out;

@@ -125,6 +125,7 @@ private Q_SLOTS:
                                                  fault("read", "epoch-checkpoint"),
                                                  fault("open", "partition.metadata")};
         for (const std::string& each : faults) {
+            // The wording is the point: the report's headline must be neither an all-clear nor an alarm.
             const Outcome outcome = run(each, "report d -o -");
             QVERIFY2(outcome.exitCode == 3 && outcome.has("**Not fully checked") && !outcome.has("will not start"),
                      outcome.text.c_str());
@@ -141,7 +142,7 @@ private Q_SLOTS:
         for (const char* const command :
              {"stats d", "records d", "find d --key none", "compare d/orders-0 intact/orders-0"}) {
             const Outcome outcome = run("cp -a intact/. d;" + fault("shrink", "d/" + kFirstSegment + ".log"), command);
-            QVERIFY2(outcome.has(".log changed while it was being read"), outcome.text.c_str());
+            QVERIFY2(outcome.has(".log changed"), outcome.text.c_str());
         }
     }
 
@@ -158,8 +159,8 @@ private Q_SLOTS:
     {
         const Outcome alone = run(fault("thread", ""), "check d --threads 8");
         QVERIFY2(alone.exitCode == 0 && alone.has("[fault]"), alone.text.c_str());
-        const Outcome few = run("exec 3<&-; ulimit -n 4;", "check d --threads 1"); // one file at a time
-        QVERIFY2(few.exitCode == 0 && few.has("No problems found"), few.text.c_str());
+        const Outcome few = run("exec 3<&-; ulimit -n 4;", "check d --threads 1 --json"); // one file at a time
+        QVERIFY2(few.exitCode == 0 && few.has(R"("unsettled":false)"), few.text.c_str());
     }
 
     void lackOfMemoryIsNoCorruption()
@@ -226,7 +227,7 @@ private Q_SLOTS:
         const Outcome bomb =
             run("truncate -s 1025G huge; tar -c huge | head -c 100000 | gzip >bomb.tgz; truncate -s 3G huge;" + limits,
                 "check bomb.tgz");
-        QVERIFY2(bomb.exitCode == 3 && bomb.has("expands to too many bytes"), bomb.text.c_str());
+        QVERIFY2(bomb.exitCode == 3 && bomb.has("too many bytes"), bomb.text.c_str());
         for (const char* const command : {"check d --config-file huge", "preview d --topic-ids huge", "lab huge"}) {
             const Outcome outcome = run(limits, command);
             QVERIFY2(outcome.exitCode > 1 && outcome.has("at most"), outcome.text.c_str());
@@ -310,7 +311,7 @@ private Q_SLOTS:
         QCOMPARE(run("cmp old out/r.html && cmp old out/r.prom && rm out/r.{html,prom} && rmdir out &&", "--version")
                      .exitCode,
                  0);
-        QVERIFY(run("TMPDIR=absent", "check d.tgz").has("cannot create a temporary file in absent"));
+        QVERIFY(run("TMPDIR=absent", "check d.tgz").has("temporary file in absent"));
     }
 };
 

@@ -221,7 +221,7 @@ private Q_SLOTS:
         std::ofstream(resaved) << "\xEF\xBB\xBF" << test::asText(test::readFile(file));
         QCOMPARE(broker.move({"--verify", resaved}).exitCode, 1);
         std::ofstream(resaved) << "\xFF\xFE{";
-        QVERIFY(test::mentions(runCli({"move", broker.a, "--verify", resaved}).err, "save it as UTF-8"));
+        QVERIFY(test::mentions(runCli({"move", broker.a, "--verify", resaved}).err, "UTF-16"));
         const auto state = [&] {
             const test::CliRun run = broker.move({"--verify", file});
             return pick(run.json()["rows"][0], {"state", "offsetLag"}) + " " + std::to_string(run.exitCode);
@@ -262,10 +262,13 @@ private Q_SLOTS:
         QCOMPARE(adviceOn(broker.a, "segment.ms"), "86400000 1414000 808000");
         QCOMPARE(adviceOn(broker.a, "segment.ms", "segment.ms=86400000"), "");
         QCOMPARE(adviceOn(broker.a, "segment.ms", "segment.ms=1800000"), "21600000 337 29");
-        const std::string forever =
-            runCli({"advise", broker.a, "--config", "retention.ms=9223372036854775807", "--config", "segment.ms=1"})
-                .out;
-        QVERIFY2(!forever.empty() && forever.find("at full retention") == std::string::npos, forever.c_str());
+        // Without a limit to retention there is no number of segments to predict.
+        const std::string forever = runCli({"advise", broker.a, "--json", "--config",
+                                            "retention.ms=9223372036854775807", "--config", "segment.ms=1"})
+                                        .json()
+                                        .at("rows")
+                                        .dump();
+        QVERIFY2(forever != "[]" && !test::mentions(forever, R"("measure":"segments")"), forever.c_str());
         QCOMPARE(adviceOn(broker.a, "segment.bytes", "retention.bytes=100000000"), "10000000 1173741824 110000000");
         QCOMPARE(adviceOn(broker.a, "index.interval.bytes", "index.interval.bytes=1"), "4096 2040 400");
         QCOMPARE(adviceOn(broker.a, "partitioner.ignore.keys"), "true 101000 51000");
