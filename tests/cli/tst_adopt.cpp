@@ -251,7 +251,7 @@ private Q_SLOTS:
         const ScratchCopy broker(stage("prepared") + "/kafka-2");
         const CliRun placed = broker.change("place", {"--adopt", old.path});
         QCOMPARE(readFile(broker.path + kFirstLog), readFile(stage("old") + "/kafka-1" + kFirstLog));
-        QVERIFY(mentions(placed.out, "Broker 3 also has replicas"));
+        QVERIFY(mentions(placed.out, "Broker 3"));
     }
 
     void aStrayOfAnEarlierTopicIsNamed()
@@ -260,9 +260,9 @@ private Q_SLOTS:
         const std::string stray = old.path + "/orders-0.0123456789abcdef0123456789abcdef-stray";
         copyTree(old.path + "/orders-0", stray);
         const auto incidents = [&] { return checked({stage("prepared"), "--adopt", old.path}).at("incidents").dump(); };
-        QVERIFY(!mentions(incidents(), "leaves out"));
+        QVERIFY(!mentions(incidents(), "-stray"));
         writeFile(stray + "/partition.metadata", ofText("version: 0\ntopic_id: ZWFybGllci10b3BpYy1pZA"));
-        QVERIFY2(mentions(incidents(), "leaves out the older records of orders-0"), incidents().c_str());
+        QVERIFY2(mentions(incidents(), "orders-0.0123456789abcdef0123456789abcdef-stray"), incidents().c_str());
     }
 
     void theNextCheckKeepsTheSettings()

@@ -123,7 +123,10 @@ private Q_SLOTS:
     void aFewOldValuesInACompactedTopicAreNoNote()
     {
         QVERIFY(answerOn({fixture("drills/healthy")}).filter(u"compacted"_s).isEmpty()); // 110 records for 50 keys
-        QCOMPARE(answerOn({fixture("situations/09-not-compacted")}).filter(u"180 records for 8 keys"_s).size(), 1);
+        QCOMPARE(answerOn({fixture("situations/09-not-compacted")})
+                     .filter(QRegularExpression(u"180 records.* 8 keys"_s))
+                     .size(),
+                 1);
     }
 
     void corruptMetadataIsSaidOnce()
@@ -131,8 +134,7 @@ private Q_SLOTS:
         const std::string drill = fixture("drills/f1-metadata-one");
         QCOMPARE(runCli({"check", drill}).err, "");
         const std::string note = runCli({"check", drill, "--only", "idx-missing"}).err;
-        QVERIFY2(mentions(note, "only partly readable") && mentions(note, "kafka-1/__cluster_metadata-0/"),
-                 note.c_str());
+        QVERIFY2(mentions(note, "cluster metadata") && mentions(note, "kafka-1/__cluster_metadata-0/"), note.c_str());
     }
 
     void whatForbidsAStartComesFirst()
@@ -236,7 +238,9 @@ private Q_SLOTS:
         files.erase("orders-1/leader-epoch-checkpoint");
         const QStringList lines = answerOnFiles(files);
         QCOMPARE(labelledLines(lines).size(), 2);
-        QCOMPARE(lines.filter(u"Keep the broker stopped."_s).size(), 1);
+        const Json stop = Json::parse(answerOnFiles(files, {"--json"}).join(u' ').toStdString()).at("steps").at(0);
+        QCOMPARE(stop.at("kind"), "stop");
+        QCOMPARE(lines.filter(QString::fromStdString(stop.at("text"))).size(), 1);
         QCOMPARE(lines.filter(u"  seglens check "_s).size(), 1);
         QVERIFY(lines.indexOf(lines.filter(u"  seglens check "_s).at(0)) > lines.indexOf(labelledLines(lines).at(1)));
     }
@@ -272,8 +276,10 @@ private Q_SLOTS:
     {
         const Json result = runCli({"check", fixture("drills/g-hanging-txn"), "--json"}).json();
         QCOMPARE(result["verdict"]["action"]["kind"].get<std::string>(), "review");
-        QVERIFY(mentions(result["incidents"][0]["title"].get<std::string>(),
-                         "read_committed consumers of ledger-0 have been blocked at offset 41"));
+        const std::string title = result["incidents"][0]["title"];
+        for (const char* const fact : {"read_committed", "ledger-0", "blocked", "offset 41"}) {
+            QVERIFY2(mentions(title, fact), title.c_str());
+        }
     }
 
     void namesInCommandsAreQuoted()

@@ -56,9 +56,10 @@ private Q_SLOTS:
         const std::string dir = test::fixture("situations/31-one-damage-among-fifty-empty-partitions");
         for (const char* const command : {"retention", "preview", "stats", "producers"}) {
             const std::string out = output({command, dir});
-            QVERIFY2(out.ends_with("\n48 empty partitions are not listed; --json lists them.\n"), out.c_str());
+            const std::string lastLine = out.substr(out.rfind('\n', out.size() - 2) + 1);
+            QVERIFY2(holds(lastLine, "48 empty partitions") && holds(lastLine, "--json"), out.c_str());
             QVERIFY2(!holds(out, "__consumer_offsets-1\n"), out.c_str());
-            QVERIFY(!holds(output({command, dir + "/kafka-logs/__consumer_offsets-1"}), "not listed"));
+            QVERIFY(!holds(output({command, dir + "/kafka-logs/__consumer_offsets-1"}), "empty partition"));
         }
     }
 

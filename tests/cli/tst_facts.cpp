@@ -49,10 +49,26 @@ struct Facts {
         return {};
     }
 
+    /// The evidence of the first finding with this ID.
+    Json evidence(const std::string& id) const { return Json::parse(finding(id)).at("evidence"); }
+
+    /// The finding that is the cause of the first incident.
+    Json firstCause() const
+    {
+        return json.at("findings").at(json.at("incidents").at(0).at("findings").at(0).get<std::size_t>());
+    }
+
+    std::string firstTitle() const { return json.at("incidents").at(0).at("title"); }
     std::string firstIncident() const { return json.at("incidents").at(0).dump(); }
 
     Json json;
 };
+
+/// The first line of `text` that contains `part`, or an empty string.
+std::string lineWith(const std::string& text, const char* part)
+{
+    return QString::fromStdString(text).split(u'\n').filter(QString::fromLatin1(part)).value(0).toStdString();
+}
 
 } // namespace
 
@@ -97,9 +113,14 @@ private Q_SLOTS:
         const auto fault = [](const char* name, const char* release) {
             return Facts(incidentDir(name), {"--release", release}).finding("kraft-metadata-version");
         };
-        QVERIFY(mentions(fault("kraft-3.2", "4.4"), "has no metadata.version"));
+        const Json withoutLevel = Json::parse(fault("kraft-3.2", "4.4"));
+        QVERIFY(mentions(withoutLevel.at("sentence"), "metadata.version") &&
+                !withoutLevel.at("evidence").contains("level"));
         QCOMPARE(fault("kraft-3.2", "3.9"), "");
-        QVERIFY(mentions(fault("feature-rolled-back", "3.9.2"), "group.version was lowered"));
+
+        // The level is no longer in force, but no snapshot has replaced its record.
+        const Json replayed = Json::parse(fault("feature-rolled-back", "3.9.2"));
+        QVERIFY(mentions(replayed.at("sentence"), "group.version") && mentions(replayed.at("cause"), "snapshot"));
         QCOMPARE(fault("feature-rolled-back", "4.0"), "");
     }
 
@@ -108,11 +129,16 @@ private Q_SLOTS:
         for (const char* const name : {"metadata-log-gone", "metadata-log-gone-alone"}) {
             const Facts facts(incidentDir(name));
             QCOMPARE(facts.json.at("incidents").size(), 1U);
-            QVERIFY(mentions(facts.firstIncident(), "The files of the metadata log are missing"));
+            QCOMPARE(facts.firstCause().at("id"), "kraft-log-missing");
+            QVERIFY(mentions(facts.firstTitle(), "metadata log")); // all of it, and not the logs of other partitions
         }
-        QVERIFY(mentions(runCli({"check", incidentDir("no-log-files")}).out, "No partition here has a .log file"));
+
+        const Facts withoutLogs(incidentDir("no-log-files"));
+        QCOMPARE(withoutLogs.firstCause().at("id"), "segments-not-sent");
+        QCOMPARE(withoutLogs.json.at("unsettled"), true);
         for (const char* const name : {"no-log-files", "single-replica-loss"}) {
-            QVERIFY(runCli({"groups", incidentDir(name)}).out.starts_with("The groups are unknown"));
+            const std::string groups = runCli({"groups", incidentDir(name)}).out;
+            QVERIFY2(mentions(groups.substr(0, groups.find('\n')), "unknown"), groups.c_str());
         }
     }
 
@@ -124,14 +150,13 @@ private Q_SLOTS:
         QCOMPARE(with("3.9.2").problems(), "");
         QCOMPARE(with("4.4").problems(), "meta-invalid");
         for (const char* const release : {"3.9.2", "4.4"}) {
-            QVERIFY(mentions(with(release).finding("meta-invalid"), "meta.properties is empty."));
+            QVERIFY(mentions(Json::parse(with(release).finding("meta-invalid")).at("sentence"), "empty"));
         }
     }
 
     void logDirsOfEarlierSetups()
     {
-        QVERIFY(
-            mentions(Facts(incidentDir("old-dir-beside-cluster")).finding("dir-left-behind"), R"("current":"kafka1")"));
+        QCOMPARE(Facts(incidentDir("old-dir-beside-cluster")).evidence("dir-left-behind").at("current"), "kafka1");
         for (const char* const newId : {"1001", "1002"}) {
             const QTemporaryDir volume;
             const std::string root = volume.path().toStdString();
@@ -149,7 +174,9 @@ private Q_SLOTS:
             writeFiles(root + "/kafka-logs-0123456789ab", files);
             const Facts facts(root);
             QCOMPARE(facts.problems(), "dir-left-behind");
-            QVERIFY(mentions(facts.firstIncident(), "1 partition behind in kafka-logs-f1e2d3c4b5a6"));
+            QCOMPARE(facts.firstCause().at("file"), "kafka-logs-f1e2d3c4b5a6");
+            QCOMPARE(facts.evidence("dir-left-behind").at("partitions"), 1);
+            QVERIFY(mentions(facts.firstTitle(), "container"));
         }
     }
 
@@ -172,7 +199,8 @@ private Q_SLOTS:
     {
         const Facts facts(incidentDir("cleaner-died-offsets-topic-huge"));
         QCOMPARE(facts.problems(), "compaction-pending");
-        QVERIFY(mentions(facts.firstIncident(), "18012 records for 120 keys"));
+        QCOMPARE(facts.evidence("compaction-pending").at("records"), 18012);
+        QCOMPARE(facts.evidence("compaction-pending").at("keys"), 120);
         QCOMPARE(facts.json.at("incidents").at(0).at("certainty"), "inferred");
     }
 
@@ -181,8 +209,14 @@ private Q_SLOTS:
         const ScratchCopy copy(incidentDir("graylog-journal-after-full-disk"));
         const Facts facts(copy.path);
         QCOMPARE(facts.problems(), "batch-length-invalid");
-        QVERIFY(mentions(facts.firstIncident(), "position 55500 of segment 5000 was cut off after 70 of 185 bytes"));
-        QVERIFY(mentions(facts.firstIncident(), "Stop Graylog") && !mentions(facts.firstIncident(), "replica"));
+        const Json cutBatch = facts.firstCause();
+        QCOMPARE(cutBatch.at("segment"), 5000);
+        QCOMPARE(cutBatch.at("filePos"), 55500);
+        QCOMPARE(cutBatch.at("evidence").at("bytes"), 70);
+        QVERIFY(mentions(cutBatch.at("sentence"), "185 bytes")); // the size of the whole batch
+        QVERIFY(mentions(facts.json.at("steps").at(0).at("text"), "Graylog") &&
+                !mentions(facts.firstIncident(), "replica"));
+
         const std::string journal = copy.path + "/messagejournal-0";
         const std::string salvaged = copy.temporary.path().toStdString() + "/salvaged";
         runCli({"salvage", journal, "--output", salvaged, "--yes"});
@@ -207,8 +241,8 @@ private Q_SLOTS:
 
     void theLogJoinsWhatTheFilesShow()
     {
-        for (const auto& [name, fact] : {std::pair("min-isr-above-replicas", "with a replication factor of 1"),
-                                         std::pair("cleaner-died-offsets-topic-huge", "18012 records for 120 keys")}) {
+        for (const auto& [name, fact] : {std::pair("min-isr-above-replicas", "replication factor of 1"),
+                                         std::pair("cleaner-died-offsets-topic-huge", "18012 records")}) {
             const Facts facts(incidentDir(name) + "/..");
             const auto isProblem = [](const Json& incident) { return incident.at("severity") != "info"; };
             QCOMPARE(std::ranges::count_if(facts.json.at("incidents"), isProblem), 1);
@@ -227,12 +261,13 @@ private Q_SLOTS:
                                         "have failed (kafka.log.LogManager)\n");
         QVERIFY(mentions(Facts(copy.path, {log}).firstIncident(), "The largest topic is orders"));
         const auto with = [](const char* setting) {
-            return runCli({"monitor", incidentDir("min-isr-above-replicas"), "--config", setting}).out;
+            return lineWith(runCli({"monitor", incidentDir("min-isr-above-replicas"), "--config", setting}).out,
+                            "largest topic");
         };
-        QVERIFY(mentions(with("retention.ms=-1"), "The largest topic is orders"));
-        QVERIFY(mentions(with("retention.ms=-1"), "so nothing is deleted"));
-        QVERIFY(mentions(with("retention.bytes=1048576"), "lets each partition keep 1.0 MiB"));
-        QVERIFY(mentions(with("cleanup.policy=compact"), "retention does not limit its size"));
+        QVERIFY(mentions(with("retention.ms=-1"), "orders"));
+        QVERIFY(mentions(with("retention.ms=-1"), "unlimited"));
+        QVERIFY(mentions(with("retention.bytes=1048576"), "1.0 MiB"));
+        QVERIFY(mentions(with("cleanup.policy=compact"), "cleanup.policy"));
     }
 
     void aDeletionBetweenTwoRenames()
@@ -282,8 +317,8 @@ private Q_SLOTS:
         const auto at = [&dir](const char* now) {
             return runCli({"retention", dir.path().toStdString(), "--json", "--now", now}).out;
         };
-        QVERIFY(!mentions(at("1699999999996"), "in the future"));
-        QVERIFY(mentions(at("1699990000000"), "in the future"));
+        QVERIFY(!mentions(at("1699999999996"), "future"));
+        QVERIFY(mentions(at("1699990000000"), "future"));
     }
 };
 

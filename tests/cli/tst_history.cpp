@@ -6,6 +6,7 @@
 
 #include "core/change/journal.h"
 #include "tests/cli/case_steps.h"
+#include "tests/cli/check_answer.h"
 #include "tests/support/paths.h"
 #include "tests/support/repair_bench.h"
 #include "tests/support/step_faults.h"
@@ -85,6 +86,8 @@ class TestHistory : public QObject {
             copyTree(fixture("adoption/stages") + "/old", "old");
         }
     }
+
+    static CheckAnswer glanceAtNewCluster() { return CheckAnswer(run("check new --depth glance --json")); }
 
     static void killAt(int step, const std::string& line)
     {
@@ -210,14 +213,15 @@ private Q_SLOTS:
                 QVERIFY(point == points.back() && filesIn("new") == after);
                 continue;
             }
-            QVERIFY2(mentions(incidents[0].at("title"), "interrupted"), incidents[0].dump().c_str());
+            const std::size_t cause = incidents[0].at("findings").at(0);
+            QCOMPARE(glanceAtNewCluster().json().at("findings").at(cause).at("id"), "change-interrupted");
             const bool resumes = mentions(incidents[0].dump(), "seglens resume");
             if (!resumes) {
                 QCOMPARE(run("resume new --yes").exitCode, 4);
                 QCOMPARE(StepBench::follow(incidents[0]), "");
             } else if (resumed % 2 == 0) {
                 QCOMPARE(StepBench::follow(incidents[0]), "");
-                QVERIFY(!mentions(run("check new --depth glance").out, "interrupted"));
+                QVERIFY(!glanceAtNewCluster().has("change-interrupted"));
             } else { // its own part may be done
                 QVERIFY(mentions(run("resume new/kafka-1 --yes").out, "Completed as planned"));
             }

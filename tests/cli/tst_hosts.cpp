@@ -120,9 +120,15 @@ private Q_SLOTS:
         for (const std::string host : {"kafka-1", "kafka-2", "kafka-3"}) {
             writeFile(host + ".jsonl", ofText(RecordedCase::run("check --jsonl case/" + host).out));
         }
-        const std::string merged = RecordedCase::run("report --from kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl").out;
-        QVERIFY2(mentions(merged, "DATA LOSS") && mentions(merged, "Do not start broker 2"), merged.c_str());
-        QVERIFY2(!mentions(merged, "DEGRADED"), merged.c_str());
+        const Json merged = RecordedCase::run("report --json --from kafka-1.jsonl kafka-2.jsonl kafka-3.jsonl").json();
+        const Json& causes = merged.at("causes");
+        QCOMPARE(causes.at(0).at("severity"), "loss");
+        QVERIFY(std::ranges::none_of(causes, [](const Json& cause) { return cause.at("severity") == "degraded"; }));
+
+        const auto holdsBroker2 = [](const Json& step) {
+            return step.at("kind") == "hold" && mentions(step.at("text"), "broker 2");
+        };
+        QVERIFY2(std::ranges::any_of(merged.at("steps"), holdsBroker2), merged.dump().c_str());
     }
 
     void logsAndSettingsAloneAreNoEmptyDisk()

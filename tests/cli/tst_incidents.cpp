@@ -5,6 +5,7 @@
 
 #include "core/payload/cluster_state.h"
 #include "core/report/text/readable.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/cli_run.h"
 #include "tests/support/bytes.h"
 #include "tests/support/checked.h"
@@ -21,6 +22,22 @@ QStringList screenOf(std::vector<std::string> args)
 {
     args.insert(args.begin(), {"check", "--now", "2026-12-24T18:00:00Z"});
     return QString::fromStdString(runCli(args).out).trimmed().split(u'\n');
+}
+
+CheckAnswer answerFor(const std::string& path)
+{
+    return CheckAnswer(runCli({"check", "--now", "2026-12-24T18:00:00Z", "--json", path}));
+}
+
+/// How many lines contain this sentence of the JSON answer.
+qsizetype timesPrinted(const QStringList& lines, const Json& sentence)
+{
+    return lines.filter(QString::fromStdString(sentence.get<std::string>())).size();
+}
+
+bool hasFacts(const QString& text, const QStringList& facts)
+{
+    return std::ranges::all_of(facts, [&text](const QString& fact) { return text.contains(fact); });
 }
 
 std::string situation(const std::string& name)
@@ -47,9 +64,14 @@ class TestIncidents : public QObject {
 private Q_SLOTS:
     void firstRequestLost()
     {
-        const QStringList lines = screenOf({situation("05-first-request-lost")});
-        QCOMPARE(lines.filter(u"first 17 records never arrived"_s).size(), 1);
-        QVERIFY(lines.at(2).endsWith(u"17 records that producer 9007 sent to incidents-0 were never stored."_s));
+        const std::string dir = situation("05-first-request-lost");
+        const Json finding = answerFor(dir).finding("pid-first-records-missing");
+        QCOMPARE(finding.at("evidence").at("baseSequence"), 17);
+        QVERIFY(hasFacts(QString::fromStdString(finding.at("sentence")), {u"17 records"_s}));
+
+        const QStringList lines = screenOf({dir});
+        QCOMPARE(timesPrinted(lines, finding.at("sentence")), 1);
+        QVERIFY(hasFacts(lines.at(2), {u"17 records"_s, u"producer 9007"_s, u"incidents-0"_s}));
         QVERIFY(!lines.contains(u"No data is lost."_s));
     }
 
@@ -62,9 +84,14 @@ private Q_SLOTS:
             const QTemporaryDir dir;
             const std::string path = dir.path().toStdString();
             writeFiles(path, builder.cleanMarker(false).recoveryPoint(0).files());
+            const CheckAnswer answer = answerFor(path);
+            QCOMPARE(answer.loss().at("discarded"), 5);
+            QCOMPARE(answer.steps().at(0).at("kind"), "stop");
+
             const QStringList lines = screenOf({path});
-            QCOMPARE(lines.filter(u"The next startup discards 5 records of orders-0."_s).size(), 1);
-            QCOMPARE(lines.filter(u"Keep the broker stopped."_s).size(), 1);
+            QVERIFY(hasFacts(lines.at(2), {u"startup"_s, u" 5 records"_s, u"orders-0"_s}));
+            QCOMPARE(timesPrinted(lines, answer.json().at("incidents").at(0).at("title")), 1);
+            QCOMPARE(timesPrinted(lines, answer.steps().at(0).at("text")), 1);
             QVERIFY(lines.filter(u"Acknowledged"_s).isEmpty());
             const Json lost = runCli({"preview", "--json", path}).json()["partitions"][0]["lost"];
             QVERIFY(lost.size() == 2 && lost[0]["from"] == 7 && lost[0]["to"] == 7 && lost[1]["to"] == 12);
@@ -136,7 +163,7 @@ private Q_SLOTS:
         const std::string dir = situation("31-one-damage-among-fifty-empty-partitions");
         const QStringList lines = screenOf({dir});
         QVERIFY(lines.size() <= 40);
-        QCOMPARE(lines.at(2), u"WRONG RESULTS  Consumers of orders-0 cannot get past offset 0."_s);
+        QVERIFY(hasFacts(lines.at(2), {u"WRONG RESULTS"_s, u"orders-0"_s, u"offset 0"_s}));
         QCOMPARE(lines.at(4), u"  batch-crc-mismatch  orders-0/00000000000000000000.log, position 0"_s);
         QVERIFY(lines.filter(u"seg-empty-only"_s).isEmpty());
         const QStringList empty = screenOf({dir, "--verbose"}).filter(u"seg-empty-only"_s);
@@ -180,8 +207,8 @@ private Q_SLOTS:
         writeFiles(dir.path().toStdString(), files);
         const QStringList lines = screenOf({dir.path().toStdString()});
         QVERIFY(lines.size() <= 40);
-        QVERIFY(lines.at(2).endsWith(u"19 more partitions are affected."_s));
-        QCOMPARE(lines.at(4), u"  copy-without-indexes  orders-0, and 19 more places"_s);
+        QVERIFY(lines.at(2).contains(u"19 more partitions"_s));
+        QVERIFY(hasFacts(lines.at(4), {u"copy-without-indexes  orders-0"_s, u"19 more"_s}));
     }
 
     void repeatsDoNotHideAnotherProblem()
@@ -190,7 +217,7 @@ private Q_SLOTS:
         addPartition(files, threeSegments(1));
         std::erase_if(files, [](const auto& file) { return file.first.ends_with("index"); });
         CheckedBroker result = checkedBroker(files);
-        QCOMPARE(english(result.verdict().problem.details.at(1)), "The same problem occurs in 1 more place.");
+        QVERIFY(hasFacts(QString::fromStdString(english(result.verdict().problem.details.at(1))), {u"1 more place"_s}));
         result.findings.push_back({});
         result.findings.back().severity = core::Severity::Degraded;
         result.findings.back().sentence = core::sentence("Another problem.");
@@ -206,7 +233,8 @@ private Q_SLOTS:
         QCOMPARE(result.rootSerious(), "");
         QCOMPARE(evidence(result.only("lepoch-beyond-leo"), "logEnd"), "181");
         const core::NextStartup startup = core::verdictOf(result.findings, result.outlook).startup;
-        QCOMPARE(english(startup.headline), "The broker will start, but can give wrong results");
+        QCOMPARE(startup.outcome, core::NextStartup::Outcome::Clean);
+        QVERIFY(hasFacts(QString::fromStdString(english(startup.headline)), {u"wrong results"_s}));
         QCOMPARE(startup.rating, core::Rating::Wrong);
     }
 
@@ -215,7 +243,7 @@ private Q_SLOTS:
         const QTemporaryDir dir;
         writeFiles(dir.path().toStdString(), withWrongRecordCount());
         QVERIFY(screenOf({dir.path().toStdString()}).at(4).contains(u"batch-count-mismatch"_s));
-        QCOMPARE(screenOf({dir.path().toStdString(), "--depth", "walk"}).filter(u"were not decoded"_s).size(), 1);
+        QCOMPARE(screenOf({dir.path().toStdString(), "--depth", "walk"}).filter(u"not decoded"_s).size(), 1);
     }
 
     void decodeLimitIsStated()
@@ -224,9 +252,8 @@ private Q_SLOTS:
         const core::Case subject = core::caseOf(core::memoryDirectory(files));
         const auto findings = core::assess(subject, {.decodeLimitBytes = 70}, {}).findings;
         QCOMPARE(std::ranges::count(findings, "batch-count-mismatch", &core::Finding::id), 1);
-        QVERIFY(english(core::assess(subject, {.decodeLimitBytes = 69}, {}).verdict.notChecked.at(0))
-                    .starts_with(
-                        "Records in 1 partition (70 bytes) were not decoded, because the decoding limit is 69 bytes."));
+        const core::Text gap = core::assess(subject, {.decodeLimitBytes = 69}, {}).verdict.notChecked.at(0);
+        QVERIFY(hasFacts(QString::fromStdString(english(gap)), {u"1 partition"_s, u"70 bytes"_s, u"69 bytes"_s}));
     }
 
     void allLogFilesGone()
@@ -238,7 +265,8 @@ private Q_SLOTS:
             const core::Verdict verdict = result.verdict();
             QCOMPARE(verdict.problem.severity, core::Severity::Loss);
             QCOMPARE(verdict.incidents.size(), 1U);
-            QVERIFY(english(result.only("dir-empty").sentence).ends_with("offsets 0 to at least 59."));
+            QCOMPARE(evidence(result.only("dir-empty"), "firstMissing"), "0");
+            QCOMPARE(evidence(result.only("dir-empty"), "lastMissing"), "59");
         }
     }
 
@@ -251,7 +279,9 @@ private Q_SLOTS:
         cluster->topics["id"].name = "orders";
         const core::Problem problem = checked(files, "orders-0", {.cluster = cluster}).verdict().problem;
         QCOMPARE(problem.severity, core::Severity::Loss);
-        QCOMPARE(english(headlineOf(problem)), "Offset gap between segments (00000000000000000040.log)");
+        QCOMPARE(problem.id, "seg-gap");
+        QCOMPARE(problem.more, 0);
+        QVERIFY(hasFacts(QString::fromStdString(english(headlineOf(problem))), {u"00000000000000000040.log"_s}));
     }
 
     void onePartitionShowsALiveCopy()
@@ -281,7 +311,8 @@ private Q_SLOTS:
         QCOMPARE(evidence(result.only("batch-likely-retried"), "originalOffset"), "2");
         QCOMPARE(evidence(result.only("batch-likely-retried"), "offset"), "6");
         const core::Verdict verdict = result.verdict();
-        QCOMPARE(english(sentenceOf(verdict.problem)), "No problems found (1 informational finding).");
+        QCOMPARE(verdict.problem.rating, core::Rating::Healthy);
+        QCOMPARE(verdict.problem.informational, 1);
         QCOMPARE(verdict.problem.details.at(0), result.only("batch-likely-retried").sentence);
         QVERIFY(!verdict.problem.severity);
         QCOMPARE(verdict.action.advice, core::Advice::NothingToDo);

@@ -369,8 +369,8 @@ private Q_SLOTS:
             scene.addManifest("running");
             const CliRun copied = scene.run(command, options);
             QCOMPARE(copied.exitCode, crashed.exitCode);
-            QVERIFY(test::mentions(copied.out + copied.err, "as if the broker had crashed"));
-            QVERIFY(!test::mentions(crashed.out + crashed.err, "as if the broker had crashed"));
+            QVERIFY(test::mentions(copied.err, "crashed"));
+            QVERIFY(!test::mentions(crashed.err, "crashed"));
         }
     }
 

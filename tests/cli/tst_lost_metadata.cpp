@@ -16,10 +16,16 @@ class TestLostMetadata : public QObject, StepBench {
         copyTree(fixture("adoption/lost-metadata") + "/" + name, to);
     }
 
-    static std::string onlyTitle(const std::string& paths)
+    /// The incident about the replaced metadata log. It is null unless that is the only problem.
+    static Json metadataReset(const std::string& paths)
     {
         const std::vector<Json> incidents = problems(paths);
-        return incidents.size() == 1 ? incidents[0].at("title").get<std::string>() : Json(incidents).dump();
+        const Json findings = run("check --json " + paths).json().at("findings");
+        if (incidents.size() != 1) {
+            return {};
+        }
+        const Json& cause = findings.at(incidents[0].at("findings").at(0).get<std::size_t>());
+        return cause.at("id") == "kraft-metadata-reset" ? incidents[0] : Json();
     }
 
 private Q_SLOTS:
@@ -72,10 +78,11 @@ private Q_SLOTS:
     {
         take("zookeeper", "before");
         for (const char* const stage : {"before/switched", "before/refused"}) {
-            QVERIFY2(mentions(onlyTitle(stage), "loses all topics"), onlyTitle(stage).c_str());
+            QVERIFY2(mentions(metadataReset(stage).at("why").dump(), "process.roles"), stage);
+
+            // The usual advice for a wrong node ID would let the broker start, and lose its topics.
             const std::string answer = run(std::string("check ") + stage).out;
-            QVERIFY(!mentions(answer, "or mount the volume of broker") && !mentions(answer, "Set broker.id"));
-            QVERIFY(!mentions(answer, "or mount this broker's own volume"));
+            QVERIFY2(!mentions(answer, "mount") && !mentions(answer, "Set broker.id"), answer.c_str());
         }
         QCOMPARE(run("check before/switched/data").exitCode, 0);
         // The sample file for the other mode says nothing.
@@ -87,7 +94,8 @@ private Q_SLOTS:
     void zooKeeperDirAfterTheStart()
     {
         take("zookeeper", "after");
-        QVERIFY(mentions(onlyTitle("after/started"), "All topics disappeared"));
+        const std::string title = metadataReset("after/started").at("title");
+        QVERIFY2(mentions(title, "KRaft") && mentions(title, "-stray"), title.c_str());
         writeFile("after/started/data/.kafka_cleanshutdown", {});
         // A client has created the topic again.
         fs::create_directory("after/started/data/events-1");
@@ -107,12 +115,16 @@ private Q_SLOTS:
     {
         take("controllers", "nodes");
         QCOMPARE(run("check nodes/healthy").exitCode, 0);
-        QVERIFY(mentions(onlyTitle("nodes/started"), "All topics will be lost"));
-        QCOMPARE(follow(problems("nodes/started").at(0)), "");
+        const Json restorable = metadataReset("nodes/started");
+        QCOMPARE(restorable.at("severity"), "loss");
+        QCOMPARE(follow(restorable), "");
         const std::string log = "/__cluster_metadata-0/00000000000000000000.log";
         QVERIFY(readFile("nodes/started/controller" + log) == readFile("nodes/healthy/controller" + log));
 
-        QVERIFY(mentions(onlyTitle("nodes/joined"), "All topics are gone"));
+        // The broker's copy already has records of the new log, so only an adoption is left.
+        const Json overwritten = metadataReset("nodes/joined");
+        QVERIFY(mentions(overwritten.at("why").dump(), "broker/__cluster_metadata-0"));
+        QVERIFY(mentions(overwritten.at("steps").dump(), "seglens explain adoption"));
         QVERIFY(!mentions(run("check nodes/joined").out, "cp -a"));
     }
 };

@@ -211,7 +211,7 @@ private Q_SLOTS:
 
         std::erase_if(files, [](const auto& file) { return file.first.ends_with("partition.metadata"); });
         const test::CliRun run = test::runCli({"check", savedFolder("all", files)});
-        QVERIFY2(run.exitCode == 1 && test::mentions(run.out, "deleted, or left out"), run.out.c_str());
+        QVERIFY2(run.exitCode == 1 && test::mentions(run.out, "left out"), run.out.c_str());
     }
 
     void aLoggedSegmentIsAskedFor()
@@ -252,7 +252,7 @@ private Q_SLOTS:
         const std::string third = collected("3", data, fmt::format("{} prices-0", kCall));
         const test::Json ofAll = checked({first, second, third});
         QCOMPARE(faultsIn(ofAll), "idx-positions-not-increasing ");
-        QVERIFY(!test::mentions(ofAll["verdict"].dump(), "The metadata log was not read"));
+        QVERIFY(!test::mentions(ofAll.at("verdict").at("notChecked").dump(), "metadata log"));
     }
 
     void theMetadataLogIsOnlyAskedForIfNeeded()

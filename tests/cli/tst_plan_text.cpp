@@ -1,4 +1,5 @@
-// How `repair` prints its plan, for a partition with a flipped length, a deleted segment and a page of zeros.
+// How `repair` prints its plan, for a partition with a flipped length, a deleted segment and a page of zeros. The
+// sentences of the plan are the subject here. What a plan loses, and what `check` finds afterwards, is read from JSON.
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -8,6 +9,7 @@
 
 #include "core/change/journal.h"
 #include "core/report/plan/damage_phrases.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/cli_run.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/bytes.h"
@@ -45,6 +47,20 @@ std::string losslessPlanOf(const std::string& recording)
     return test::runCli({"repair", test::fixture(recording), "--lossless", "--dry-run"}).out;
 }
 
+/// The offsets that the plans of a run with --json list as lost, as in "100 to 199".
+std::string lostOffsetsOf(const test::CliRun& run)
+{
+    const test::Json plans = run.json().at("plans");
+    std::string ranges;
+    for (const test::Json& plan : plans) {
+        for (const test::Json& lost : plan.at("lost")) {
+            ranges.append(ranges.empty() ? "" : ", ").append(lost.at("from").dump()).append(" to ");
+            ranges.append(std::to_string(lost.at("to").get<std::int64_t>() - 1));
+        }
+    }
+    return ranges;
+}
+
 /// A partition without its log dir, whose last segment is cut before the batch at offset 14395. Its offset index still
 /// reaches offset 14662, and the snapshot of its last shutdown is at 14717.
 struct CutPartition {
@@ -60,6 +76,12 @@ struct CutPartition {
     {
         args.insert(args.end(), {dir, "--backup", folder.path().toStdString() + "/backup"});
         return test::runCli(args);
+    }
+
+    /// How many offsets `check` finds in this state.
+    int offsetsThatAre(const char* state) const
+    {
+        return run({"check", "--json"}).json().at("accounts").at(0).at("sum").value(state, 0);
     }
 
     QTemporaryDir folder;
@@ -153,7 +175,7 @@ private Q_SLOTS:
     void aPartitionIsNamedAsAShellCompletesIt()
     {
         const std::string plain = planOfPictured({"--partition", "orders-0"});
-        verifyInOrder(plain, {"1. Recover 17 records"});
+        verifyInOrder(plain, {"17 records"});
         QCOMPARE(planOfPictured({"--partition", "orders-0/"}), plain);
         QCOMPARE(planOfPictured({"--partition", "data/orders-0/"}), plain);
 
@@ -218,13 +240,13 @@ private Q_SLOTS:
         cut.removeLastSnapshot();
         const test::CliRun rebuilt = cut.run({"rebuild", "--yes"});
         QCOMPARE(rebuilt.exitCode, 0);
-        verifyInOrder(rebuilt.out, {"lost: offsets 14395 to 14662", "are already missing", "To revert: "});
+        verifyInOrder(rebuilt.out, {"lost: offsets 14395 to 14662", "already missing", "seglens undo"});
 
-        verifyInOrder(cut.run({"check"}).out, {"268 accepted as lost"});
-        verifyInOrder(cut.run({"report", "-o", "-"}).out, {"The repair accepted the loss of 268 missing records"});
+        QCOMPARE(cut.offsetsThatAre("given-up"), 268);
+        verifyInOrder(cut.run({"report", "-o", "-"}).out, {"accepted", "268 missing records"});
 
         QCOMPARE(cut.run({"undo", "--yes"}).exitCode, 0);
-        verifyInOrder(cut.run({"check"}).out, {"268 missing"});
+        QCOMPARE(cut.offsetsThatAre("missing"), 268);
     }
 
     /// The window's one click asks for this repair, and stops if the plan lists a loss.
@@ -232,8 +254,9 @@ private Q_SLOTS:
     {
         const CutPartition cut;
         cut.removeLastSnapshot();
-        verifyInOrder(cut.run({"repair", "--finding", "idx-position-beyond-log", "--lossless", "--dry-run"}).out,
-                      {"lost: offsets 14395 to 14662"});
+        const test::CliRun plan =
+            cut.run({"repair", "--finding", "idx-position-beyond-log", "--lossless", "--dry-run", "--json"});
+        QCOMPARE(lostOffsetsOf(plan), "14395 to 14662");
     }
 
     void aCorrectionKeepsTheEvidenceOfALostEnd()
@@ -241,8 +264,8 @@ private Q_SLOTS:
         for (const char* const segment : {"/00000000000000004684.log", "/00000000000000014044.log"}) {
             const CutPartition cut;
             flipBits(cut.dir + segment, 5, 0x01); // in the baseOffset of the first batch
-            verifyInOrder(cut.run({"repair", "--yes"}).out, {"baseOffset", "To revert: "});
-            verifyInOrder(cut.run({"check"}).out, {"322 missing"});
+            verifyInOrder(cut.run({"repair", "--yes"}).out, {"baseOffset", "seglens undo"});
+            QCOMPARE(cut.offsetsThatAre("missing"), 322);
         }
     }
 
@@ -258,9 +281,9 @@ private Q_SLOTS:
     void thePlanHasTheFigureOfTheCheck()
     {
         const std::string cluster = test::fixture("account/last-isr-disk-replaced-3.9");
-        QVERIFY(test::runCli({"check", cluster, "--json"}).json().at("verdict").at("loss").at("discarded") == 16'943);
+        QVERIFY(test::CheckAnswer(test::runCli({"check", cluster, "--json"})).loss().at("discarded") == 16'943);
         const std::string plan = test::runCli({"repair", cluster, "--dry-run"}).out;
-        verifyInOrder(plan, {"16,943 records of 8 partitions"});
+        verifyInOrder(plan, {"16,943 records", "8 partitions"});
         QVERIFY2(!test::mentions(plan, "kafka-1"), plan.c_str());
     }
 
@@ -269,7 +292,7 @@ private Q_SLOTS:
     {
         const std::string cluster = test::fixture("clusters/elected-idle");
         verifyInOrder(test::runCli({"repair", cluster, "--lossless", "--dry-run"}).out,
-                      {"400 records of 4 partitions", "Now: ", "After: ", "1. "});
+                      {"400 records", "4 partitions", "Now: ", "After: ", "1. "});
     }
 
     void anEmptyPlanNamesTheProblemThatItLeaves()
@@ -331,12 +354,13 @@ private Q_SLOTS:
     void aLossIsJournaledOnlyWithItsLastEvidence()
     {
         const CutPartition cut;
-        const std::string indexes = cut.run({"rebuild", "--yes"}).out;
-        QVERIFY2(test::mentions(indexes, "To revert: ") && !test::mentions(indexes, "lost:"), indexes.c_str());
+        const test::CliRun indexes = cut.run({"rebuild", "--yes", "--json"});
+        QCOMPARE(indexes.json().at("changes").at(0).at("state"), "done");
+        QCOMPARE(lostOffsetsOf(indexes), "");
         QCOMPARE(cut.run({"check"}).exitCode, 1);
 
-        verifyInOrder(cut.run({"rebuild", "--only", "snapshot", "--yes"}).out, {"lost: offsets 14395 to 14716"});
-        verifyInOrder(cut.run({"check"}).out, {"322 accepted as lost"});
+        QCOMPARE(lostOffsetsOf(cut.run({"rebuild", "--only", "snapshot", "--yes", "--json"})), "14395 to 14716");
+        QCOMPARE(cut.offsetsThatAre("given-up"), 322);
     }
 };
 

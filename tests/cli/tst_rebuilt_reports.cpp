@@ -2,6 +2,7 @@
 
 #include <QTest>
 
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 
 using namespace test;
@@ -22,6 +23,13 @@ std::string leadOf(const Json& result)
            cause["evidence"].value("message", cause["id"].get<std::string>());
 }
 
+/// For the names and numbers that a finding has in its sentence, but not in its evidence.
+bool sentenceHas(const Json& finding, std::initializer_list<std::string_view> facts)
+{
+    const std::string sentence = finding.at("sentence");
+    return std::ranges::all_of(facts, [&sentence](std::string_view fact) { return mentions(sentence, fact); });
+}
+
 } // namespace
 
 class TestRebuiltReports : public QObject {
@@ -31,45 +39,45 @@ private Q_SLOTS:
     void theCauseLeads_data()
     {
         QTest::addColumn<QByteArray>("lead");
-        QTest::addColumn<QByteArray>("words");
-        const auto row = [](const char* name, const char* lead, const char* words) {
-            QTest::newRow(name) << QByteArray(lead) << QByteArray(words);
+        QTest::addColumn<QByteArray>("facts"); // which the screen must contain, separated by |
+        const auto row = [](const char* name, const char* lead, const char* facts) {
+            QTest::newRow(name) << QByteArray(lead) << QByteArray(facts);
         };
-        row("tombstones-stay", "info deleted-keys-stay", "although delete.retention.ms is 100 ms");
-        row("empty-value-is-no-tombstone", "info deleted-keys-stay", "send a real null value");
-        row("compaction-ate-the-queue", "info group-behind-cleaner", "its committed offset 500 and offset 11700");
+        row("tombstones-stay", "info deleted-keys-stay", "delete.retention.ms|100 ms");
+        row("empty-value-is-no-tombstone", "info deleted-keys-stay", "null|serializer");
+        row("compaction-ate-the-queue", "info group-behind-cleaner", "offset 500|offset 11700");
         row("deleted-topic-returns", "info topic-came-back", "auto.create.topics.enable=false");
         row("delete-topic-disabled", "info topic-deletion-disabled", "delete.topic.enable=true");
         row("long-name-delete", "fatal file-name-too-long", "move the directories of that topic");
-        row("lag-of-one", "info group-lag-is-markers", "a lag of 1 on payments-0");
-        row("poll-timeout-rereads", "info poll-too-slow", "without getting past offset 400");
-        row("stale-commit-after-rebalance", "info group-went-back", "from offset 2600 to 600 of my-topic-1");
-        row("stuck-at-compaction-gap", "info group-not-advancing", "Log compaction removed that offset");
-        row("open-transaction-pins-consumer", "info group-not-advancing",
-            "offset 200 of payments-0, where a transaction");
+        row("lag-of-one", "info group-lag-is-markers", "lag of 1 |payments-0");
+        row("poll-timeout-rereads", "info poll-too-slow", "rebalanced|offset 400");
+        row("stale-commit-after-rebalance", "info group-went-back", "2600 to 600|my-topic-1");
+        row("stuck-at-compaction-gap", "info group-not-advancing", "Log compaction|offset 500");
+        row("open-transaction-pins-consumer", "info group-not-advancing", "offset 200|payments-0|read_committed");
         row("leader-keeps-rejoining", "info group-rebalances", "event-reader");
         row("old-broker-reads-new-acl-type", "fatal authorizer-failed", "Kafka 0.10.2.2");
         row("snappy-failed-to-read-chunk", "degraded append-undecodable", "compression.type");
         row("upgrade-without-protocol-pin", "degraded unsupported-request", "inter.broker.protocol.version");
         row("topic-delete-fails-log-dir", "fatal segment-closed", "tmp5 was deleted");
         row("record-larger-than-fetch", "info group-not-advancing", "max.partition.fetch.bytes");
-        row("record-and-tombstone-stay", "info compaction-pending", "the active segment is never compacted");
-        row("fresh-files-after-reboot", "info started-empty", "look for the old volume");
+        row("record-and-tombstone-stay", "info compaction-pending", "active segment");
+        row("fresh-files-after-reboot", "info started-empty", "old volume");
         row("advertised-host-zero", "info cannot-reach-itself", "advertised.listeners");
         row("heartbeat-expiry", "info member-timed-out", "session.timeout.ms");
         row("transaction-timeout-fences", "info transaction-timed-out", "transaction.timeout.ms");
         row("offsets-on-removed-broker", "offline described-unavailable", "Start broker 10");
         row("last-in-sync-replica-stopped", "offline described-unavailable", "--describe --topic images");
-        row("reassignment-waits-for-dead-broker", "info cluster-reassignment-open", "a broker that is down: 3");
-        row("throttled-reassignment", "info cluster-reassignment-open", "throttled to 10,000 bytes per second");
+        row("reassignment-waits-for-dead-broker", "info cluster-reassignment-open", "down: 3");
+        row("throttled-reassignment", "info cluster-reassignment-open", "10,000 bytes per second");
         row("same-advertised-address", "degraded cluster-address-shared", "Brokers 1 and 2");
         row("advertised-port-unreachable", "degraded no-broker-alive", "advertised.listeners");
-        row("new-broker-id-after-recreate", "degraded broker-id-generated", "was assigned the ID 1002");
+        row("new-broker-id-after-recreate", "degraded broker-id-generated", "ID 1002");
         row("heap-below-cleaner-buffer", "fatal cleaner-buffer-exceeds-heap", "log.cleaner.dedupe.buffer.size");
         row("invalid-throttle-in-zookeeper", "fatal topic-setting-invalid", "leader.replication.throttled.replicas");
         row("protocol-newer-than-binary", "fatal version-setting-unknown", "`2.3`");
-        row("scram-on-controller-listener", "fatal scram-between-controllers", "Otherwise use PLAIN");
-        row("expired-certificate", "degraded certificate-expired", "A TLS certificate has expired");
+        row("scram-on-controller-listener", "fatal scram-between-controllers",
+            "PLAIN |sasl.mechanism.controller.protocol");
+        row("expired-certificate", "degraded certificate-expired", "TLS certificate|keytool");
         row("tls-client-on-plaintext", "degraded request-exhausts-memory", "socket.request.max.bytes");
         row("zstd-cannot-unpack", "degraded codec-library", "java.io.tmpdir");
         row("group-record-too-large", "degraded group-too-large", "RecordTooLargeException");
@@ -78,11 +86,14 @@ private Q_SLOTS:
     void theCauseLeads()
     {
         QFETCH(QByteArray, lead);
-        QFETCH(QByteArray, words);
+        QFETCH(QByteArray, facts);
         const std::string path = fixture(std::string("reports/") + QTest::currentDataTag());
         QCOMPARE(leadOf(checked(path)).c_str(), lead.constData());
         const CliRun run = runCli({"check", path});
-        QVERIFY2(mentions(run.out, words.toStdString()) && std::ranges::count(run.out, '\n') <= 20, run.out.c_str());
+        for (const QByteArray& fact : facts.split('|')) {
+            QVERIFY2(mentions(run.out, fact.toStdString()), run.out.c_str());
+        }
+        QVERIFY2(std::ranges::count(run.out, '\n') <= 20, run.out.c_str());
         QCOMPARE(run.exitCode, lead.startsWith("info") ? 0 : 1);
     }
 
@@ -113,18 +124,24 @@ private Q_SLOTS:
     /// Each topic of this broker has one surprise; the figures are those that its clients were given.
     void intactTopicsExplainThemselves()
     {
-        const std::string out = runCli({"check", fixture("reports/usage"), "--verbose"}).out;
-        for (const char* const words :
-             {"slow-0 still has records from", "although retention.bytes is 97.7 KiB",
-              "of the records have the same key", "Group crowd has 3 consumers, but the partition count of single is 1",
-              "Group retry has committed offset 42 of retried-0 again and again",
-              "Group replay went back from offset 500 to 100 of replayed-0"}) {
-            QVERIFY2(mentions(out, words), words);
-        }
-        const std::string later = runCli({"check", fixture("reports/throttle-left"), "--verbose"}).out;
-        QVERIFY(mentions(later, "Replicas of moved") && mentions(later, "Broker 3 has no replicas"));
+        const CheckAnswer answer(runCli({"check", fixture("reports/usage"), "--json"}));
+        QVERIFY(sentenceHas(answer.finding("ts-far-past"), {"slow-0", "retention.ms"}));
+        QVERIFY(sentenceHas(answer.finding("retention-size-exceeded"), {"retention.bytes", "100000 bytes"}));
+        QVERIFY(sentenceHas(answer.finding("partition-skew"), {"same key"}));
+        QVERIFY(sentenceHas(answer.finding("group-idle-members"), {"crowd", "3 consumers", "single is 1"}));
+        QVERIFY(sentenceHas(answer.finding("group-not-advancing"), {"retry", "offset 42", "retried-0", "again"}));
+
+        const Json wentBack = answer.finding("group-went-back");
+        QCOMPARE(wentBack.at("dir"), "replayed-0");
+        QCOMPARE(wentBack.at("evidence").at("group"), "replay");
+        QCOMPARE(wentBack.at("evidence").at("offset"), 500);
+        QCOMPARE(wentBack.at("evidence").at("committedOffset"), 100);
+
+        const CheckAnswer later(runCli({"check", fixture("reports/throttle-left"), "--json"}));
+        QVERIFY(sentenceHas(later.finding("cluster-throttle-left"), {"moved"}));
+        QVERIFY(sentenceHas(later.finding("cluster-broker-unused"), {"Broker 3"}));
         // By then the advice on segment.ms and segment.bytes had been followed.
-        QVERIFY(!mentions(later, "still has records from") && !mentions(later, "retention-size-exceeded"));
+        QVERIFY(!later.has("ts-far-past") && !later.has("retention-size-exceeded"));
     }
 };
 

@@ -72,6 +72,7 @@ private Q_SLOTS:
         }
     }
 
+    /// The finding and its consequence are each printed once, so their sentences are counted.
     void evidenceShowsTheDamageAmongManySegments()
     {
         test::PartitionBuilder builder;
@@ -284,8 +285,7 @@ private Q_SLOTS:
                 QVERIFY2(at != std::string::npos, (part + page).c_str());
             }
         };
-        verifySays(copy.report("r.md"),
-                   {"1,667 records cannot be restored", "batchLength: is 5169, and should be 1073"});
+        verifySays(copy.report("r.md"), {"1,667 records cannot be restored", "batchLength", "5169", "1073"});
         QCOMPARE(copy.execute("seglens repair " + copy.logs + " --accept-loss").exitCode, 0);
         verifySays(copy.report("r.md", {"--length", "short"}),
                    {"**Partition orders-0 is repaired. 1,667 records are permanently lost.**",
@@ -304,7 +304,7 @@ private Q_SLOTS:
         verifySays(copy.report("r.md", {"--length", "short"}), {"1,667 records are permanently lost."});
     }
 
-    void aRestoreIsNoLoss()
+    void pageOneDoesNotCallARestoreALoss()
     {
         const std::string pictured = test::fixture("account/pictured") + "/pictured";
         const TicketCase copy(pictured + "/data");
@@ -320,9 +320,9 @@ private Q_SLOTS:
     void anIndexEntryHasItsRightValue()
     {
         const std::string page = TicketCase().report("r.md");
-        QVERIFY2(test::mentions(page, "position: is 31228, and should be 14844") &&
-                     test::mentions(page, "A fetch of offsets ") && !test::mentions(page, "the coordinator aborts"),
-                 page.c_str());
+        const QRegularExpression wrongThenRight(QStringLiteral("position\\D+31228\\D+14844"));
+        QVERIFY2(QString::fromStdString(page).contains(wrongThenRight), page.c_str());
+        QVERIFY2(test::mentions(page, "A fetch of offsets ") && !test::mentions(page, "coordinator"), page.c_str());
     }
 
     void theCommandsWork_data()

@@ -9,6 +9,7 @@
 
 #include "core/input/pasted_bytes.h"
 #include "core/io/syscalls.h"
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/archives.h"
 #include "tests/support/paths.h"
@@ -89,6 +90,38 @@ class TestSentFiles : public QObject {
         return all;
     }
 
+    static test::CheckAnswer checked(std::vector<std::string> paths, int exitCode)
+    {
+        paths.insert(paths.begin(), {"check", "--json"});
+        const test::CliRun run = test::runCli(paths);
+        QTest::qCompare(run.exitCode, exitCode, "run.exitCode", "exitCode", __FILE__, __LINE__);
+        return test::CheckAnswer(run);
+    }
+
+    /// The offsets of the only partition, counted by state.
+    static test::Json offsetsIn(const test::CheckAnswer& answer)
+    {
+        return answer.json().at("accounts").at(0).at("sum");
+    }
+
+    /// The first and last offset that a finding calls missing, as in "554 to 1177".
+    static std::string missingIn(const test::CheckAnswer& answer, const std::string& id)
+    {
+        const test::Json evidence = answer.evidence(id);
+        return evidence.at("firstMissing").dump() + " to " + evidence.at("lastMissing").dump();
+    }
+
+    /// The finding that asks for this file of orders-0, or null.
+    static test::Json requestFor(const test::CheckAnswer& answer, const std::string& file)
+    {
+        for (const test::Json& finding : answer.findings("segments-needed")) {
+            if (finding.at("evidence").at("files") == file) {
+                return finding;
+            }
+        }
+        return {};
+    }
+
     static void says(const std::vector<std::string>& args, int exitCode, const char* phrase)
     {
         const test::CliRun run = test::runCli(args);
@@ -112,9 +145,8 @@ private Q_SLOTS:
             test::copyTree(test::sourceDir() + "/resources/demo", folder + "/data");
             QCOMPARE(std::system(("cd '" + folder + "' && " + lists + " > files.txt").c_str()), 0);
             std::filesystem::remove(folder + "/data/orders-0/00000000000000000554.log");
-            const std::string out = test::runCli({"check", folder + "/data", folder + "/files.txt"}).out;
-            QVERIFY2(test::mentions(out, "Offsets 554 to 1177 of orders-0 are missing"), out.c_str());
-            QVERIFY(test::mentions(test::runCli({"check", folder + "/data"}).out, "Offsets 554 to 1177"));
+            QCOMPARE(missingIn(checked({folder + "/data", folder + "/files.txt"}, 1), "seg-missing"), "554 to 1177");
+            QCOMPARE(missingIn(checked({folder + "/data"}, 1), "seg-missing"), "554 to 1177");
         }
     }
 
@@ -145,7 +177,11 @@ private Q_SLOTS:
         saved("a/bundle.tgz", packedDemo());
         test::copyTree(demo_->path, at("a/data"));
         QCOMPARE(problemsOf(at("a")), kOfDemo);
-        says({"repair", at("a"), "--lossless", "--yes", "--backup", at("backup")}, 0, "Changed 1 file");
+        const test::CliRun repaired =
+            test::runCli({"repair", at("a"), "--lossless", "--yes", "--backup", at("backup"), "--json"});
+        QCOMPARE(repaired.exitCode, 0);
+        QCOMPARE(repaired.json().at("changes").size(), 1U);
+        QCOMPARE(repaired.json().at("changes").at(0).at("files").size(), 1U);
         says({"check", at("a")}, 0, "Skipped bundle.tgz");
     }
 
@@ -179,13 +215,15 @@ private Q_SLOTS:
     {
         const std::string copy = firstArchive();
         QCOMPARE(problemsOf(at("ticket")), "0");
-        says({"check", at("ticket")}, 0, "Ask for 00000000000000001700.log next"); // the demo's corrupt index
-        says({"check", copy + "/orders-0"}, 0, "Offsets 0 to 3368: 3,369 not sent.");
-        says({"preview", copy}, 0, "4 partitions are left out");
+        // The demo's corrupt index belongs to segment 1700.
+        QVERIFY(!requestFor(checked({at("ticket")}, 0), "00000000000000001700.log").is_null());
+        QCOMPARE(offsetsIn(checked({copy + "/orders-0"}, 0)).dump(), R"({"not-sent":3369})");
+        says({"preview", copy}, 0, "4 partitions");
 
         fs::copy(demo_->path + "/orders-0/00000000000000001700.log", copy + "/orders-0");
         QCOMPARE(problemsOf(at("ticket")), kOfDemo);
-        says({"check", copy + "/orders-0"}, 1, "595 readable, 2,774 not sent"); // the next segment is 2295
+        // The next segment is 2295.
+        QCOMPARE(offsetsIn(checked({copy + "/orders-0"}, 1)).dump(), R"({"not-sent":2774,"readable":595})");
         QVERIFY(!test::mentions(test::runCli({"check", at("ticket")}).out, "seglens repair"));
 
         fs::copy(demo_->path + "/orders-0", copy + "/orders-0",
@@ -194,17 +232,17 @@ private Q_SLOTS:
         says({"check", at("ticket")}, 1, "seglens repair");
 
         fs::resize_file(copy + "/" + kSegment, 20'000); // an interrupted download
-        says({"check", copy + "/orders-0"}, 1, "522 not sent");
+        QCOMPARE(offsetsIn(checked({copy + "/orders-0"}, 1)).at("not-sent"), 522);
     }
 
     void aSegmentThatTheListLacksIsMissing()
     {
         fs::remove(demo_->path + "/" + kSegment);
         const std::string copy = firstArchive();
-        says({"check", at("ticket")}, 1, "file list has no segment for offsets 1178 to 1699");
+        QCOMPARE(missingIn(checked({at("ticket")}, 1), "seg-not-listed"), "1178 to 1699");
         QVERIFY(!test::mentions(test::runCli({"check", at("ticket")}).out, "seglens repair"));
-        says({"repair", copy + "/orders-0", "--accept-loss", "--dry-run"}, 4, "not in this copy");
-        says({"recover", copy, "--dry-run"}, 4, "not in this copy");
+        says({"repair", copy + "/orders-0", "--accept-loss", "--dry-run"}, 4, "file list");
+        says({"recover", copy, "--dry-run"}, 4, "file list");
     }
 
     void aSegmentWithoutTracesIsAskedAbout()
@@ -213,7 +251,8 @@ private Q_SLOTS:
             fs::remove(fs::path(demo_->path + "/" + kSegment).replace_extension(suffix));
         }
         firstArchive();
-        says({"check", at("ticket")}, 0, "offsets are missing before the following segment");
+        const test::Json request = requestFor(checked({at("ticket")}, 0), "00000000000000000554.log");
+        QVERIFY2(test::mentions(request.at("sentence"), "missing"), request.dump().c_str());
     }
 
     void theSmallFilesOfAPartitionAreChecked()
@@ -293,7 +332,7 @@ private Q_SLOTS:
             QVERIFY2(core::pastedBytes(text) == batch, name);
             QVERIFY2(core::pastedBytes(withCarriageReturns("```\n$ head\n" + text + "```\n")) == batch, name);
             QVERIFY2(test::runCli({"records", paste(name), "--json"}).json()["rows"] == rows, name);
-            says({"check", paste(name)}, 0, "pasted as text");
+            says({"check", paste(name)}, 0, "pasted");
             for (std::size_t cut = 200; cut < 400; ++cut) {
                 const test::ByteVector part = core::pastedBytes(text.substr(0, cut));
                 QVERIFY2(part.size() > 16 && std::ranges::equal(part, std::span(batch).first(part.size())),

@@ -1,9 +1,11 @@
 // A folder with several log dirs, where the facts of one incident are on different disks or brokers.
 
+#include <QRegularExpression>
 #include <QTest>
 
 #include <filesystem>
 
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/paths.h"
 
@@ -43,6 +45,12 @@ struct TwoNodes {
 
     std::string run(const char* command) const { return runCli({command, path, "--now", "2026-12-24T19:00Z"}).out; }
 
+    CliRun runJson(const char* command) const
+    {
+        return runCli({command, path, "--now", "2026-12-24T19:00Z", "--json"});
+    }
+    CheckAnswer check() const { return CheckAnswer(runJson("check")); }
+
     QTemporaryDir temporary;
     std::string path = temporary.path().toStdString();
 };
@@ -54,13 +62,25 @@ class TestSeveralBrokers : public QObject {
 private Q_SLOTS:
     void groupCoordinatorOnAnotherBroker()
     {
-        for (const auto& [name, words] : {std::pair("06-committed-beyond-the-end", "1284, but orders-0 ends at 42"),
-                                          std::pair("18-json-record-in-an-avro-topic", "blocks group payments-sink")}) {
-            const TwoNodes nodes(fixture(std::string("situations/") + name) + "/kafka-logs");
-            nodes.separate();
-            QVERIFY2(mentions(nodes.run("check"), words), name);
-            nodes.identify("b", "2", "another");
-            QVERIFY2(!mentions(nodes.run("check"), words), name);
+        const TwoNodes nodes(fixture("situations/06-committed-beyond-the-end") + "/kafka-logs");
+        nodes.separate();
+        const Json evidence = nodes.check().evidence("group-offset-beyond-end");
+        QCOMPARE(evidence.at("committedOffset"), 1284);
+        QCOMPARE(evidence.at("logEnd"), 42);
+
+        nodes.identify("b", "2", "another");
+        QVERIFY(!nodes.check().has("group-offset-beyond-end"));
+    }
+
+    void blockedGroupOnAnotherBroker()
+    {
+        const TwoNodes nodes(fixture("situations/18-json-record-in-an-avro-topic") + "/kafka-logs");
+        nodes.separate();
+        QCOMPARE(nodes.check().evidence("record-poison").at("group"), "payments-sink");
+
+        nodes.identify("b", "2", "another");
+        for (const Json& finding : nodes.check().findings("record-poison")) {
+            QVERIFY(!finding.at("evidence").contains("group"));
         }
     }
 
@@ -68,8 +88,9 @@ private Q_SLOTS:
     {
         const TwoNodes nodes(sourceDir() + "/resources/demo");
         nodes.separate();
-        QVERIFY(mentions(nodes.run("check"), "coordinator aborts open transactions in 1 partition"));
-        QVERIFY(mentions(nodes.run("preview"), "coordinator aborts open transactions in 1 partition"));
+        const QRegularExpression note(QStringLiteral("coordinator.*abort.* 1 partition"));
+        QVERIFY(QString::fromStdString(nodes.run("check")).contains(note));
+        QVERIFY(QString::fromStdString(nodes.run("preview")).contains(note));
     }
 
     void laggingCoordinatorReplicaIsIgnored()
@@ -80,7 +101,7 @@ private Q_SLOTS:
             const Json batches = runCli({"batches", log, "--json"}).json()["rows"];
             std::filesystem::resize_file(log, batches.at(batches.size() / 2).at("pos").get<std::uintmax_t>());
             nodes.remove(lagging + "/replication-offset-checkpoint");
-            QVERIFY2(mentions(nodes.run("txns"), "ends or times out"), lagging.c_str());
+            QVERIFY2(nodes.runJson("txns").json().at("rows").at(0).at("outcome") == "times-out", lagging.c_str());
         }
     }
 
@@ -108,7 +129,7 @@ private Q_SLOTS:
         copy.write("broker-3/orders-0/leader-epoch-checkpoint", "x");
         const CliRun run = runCli({"preview", copy.path});
         QCOMPARE(run.exitCode, 1);
-        QVERIFY(run.out.starts_with("broker-3: ") && mentions(run.out, "metadata log was not read"));
+        QVERIFY(run.out.starts_with("broker-3: ") && mentions(run.out, "KRaft metadata"));
     }
 
     void oneDiskStopsTheBroker()
@@ -118,8 +139,10 @@ private Q_SLOTS:
         const TwoNodes disks(sourceDir() + "/resources/demo");
         disks.separate();
         disks.identify("b", "1");
-        QVERIFY(!mentions(disks.run("preview"), "will not start"));
+        QCOMPARE(disks.runJson("preview").json().at("outcome"), "started");
         std::filesystem::create_directory(disks.path + "/b/backup");
+        QCOMPARE(disks.runJson("preview").json().at("outcome"), "start-aborted");
+        // The text must not say of the intact disk that the broker will start.
         QVERIFY(mentions(disks.run("preview"), "The cause is in b.") && !mentions(disks.run("preview"), "will start"));
     }
 

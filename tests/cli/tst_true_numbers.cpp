@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <functional>
 
+#include "tests/cli/check_answer.h"
 #include "tests/cli/scratch_copy.h"
 #include "tests/support/damage.h"
 #include "tests/support/log_dirs.h"
@@ -57,6 +58,13 @@ FileMap emptied(std::initializer_list<std::int64_t> bases, std::initializer_list
     return files;
 }
 
+/// The first plan of a dry run of this command.
+Json planOf(std::vector<std::string> command)
+{
+    command.insert(command.end(), {"--dry-run", "--json"});
+    return runCli(command).json().at("plans").at(0);
+}
+
 #define VERIFY_SAYS(text, words) QVERIFY2(mentions(text, words), (text).c_str())
 
 } // namespace
@@ -79,7 +87,8 @@ private Q_SLOTS:
         }
         const OnDisk disk(files);
         std::vector<std::string> command = {"salvage", disk.orders, "--output", disk.home + "/copy", "--dry-run"};
-        VERIFY_SAYS(runCli(command).out, "lost: 40 records in batches that repeat offsets before 100");
+        VERIFY_SAYS(runCli(command).out, "lost: 40 records");
+        VERIFY_SAYS(runCli(command).out, "before 100");
         command.emplace_back("--json");
         VERIFY_SAYS(runCli(command).out, "\"records\":40");
         VERIFY_SAYS(runCli({"check", disk.logs}).out, "       seglens ");
@@ -88,14 +97,23 @@ private Q_SLOTS:
     void emptiedLogsAreCounted()
     {
         const auto check = [](const FileMap& files) {
-            return runCli({"check", OnDisk(files).logs, "--config", "cleanup.policy=delete"}).out;
+            return CheckAnswer(runCli({"check", OnDisk(files).logs, "--config", "cleanup.policy=delete", "--json"}));
         };
-        VERIFY_SAYS(check(emptied({0, 100})), "DATA LOSS  200 records of orders-0 are missing");
-        VERIFY_SAYS(check(emptied({100})), "DATA LOSS  100 records of orders-0 are missing");
-        VERIFY_SAYS(check(emptied({200, 300})), "DATA LOSS  200 records of orders-0 are missing");
-        VERIFY_SAYS(check(emptied({0, 100, 200, 300})), "DATA LOSS  400 records of orders-0 are missing");
-        VERIFY_SAYS(check(emptied({0}, {".log", ".index", ".timeindex"})), "DATA LOSS  100 records of orders-0");
-        QVERIFY(!mentions(check(emptied({0, 100})), "--lossless"));
+        const std::pair<FileMap, int> missingRecords[] = {{emptied({0, 100}), 200},
+                                                          {emptied({100}), 100},
+                                                          {emptied({200, 300}), 200},
+                                                          {emptied({0, 100, 200, 300}), 400},
+                                                          {emptied({0}, {".log", ".index", ".timeindex"}), 100}};
+        for (const auto& [files, records] : missingRecords) {
+            const CheckAnswer answer = check(files);
+            const Json& incident = answer.json().at("incidents").at(0);
+            QCOMPARE(answer.loss().at("missing").get<int>(), records);
+            QCOMPARE(incident.at("severity"), "loss");
+            QCOMPARE(incident.at("certainty"), "proven");
+            VERIFY_SAYS(incident.value("title", ""), std::to_string(records).append(" records"));
+        }
+
+        QVERIFY(!mentions(check(emptied({0, 100})).steps().dump(), "--lossless"));
         const OnDisk compacted(emptied({0}, {".log", ".index", ".timeindex"}));
         QCOMPARE(runCli({"check", compacted.logs, "--config", "cleanup.policy=compact"}).exitCode, 0);
     }
@@ -108,8 +126,9 @@ private Q_SLOTS:
             runCli({verb, disk.orders, "--yes", "--backup", disk.home + "/backup"});
             QCOMPARE(readFile(disk.orders + "/" + segmentName(100, ".index")), fileOf(files, 100, ".index"));
         }
-        VERIFY_SAYS(runCli({"salvage", disk.orders, "--output", disk.home + "/copy", "--dry-run"}).out,
-                    "lost: offsets 100 to 199");
+        const Json lost = planOf({"salvage", disk.orders, "--output", disk.home + "/copy"}).at("lost");
+        QCOMPARE(lost.at(0).at("from"), 100);
+        QCOMPARE(lost.at(0).at("to"), 200);
     }
 
     void replicasWithTheSameHoleAreNotFine()
@@ -118,15 +137,19 @@ private Q_SLOTS:
         const auto compared = [](const std::function<void(ByteVector&)>& damage) {
             FileMap files = fourSegments().files();
             damage(fileOf(files, 100));
-            return runCli({"compare", OnDisk(files).orders, OnDisk(files).orders}).out;
+            return runCli({"compare", OnDisk(files).orders, OnDisk(files).orders, "--json"}).json();
         };
-        VERIFY_SAYS(compared([&](ByteVector& log) { zeroRange(log, 2 * batch, batch); }),
-                    "corrupt data in both, first at offset 120");
-        VERIFY_SAYS(compared([&](ByteVector& log) { flipBit(log, 3 * batch - 9); }),
-                    "corrupt data in both, first at offset 120");
-        VERIFY_SAYS(compared([&](ByteVector& log) { removeRange(log, 2 * batch, batch); }),
-                    "Both lack offsets 120 to 129");
-        VERIFY_SAYS(compared([](ByteVector&) {}), "Either can be kept");
+        const Json zeroed = compared([&](ByteVector& log) { zeroRange(log, 2 * batch, batch); });
+        const Json flipped = compared([&](ByteVector& log) { flipBit(log, 3 * batch - 9); });
+        for (const Json& corrupt : {zeroed, flipped}) {
+            QCOMPARE(corrupt.at("outcome"), "damaged");
+            QCOMPARE(corrupt.at("first").at("offset"), 120);
+            VERIFY_SAYS(corrupt.value("sentence", ""), "both");
+        }
+
+        const Json withGap = compared([&](ByteVector& log) { removeRange(log, 2 * batch, batch); });
+        VERIFY_SAYS(withGap.at("reasons").dump(), "120 to 129");
+        VERIFY_SAYS(compared([](ByteVector&) {}).at("reasons").dump(), "Either can be kept");
     }
 
     void aSwapBesideACleanedFileIsRemoved()
@@ -135,9 +158,13 @@ private Q_SLOTS:
         fileOf(files, 100, ".log.swap") = fileOf(files, 100);
         fileOf(files, 100, ".index.cleaned") = fileOf(files, 100, ".index");
         const OnDisk disk(files);
-        const std::string plan = runCli({"recover", disk.logs, "--dry-run"}).out;
-        VERIFY_SAYS(plan, "Remove " + segmentName(100, ".log.swap"));
-        QVERIFY(!mentions(plan, "Rename") && !mentions(runCli({"preview", disk.orders}).out, "ename"));
+        const Json steps = planOf({"recover", disk.logs}).at("steps");
+        const auto removesSwap = [](const Json& step) {
+            return step.at("op") == "unlink" && step.at("file") == segmentName(100, ".log.swap");
+        };
+        QVERIFY2(std::ranges::any_of(steps, removesSwap), steps.dump().c_str());
+        QVERIFY(std::ranges::none_of(steps, [](const Json& step) { return step.at("op") == "rename"; }));
+        QVERIFY(!mentions(runCli({"preview", disk.orders}).out, "ename"));
     }
 
     void aGapWithoutProducersIsNotBlamedOnSequenceNumbers()
@@ -177,10 +204,10 @@ private Q_SLOTS:
             }
             FileMap files = orders.files();
             addPartition(files, groups);
-            return runCli({"check", OnDisk(files).logs}).out;
+            return CheckAnswer(runCli({"check", OnDisk(files).logs, "--json"}));
         };
-        VERIFY_SAYS(check(1), "never committed");
-        QVERIFY(!mentions(check(0), "never committed"));
+        QVERIFY(check(1).has("group-never-committed"));
+        QVERIFY(!check(0).has("group-never-committed"));
     }
 
     void retentionBytesIsExplainedOncePerTopic()
@@ -196,13 +223,13 @@ private Q_SLOTS:
                 addPartition(files, builder);
             }
         }
-        const std::string out = runCli({"check", OnDisk(files).logs, "--config", "retention.bytes=10240", "--config",
-                                        "segment.bytes=10240", "--json"})
-                                    .out;
-        VERIFY_SAYS(out,
-                    "Each of its 3 partitions can hold that much plus a segment of 10240 bytes, so the topic can reach "
-                    "61440 bytes. The largest partition is orders-1.");
-        QCOMPARE(out.find("\"id\":\"retention-size-exceeded\""), out.rfind("\"id\":\"retention-size-exceeded\""));
+        const CheckAnswer answer(runCli({"check", OnDisk(files).logs, "--config", "retention.bytes=10240", "--config",
+                                         "segment.bytes=10240", "--json"}));
+        QCOMPARE(answer.findings("retention-size-exceeded").size(), 1U);
+        const Json finding = answer.finding("retention-size-exceeded");
+        QCOMPARE(finding.at("dir"), "orders-1"); // the largest partition
+        VERIFY_SAYS(finding.value("sentence", ""), "3 partitions");
+        VERIFY_SAYS(finding.value("sentence", ""), "61440 bytes"); // for each of them, the limit and a segment
     }
 
     void pageOneHasTheWorstLoss()
@@ -210,7 +237,7 @@ private Q_SLOTS:
         FileMap files = fourSegments().rootFiles(false).files();
         flipBit(fileOf(files, 100), 200);
         const std::string page = OnDisk(files).report();
-        VERIFY_SAYS(page, "log recovery can discard 300 records");
+        VERIFY_SAYS(page, "discard 300 records");
         VERIFY_SAYS(page, "orders-0, 100 to 399");
     }
 
